@@ -14,7 +14,9 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::{TIMEOUT, over, shared, slow};
-use crate::harness::{CaseEnv, Request, Template, cordoned, drainplan_keys, nodes, program, uid};
+use crate::harness::{
+    CaseEnv, FaultyProxy, Request, Template, cordoned, drainplan_keys, nodes, program, uid,
+};
 use crate::runner::Case;
 
 pub fn cases() -> Vec<Case> {
@@ -26,6 +28,7 @@ pub fn cases() -> Vec<Case> {
         shared!(184, interrupted_drain_says_what_is_left),
         shared!(185, doctor_corrects_budgets),
         shared!(186, forecast_refuses_what_the_server_refuses),
+        shared!(187, drain_ends_when_the_server_is_silent),
         slow!(208, drains_300_nodes_by_selector),
     ]
 }
@@ -402,6 +405,28 @@ async fn forecast_refuses_what_the_server_refuses(env: CaseEnv) -> Result<()> {
     }
     let output = forecast(&good, Some(&write("with.json", deployment(4))?)).await?;
     ensure!(output.status.success(), "{}", text(&output));
+    Ok(())
+}
+
+async fn drain_ends_when_the_server_is_silent(env: CaseEnv) -> Result<()> {
+    let [a] = &env.nodes(["a"], 110).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 0})).await?;
+    env.namespace.deployment("web", 1, &Template::new()).await?;
+    env.namespace.all_ready("web", 1).await?;
+    let testbed = &env.installation.testbed;
+    let server = testbed.server()?;
+    let proxy = FaultyProxy::to(server).await?;
+    let original = std::fs::read_to_string(testbed.kubeconfig())?;
+    let kubeconfig = testbed.dir().join(format!("{}-kubeconfig", env.name));
+    std::fs::write(&kubeconfig, original.replace(&server.to_string(), &proxy.address().to_string()))?;
+    let drain = start(&kubeconfig, "alice", &["drain", a, "--timeout=20s"])?;
+    env.node_is_cordoned(a).await?;
+    proxy.hang();
+    proxy.silence();
+    let output = ended(drain).await?;
+    let said = text(&output);
+    let wanted = "the API server has not answered for";
+    ensure!(output.status.code() == Some(1) && said.contains(wanted), "{}: {said}", output.status);
     Ok(())
 }
 

@@ -31,6 +31,7 @@ use crate::memory::Memory;
 use crate::planner::Claim;
 use progress::Progress;
 use result::DrainReport;
+use timeout::Timeout;
 
 /// How often waiting pods are looked at again.
 const TICK: Duration = Duration::from_secs(1);
@@ -112,7 +113,8 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     let (health, interrupted) = (command.health(), interrupt.clone());
     let is_silent = move || health.stale_view();
     let drain = command.run(nodes.clone(), interrupt);
-    let (plan, ()) = tokio::try_join!(drain, show(global.output, news, is_silent, &interrupted))?;
+    let show = show(global.output, news, is_silent, &arguments.timeout, &interrupted);
+    let (plan, ()) = tokio::try_join!(drain, show)?;
     if plan.metadata.finalizers.iter().flatten().next().is_some() {
         warn(&format!(
             "the API server has not confirmed that the nodes are released: the annotation {} has no effect after 3 minutes",
@@ -217,13 +219,15 @@ fn say(format: Format, text: &str) {
     drop(written);
 }
 
-/// Shows what happens until the drain has ended.
+/// Shows what happens until the drain has ended. Fails when the API server has not answered for the time of a node.
 async fn show(
     format: Format,
     mut news: mpsc::UnboundedReceiver<News>,
     is_silent: impl Fn() -> Option<Duration>,
+    timeout: &Timeout,
     interrupt: &CancellationToken,
 ) -> anyhow::Result<()> {
+    let limit = timeout.0.as_ref().map_or(Duration::MAX, |timeout| timeout.value().unsigned_abs());
     let mut progress = Progress::new(table::width());
     let mut tick = tokio::time::interval(TICK);
     let mut is_interrupted = false;
@@ -233,7 +237,17 @@ async fn show(
                 Some(news) => progress.take_in(news, Timestamp::now()),
                 None => return Ok(()),
             },
-            _ = tick.tick() => progress.tick(is_silent(), Timestamp::now()),
+            _ = tick.tick() => {
+                let silence = is_silent();
+                if let Some(silence) = silence.filter(|silence| *silence > limit) {
+                    anyhow::bail!(
+                        "the drain has ended, because the API server has not answered for {} s (--timeout {timeout}); cordoned nodes \
+                         stay cordoned, and the same command continues the drain",
+                        silence.as_secs()
+                    )
+                }
+                progress.tick(silence, Timestamp::now())
+            }
             () = interrupt.cancelled(), if !is_interrupted => {
                 is_interrupted = true;
                 "interrupted: no more pods are evicted; Ctrl-C again ends at once\n".to_owned()
