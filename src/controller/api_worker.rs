@@ -284,9 +284,22 @@ impl ApiWorker {
         Outcome::Eviction { eviction, answer }
     }
 
-    /// Evicts exactly the pod that the decision was about: its uid is a precondition. After an error it may
-    /// be unknown whether the pod was evicted.
+    /// Evicts a pod. After an error it may be unknown whether the pod was evicted.
     async fn send_eviction(&self, eviction: &Evict) -> Result<EvictionAnswer, CallError> {
+        match self.check_and_evict(eviction).await {
+            Err(CallError::Kube(error)) => match *error {
+                kube::Error::Api(status) if eviction_cause::is_pod_gone(&status) => {
+                    Ok(EvictionAnswer::PodNotFound)
+                }
+                kube::Error::Api(status) => Ok(EvictionAnswer::Refused(status)),
+                other => Err(CallError::Kube(Box::new(other))),
+            },
+            answer => answer,
+        }
+    }
+
+    /// Evicts exactly the pod that the decision was about: its uid is a precondition.
+    async fn check_and_evict(&self, eviction: &Evict) -> Result<EvictionAnswer, CallError> {
         let PodKey { namespace, name } = &eviction.pod;
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), namespace);
         // Both requests wait for the rate limit together, so that the pod is read right before its eviction.
@@ -317,17 +330,8 @@ impl ApiWorker {
         };
         let params = PostParams::default();
         let request = pods.create_subresource::<_, Status>("eviction", name, &params, &body);
-        match self.while_leader(request).await {
-            Ok(_) => Ok(EvictionAnswer::Accepted),
-            Err(CallError::Kube(error)) => match *error {
-                kube::Error::Api(status) if eviction_cause::is_pod_gone(&status) => {
-                    Ok(EvictionAnswer::PodNotFound)
-                }
-                kube::Error::Api(status) => Ok(EvictionAnswer::Refused(status)),
-                other => Err(CallError::Kube(Box::new(other))),
-            },
-            Err(error) => Err(error),
-        }
+        self.while_leader(request).await?;
+        Ok(EvictionAnswer::Accepted)
     }
 }
 

@@ -36,10 +36,6 @@ fn code_and_cause(answer: &Result<EvictionAnswer, CallError>) -> (Cow<'static, s
         Err(CallError::Timeout(_) | CallError::LeaseLost) => {
             (Cow::Borrowed("timeout"), EvictionCause::NoAnswer)
         }
-        // The read before the eviction failed, so the eviction was not sent.
-        Err(CallError::Kube(error)) if let kube::Error::Api(status) = &**error => {
-            (code_label(status.code), cause(status))
-        }
         Err(CallError::Kube(_)) | Ok(EvictionAnswer::Unanswered(_)) => {
             (Cow::Borrowed("error"), EvictionCause::NoAnswer)
         }

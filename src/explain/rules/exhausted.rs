@@ -1,6 +1,6 @@
 //! Pods whose budget has no disruption left, or a limit of the server in its way.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::budget_numbers;
 use super::case::Case;
@@ -12,7 +12,10 @@ use crate::explain::facts::budget::{self, BudgetDetails, UnhealthyPods};
 use crate::explain::facts::owners::Owner;
 use crate::explain::facts::{deletions, unready};
 use crate::explain::judgement::Explanation;
-use crate::explain::messages;
+use crate::explain::{Clock, messages};
+
+/// The API server deletes a pod right after it has accepted the eviction. Later the deletion has failed.
+const DELETED_WITHIN: SignedDuration = SignedDuration::from_secs(10);
 
 /// Pods of the budget need repair before it allows an eviction.
 pub fn budget_unhealthy(case: &Case<'_, '_>) -> Option<Explanation> {
@@ -56,7 +59,7 @@ pub fn budget_exhausted(case: &Case<'_, '_>) -> Option<Explanation> {
     let unsure = perhaps_not_replaced(case.snapshot.cluster, details, &message)
         .or_else(|| scale_unread(details, &message));
     unsure.or_else(|| {
-        let remedy = wait(case.verdict.cause, details);
+        let remedy = wait(case, details);
         Some(Explanation { outlook: Outlook::WillClear, message, remedy })
     })
 }
@@ -120,9 +123,9 @@ fn scale_unread(details: &BudgetDetails<'_>, message: &str) -> Option<Explanatio
 }
 
 /// The remedy when only time helps.
-fn wait(cause: Cause, details: &BudgetDetails<'_>) -> String {
+fn wait(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
     let name = messages::budget(details.budget);
-    if cause == Cause::StillProcessing {
+    if case.verdict.cause == Cause::StillProcessing {
         return format!(
             "nothing to change: wait until the disruption controller has processed budget {name}"
         );
@@ -134,7 +137,9 @@ fn wait(cause: Cause, details: &BudgetDetails<'_>) -> String {
     }
     let unhealthy = &details.unhealthy;
     let only_counted = unhealthy.terminating.is_empty() && unhealthy.starting.is_empty();
-    let counted_until = unhealthy.evicted.iter().filter_map(|pod| counted_until(details.budget, pod)).min();
+    let clock = case.snapshot.clock;
+    let counted_until =
+        unhealthy.evicted.iter().filter_map(|pod| counted_until(clock, details.budget, pod)).min();
     let wait = match counted_until.filter(|_| only_counted) {
         Some(until) => format!("nothing to change: wait until {}", messages::at(until)),
         None => "nothing to change: wait until the replacements are Ready".to_owned(),
@@ -150,7 +155,7 @@ fn being_replaced(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
     let UnhealthyPods { terminating, evicted, starting, .. } = &details.unhealthy;
     let pods: Vec<String> = evicted
         .iter()
-        .map(|pod| evicted_pod(details.budget, pod))
+        .map(|pod| evicted_pod(case.snapshot.clock, details.budget, pod))
         .chain(terminating.iter().map(|pod| deletions::describe(&case.snapshot, pod)))
         .chain(starting.iter().map(|pod| starting_pod(pod)))
         .collect();
@@ -163,25 +168,33 @@ fn being_replaced(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
     if short.is_empty() { String::new() } else { format!(" {}.", messages::list(&short, Clone::clone)) }
 }
 
-fn evicted_pod(budget: &Pdb, pod: &Pod) -> String {
+fn evicted_pod(clock: &Clock, budget: &Pdb, pod: &Pod) -> String {
     let name = messages::pod(pod);
-    if let Some(until) = counted_until(budget, pod) {
-        return format!(
-            "{name} (Ready, but counted as evicted until {}, because the previous pod of that name was)",
-            messages::at(until)
-        );
-    }
-    match budget.status.disrupted_pods.get(&pod.name) {
-        Some(at) => format!("{name} (eviction accepted {})", messages::at(*at)),
-        None => format!("{name} (eviction sent)"),
+    let Some(accepted) = budget.status.disrupted_pods.get(&pod.name) else {
+        return format!("{name} (eviction sent)");
+    };
+    let accepted = messages::at(*accepted);
+    match counted_until(clock, budget, pod).map(messages::at) {
+        None => format!("{name} (eviction accepted {accepted})"),
+        Some(until) if budget::is_successor(budget, pod) => {
+            format!(
+                "{name} (Ready, but counted as evicted until {until}, because the previous pod of that name was)"
+            )
+        }
+        Some(until) => {
+            format!(
+                "{name} (eviction accepted {accepted}, but the pod was not deleted; it counts as evicted until {until})"
+            )
+        }
     }
 }
 
-/// Returns until when a new pod counts as evicted, because the previous pod of that name was.
-fn counted_until(budget: &Pdb, pod: &Pod) -> Option<Timestamp> {
-    let evicted = budget.status.disrupted_pods.get(&pod.name)?;
-    let until = evicted.saturating_add(crate::budget::DELETION_TIMEOUT).unwrap_or(Timestamp::MAX);
-    budget::is_successor(budget, pod).then_some(until)
+/// Returns until when a pod counts as evicted that stays: the previous pod of that name was evicted, or its own deletion failed.
+fn counted_until(clock: &Clock, budget: &Pdb, pod: &Pod) -> Option<Timestamp> {
+    let accepted = budget.status.disrupted_pods.get(&pod.name)?;
+    let after = |duration| accepted.saturating_add(duration).unwrap_or(Timestamp::MAX);
+    let stays = budget::is_successor(budget, pod) || clock.has_come(after(DELETED_WITHIN));
+    stays.then(|| after(crate::budget::DELETION_TIMEOUT))
 }
 
 fn starting_pod(pod: &Pod) -> String {

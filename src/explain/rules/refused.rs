@@ -43,8 +43,7 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
             Some(Explanation {
                 outlook: Outlook::MayClear,
                 message: format!("The server forbids the eviction (403): {}.", quote(&refusal.message)),
-                remedy: "grant the user in this message the verb create on pods/eviction (API group \"\")"
-                    .to_owned(),
+                remedy: grant(refusal),
             })
         }
     }
@@ -117,6 +116,16 @@ pub fn server_error(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(Explanation {
         outlook: Outlook::MayClear,
         message: format!("The server refused the eviction ({}{reason}): {quoted}.", refusal.code),
-        remedy: "look for this error in the log of the API server".to_owned(),
+        remedy: match Kind::of(refusal) {
+            Kind::Forbidden => grant(refusal),
+            _ => "look for this error in the log of the API server".to_owned(),
+        },
     })
+}
+
+/// The remedy for a missing permission: usually that to evict, but the pod is read before it is evicted again.
+fn grant(refusal: &Refusal) -> String {
+    let verb = between(&refusal.message, " cannot ", " resource").unwrap_or("create");
+    let resource = between(&refusal.message, " resource \"", "\"").unwrap_or("pods/eviction");
+    format!("grant the user in this message the verb {verb} on {resource} (API group \"\")")
 }

@@ -157,13 +157,14 @@ fn young_pods_are_starting_unless_a_container_fails() {
 
 #[test]
 fn an_accepted_eviction_exhausts_a_budget() {
-    let world =
+    let accepted = |seconds| {
         World::new().stateful_set("web", 2).budget("web", "minAvailable: 1").change_budget(|budget| {
-            budget.status.disrupted_pods.insert("web-0".into(), ago(1));
+            budget.status.disrupted_pods.insert("web-0".into(), ago(seconds));
             budget.status.current_healthy = 1;
             budget.status.disruptions_allowed = 0;
-        });
-    world.waits(
+        })
+    };
+    accepted(1).waits(
         "web-1",
         Reason::BudgetExhausted,
         Outlook::WillClear,
@@ -171,6 +172,17 @@ fn an_accepted_eviction_exhausts_a_budget() {
          replaced or starting: web-0 on node-a (eviction accepted 2026-12-01T09:59:59Z).",
         "nothing to change: wait until the replacements are Ready; to drain faster, let budget shop/web allow more \
          evictions at once",
+    );
+    // The deletion after the eviction failed, for example because a webhook denied it.
+    accepted(60).waits(
+        "web-1",
+        Reason::BudgetExhausted,
+        Outlook::WillClear,
+        "Budget shop/web (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being \
+         replaced or starting: web-0 on node-a (eviction accepted 2026-12-01T09:59:00Z, but the pod was not deleted; it \
+         counts as evicted until 2026-12-01T10:01:00Z).",
+        "nothing to change: wait until 2026-12-01T10:01:00Z; to drain faster, let budget shop/web allow more evictions \
+         at once",
     );
 }
 

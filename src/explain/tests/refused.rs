@@ -103,11 +103,12 @@ fn a_denied_permission_is_the_reason() {
 
 #[test]
 fn a_granted_permission_rules_out_forbidden() {
-    let words = "User \"drainer\" cannot create resource \"pods/eviction\"";
+    let words = "User \"drainer\" cannot get resource \"pods\"";
     let mut world = answered(403, "Forbidden", words, &[]);
     world.memory().permissions.record(None, Permission::Granted, NOW);
     let wait = world.judge("web-0").wait.expect("it waits");
     assert_eq!((wait.reason, wait.outlook), (Reason::ServerError, Outlook::MayClear));
+    assert_eq!(wait.remedy, "grant the user in this message the verb get on pods (API group \"\")");
     world.goes("web-1");
 }
 
