@@ -1,12 +1,12 @@
 //! The observed objects, found by name, by node, by budget and by owner.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use super::interner::Interner;
 use super::list_progress::ListProgress;
 use super::node_indexes::NodeIndexes;
-use super::pod_indexes::{PodsByBudget, PodsByOwner, remove_pod};
+use super::pod_indexes::{PodsByBudget, PodsByNode, PodsByOwner, remove};
 use super::revisions::Revisions;
 use super::surge_index::SurgeIndex;
 use super::{
@@ -40,10 +40,10 @@ pub struct Cluster {
     /// Some owners of pods may exist and not be in `workloads`, `daemon_sets` and `jobs`.
     owners_incomplete: bool,
     pub(super) namespaces: HashMap<Text, Arc<Namespace>>,
-    pub(super) pods: HashMap<PodKey, Arc<Pod>>,
-    /// The pods of `pods` again, sorted: a budget reads all pods of its namespace.
-    pods_by_namespace: HashMap<Text, BTreeMap<PodKey, Arc<Pod>>>,
-    pods_by_node: HashMap<Text, BTreeMap<PodKey, Arc<Pod>>>,
+    /// By namespace and name.
+    pods: HashMap<Text, BTreeMap<Text, Arc<Pod>>>,
+    /// Built when it is first read. Commands that only look at budgets save its memory.
+    pods_by_node: OnceLock<PodsByNode>,
     pods_by_owner: PodsByOwner,
     pub(super) pods_by_budget: PodsByBudget,
     /// By namespace and name.
@@ -78,7 +78,9 @@ impl Cluster {
     /// Creates an empty cluster that keeps its news for [`Self::take_news`].
     #[must_use]
     pub fn with_news() -> Self {
-        Self { news: Some(Vec::new()), ..Self::default() }
+        // The first decision of a plan must not wait for this index.
+        let pods_by_node = OnceLock::from(PodsByNode::default());
+        Self { news: Some(Vec::new()), pods_by_node, ..Self::default() }
     }
 
     /// Returns a copy that is complete, and keeps its news.
@@ -135,7 +137,8 @@ impl Cluster {
     }
     /// Why a pod waits may depend on its node.
     fn node_changed(&mut self, name: &str) {
-        for pod in self.pods_by_node.get(name).into_iter().flat_map(BTreeMap::values) {
+        let Some(pods_by_node) = self.pods_by_node.get() else { return self.revisions.changed_everywhere() };
+        for pod in pods_by_node.pods_on(name) {
             self.revisions.changed(&pod.namespace);
         }
     }
@@ -158,9 +161,9 @@ impl Cluster {
         if pod.terminating() {
             self.report(|| News::PodLeaving { uid: pod.uid.clone() });
         }
-        let old = self.pods.insert(key.clone(), pod.clone());
-        self.pods_by_owner.update_pod(old.as_deref(), Some(&pod));
-        self.pods_by_budget.update_pod(self.budgets.get(&key.namespace), old.as_deref(), Some(&pod));
+        let of_namespace = self.pods.entry(key.namespace.clone()).or_default();
+        let old = of_namespace.insert(key.name.clone(), Arc::clone(&pod));
+        self.update_indexes(&key.namespace, old.as_deref(), Some(&pod));
         if let Some(old) = &old
             && old.uid != pod.uid
         {
@@ -171,25 +174,14 @@ impl Cluster {
         {
             self.report(|| News::PodBound { node: node.clone() });
         }
-        if let Some(old) = old.filter(|old| old.node != pod.node) {
-            self.remove_from_node(&old);
-        }
-        let of_namespace = self.pods_by_namespace.entry(key.namespace.clone()).or_default();
-        of_namespace.insert(key.clone(), Arc::clone(&pod));
-        if let Some(node) = &pod.node {
-            self.pods_by_node.entry(node.clone()).or_default().insert(key, pod);
-        }
     }
     /// Removes a pod.
     pub fn delete_pod(&mut self, key: &PodKey) {
-        let Some(old) = self.pods.remove(key) else { return };
+        let Some(old) = remove(&mut self.pods, &key.namespace, &key.name) else { return };
         self.revisions.changed(&key.namespace);
         self.surges.pods.remove(key);
-        remove_pod(&mut self.pods_by_namespace, &key.namespace, key);
-        self.remove_from_node(&old);
-        self.pods_by_owner.update_pod(Some(&old), None);
-        self.pods_by_budget.update_pod(self.budgets.get(&key.namespace), Some(&old), None);
-        if !self.pods_by_namespace.contains_key(&key.namespace) {
+        self.update_indexes(&key.namespace, Some(&old), None);
+        if !self.pods.contains_key(&key.namespace) {
             self.pods_by_budget.forget_namespace(&key.namespace);
         }
         self.report(|| News::PodLeaving { uid: old.uid.clone() });
@@ -208,7 +200,7 @@ impl Cluster {
         self.revisions.changed(&budget.namespace);
         self.report(|| News::BudgetApplied(Arc::clone(&budget)));
         if self.budget(&budget.key()).is_none_or(|known| known.selector != budget.selector) {
-            self.pods_by_budget.apply_budget(&budget, sorted(&self.pods_by_namespace, &budget.namespace));
+            self.pods_by_budget.apply_budget(&budget, sorted(&self.pods, &budget.namespace));
         }
         self.budgets.entry(budget.namespace.clone()).or_default().insert(budget.name.clone(), budget);
     }
@@ -216,12 +208,7 @@ impl Cluster {
     pub fn delete_budget(&mut self, key: &BudgetKey) {
         self.revisions.changed(&key.namespace);
         self.pods_by_budget.delete_budget(key);
-        if let Some(of_namespace) = self.budgets.get_mut(&key.namespace) {
-            of_namespace.remove(&key.name);
-            if of_namespace.is_empty() {
-                self.budgets.remove(&key.namespace);
-            }
-        }
+        remove(&mut self.budgets, &key.namespace, &key.name);
     }
     /// Adds or replaces a workload.
     pub fn apply_workload(&mut self, workload: Workload) {
@@ -244,9 +231,7 @@ impl Cluster {
             return;
         }
         if self.scales.len() >= MANY_SCALES && self.scales.len().is_power_of_two() {
-            let owners: HashSet<&Text> =
-                self.pods.values().filter_map(|pod| Some(&pod.owner.as_ref()?.uid)).collect();
-            self.scales.retain(|owner, _| owners.contains(owner));
+            self.scales.retain(|owner, _| self.pods_by_owner.pods_of(owner).next().is_some());
         }
         self.revisions.changed_everywhere();
         self.scales.insert(owner_uid, scale);
@@ -274,10 +259,17 @@ impl Cluster {
         }
     }
 
-    fn remove_from_node(&mut self, pod: &Pod) {
-        if let Some(node) = &pod.node {
-            remove_pod(&mut self.pods_by_node, node, &pod.key());
+    /// Replaces the old state of a pod by the new one in all indexes.
+    fn update_indexes(&mut self, namespace: &str, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
+        self.pods_by_owner.update_pod(old, new);
+        self.pods_by_budget.update_pod(self.budgets.get(namespace), old, new);
+        if let Some(pods_by_node) = self.pods_by_node.get_mut() {
+            pods_by_node.update_pod(old, new);
         }
+    }
+
+    fn pods_by_node(&self) -> &PodsByNode {
+        self.pods_by_node.get_or_init(|| PodsByNode::of(self.pods()))
     }
 
     // --- queries ---
@@ -360,29 +352,29 @@ impl Cluster {
     /// Returns the pod of that name.
     #[must_use]
     pub fn pod(&self, key: &PodKey) -> Option<&Arc<Pod>> {
-        self.pods.get(key)
+        self.pods.get(&key.namespace)?.get(&key.name)
     }
     /// Returns all pods, in no order.
     pub fn pods(&self) -> impl Iterator<Item = &Arc<Pod>> {
-        self.pods.values()
+        self.pods.values().flat_map(BTreeMap::values)
     }
     /// Returns the pods bound to a node, by namespace and name.
     pub fn pods_on(&self, node: &str) -> impl Iterator<Item = &Arc<Pod>> {
-        sorted(&self.pods_by_node, node)
+        self.pods_by_node().pods_on(node)
     }
     /// Returns how many pods are bound to a node.
     #[must_use]
     pub fn pod_count(&self, node: &str) -> usize {
-        self.pods_by_node.get(node).map_or(0, BTreeMap::len)
+        self.pods_by_node().count(node)
     }
     /// Returns how many pods there are.
     #[must_use]
     pub fn pod_count_of_all(&self) -> usize {
-        self.pods.len()
+        self.pods.values().map(BTreeMap::len).sum()
     }
     /// Returns the pods of a namespace, by name.
     pub fn pods_in(&self, namespace: &str) -> impl Iterator<Item = &Arc<Pod>> {
-        sorted(&self.pods_by_namespace, namespace)
+        sorted(&self.pods, namespace)
     }
     /// Returns the pods of an owner by its uid, and those of a Deployment's ReplicaSets.
     pub fn pods_of<'a>(&'a self, owner: &str) -> impl Iterator<Item = &'a Arc<Pod>> {

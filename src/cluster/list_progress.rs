@@ -19,8 +19,9 @@ pub struct BadObject {
 pub(super) struct ListProgress {
     /// Kinds whose first list is complete.
     pub(super) complete: BTreeSet<ObjectKind>,
-    /// The objects so far of each list in progress: namespace and name, or the uid for owners.
-    pub(super) listed: BTreeMap<ObjectKind, HashSet<PodKey>>,
+    /// For each list in progress, the known objects that it has not contained so far: namespace and name, or the uid
+    /// for owners.
+    pub(super) missing: BTreeMap<ObjectKind, HashSet<PodKey>>,
     /// Nodes that were patched since their last list began. Only these can be newer than the list shows them.
     pub(super) patched_nodes: HashSet<Text>,
     /// Objects that could not be read the last time.

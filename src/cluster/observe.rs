@@ -42,7 +42,8 @@ impl Cluster {
     pub fn observe(&mut self, event: ObjectEvent) -> Option<ObservedObject> {
         match event {
             ObjectEvent::ListStarted(kind) => {
-                self.lists.listed.insert(kind, HashSet::new());
+                let known = self.stored_keys(kind);
+                self.lists.missing.insert(kind, known);
                 self.lists.bad.retain(|(of, _), _| *of != kind);
                 match kind {
                     ObjectKind::Node => self.lists.patched_nodes.clear(),
@@ -60,8 +61,9 @@ impl Cluster {
                 let patched = self.lists.patched_nodes.contains(object.meta().name.as_str());
                 let is_old = (patched && self.knows_newer(&object)) || self.was_not_found(&object);
                 let observed = if is_old { self.unchanged(&object) } else { self.apply(object) };
-                let key = uid_key.unwrap_or_else(|| observed.key());
-                self.lists.listed.entry(observed.kind).or_default().insert(key);
+                if let Some(missing) = self.lists.missing.get_mut(&observed.kind) {
+                    missing.remove(&uid_key.unwrap_or_else(|| observed.key()));
+                }
                 Some(observed)
             }
             ObjectEvent::Applied(object) if self.knows_newer(&object) || self.was_not_found(&object) => {
@@ -111,7 +113,7 @@ impl Cluster {
         let (kind, mut namespace, mut name) = self.identity(&object);
         let known_pod = match kind {
             ObjectKind::Pod => {
-                self.pods.get(&PodKey { namespace: namespace.clone(), name: name.clone() }).cloned()
+                self.pod(&PodKey { namespace: namespace.clone(), name: name.clone() }).cloned()
             }
             _ => None,
         };
@@ -211,11 +213,8 @@ impl Cluster {
     /// Removes the objects of a kind that the list did not contain.
     fn complete_list(&mut self, kind: ObjectKind) {
         self.lists.complete.insert(kind);
-        let Some(listed) = self.lists.listed.remove(&kind) else { return };
-        for key in self.stored_keys(kind) {
-            if !listed.contains(&key) {
-                self.remove(kind, key);
-            }
+        for key in self.lists.missing.remove(&kind).into_iter().flatten() {
+            self.remove(kind, key);
         }
     }
 
@@ -226,7 +225,7 @@ impl Cluster {
     }
 
     /// Returns the keys of all objects of a kind.
-    fn stored_keys(&self, kind: ObjectKind) -> Vec<PodKey> {
+    fn stored_keys(&self, kind: ObjectKind) -> HashSet<PodKey> {
         let without_namespace = |name: &Text| PodKey { namespace: Text::default(), name: name.clone() };
         match kind {
             ObjectKind::Node => self.nodes.keys().map(without_namespace).collect(),

@@ -1,10 +1,38 @@
-//! Indexes that find the pods of an owner or of a budget without looking at all pods.
+//! Indexes that find the pods of a node, an owner or a budget without looking at all pods.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
 use super::labels::LabelPairs;
 use super::{BudgetKey, Labels, Pdb, Pod, PodKey, SameAs, Text, Workload};
+
+/// Pods by the name of their node.
+#[derive(Debug, Default, Clone)]
+pub(super) struct PodsByNode(HashMap<Text, BTreeMap<PodKey, Arc<Pod>>>);
+
+impl PodsByNode {
+    /// Creates the index of these pods.
+    pub(super) fn of<'a>(pods: impl Iterator<Item = &'a Arc<Pod>>) -> Self {
+        let mut index = Self::default();
+        pods.for_each(|pod| index.update_pod(None, Some(pod)));
+        index
+    }
+
+    /// Returns the pods of a node, by namespace and name.
+    pub(super) fn pods_on(&self, node: &str) -> impl Iterator<Item = &Arc<Pod>> {
+        self.0.get(node).into_iter().flat_map(BTreeMap::values)
+    }
+
+    /// Returns how many pods a node has.
+    pub(super) fn count(&self, node: &str) -> usize {
+        self.0.get(node).map_or(0, BTreeMap::len)
+    }
+
+    /// Replaces the old state of a pod by the new one.
+    pub(super) fn update_pod(&mut self, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
+        replace_pod(&mut self.0, |pod| pod.node.as_ref(), old, new);
+    }
+}
 
 /// Pods by the uid of their controller, and ReplicaSets by the uid of their Deployment.
 #[derive(Debug, Default, Clone)]
@@ -29,13 +57,7 @@ impl PodsByOwner {
 
     /// Replaces the old state of a pod by the new one.
     pub(super) fn update_pod(&mut self, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
-        let (old_owner, new_owner) = (old.and_then(owner_uid), new.and_then(|new| owner_uid(new)));
-        if let (Some(old), Some(uid)) = (old, old_owner.filter(|uid| Some(*uid) != new_owner)) {
-            remove_pod(&mut self.pods, uid, &old.key());
-        }
-        if let (Some(new), Some(uid)) = (new, new_owner) {
-            self.pods.entry(uid.clone()).or_default().insert(new.key(), Arc::clone(new));
-        }
+        replace_pod(&mut self.pods, |pod| pod.owner.as_ref().map(|owner| &owner.uid), old, new);
     }
 
     /// Replaces the old state of a workload by the new one.
@@ -60,18 +82,34 @@ impl PodsByOwner {
     }
 }
 
-fn owner_uid(pod: &Pod) -> Option<&Text> {
-    pod.owner.as_ref().map(|owner| &owner.uid)
+/// Replaces the old state of a pod by the new one. `entry_of` returns the entry of the index that a pod belongs to.
+fn replace_pod(
+    index: &mut HashMap<Text, BTreeMap<PodKey, Arc<Pod>>>,
+    entry_of: fn(&Pod) -> Option<&Text>,
+    old: Option<&Pod>,
+    new: Option<&Arc<Pod>>,
+) {
+    let (old_entry, new_entry) = (old.and_then(entry_of), new.and_then(|new| entry_of(new)));
+    if let (Some(old), Some(entry)) = (old, old_entry.filter(|entry| Some(*entry) != new_entry)) {
+        remove(index, entry, &old.key());
+    }
+    if let (Some(new), Some(entry)) = (new, new_entry) {
+        index.entry(entry.clone()).or_default().insert(new.key(), Arc::clone(new));
+    }
 }
 
-/// Removes a pod from an index, and its entry when no pod is left in it.
-pub(super) fn remove_pod(index: &mut HashMap<Text, BTreeMap<PodKey, Arc<Pod>>>, entry: &Text, key: &PodKey) {
-    if let Some(pods) = index.get_mut(entry) {
-        pods.remove(key);
-        if pods.is_empty() {
-            index.remove(entry);
-        }
+/// Removes a value from an index, and its entry when no value is left in it.
+pub(super) fn remove<K: Ord, V>(
+    index: &mut HashMap<Text, BTreeMap<K, V>>,
+    entry: &str,
+    key: &K,
+) -> Option<V> {
+    let values = index.get_mut(entry)?;
+    let removed = values.remove(key);
+    if values.is_empty() {
+        index.remove(entry);
     }
+    removed
 }
 
 /// The pods that each budget selects, and the budgets that select a pod.
