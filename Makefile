@@ -152,9 +152,9 @@ bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5
 	@$(STAGE) "release build" e2e/static-build target/bench
 	@$(STAGE) "drains" cargo bench --locked --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
 
-bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000"]
+bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes]
 	@$(STAGE) "release build" e2e/static-build target/bench
-	@$(STAGE) "large clusters" cargo bench --locked --bench scale -- --controller target/bench/drainplan-controller $(NODES)
+	@$(STAGE) "large clusters" cargo bench --locked --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(NODES)
 
 bench-budgets: testbed # Measures memory and updates at 150,000 pods, and `kubectl drainplan budgets -A`.
 	@$(STAGE) "memory and updates" cargo bench --locked --bench cluster

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::load::send;
 use super::objects::{self, REPLICAS, owner};
 use super::process::Usage;
-use super::{PODS_PER_NODE, kubelets};
+use super::{Size, kubelets};
 
 /// How many pods are updated in a second, and how many are replaced.
 pub const UPDATES_PER_SECOND: u32 = 100;
@@ -24,7 +24,7 @@ const MAX_IN_PROGRESS: usize = 50;
 /// New pods come to the nodes `on`.
 pub async fn replace_and_update(
     client: &Client,
-    nodes: usize,
+    size: Size,
     on: &[String],
     minutes: usize,
     process: u32,
@@ -32,9 +32,9 @@ pub async fn replace_and_update(
     for minute in 1..=minutes {
         let replaced = steadily(REPLACED_PER_SECOND, MINUTE, |number| {
             let node = on.get((number + minute) % on.len().max(1)).map_or("", String::as_str);
-            replace(client, nodes, node, number, minute)
+            replace(client, size.nodes, node, number, minute)
         });
-        tokio::try_join!(update(client, nodes, MINUTE), replaced)?;
+        tokio::try_join!(update(client, size, MINUTE), replaced)?;
         if minute % 10 == 0 {
             println!("  {:.0} MB of memory after {minute} minutes of churn", Usage::of(process)?.megabytes);
         }
@@ -43,8 +43,7 @@ pub async fn replace_and_update(
 }
 
 /// Updates the status of pods all over the cluster.
-pub async fn update(client: &Client, nodes: usize, time: Duration) -> Result<()> {
-    let pods = nodes * PODS_PER_NODE;
+pub async fn update(client: &Client, Size { nodes, pods }: Size, time: Duration) -> Result<()> {
     steadily(UPDATES_PER_SECOND, time, |number| {
         // This step and the number of pods have no common factor, so the pods are visited in a scattered order.
         update_pod(client, nodes, number * 7919 % pods / REPLICAS * REPLICAS, number)

@@ -1,7 +1,7 @@
 //! Measures the controller on large clusters: with a real etcd, API server and disruption controller, and 30 pods of about
 //! 8 kB for each node. This program does the work of the kubelets and of the ReplicaSet controller.
 //!
-//! `--controller FILE [--churn MINUTES] [NODES…]`
+//! `--controller FILE [--churn MINUTES] [--pods PODS] [NODES…]`
 
 #[allow(dead_code, unused_imports, reason = "the end-to-end cases use the rest of it")]
 #[path = "../../harness/mod.rs"]
@@ -33,17 +33,19 @@ use serde_json::json;
 
 use kubelets::Startup;
 use load::Etcd;
-use objects::node_name;
+use objects::{REPLICAS, node_name};
 use process::Usage;
 
 const SIZES: [usize; 3] = [500, 1_500, 5_000];
+/// The pods of a node by default, and the most that a kubelet runs.
 const PODS_PER_NODE: usize = 30;
+const MAX_PODS_PER_NODE: usize = 110;
 /// How many nodes are drained at once.
 const DRAINED: usize = 20;
 /// The drains, by the pool of their nodes. With real pods, the API server is not always busy. The second drain shows what it
 /// can do.
 const DRAINS: [(&str, Startup); 2] = [
-    ("slow-starts", Startup { seconds: (5, 25), at_once: DRAINED * PODS_PER_NODE }),
+    ("slow-starts", Startup { seconds: (5, 25), at_once: DRAINED * MAX_PODS_PER_NODE }),
     ("instant-starts", Startup { seconds: (0, 0), at_once: 16 }),
 ];
 /// For how long pods are updated while there is no plan.
@@ -51,6 +53,13 @@ const UPDATING: Duration = Duration::from_secs(30);
 /// Timeouts for the start of the controller, and for the drain.
 const MAX_START: Duration = Duration::from_mins(5);
 const MAX_DRAIN: Duration = Duration::from_mins(10);
+
+/// The size of a cluster.
+#[derive(Clone, Copy)]
+struct Size {
+    nodes: usize,
+    pods: usize,
+}
 
 fn main() -> ExitCode {
     let measured = tokio::runtime::Builder::new_multi_thread()
@@ -68,12 +77,15 @@ fn main() -> ExitCode {
 }
 
 async fn run() -> Result<()> {
-    let (mut controller, mut minutes, mut sizes) = (PathBuf::new(), 0, Vec::new());
+    let (mut controller, mut minutes, mut pods, mut sizes) = (PathBuf::new(), 0, None, Vec::new());
     let mut words = std::env::args().skip(1);
     while let Some(word) = words.next() {
         match word.as_str() {
             "--controller" => controller = words.next().context("--controller wants a file")?.into(),
             "--churn" => minutes = words.next().context("--churn wants minutes")?.parse()?,
+            "--pods" => {
+                pods = Some(words.next().and_then(|pods| pods.parse().ok()).context("--pods wants a number")?)
+            }
             // `cargo bench` adds this argument.
             "--bench" => {}
             nodes => sizes.push(nodes.parse().with_context(|| format!("{nodes} is no number of nodes"))?),
@@ -83,15 +95,23 @@ async fn run() -> Result<()> {
     if sizes.is_empty() {
         sizes = SIZES.to_vec();
     }
-    for nodes in sizes {
+    let sizes = sizes.iter().map(|&nodes| Size { nodes, pods: pods.unwrap_or(nodes * PODS_PER_NODE) });
+    for Size { nodes, pods } in sizes.clone() {
         ensure!(nodes > 2 * DRAINS.len() * DRAINED, "{nodes} nodes are too few");
-        measure(nodes, minutes, &controller).await.with_context(|| format!("with {nodes} nodes"))?;
+        let most = nodes * MAX_PODS_PER_NODE;
+        ensure!(
+            (nodes..=most).contains(&pods) && pods.is_multiple_of(REPLICAS),
+            "{pods} pods do not fit {nodes} nodes: choose a multiple of {REPLICAS} from {nodes} to {most}"
+        );
+    }
+    for size in sizes {
+        measure(size, minutes, &controller).await.with_context(|| format!("with {} nodes", size.nodes))?;
     }
     Ok(())
 }
 
-async fn measure(nodes: usize, churn_minutes: usize, program: &Path) -> Result<()> {
-    let pods = nodes * PODS_PER_NODE;
+async fn measure(size: Size, churn_minutes: usize, program: &Path) -> Result<()> {
+    let Size { nodes, pods } = size;
     let parts = [
         "--no-scheduler",
         "--no-kwok",
@@ -130,17 +150,21 @@ async fn measure(nodes: usize, churn_minutes: usize, program: &Path) -> Result<(
     let process = installation.controller.process()?;
     // It checks all budgets once after its start.
     process::until_idle(process).await?;
-    let before = Usage::of(process)?;
-    churn::update(&client, nodes, UPDATING).await?;
-    let after = Usage::of(process)?;
+    let server =
+        std::fs::read_to_string(installation.testbed.dir().join("pids/kube-apiserver.pid"))?.parse()?;
+    let (before, server_before) = (Usage::of(process)?, Usage::of(server)?);
+    churn::update(&client, size, UPDATING).await?;
+    let (after, server_after) = (Usage::of(process)?, Usage::of(server)?);
     println!(
         "  {:.1} % of a core with {} updates of pods a second and no plan; {:.0} MB of memory, at most {:.0} MB",
-        100.0 * after.cpu.saturating_sub(before.cpu).as_secs_f64() / UPDATING.as_secs_f64(),
+        after.percent_of_core(&before, UPDATING),
         churn::UPDATES_PER_SECOND,
         after.megabytes,
         after.peak
     );
-    churn::replace_and_update(&client, nodes, &others, churn_minutes, process).await?;
+    let server_cpu = server_after.percent_of_core(&server_before, UPDATING);
+    println!("    the API server needs {server_cpu:.0} % of a core and {:.0} MB", server_after.megabytes);
+    churn::replace_and_update(&client, size, &others, churn_minutes, process).await?;
 
     probe::start(installation.testbed.kubeconfig().to_owned());
     for (pool, startup) in DRAINS {

@@ -30,6 +30,11 @@ impl Usage {
             peak: megabytes(process, "VmHWM:")?,
         })
     }
+
+    /// Returns how much of a core the process has used in the time since an earlier reading.
+    pub fn percent_of_core(&self, earlier: &Self, time: Duration) -> f64 {
+        100.0 * self.cpu.saturating_sub(earlier.cpu).div_duration_f64(time)
+    }
 }
 
 /// Waits for a second in which the process needs less than 1 % of a core.
