@@ -23,6 +23,7 @@ use crate::runner::Case;
 
 pub fn cases() -> Vec<Case> {
     vec![
+        own!(159, overlaps_evictions_behind_a_slow_webhook),
         own!(160, drains_with_a_dead_webhook_on_evictions),
         own!(161, drains_with_a_slow_webhook_on_every_write),
         own!(162, drains_with_a_dead_webhook_on_every_write),
@@ -44,12 +45,21 @@ const SLOW_DRAIN_TIMEOUT: Duration = Duration::from_secs(210);
 
 /// Creates a full node and room for its pods elsewhere. Returns the node and the uids of the pods.
 async fn one_full_node(env: &CaseEnv, pods: usize) -> Result<([String; 1], BTreeSet<String>)> {
+    node_with_budget(env, pods, 1).await
+}
+
+/// The same, with a budget that allows several evictions at once.
+async fn node_with_budget(
+    env: &CaseEnv,
+    pods: usize,
+    allowed: i32,
+) -> Result<([String; 1], BTreeSet<String>)> {
     let nodes = env.nodes(["a"], 110).await?;
     let count = u32::try_from(pods)?;
-    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": allowed})).await?;
     env.namespace.deployment("web", count, &Template::new().sim("ready-after", "1s")).await?;
     let all = env.namespace.all_ready("web", pods).await?;
-    env.namespace.budget_allows("web", i32::try_from(pods)?, 1).await?;
+    env.namespace.budget_allows("web", i32::try_from(pods)?, allowed).await?;
     env.nodes(["spare"], 110).await?;
     Ok((nodes, all.iter().map(uid).collect()))
 }
@@ -60,6 +70,20 @@ async fn completes(env: &CaseEnv, plan: &PlanRun, pods: &BTreeSet<String>) -> Re
     let evicted: BTreeSet<String> = env.accepted()?.into_iter().collect();
     let lines: Vec<String> = env.evictions()?.iter().map(Request::line).collect();
     ensure!(evicted == *pods, "the pods were {pods:?}, the evictions {lines:#?}");
+    Ok(())
+}
+
+/// Evictions of one budget follow each other, but they must not wait for each other's webhook.
+async fn overlaps_evictions_behind_a_slow_webhook(env: CaseEnv) -> Result<()> {
+    let slow = Webhook::slow(&env.installation.testbed, Duration::from_secs(4)).await?;
+    slow.register_ignored(&env.installation.testbed, "slow", "pods/eviction", 10).await?;
+    let (nodes, pods) = node_with_budget(&env, 10, 10).await?;
+    let plan = env.plan("plan", over(&nodes, "10m", "Uncordon")).await?;
+    completes(&env, &plan, &pods).await?;
+    let evictions = env.evictions()?;
+    let first_answer = evictions.iter().map(|eviction| eviction.answered).min().context("no eviction")?;
+    let late = evictions.iter().filter(|eviction| eviction.received > first_answer).count();
+    ensure!(late == 0, "{late} of {} evictions were sent after the first answer", evictions.len());
     Ok(())
 }
 

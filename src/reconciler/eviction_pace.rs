@@ -16,9 +16,10 @@ const MOST: usize = 1000;
 const QUICK: Duration = Duration::from_millis(500);
 /// An answer that takes longer is slow. Until it comes, the eviction leaves its place to another one: a webhook may be dead.
 const SLOW: Duration = Duration::from_secs(2);
-/// How long an eviction without an answer holds back others of its budget. The API server writes each eviction into the
-/// status of the budget. If two write at the same time, one of them waits for half a second before it tries again.
-const BUDGET_PAUSE: Duration = Duration::from_millis(500);
+/// The pause between two evictions of a budget: for each eviction in progress, at least, and at most.
+const PAUSE_PER_EVICTION: Duration = Duration::from_millis(25);
+const MIN_PAUSE: Duration = Duration::from_millis(100);
+const MAX_PAUSE: Duration = Duration::from_millis(500);
 
 /// The limit of evictions without an answer.
 #[derive(Debug)]
@@ -47,10 +48,21 @@ impl EvictionPace {
     /// Returns until when an eviction that changes these budgets has to wait, if it has to. An answer may come earlier.
     pub fn wait_until(&self, budgets: &[BudgetKey], now: Duration) -> Option<Duration> {
         let shares_budget = |sent: &&SentEviction| sent.budgets.iter().any(|budget| budgets.contains(budget));
-        let same_budget = self.sent.values().filter(shares_budget).map(|sent| sent.at + BUDGET_PAUSE).max();
+        let last_of_budget = self.sent.values().filter(shares_budget).map(|sent| sent.at).max();
+        let same_budget = last_of_budget.map(|at| at + self.budget_pause());
         let leave_place = self.sent.values().map(|sent| sent.at + SLOW).filter(|at| *at > now);
         let no_place = if leave_place.clone().count() < self.limit { None } else { leave_place.min() };
         same_budget.filter(|at| *at > now).max(no_place)
+    }
+
+    /// Returns how long an eviction without an answer holds back others of its budget.
+    ///
+    /// The API server writes each eviction into the status of the budget. If two write at the same time, one of them waits for
+    /// half a second before it tries again. With few evictions in progress a write is short, and a late answer is usually due to a
+    /// webhook.
+    fn budget_pause(&self) -> Duration {
+        let in_progress = u32::try_from(self.sent.len()).unwrap_or(u32::MAX);
+        PAUSE_PER_EVICTION.saturating_mul(in_progress).clamp(MIN_PAUSE, MAX_PAUSE)
     }
 
     /// An eviction is sent.
@@ -86,6 +98,10 @@ mod tests {
 
     fn at(milliseconds: u64) -> Duration {
         Duration::from_millis(milliseconds)
+    }
+
+    fn budget(name: &str) -> Vec<BudgetKey> {
+        vec![BudgetKey { namespace: "shop".into(), name: name.into() }]
     }
 
     /// Sends as many evictions as possible.
@@ -155,14 +171,28 @@ mod tests {
 
     #[test]
     fn evictions_of_one_budget_follow_each_other() {
-        let budget = |name: &str| vec![BudgetKey { namespace: "shop".into(), name: name.into() }];
         let mut pace = EvictionPace::default();
         pace.sent("web-1".into(), budget("web"), at(0));
-        assert_eq!(pace.wait_until(&budget("web"), at(10)), Some(at(500)));
+        assert_eq!(pace.wait_until(&budget("web"), at(10)), Some(at(100)));
         assert_eq!(pace.wait_until(&budget("api"), at(10)), None);
         // A webhook may hold up the first one.
-        assert_eq!(pace.wait_until(&budget("web"), at(500)), None);
+        assert_eq!(pace.wait_until(&budget("web"), at(100)), None);
         pace.answered("web-1", false, at(20));
         assert_eq!(pace.wait_until(&budget("web"), at(20)), None);
+    }
+
+    #[test]
+    fn a_busy_server_gets_more_time_for_each_eviction_of_a_budget() {
+        for (in_progress, pause) in [(4, 100), (10, 250), (20, 500), (200, 500)] {
+            let mut pace = EvictionPace { limit: MOST, ..EvictionPace::default() };
+            for name in (0..in_progress).map(|number| format!("web-{number}")) {
+                pace.sent(name.as_str().into(), budget(&name), at(0));
+            }
+            assert_eq!(
+                pace.wait_until(&budget("web-0"), at(10)),
+                Some(at(pause)),
+                "{in_progress} in progress"
+            );
+        }
     }
 }
