@@ -714,7 +714,7 @@
   message: >-
     The API server is too busy for the eviction (429): “Too many requests, please try again later.”.
   remedy: >-
-    nothing to change: the controller tries again; if it lasts, check the load of the API server
+    nothing to change: drainplan tries again; if it lasts, check the load of the API server
   case: 137
   explain: otherwise
 

@@ -8,6 +8,11 @@ pub(super) fn listing(plural: &str, server: &str, error: kube::Error) -> anyhow:
         kube::Error::Api(status) if status.code == 401 => {
             format!("the API server {server} rejects the credentials; renew those of the kubeconfig")
         }
+        kube::Error::Api(status)
+            if status.is_forbidden() && status.message.contains(" in the namespace ") =>
+        {
+            format!("no permission to list {plural} in this namespace; ask for the permission")
+        }
         kube::Error::Api(status) if status.is_forbidden() => {
             format!("no permission to list {plural}; select a namespace with -n, or ask for the permission")
         }
@@ -38,6 +43,16 @@ mod tests {
     use kube::core::Status;
 
     use super::*;
+
+    #[test]
+    fn does_not_advise_a_namespace_if_one_is_selected() {
+        let message =
+            "User \"bob\" cannot list resource \"jobs\" in API group \"batch\" in the namespace \"shop\"";
+        let status =
+            Status { code: 403, message: message.into(), reason: "Forbidden".into(), ..Status::default() };
+        let error = listing("jobs", "https://10.0.0.1", kube::Error::Api(Box::new(status)));
+        assert_eq!(error.to_string(), "no permission to list jobs in this namespace; ask for the permission");
+    }
 
     #[test]
     fn quotes_the_response_once() {

@@ -13,8 +13,13 @@ fn refusal<'a>(case: &Case<'_, 'a>, kind: Kind) -> Option<&'a Refusal> {
     case.refusal.filter(|refusal| Kind::of(refusal) == kind)
 }
 
-/// The controller has no permission to evict the pod, or the server has just answered 403 and has not been asked why.
+/// A permission is missing.
 pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
+    read_forbidden(case).or_else(|| eviction_forbidden(case))
+}
+
+/// The controller has no permission to evict the pod, or the server has just answered 403 and has not been asked why.
+fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
     let (memory, pod) = (case.snapshot.memory, case.pod);
     if case.treatment != Treatment::Evict || pod.terminating() || memory.evictions.is_in_flight(&pod.uid) {
         return None;
@@ -43,10 +48,24 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
             Some(Explanation {
                 outlook: Outlook::MayClear,
                 message: format!("The server forbids the eviction (403): {}.", quote(&refusal.message)),
-                remedy: grant(refusal),
+                remedy: "grant the user in this message the verb create on pods/eviction (API group \"\")"
+                    .to_owned(),
             })
         }
     }
+}
+
+/// The pod has to be read right before its eviction, and the server forbids that.
+fn read_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
+    let message = &refusal(case, Kind::Forbidden)?.message;
+    message.contains("cannot get resource \"pods\"").then(|| Explanation {
+        outlook: Outlook::MayClear,
+        message: format!(
+            "The pod must be read before its eviction, but the server forbids that (403): {}.",
+            quote(message)
+        ),
+        remedy: "grant the user in this message the verb get on pods (API group \"\")".to_owned(),
+    })
 }
 
 /// A webhook or a policy denied the eviction.
@@ -93,9 +112,8 @@ pub fn api_throttled(case: &Case<'_, '_>) -> Option<Explanation> {
             refusal.code,
             quote(&refusal.message)
         ),
-        remedy:
-            "nothing to change: the controller tries again; if it lasts, check the load of the API server"
-                .to_owned(),
+        remedy: "nothing to change: drainplan tries again; if it lasts, check the load of the API server"
+            .to_owned(),
     })
 }
 
@@ -107,7 +125,7 @@ pub fn server_error(case: &Case<'_, '_>) -> Option<Explanation> {
         return Some(Explanation {
             outlook: Outlook::MayClear,
             message: format!("The server did not answer the eviction request: {quoted}."),
-            remedy: "nothing to change: the controller tries again; if it lasts, check the API server, its admission webhooks \
+            remedy: "nothing to change: drainplan tries again; if it lasts, check the API server, its admission webhooks \
                      and the network"
                 .to_owned(),
         });
@@ -116,16 +134,6 @@ pub fn server_error(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(Explanation {
         outlook: Outlook::MayClear,
         message: format!("The server refused the eviction ({}{reason}): {quoted}.", refusal.code),
-        remedy: match Kind::of(refusal) {
-            Kind::Forbidden => grant(refusal),
-            _ => "look for this error in the log of the API server".to_owned(),
-        },
+        remedy: "look for this error in the log of the API server".to_owned(),
     })
-}
-
-/// The remedy for a missing permission: usually that to evict, but the pod is read before it is evicted again.
-fn grant(refusal: &Refusal) -> String {
-    let verb = between(&refusal.message, " cannot ", " resource").unwrap_or("create");
-    let resource = between(&refusal.message, " resource \"", "\"").unwrap_or("pods/eviction");
-    format!("grant the user in this message the verb {verb} on {resource} (API group \"\")")
 }

@@ -102,13 +102,25 @@ fn a_denied_permission_is_the_reason() {
 }
 
 #[test]
+fn names_the_missing_permission_to_read_the_pod() {
+    let mut world = answered(403, "Forbidden", "User \"bob\" cannot get resource \"pods\"", &[]);
+    world.memory().permissions.record(None, Permission::Granted, NOW);
+    world.waits(
+        "web-0",
+        Reason::Forbidden,
+        Outlook::MayClear,
+        "The pod must be read before its eviction, but the server forbids that (403): “User \"bob\" cannot get resource \"pods\"”.",
+        "grant the user in this message the verb get on pods (API group \"\")",
+    );
+}
+
+#[test]
 fn a_granted_permission_rules_out_forbidden() {
-    let words = "User \"drainer\" cannot get resource \"pods\"";
+    let words = "User \"drainer\" cannot create resource \"pods/eviction\"";
     let mut world = answered(403, "Forbidden", words, &[]);
     world.memory().permissions.record(None, Permission::Granted, NOW);
     let wait = world.judge("web-0").wait.expect("it waits");
     assert_eq!((wait.reason, wait.outlook), (Reason::ServerError, Outlook::MayClear));
-    assert_eq!(wait.remedy, "grant the user in this message the verb get on pods (API group \"\")");
     world.goes("web-1");
 }
 
@@ -136,7 +148,7 @@ fn a_throttled_request_will_clear() {
         Reason::ApiThrottled,
         Outlook::WillClear,
         "The API server is too busy for the eviction (429): “Too many requests, please try again later.”.",
-        "nothing to change: the controller tries again; if it lasts, check the load of the API server",
+        "nothing to change: drainplan tries again; if it lasts, check the load of the API server",
     );
     let conflict = "Operation cannot be fulfilled on poddisruptionbudgets.policy \"web\": the object \
                     has been modified";
