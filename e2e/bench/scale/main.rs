@@ -84,7 +84,8 @@ async fn run() -> Result<()> {
             "--controller" => controller = words.next().context("--controller wants a file")?.into(),
             "--churn" => minutes = words.next().context("--churn wants minutes")?.parse()?,
             "--pods" => {
-                pods = Some(words.next().and_then(|pods| pods.parse().ok()).context("--pods wants a number")?)
+                let number = words.next().and_then(|pods| pods.parse().ok());
+                pods = Some(number.context("--pods wants a number")?);
             }
             // `cargo bench` adds this argument.
             "--bench" => {}
