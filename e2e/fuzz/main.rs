@@ -70,6 +70,8 @@ fn invariants_hold(steps: u64) -> bool {
         by_seeds("seeds", |seed, more| fuzz.run(if more { steps + steps / 5 } else { steps }, seed));
     fuzz.report();
     if let Some(failure) = &failure {
+        println!("\nseed {} violates {}", failure.seed, failure.violation);
+        println!("looking for a smaller scenario, which may take minutes");
         println!("{}", failure.explain());
     }
     failure.is_none()

@@ -132,6 +132,8 @@ impl Checker {
     }
 
     fn judge(&mut self, world: &World, facts: &[TraceEvent]) -> Verdict {
+        // A plan also allows deletions while nothing in the cluster changes.
+        self.deletions.follow(world);
         for fact in facts {
             if self.tracing {
                 self.trace.extend(describe(world.now(), fact));
@@ -161,7 +163,6 @@ impl Checker {
             self.pace.follow(world);
             self.deadlocks.follow(world, &mut self.seen);
             self.surges.follow(world)?;
-            self.deletions.follow(world);
         }
         Ok(())
     }
