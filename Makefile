@@ -12,6 +12,8 @@ DEBUG := $(or $(CARGO_TARGET_DIR),target)/debug
 TESTS := $(foreach test,$(basename $(notdir $(wildcard tests/*.rs))),--test $(test))
 BUILD := cargo build --locked --bins $(TESTS)
 FUZZ := cargo test --locked --test fuzz
+# Long runs are several times as fast with optimizations. They still notice overflows.
+LONG_FUZZ := $(FUZZ) --profile bench --config profile.bench.package.drainplan.overflow-checks=true
 PARITY := cargo test --locked --test parity
 # The parts of test-slow. `make evidence` runs the same ones, measurements first.
 SLOW := bench-budgets site-check monitoring-check testbed-check install-check demo-selfcheck fidelity fuzz-long fuzz-planted parity parity-errors e2e-slow
@@ -86,7 +88,7 @@ fuzz-quick: # Runs fuzz for 50,000 steps and outlooks for 500 clusters.
 	@$(STAGE) "fuzz: 50,000 steps, 500 clusters" env STEPS=50000 CLUSTERS=500 $(FUZZ)
 
 fuzz-long: # Runs fuzz for 1,000,000 steps and outlooks for 20,000 clusters.
-	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(FUZZ)
+	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ)
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
 	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" e2e/planted/run $(FUZZ) --features planted
