@@ -31,7 +31,8 @@ pub fn describe(before: &Buckets, after: &Buckets) -> String {
         let bucket = new.iter().find(|(_, count)| *count >= part * all);
         bucket.map_or(f64::NAN, |(most, _)| most * 1000.0)
     };
-    format!("at most {} ms (p50), {} ms (p99); there were {all}", most(0.5), most(0.99))
+    let quick = new.iter().rfind(|(most, _)| *most <= 0.005).map_or(0.0, |(_, count)| 100.0 * count / all);
+    format!("at most {} ms (p50), {} ms (p99); {quick:.1} % of {all} within 5 ms", most(0.5), most(0.99))
 }
 
 /// Describes the evictions since a time: their rate, their responses, and how soon they follow when a budget has room again.
