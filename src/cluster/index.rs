@@ -1,12 +1,14 @@
 //! The observed objects, found by name, by node, by budget and by owner.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::BTreeMap;
 use std::sync::{Arc, OnceLock};
+
+use foldhash::{HashMap, HashSet};
 
 use super::interner::Interner;
 use super::list_progress::ListProgress;
 use super::node_indexes::NodeIndexes;
-use super::pod_indexes::{PodsByBudget, PodsByNode, PodsByOwner, remove};
+use super::pod_indexes::{PodsByBudget, PodsByNode, PodsByOwner, remove, sorted};
 use super::revisions::Revisions;
 use super::surge_index::SurgeIndex;
 use super::{
@@ -313,20 +315,20 @@ impl Cluster {
     }
     /// Returns the nodes with an annotation, a label or a taint of drainplan, by name.
     pub fn marked_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
-        self.node_indexes.marked.iter().filter_map(|name| self.node(name))
+        self.node_indexes.marked.values()
     }
     /// Returns the nodes that are not Ready or under pressure, by name.
     pub fn unhealthy_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
-        self.node_indexes.unhealthy.iter().filter_map(|name| self.node(name))
+        self.node_indexes.unhealthy.values()
     }
     /// Whether a node is a control-plane node.
     #[must_use]
     pub fn is_control_plane(&self, node: &str) -> bool {
-        self.node_indexes.control_plane.contains(node)
+        self.node_indexes.control_plane.contains_key(node)
     }
     /// Returns the control-plane nodes, by name.
     pub fn control_plane_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
-        self.node_indexes.control_plane.iter().filter_map(|name| self.node(name))
+        self.node_indexes.control_plane.values()
     }
     /// Whether a node that is not found here does not exist.
     #[must_use]
@@ -470,12 +472,4 @@ impl Cluster {
     pub fn scale(&self, owner_uid: &str) -> Option<&Scale> {
         self.scales.get(owner_uid)
     }
-}
-
-/// Returns the values of one entry of an index, by key.
-fn sorted<'a, K, V>(
-    index: &'a HashMap<Text, BTreeMap<K, V>>,
-    entry: &str,
-) -> impl Iterator<Item = &'a V> + use<'a, K, V> {
-    index.get(entry).into_iter().flat_map(BTreeMap::values)
 }

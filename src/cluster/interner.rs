@@ -1,7 +1,8 @@
 //! Shares equal strings, labels, owner references and placements between objects.
 
-use std::collections::HashSet;
 use std::sync::Arc;
+
+use foldhash::HashSet;
 
 use super::{Labels, OwnerRef, Placement, Text};
 
@@ -23,7 +24,7 @@ struct Pool<T> {
 
 impl<T> Default for Pool<T> {
     fn default() -> Self {
-        Self { values: HashSet::new(), sweep_at: 1024 }
+        Self { values: HashSet::default(), sweep_at: 1024 }
     }
 }
 

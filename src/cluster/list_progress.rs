@@ -1,6 +1,8 @@
 //! Which kinds have been listed, and what is known about the lists in progress.
 
-use std::collections::{BTreeMap, BTreeSet, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
+
+use foldhash::HashSet;
 
 use super::{ObjectKind, PodKey, Text};
 

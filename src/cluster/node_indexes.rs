@@ -1,6 +1,7 @@
 //! Indexes that find some nodes without looking at all nodes.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::{Node, Text};
 use crate::api::names;
@@ -8,25 +9,28 @@ use crate::api::names;
 /// The label of control-plane nodes.
 const CONTROL_PLANE: &str = "node-role.kubernetes.io/control-plane";
 
-/// The names of the nodes that every decision has to look at.
+/// Nodes by name.
+type Nodes = BTreeMap<Text, Arc<Node>>;
+
+/// The nodes that every decision has to look at.
 #[derive(Debug, Default, Clone)]
 pub(super) struct NodeIndexes {
     /// Nodes with an annotation, a label, a taint or a condition of drainplan.
-    pub(super) marked: BTreeSet<Text>,
-    pub(super) unhealthy: BTreeSet<Text>,
-    pub(super) control_plane: BTreeSet<Text>,
+    pub(super) marked: Nodes,
+    pub(super) unhealthy: Nodes,
+    pub(super) control_plane: Nodes,
 }
 
 impl NodeIndexes {
     /// Takes in the new state of a node.
-    pub(super) fn update(&mut self, node: &Node) {
+    pub(super) fn update(&mut self, node: &Arc<Node>) {
         let is_marked = !node.annotations.is_empty()
             || node.labels.get(names::STATE).is_some()
             || node.taints.iter().any(|taint| &*taint.key == names::PENDING_TAINT)
             || node.maintenance.values().any(|is_ours| *is_ours);
-        set(&mut self.marked, &node.name, is_marked);
-        set(&mut self.unhealthy, &node.name, node.is_unhealthy());
-        set(&mut self.control_plane, &node.name, node.labels.get(CONTROL_PLANE).is_some());
+        set(&mut self.marked, node, is_marked);
+        set(&mut self.unhealthy, node, node.is_unhealthy());
+        set(&mut self.control_plane, node, node.labels.get(CONTROL_PLANE).is_some());
     }
 
     /// Removes a node.
@@ -37,10 +41,10 @@ impl NodeIndexes {
     }
 }
 
-fn set(nodes: &mut BTreeSet<Text>, name: &Text, is_in: bool) {
-    if !is_in {
-        nodes.remove(name);
-    } else if !nodes.contains(name) {
-        nodes.insert(name.clone());
+fn set(nodes: &mut Nodes, node: &Arc<Node>, is_in: bool) {
+    if is_in {
+        nodes.insert(node.name.clone(), Arc::clone(node));
+    } else {
+        nodes.remove(&node.name);
     }
 }

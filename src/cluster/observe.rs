@@ -1,6 +1,6 @@
 //! Applies watch events, and objects from files, to a [`Cluster`].
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use super::{BadObject, BudgetKey, Cluster, Node, Object, ObjectKind, PodKey, Text, WireObject};
 

@@ -1,7 +1,9 @@
 //! Indexes that find the pods of a node, an owner or a budget without looking at all pods.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
+
+use foldhash::HashMap;
 
 use super::labels::LabelPairs;
 use super::{BudgetKey, Labels, Pdb, Pod, PodKey, SameAs, Text, Workload};
@@ -20,7 +22,7 @@ impl PodsByNode {
 
     /// Returns the pods of a node, by namespace and name.
     pub(super) fn pods_on(&self, node: &str) -> impl Iterator<Item = &Arc<Pod>> {
-        self.0.get(node).into_iter().flat_map(BTreeMap::values)
+        sorted(&self.0, node)
     }
 
     /// Returns how many pods a node has.
@@ -96,6 +98,14 @@ fn replace_pod(
     if let (Some(new), Some(entry)) = (new, new_entry) {
         index.entry(entry.clone()).or_default().insert(new.key(), Arc::clone(new));
     }
+}
+
+/// Returns the values of one entry of an index, by key.
+pub(super) fn sorted<'a, K, V>(
+    index: &'a HashMap<Text, BTreeMap<K, V>>,
+    entry: &str,
+) -> impl Iterator<Item = &'a V> + use<'a, K, V> {
+    index.get(entry).into_iter().flat_map(BTreeMap::values)
 }
 
 /// Removes a value from an index, and its entry when no value is left in it.

@@ -1,6 +1,6 @@
 //! Counts changes, so that what was found out about a namespace can be reused until something in it changes.
 
-use std::collections::HashMap;
+use foldhash::HashMap;
 
 use super::Text;
 

@@ -1,6 +1,8 @@
 //! Volumes and the nodes that they are attached to.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
+
+use foldhash::HashMap;
 
 use super::{NodeTerm, PodKey, Text};
 

@@ -3,11 +3,12 @@
 //! The main loop, the planner and the requests are those of the controller. Only the plan is in this process instead of the API
 //! server, and its claims on nodes expire when this process no longer renews them.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::BTreeSet;
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::process::Stdio;
 use std::time::Duration;
 
+use foldhash::HashSet;
 use kube::core::DeserializeGuard;
 use kube::runtime::watcher::Event;
 use kube::{Api, Client, Resource};

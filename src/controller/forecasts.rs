@@ -1,8 +1,8 @@
 //! Says when the plans will be done. The simulation runs beside the main loop, on a copy of the cluster.
 
-use std::collections::HashMap;
 use std::time::Duration;
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 use tokio::sync::oneshot;
@@ -89,7 +89,7 @@ fn is_interesting(plan: &DrainPlan) -> bool {
 
 fn simulate(mut question: Question) -> (Courses, Duration) {
     let started = Instant::now();
-    let mut courses = Courses::new();
+    let mut courses = Courses::default();
     let names = question.plans.iter().filter(|plan| is_interesting(plan));
     let names: Vec<(String, String)> =
         names.filter_map(|plan| Some((plan.uid()?, plan.name_any()))).collect();

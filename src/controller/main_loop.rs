@@ -3,10 +3,10 @@
 //! One task owns the reconciler. So nothing is locked, and each decision is based on one consistent state. Requests run in
 //! tasks of their own.
 
-use std::collections::HashSet;
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::time::Duration;
 
+use foldhash::HashSet;
 use jiff::Timestamp;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
@@ -79,7 +79,7 @@ impl MainLoop {
             in_progress: JoinSet::new(),
             publisher,
             event_cooldown: EventCooldown::default(),
-            reported: HashSet::new(),
+            reported: HashSet::default(),
             budget_review: None,
             metrics,
             health,

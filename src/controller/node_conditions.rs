@@ -4,10 +4,11 @@
 //! They follow from the claim, the label and the taint of a node, which decisions set. No decision reads them, so nothing
 //! depends on the permission to write them.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 use serde_json::{Value, json};
 use tokio::task::JoinSet;
@@ -139,7 +140,6 @@ fn is_drained(node: &Node, plan: &DrainPlan) -> Option<bool> {
 
 /// Returns the entries of a strategic merge patch. Conditions of others stay as they are.
 fn changes(node: &Node, plan: &str, wanted: &Conditions, now: Timestamp) -> Vec<Value> {
-    let now = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
     let added = wanted.iter().filter(|name| !node.maintenance.contains_key(**name)).map(|name| {
         let message = match *name {
             PLANNED => format!("DrainPlan {plan} will drain this node for maintenance"),
@@ -147,6 +147,7 @@ fn changes(node: &Node, plan: &str, wanted: &Conditions, now: Timestamp) -> Vec<
             DRAINED => format!("DrainPlan {plan} has drained this node"),
             _ => format!("DrainPlan {plan} waits for the maintenance of this node"),
         };
+        let now = now.strftime("%Y-%m-%dT%H:%M:%SZ").to_string();
         json!({"type": name, "status": "True", "reason": names::CONDITION_REASON, "message": message,
             "lastHeartbeatTime": now, "lastTransitionTime": now})
     });

@@ -1,8 +1,8 @@
 //! The Kubernetes Events of plans: which object each one is about, and how often teams get one.
 
-use std::collections::HashMap;
 use std::time::Duration;
 
+use foldhash::HashMap;
 use k8s_openapi::api::core::v1::ObjectReference;
 use kube::{Resource as _, ResourceExt as _};
 use tokio::time::Instant;

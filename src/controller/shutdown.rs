@@ -1,9 +1,9 @@
 //! The shutdown of the process: its signals, and the tasks that have to run until then.
 
-use std::collections::HashMap;
 use std::io;
 
 use anyhow::anyhow;
+use foldhash::HashMap;
 use tokio::signal::unix::{SignalKind, signal};
 use tokio::task::{self, JoinSet};
 use tokio_util::sync::CancellationToken;

@@ -1,9 +1,9 @@
 //! What earlier decisions have found out about pods and budgets.
 
-use std::collections::HashMap;
 use std::hash::Hash;
 use std::sync::Arc;
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 
 use super::judgement::Judgement;
@@ -66,7 +66,7 @@ pub struct Present {
 
 impl<K, T> Default for Entries<K, T> {
     fn default() -> Self {
-        Self(HashMap::new())
+        Self(HashMap::default())
     }
 }
 

@@ -1,10 +1,11 @@
 //! Explains the pods and budgets of a cluster at one instant.
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::{Arc, OnceLock};
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 
 use super::cache::{Cache, Present, Revision, Validity};

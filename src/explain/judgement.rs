@@ -85,6 +85,7 @@ pub struct Judgement {
 }
 
 /// The result of a rule that matches a pod.
+#[derive(Clone)]
 pub struct Explanation {
     pub outlook: Outlook,
     pub message: String,

@@ -1,8 +1,9 @@
 //! How long the pods of a workload take to start and to stop.
 
 use std::cell::RefCell;
-use std::collections::HashMap;
 use std::time::Duration;
+
+use foldhash::HashMap;
 
 use super::question::Assumptions;
 use crate::cluster::{Cluster, Pod, Text};

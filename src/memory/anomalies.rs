@@ -2,8 +2,7 @@
 //!
 //! A healthy cluster leaves such a state within moments. One that lasts is reported.
 
-use std::collections::HashMap;
-
+use foldhash::HashMap;
 use jiff::Timestamp;
 
 use crate::cluster::{BudgetKey, Text};

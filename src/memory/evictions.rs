@@ -1,8 +1,8 @@
 //! Evictions that the controller has sent, and refusals that it has received.
 
-use std::collections::{HashMap, HashSet};
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 
+use foldhash::{HashMap, HashSet};
 use jiff::{SignedDuration, Timestamp};
 
 use crate::cluster::{BudgetKey, Pdb, PodKey, Text};
@@ -213,7 +213,7 @@ impl Evictions {
         let in_flight = in_flight.map(|eviction| (&eviction.pod.namespace, hasher.hash_one(eviction)));
         let deleted = self.deleted.iter();
         let deleted = deleted.filter_map(|(uid, at)| Some((self.sent.get(uid)?, hasher.hash_one((uid, at)))));
-        let mut namespaces = HashMap::new();
+        let mut namespaces = HashMap::default();
         for (namespace, hash) in in_flight.chain(deleted) {
             let sum: &mut Option<u64> = namespaces.entry(namespace).or_insert(Some(0));
             // The order does not matter.

@@ -1,8 +1,8 @@
 //! What simulations have found out about the plans, and what they learn from.
 
-use std::collections::HashMap;
 use std::time::Duration;
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 
 use crate::cluster::Text;

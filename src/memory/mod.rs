@@ -14,8 +14,7 @@ pub use expectations::{ExpectedCourse, Terminations};
 pub use permissions::{Permission, Permissions, Right};
 pub use watch_gaps::WatchGaps;
 
-use std::collections::HashMap;
-
+use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::cluster::{Cluster, News, Text};

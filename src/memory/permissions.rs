@@ -1,7 +1,8 @@
 //! The permission to evict pods, as the API server reports it.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
+use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::cluster::Text;

@@ -1,7 +1,8 @@
 //! What the next decision can reuse.
 
-use std::collections::HashMap;
 use std::sync::Arc;
+
+use foldhash::HashMap;
 
 use super::nodes::known_pods::KnownPods;
 use super::nodes::long_preflight::LongPreflight;

@@ -1,8 +1,9 @@
 //! What all plans share in one decision.
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
+use std::collections::{BTreeMap, BTreeSet};
 
+use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::input::Settings;

@@ -26,7 +26,8 @@ pub struct PlanDraft<'a> {
     pub written: Arc<PlanState>,
     /// The same, changed by this decision.
     pub state: PlanState,
-    pub preconditions: EvictionPreconditions,
+    /// The uids of pods that are not evicted before the next status is written.
+    pub pods_awaiting_status: BTreeSet<Text>,
     pub window: WindowState,
     pub selection: Arc<Selection>,
     /// The selected nodes that are pending or listed in the status.
@@ -50,15 +51,6 @@ pub struct PlanDraft<'a> {
     /// Why the plan ends early. It still waits for nodes in maintenance.
     pub ending: Option<String>,
     pub preflight: Preflight,
-}
-
-/// What the status must say before a pod is evicted. Some evictions wait until it is written.
-#[derive(Default)]
-pub struct EvictionPreconditions {
-    /// The uids of owners that the status already lists.
-    pub listed_owners: BTreeSet<Text>,
-    /// The uids of pods that are not evicted before the next status is written.
-    pub pods_awaiting_status: BTreeSet<Text>,
 }
 
 /// A node to empty.
@@ -142,10 +134,7 @@ impl<'a> PlanDraft<'a> {
         Self {
             plan,
             policy: plan.spec.pod_policy(),
-            preconditions: EvictionPreconditions {
-                listed_owners: state.moved.keys().cloned().collect(),
-                pods_awaiting_status: BTreeSet::new(),
-            },
+            pods_awaiting_status: BTreeSet::new(),
             written: Arc::clone(state),
             state: PlanState::clone(state),
             window: WindowState::default(),

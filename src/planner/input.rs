@@ -1,8 +1,8 @@
 //! The input of a decision, besides the cluster.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 
+use foldhash::HashSet;
 use jiff::SignedDuration;
 use kube::core::ObjectMeta;
 
@@ -99,7 +99,7 @@ impl Default for Settings {
             new_pod_delay: seconds(30),
             own_pod: None,
             is_command: false,
-            ended_commands: HashSet::new(),
+            ended_commands: HashSet::default(),
         }
     }
 }

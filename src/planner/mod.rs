@@ -36,9 +36,10 @@ pub use state::selection::selects;
 pub use windows::calendar::{Calendar, Open};
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
@@ -80,12 +81,12 @@ pub fn decide(
         preflights: std::mem::take(&mut cache.preflights),
         settings,
         now,
-        claimed: HashMap::new(),
+        claimed: HashMap::default(),
         holders: BTreeMap::new(),
-        without_deadline: HashSet::new(),
-        cordoned: HashSet::new(),
-        drained: HashMap::new(),
-        spent: HashMap::new(),
+        without_deadline: HashSet::default(),
+        cordoned: HashSet::default(),
+        drained: HashMap::default(),
+        spent: HashMap::default(),
         surging: surge::in_progress(&known),
         wake_at: memory.evictions.next_expiry(),
     };

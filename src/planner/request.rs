@@ -1,8 +1,8 @@
 //! Requests to the API server.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 
+use foldhash::HashSet;
 use jiff::Timestamp;
 use kube::core::ObjectMeta;
 

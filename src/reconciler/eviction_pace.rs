@@ -3,8 +3,9 @@
 //! Each eviction is three writes for the server, and perhaps a call of a webhook. Hundreds at once keep a small server busy
 //! for so long that it gives up on some of them.
 
-use std::collections::HashMap;
 use std::time::Duration;
+
+use foldhash::HashMap;
 
 use crate::cluster::{BudgetKey, Text};
 
@@ -40,7 +41,7 @@ struct SentEviction {
 
 impl Default for EvictionPace {
     fn default() -> Self {
-        Self { limit: FIRST, sent: HashMap::new(), reduced: None }
+        Self { limit: FIRST, sent: HashMap::default(), reduced: None }
     }
 }
 

@@ -1,8 +1,8 @@
 //! What simulations learn from, and what they have found out.
 
-use std::collections::HashMap;
 use std::time::Duration;
 
+use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::cluster::{Cluster, ObjectEvent, ObjectKind, PodKey, Text};
@@ -49,7 +49,7 @@ mod tests {
     fn reports_only_ends_that_differ_much() {
         let at = |second| Timestamp::from_second(second).unwrap();
         let course = |end| {
-            HashMap::from([(
+            HashMap::from_iter([(
                 "p".to_owned(),
                 ExpectedCourse { ends_at: Some(at(end)), ..ExpectedCourse::default() },
             )])

@@ -26,10 +26,10 @@ pub use plans::{ObservedPlan, PlanChange, PlanStore};
 pub use random::Random;
 pub use refusals::{causes, message};
 
-use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 use kube::core::{ObjectMeta, Status};
 
@@ -112,8 +112,8 @@ impl Reconciler {
             eviction_pace: EvictionPace::default(),
             scale_reads: ScaleReads::default(),
             status_writes: StatusWrites::default(),
-            claims: HashMap::new(),
-            owners_of_evictions: HashMap::new(),
+            claims: HashMap::default(),
+            owners_of_evictions: HashMap::default(),
         }
     }
 

@@ -1,9 +1,9 @@
 //! The outcomes of requests to the API server.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
 
+use foldhash::HashSet;
 use jiff::Timestamp;
 use kube::core::Status;
 

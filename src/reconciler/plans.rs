@@ -1,8 +1,8 @@
 //! The plans as last observed or written, and which object is the newer one.
 
-use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use foldhash::{HashMap, HashSet};
 use kube::ResourceExt as _;
 use kube::core::ObjectMeta;
 
@@ -220,7 +220,7 @@ impl PlanStore {
         Plans {
             readable: self.readable.values().cloned().collect(),
             unreadable: self.unreadable.values().cloned().collect(),
-            just_reported: HashSet::new(),
+            just_reported: HashSet::default(),
         }
     }
 }

@@ -1,7 +1,8 @@
 //! When the scales of owners are read again.
 
-use std::collections::HashMap;
 use std::time::Duration;
+
+use foldhash::HashMap;
 
 use crate::cluster::Text;
 

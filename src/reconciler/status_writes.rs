@@ -1,7 +1,8 @@
 //! The writes of statuses: how often, and what the ones in progress say.
 
-use std::collections::{HashMap, HashSet};
 use std::time::Duration;
+
+use foldhash::{HashMap, HashSet};
 
 use crate::api::DrainPlanStatus;
 use crate::planner::StatusChange;

@@ -1,7 +1,8 @@
 //! Retries: each task is in progress at most once, and waits longer after each failure.
 
-use std::collections::HashMap;
 use std::time::Duration;
+
+use foldhash::HashMap;
 
 use super::Random;
 use crate::cluster::Text;

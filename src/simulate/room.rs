@@ -1,7 +1,9 @@
 //! The room on the nodes: what their pods request together, and which node has the most left.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use foldhash::HashMap;
 
 use crate::cluster::{Node, Placement, Pod, Resources, Text};
 

@@ -1,8 +1,9 @@
 //! The scheduler. It knows cordons, taints, requests, node affinity, pod affinity, topology spread and the nodes of volumes,
 //! and acts with a delay.
 
-use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
+
+use foldhash::{HashMap, HashSet};
 
 use super::state::{Event, WorldState};
 use crate::cluster::{Node, Placement, Pod, PodKey, PodTerm, Text};
@@ -26,7 +27,7 @@ pub(super) fn schedule(world: &mut WorldState) {
     let mut waiting: Vec<Arc<Pod>> = unbound.filter(|pod| !pod.terminating()).cloned().collect();
     waiting.sort_by_key(|pod| (pod.created, pod.key()));
     // The pods of a template share their placement: if one finds no node, neither does the next.
-    let mut hopeless: HashSet<*const Placement> = HashSet::new();
+    let mut hopeless: HashSet<*const Placement> = HashSet::default();
     for pod in waiting {
         let shared = pod.placement.as_ref().filter(|_| pod.claims.is_empty()).map(Arc::as_ptr);
         let known = shared.is_some_and(|placement| hopeless.contains(&placement));
@@ -95,7 +96,7 @@ impl<'p> Neighbours<'p> {
         };
         let spread = |placement: &Placement| {
             let count = |spread: &crate::cluster::Spread| {
-                let mut sizes = HashMap::new();
+                let mut sizes = HashMap::default();
                 // A cordoned node counts as a part, too, although no pod can be added there (`nodeTaintsPolicy: Ignore`).
                 for node in cluster.nodes().filter(|node| placement.selects(node)) {
                     if let Some(part) = node.labels.get(&spread.topology_key) {
@@ -145,7 +146,7 @@ fn parts<'a>(
     pods: impl Iterator<Item = &'a Arc<Pod>>,
     topology_key: &str,
 ) -> HashMap<Text, usize> {
-    let mut sizes = HashMap::new();
+    let mut sizes = HashMap::default();
     for pod in pods.filter(|pod| !pod.finished()) {
         let node = pod.node.as_ref().or_else(|| world.assumed.get(&pod.uid));
         let node = node.and_then(|name| world.store.cluster().node(name));

@@ -1,9 +1,10 @@
 //! Reads manifests without a cluster: the pods that their workloads will have are made from the templates.
 
-use std::collections::{BTreeMap, HashMap, HashSet};
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
+use foldhash::{HashMap, HashSet};
 use serde_json::{Value, json};
 
 use crate::cli::source;

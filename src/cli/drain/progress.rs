@@ -1,8 +1,9 @@
 //! What `drain` prints while it works: nodes, evictions, and why pods wait.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::time::Duration;
 
+use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook};
@@ -26,7 +27,7 @@ pub struct Progress {
 
 impl Progress {
     pub fn new(width: usize) -> Self {
-        Self { width, status: DrainPlanStatus::default(), shown: HashMap::new(), is_silent: false }
+        Self { width, status: DrainPlanStatus::default(), shown: HashMap::default(), is_silent: false }
     }
 
     /// Returns the lines about a change.

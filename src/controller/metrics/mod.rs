@@ -11,12 +11,12 @@ mod tests;
 pub use labels::{EventResult, EvictionCause, PLAN_KIND, WriteResult, watched_kinds};
 
 use std::borrow::Cow;
-use std::collections::HashMap;
 use std::fmt;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
+use foldhash::HashMap;
 use http::Method;
 use prometheus_client::encoding::text;
 use prometheus_client::metrics::counter::Counter;

@@ -3,12 +3,13 @@
 //! They are computed at each scrape, because the age of a wait grows without any event. A decision only stores shared
 //! pointers to the plans here.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::BTreeMap;
 use std::fmt;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 use prometheus_client::collector::Collector;

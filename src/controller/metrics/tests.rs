@@ -59,7 +59,7 @@ fn leader_with(plans: &[Arc<DrainPlan>]) -> Metrics {
 }
 
 fn show(metrics: &Metrics, plans: &[Arc<DrainPlan>]) {
-    metrics.set_plans(plans.to_vec(), &HashMap::new());
+    metrics.set_plans(plans.to_vec(), &HashMap::default());
 }
 
 const EXHAUSTED: (Reason, Outlook) = (Reason::BudgetExhausted, Outlook::WillClear);
@@ -102,7 +102,7 @@ fn a_deleted_plan_loses_its_series() {
     let plans = ["a", "b"].map(|name| running(name, &[(name, "BudgetExhausted", ago(60))]));
     let metrics = Metrics::new();
     metrics.set_leader(true);
-    metrics.set_plans(plans.to_vec(), &HashMap::from([("uid-a", &first), ("uid-b", &second)]));
+    metrics.set_plans(plans.to_vec(), &HashMap::from_iter([("uid-a", &first), ("uid-b", &second)]));
     let text = metrics.encode().unwrap();
     assert_eq!(sample(&text, "drainplan_nodes{plan=\"a\",phase=\"Pending\"}"), Some(2.0));
     let waiting = |plan: &str| {
@@ -113,13 +113,13 @@ fn a_deleted_plan_loses_its_series() {
     assert_eq!(sample(&text, &waiting("b")), Some(7.0));
     assert_eq!(series(&text, "drainplan_nodes").len(), 2 * 6);
 
-    metrics.set_plans(plans[1..].to_vec(), &HashMap::new());
+    metrics.set_plans(plans[1..].to_vec(), &HashMap::default());
     let text = metrics.encode().unwrap();
     assert!(!text.contains("plan=\"a\"") && !text.contains("of-a"), "{text}");
     assert_eq!(series(&text, "drainplan_nodes").len(), 6);
     assert_eq!(sample(&text, &waiting("b")), Some(7.0), "without new numbers the old ones stay");
 
-    metrics.set_plans(plans[1..].to_vec(), &HashMap::from([("uid-b", &Waits::new())]));
+    metrics.set_plans(plans[1..].to_vec(), &HashMap::from_iter([("uid-b", &Waits::new())]));
     assert_eq!(series(&metrics.encode().unwrap(), "drainplan_pods_waiting"), BTreeSet::new());
 }
 

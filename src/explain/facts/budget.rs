@@ -1,5 +1,6 @@
 //! A budget in detail: its unhealthy pods, the owners behind them, and whether time helps.
 
+use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -8,8 +9,9 @@ use jiff::Timestamp;
 use super::owners::{self, Owner, Shortage, Surplus};
 use super::unready::Unready;
 use super::{deletions, stateful_sets};
-use crate::budget::{self, BudgetState, Numbers};
+use crate::budget::{self, BudgetState, Cause, Numbers};
 use crate::cluster::{Cluster, OwnerRef, Pdb, Pod, Scale, Text};
+use crate::explain::judgement::Explanation;
 use crate::explain::snapshot::Snapshot;
 use crate::memory::Anomaly;
 
@@ -33,6 +35,8 @@ pub struct BudgetDetails<'a> {
     pub surplus: Vec<Surplus>,
     /// How many pods need more than time to be healthy, for any reason.
     need_help: usize,
+    /// What the last pod that found the budget exhausted was told, for which cause, and when time alone changes that.
+    pub exhausted: RefCell<Option<(Cause, Explanation, Option<Timestamp>)>>,
 }
 
 /// An owner that creates no pod, though some are missing.
@@ -67,8 +71,19 @@ impl<'a> BudgetDetails<'a> {
         let terminating = unhealthy.terminating.iter().copied().filter(|pod| is_of_stateful_set(pod));
         let stuck = terminating.filter(|pod| deletions::delay(snapshot, pod).is_some()).collect();
         let surplus = surplus(cluster, budget);
-        let mut budget =
-            Self { budget, state, unhealthy, owners, unowned, stale, short, stuck, surplus, need_help: 0 };
+        let mut budget = Self {
+            budget,
+            state,
+            unhealthy,
+            owners,
+            unowned,
+            stale,
+            short,
+            stuck,
+            surplus,
+            need_help: 0,
+            exhausted: RefCell::default(),
+        };
         budget.need_help = budget.count_in_need_of_help(snapshot);
         budget
     }

@@ -51,16 +51,31 @@ pub fn budget_unhealthy(case: &Case<'_, '_>) -> Option<Explanation> {
 /// The budget allows no eviction now, and recovers with time.
 pub fn budget_exhausted(case: &Case<'_, '_>) -> Option<Explanation> {
     let details = case.budget_by_numbers()?;
+    let (cause, clock) = (case.verdict.cause, case.snapshot.clock);
+    // Most waiting pods have this reason, so its sentences are written once for all pods of the budget.
+    let mut known = details.exhausted.borrow_mut();
+    known.take_if(|(known_cause, ..)| *known_cause != cause);
+    let (_, explanation, until) = known.get_or_insert_with(|| {
+        let (explanation, until) = clock.watch(|| exhausted(case, details));
+        (cause, explanation, until)
+    });
+    clock.changes_at(*until);
+    Some(explanation.clone())
+}
+
+/// Explains an exhausted budget. Of the pod, only the cause in its verdict may matter.
+fn exhausted(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Explanation {
     let message = budget_numbers::sentence(case, details) + &being_replaced(case, details);
     if !details.stuck.is_empty() && !details.recovers() {
         let remedy = deletions::remedy(&case.snapshot, &details.stuck);
-        return Some(Explanation { outlook: Outlook::MayClear, message, remedy });
+        return Explanation { outlook: Outlook::MayClear, message, remedy };
     }
     let unsure = perhaps_not_replaced(case.snapshot.cluster, details, &message)
         .or_else(|| scale_unread(details, &message));
-    unsure.or_else(|| {
-        let remedy = wait(case, details);
-        Some(Explanation { outlook: Outlook::WillClear, message, remedy })
+    unsure.unwrap_or_else(|| Explanation {
+        outlook: Outlook::WillClear,
+        message,
+        remedy: wait(case, details),
     })
 }
 

@@ -1,8 +1,8 @@
 //! Chooses the pods to evict now, from the draining nodes of all plans.
 
 use std::cmp::Reverse;
-use std::collections::HashSet;
 
+use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
 use super::controller_pod::{self, Step, is_own};
@@ -32,7 +32,7 @@ struct NodeInOrder {
 pub fn evict_pods(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
     let turns = turns(ctx, drafts);
     // Owners of pods without a budget, if these pods are evicted one at a time.
-    let mut moving = HashSet::new();
+    let mut moving = HashSet::default();
     for turn in &turns {
         let Some(draft) = drafts.get_mut(turn.plan) else { continue };
         let evictions = choose(ctx, draft, turn, &mut moving);

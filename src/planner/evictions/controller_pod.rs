@@ -4,9 +4,9 @@
 //! lease to a replica that is Ready. It waits for a replica that is starting. If a new pod would find no node, the pod stays:
 //! otherwise nobody would be there to uncordon the nodes.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 
+use foldhash::HashSet;
 use jiff::Timestamp;
 
 use crate::api::Outlook;
@@ -54,7 +54,7 @@ fn standby<'a>(ctx: &Context<'a>, own: &Pod, leaving: &HashSet<Text>) -> Option<
 /// Returns replicas that are starting or being replaced, and how long to wait for each.
 pub fn starting_replicas<'a>(ctx: &Context<'a>, own: &Pod) -> Vec<(&'a Pod, Timestamp)> {
     let handed_over = ctx.memory.evictions.was_handed_over(&own.uid);
-    if handed_over || standby(ctx, own, &HashSet::new()).is_some() {
+    if handed_over || standby(ctx, own, &HashSet::default()).is_some() {
         return Vec::new();
     }
     let until = |pod: &Pod| match pod.deletion {
@@ -72,7 +72,7 @@ pub fn starting_replicas<'a>(ctx: &Context<'a>, own: &Pod) -> Vec<(&'a Pod, Time
 pub fn is_indispensable(ctx: &Context<'_>, own: &Pod) -> Option<Outlook> {
     // A replica that did not take over the lease once would not do it the next time.
     let tried = ctx.memory.evictions.was_handed_over(&own.uid);
-    if !tried && standby(ctx, own, &HashSet::new()).is_some() {
+    if !tried && standby(ctx, own, &HashSet::default()).is_some() {
         return None;
     }
     let admits = |node: &&Arc<Node>| {

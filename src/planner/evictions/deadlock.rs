@@ -3,8 +3,7 @@
 //! A replacement finds no node, because the nodes that it fits are cordoned for plans. So its budget allows no eviction, and the pods
 //! of this budget on the same nodes wait for the replacement. Only an uncordoned node ends that.
 
-use std::collections::HashSet;
-
+use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
@@ -84,7 +83,7 @@ fn stuck_nodes(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<StuckNode> {
 /// Whether no pod is terminating, and one waits for a replacement without a node.
 fn is_stuck(ctx: &Context<'_>, pods: &NodePods) -> bool {
     let is_leaving = |pod: &Pod| pod.terminating() || ctx.memory.evictions.is_in_flight(&pod.uid);
-    !pods.pods.iter().any(|judged| is_leaving(&judged.pod)) && !waiting_budgets(pods).is_empty()
+    !waiting_budgets(pods).is_empty() && !pods.pods.iter().any(|judged| is_leaving(&judged.pod))
 }
 
 /// Returns the budgets that wait for a replacement without a node.

@@ -3,8 +3,7 @@
 //! The taint belongs to no plan: a node has it while any plan wants it. So the next decision removes a taint that is left over, however a
 //! plan ended.
 
-use std::collections::HashSet;
-
+use foldhash::HashSet;
 use jiff::SignedDuration;
 
 use crate::cluster::Text;
@@ -35,7 +34,7 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
     }
     let requests = drafts.iter().flat_map(|draft| &draft.requests).chain(cleanup);
     let patched: HashSet<&Text> = requests.filter_map(patched_node).collect();
-    let mut wanted: HashSet<&Text> = HashSet::new();
+    let mut wanted: HashSet<&Text> = HashSet::default();
     let mut added = Vec::new();
     for draft in drafts.iter().filter(|draft| may_add_taints(draft)) {
         for name in &draft.upcoming {

@@ -57,12 +57,9 @@ fn step_draining(
     let deadline = draft.drain_deadline(&ctx.memory.watch_gaps, since);
     ctx.wake(deadline);
     let mut pods = judge::pods_of(&node, ctx, draft);
-    draft
-        .preconditions
-        .pods_awaiting_status
-        .append(&mut returning_pods::update(ctx, since, state, &mut pods));
+    draft.pods_awaiting_status.append(&mut returning_pods::update(ctx, since, state, &mut pods));
     let mut awaiting_status = operators::update(draft, ctx, &node, state, &mut pods);
-    draft.preconditions.pods_awaiting_status.append(&mut awaiting_status);
+    draft.pods_awaiting_status.append(&mut awaiting_status);
     surge::hold_back_others(draft, ctx, &mut pods);
     for changes_at in pods.pods.iter().filter_map(|judged| judged.judgement.changes_at) {
         ctx.wake(changes_at);

@@ -1,8 +1,8 @@
 //! The pods of the nodes that the last decision has checked.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 
 use super::node_pods::{JudgedPod, NodePods};
@@ -68,12 +68,13 @@ impl KnownPods {
         pods: &NodePods,
         explainer: &Explainer<'_>,
     ) {
-        let mut namespaces: Vec<(Text, Revision)> = Vec::new();
+        let mut namespaces: Vec<(Text, Revision)> = Vec::with_capacity(judged.len());
         for JudgedPod { pod, judgement, .. } in judged {
             let is_certain = judgement.follows_from_namespace && judgement.anomalies.is_empty();
             let revision = explainer.revision(&pod.namespace).filter(|_| is_certain);
             let Some(revision) = revision else { return };
-            if !namespaces.iter().any(|(known, _)| Arc::ptr_eq(known, &pod.namespace)) {
+            // The pods are sorted by namespace.
+            if namespaces.last().is_none_or(|(last, _)| !Arc::ptr_eq(last, &pod.namespace)) {
                 namespaces.push((pod.namespace.clone(), revision));
             }
         }

@@ -3,9 +3,10 @@
 //! The status lists an owner before its first pod is evicted, and until as many of its pods are Ready as before. So a crash after
 //! an eviction loses nothing, and an eviction needs no status write of its own.
 
-use std::collections::{BTreeMap, HashSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use foldhash::HashSet;
 use jiff::Timestamp;
 
 use crate::api::{DrainPlan, MovedOwner, NodeReason};
@@ -76,8 +77,8 @@ pub fn ready(cluster: &Cluster, uid: &str) -> i32 {
 /// Whether the status already has all it needs for the eviction of a pod.
 pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool {
     let owner = owner_to_list(draft, judged);
-    let is_listed = owner.is_none_or(|owner| draft.preconditions.listed_owners.contains(&owner.uid));
-    is_listed && !draft.preconditions.pods_awaiting_status.contains(&judged.pod.uid)
+    let is_listed = owner.is_none_or(|owner| draft.written.moved.contains_key(&owner.uid));
+    is_listed && !draft.pods_awaiting_status.contains(&judged.pod.uid)
 }
 
 /// Returns the owner of a pod, if the status must list it: the plan waits for its replacements, or a budget selects the pod.
@@ -109,9 +110,7 @@ pub fn count_evictions(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 /// Lists the owners of pods on the nodes in progress, and drops those whose replacements are Ready.
 pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let in_progress: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
-    for name in &in_progress {
-        list_owners(draft, ctx, name);
-    }
+    list_owners(draft, ctx, &in_progress);
     let in_progress: HashSet<&Text> = in_progress.iter().collect();
     let on_nodes = in_progress.iter().filter_map(|name| draft.pods.get(*name)).flat_map(|pods| &pods.pods);
     let on_nodes: HashSet<&Text> =
@@ -127,13 +126,14 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     });
 }
 
-/// Lists the owners of the pods that must leave a node.
-pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Text) {
-    let Some(pods) = draft.pods.get(node) else { return };
-    let evicted = pods.pods.iter().filter(|judged| judged.judgement.treatment == Treatment::Evict);
+/// Lists the owners of the pods that must leave these nodes.
+pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, nodes: &[Text]) {
+    let mut listed: HashSet<&Text> = draft.state.moved.keys().collect();
+    let pods = nodes.iter().filter_map(|node| draft.pods.get(node)).flat_map(|pods| &pods.pods);
+    let evicted = pods.filter(|judged| judged.judgement.treatment == Treatment::Evict);
     let owners = evicted.filter_map(|judged| Some((&*judged.pod, owner_to_list(draft, judged)?)));
     let new: Vec<(Text, Arc<MovedOwner>)> = owners
-        .filter(|(_, owner)| !draft.state.moved.contains_key(&owner.uid))
+        .filter(|(_, owner)| listed.insert(&owner.uid))
         .map(|(pod, owner)| (owner.uid.clone(), Arc::new(entry(ctx, pod, owner))))
         .collect();
     draft.state.moved.extend(new);

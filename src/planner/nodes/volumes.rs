@@ -1,6 +1,6 @@
 //! Volumes that are still attached to a node without pods.
 
-use std::collections::HashSet;
+use foldhash::HashSet;
 
 use crate::api::DrainPlanSpec;
 use crate::cluster::{Cluster, PodKey, VolumeAttachment};

@@ -1,8 +1,8 @@
 //! Which plan holds which node.
 
-use std::collections::HashSet;
 use std::sync::Arc;
 
+use foldhash::HashSet;
 use kube::ResourceExt as _;
 
 use super::claims::Claim;
@@ -81,12 +81,11 @@ pub fn find_holders(
 
 /// Removes the finalizer from unreadable plans that are being deleted and hold no node.
 pub fn release_unreadable(ctx: &Context<'_>, plans: &Plans) -> Vec<Decision> {
-    let claims: HashSet<&str> =
-        ctx.cluster.marked_nodes().filter_map(|node| Claim::on(node)).map(|claim| claim.uid).collect();
+    let claims = || ctx.cluster.marked_nodes().filter_map(|node| Claim::on(node));
     let is_free = |plan: &&Arc<UnreadablePlan>| {
         plan.is_being_deleted()
             && plan.metadata.finalizers.iter().flatten().any(|finalizer| finalizer == names::FINALIZER)
-            && !claims.contains(plan.uid())
+            && claims().all(|claim| claim.uid != plan.uid())
     };
     let decision = |plan: &Arc<UnreadablePlan>| Decision {
         plan: plan.name().to_owned(),

@@ -1,8 +1,8 @@
 //! Which nodes a plan selects, in the order in which they are drained.
 
-use std::collections::HashMap;
 use std::sync::Arc;
 
+use foldhash::HashMap;
 use jiff::Timestamp;
 
 use super::plan_state::UnlistedNodes;

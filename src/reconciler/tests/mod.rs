@@ -400,8 +400,12 @@ fn evicts_nothing_from_a_node_that_is_ending() {
     let give_back = Request::PatchNode { node: "a".into(), change: NodeChange::Uncordon, patch: json!([]) };
     assert!(!reconciler.is_outdated("uid-p", &give_back));
     // Once the write has failed, the status before it is all there is.
-    let write =
-        StatusWrite { plan: known.clone(), status: status("Done"), counted: HashSet::new(), events: vec![] };
+    let write = StatusWrite {
+        plan: known.clone(),
+        status: status("Done"),
+        counted: HashSet::default(),
+        events: vec![],
+    };
     reconciler.conclude(refused(&write), at(20));
     assert!(!reconciler.is_outdated("uid-p", &eviction()));
 }

@@ -16,7 +16,7 @@ fn registered() -> Described {
     metrics.set_leader(true);
     let waits = Waits::from([(EXHAUSTED, 1)]);
     let plan = running("a", &[("web", "BudgetExhausted", ago(60))]);
-    metrics.set_plans(vec![plan], &HashMap::from([("uid-a", &waits)]));
+    metrics.set_plans(vec![plan], &HashMap::from_iter([("uid-a", &waits)]));
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
     metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
     metrics.api_request(&Method::OPTIONS, None, Duration::ZERO);
