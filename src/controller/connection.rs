@@ -12,17 +12,18 @@ use std::time::Duration;
 use anyhow::Context as _;
 use http::header::USER_AGENT;
 use http::{HeaderValue, Request, StatusCode, Uri};
-use hyper_rustls::{FixedServerNameResolver, HttpsConnectorBuilder};
+use hyper_rustls::{FixedServerNameResolver, HttpsConnectorBuilder, MaybeHttpsStream};
 use hyper_util::client::legacy::connect::proxy::{SocksV5, Tunnel};
-use hyper_util::client::legacy::connect::{Connect, HttpConnector};
+use hyper_util::client::legacy::connect::{Connect, Connection, HttpConnector};
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
-use hyper_util::rt::{TokioExecutor, TokioTimer};
+use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use kube::client::{Body, ConfigExt as _, RustlsTlsError};
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
 use tokio::time::Instant;
 use tower::{BoxError, ServiceBuilder, service_fn};
 
+use super::batched_reads::{BatchedReads, IsIdle};
 use super::error_text::sentence;
 use super::metrics::Metrics;
 
@@ -112,12 +113,38 @@ impl Access {
         pings: Pings,
         metrics: Option<&Metrics>,
     ) -> anyhow::Result<Client> {
-        let (connector, metrics) = (Connector { access: self.clone(), agent, pings }, metrics.cloned());
-        let target = self.target().await?;
+        Connector { access: self.clone(), agent, pings, is_idle: None }.into_client(metrics.cloned()).await
+    }
+
+    /// Returns such a client for the watches of the controller. It reads in batches while no plan is in progress.
+    pub(super) async fn connect_watches(
+        &self,
+        agent: &'static str,
+        is_idle: IsIdle,
+        metrics: &Metrics,
+    ) -> anyhow::Result<Client> {
+        let connector =
+            Connector { access: self.clone(), agent, pings: Pings::default(), is_idle: Some(is_idle) };
+        connector.into_client(Some(metrics.clone())).await
+    }
+}
+
+/// Creates clients with the current credentials.
+struct Connector {
+    access: Access,
+    agent: &'static str,
+    pings: Pings,
+    is_idle: Option<IsIdle>,
+}
+
+impl Connector {
+    /// Returns a client that always uses the newest credentials.
+    async fn into_client(self, metrics: Option<Metrics>) -> anyhow::Result<Client> {
+        let target = self.access.target().await?;
         let namespace = target.config.default_namespace.clone();
-        let client = connector.connect(target).await?;
+        let client = self.connect(target).await?;
         let session = Session { client, created_at: Instant::now(), renewal_tried_at: None };
-        let (session, connector) = (SharedSession(Arc::new(Mutex::new(session))), Arc::new(connector));
+        let (session, connector) = (SharedSession(Arc::new(Mutex::new(session))), Arc::new(self));
         let service = service_fn(move |request: Request<Body>| {
             let (session, connector) = (session.clone(), Arc::clone(&connector));
             let metrics = metrics.clone();
@@ -138,20 +165,11 @@ impl Access {
         });
         Ok(Client::new(service, namespace))
     }
-}
 
-/// Creates clients with the current credentials.
-struct Connector {
-    access: Access,
-    agent: &'static str,
-    pings: Pings,
-}
-
-impl Connector {
     /// Returns a new client. Credential plugins run as processes, so this runs on a thread for blocking work.
     async fn connect(&self, target: Target) -> anyhow::Result<Client> {
-        let (agent, pings) = (self.agent, self.pings);
-        let client = tokio::task::spawn_blocking(move || connect(target, agent, pings)).await?;
+        let (agent, pings, is_idle) = (self.agent, self.pings, self.is_idle.clone());
+        let client = tokio::task::spawn_blocking(move || connect(target, agent, pings, is_idle)).await?;
         client.context("cannot set up the connection that the kubeconfig describes")
     }
 }
@@ -206,7 +224,12 @@ impl SharedSession {
     }
 }
 
-fn connect(target: Target, agent: &'static str, pings: Pings) -> Result<Client, kube::Error> {
+fn connect(
+    target: Target,
+    agent: &'static str,
+    pings: Pings,
+    is_idle: Option<IsIdle>,
+) -> Result<Client, kube::Error> {
     let Target { mut config, proxy } = target;
     config.headers.push((USER_AGENT, HeaderValue::from_static(agent)));
     let mut tcp = HttpConnector::new();
@@ -217,7 +240,7 @@ fn connect(target: Target, agent: &'static str, pings: Pings) -> Result<Client, 
     tcp.set_keepalive_interval(Some(pings.interval));
     #[cfg(target_os = "linux")]
     tcp.set_tcp_user_timeout(Some(pings.interval + pings.timeout));
-    let Some(proxy) = proxy else { return client_over(tcp, &config, pings) };
+    let Some(proxy) = proxy else { return client_over(tcp, &config, pings, is_idle) };
     let proxy_url = proxy.uri().clone();
     match proxy_url.scheme_str() {
         Some("socks5" | "socks5h") => {
@@ -225,12 +248,12 @@ fn connect(target: Target, agent: &'static str, pings: Pings) -> Result<Client, 
             if let Some((user, password)) = proxy.raw_auth() {
                 socks = socks.with_auth(user.to_owned(), password.to_owned());
             }
-            client_over(socks, &config, pings)
+            client_over(socks, &config, pings, is_idle)
         }
-        Some("http") => client_over(tunnel(&proxy, tcp), &config, pings),
+        Some("http") => client_over(tunnel(&proxy, tcp), &config, pings, is_idle),
         Some("https") => {
             let tls = config.rustls_https_connector_with_connector(tcp)?;
-            client_over(tunnel(&proxy, tls), &config, pings)
+            client_over(tunnel(&proxy, tls), &config, pings, is_idle)
         }
         _ => Err(kube::Error::ProxyProtocolUnsupported { proxy_url: Box::new(proxy_url) }),
     }
@@ -245,15 +268,15 @@ fn tunnel<C>(proxy: &Intercept, connector: C) -> Tunnel<C> {
 }
 
 /// Returns a client whose connections `connector` opens: directly or through a proxy.
-fn client_over<C>(connector: C, config: &Config, pings: Pings) -> Result<Client, kube::Error>
+fn client_over<C>(
+    connector: C,
+    config: &Config,
+    pings: Pings,
+    is_idle: Option<IsIdle>,
+) -> Result<Client, kube::Error>
 where
     C: tower::Service<Uri> + Clone + Send + Sync + 'static,
-    C::Response: hyper::rt::Read
-        + hyper::rt::Write
-        + hyper_util::client::legacy::connect::Connection
-        + Send
-        + Unpin
-        + 'static,
+    C::Response: hyper::rt::Read + hyper::rt::Write + Connection + Send + Unpin + 'static,
     C::Future: Send + 'static,
     C::Error: Into<BoxError>,
 {
@@ -265,7 +288,16 @@ where
             .with_server_name_resolver(FixedServerNameResolver::new(name.map_err(kube::Error::RustlsTls)?));
     }
     let connector = tls.enable_all_versions().wrap_connector(connector);
-    let connector = ServiceBuilder::new().map_future(Box::pin).timeout(CONNECT_TIMEOUT).service(connector);
+    let in_batches = move |connection: MaybeHttpsStream<C::Response>| {
+        // With HTTP/1.1 each watch has its own connection, and pauses would change the order of events.
+        let is_idle = is_idle.filter(|_| connection.connected().is_negotiated_h2());
+        TokioIo::new(BatchedReads::new(TokioIo::new(connection), is_idle))
+    };
+    let connector = ServiceBuilder::new()
+        .map_future(Box::pin)
+        .map_response(in_batches)
+        .timeout(CONNECT_TIMEOUT)
+        .service(connector);
     let service = ServiceBuilder::new()
         .layer(config.base_uri_layer())
         .option_layer(config.auth_layer()?)

@@ -18,11 +18,11 @@ use super::events::Publisher;
 use super::forecasts::Forecaster;
 use super::health::Health;
 use super::lease::Leadership;
-use super::metrics::{Metrics, PLAN_KIND};
+use super::metrics::Metrics;
 use super::node_conditions::NodeConditions;
 use super::observation::Observation;
 use super::plan_events::{self, EventCooldown};
-use crate::cluster::{Cluster, ObjectKind, Scale};
+use crate::cluster::{Cluster, Scale};
 use crate::memory::{Permission, Right};
 use crate::planner::{Decisions, Request, Settings, SurgeChange, UnreadablePlan};
 use crate::reconciler::{EventBatch, EvictionAnswer, Failure, Now, Outcome, PlanStore, Reconciler};
@@ -52,6 +52,8 @@ pub struct MainLoop {
     health: Health,
     /// Whether this replica is the leader and its view of the cluster is too old for decisions.
     is_view_stale: bool,
+    /// Tells the watches whether no plan is in progress.
+    is_idle: watch::Sender<bool>,
     started: Instant,
 }
 
@@ -84,8 +86,15 @@ impl MainLoop {
             metrics,
             health,
             is_view_stale: false,
+            is_idle: watch::Sender::new(false),
             started: Instant::now(),
         }
+    }
+
+    /// Reports whether no plan is in progress.
+    pub fn report_idle(mut self, is_idle: watch::Sender<bool>) -> Self {
+        self.is_idle = is_idle;
+        self
     }
 
     /// Reports budgets that would block the next drain, with one event on each in `interval`. Zero means never.
@@ -180,13 +189,10 @@ impl MainLoop {
 
     /// Passes one observation to the reconciler.
     fn observe(&mut self, observation: Observation) {
-        let now = self.now();
+        let (now, listed) = (self.now(), observation.completed_list());
         observation.pass_to(&mut self.reconciler, &self.metrics, now);
-        for kind in ObjectKind::ALL.into_iter().filter(|kind| self.reconciler.cluster().is_listed(*kind)) {
-            self.health.watch_listed(kind.name());
-        }
-        if self.reconciler.plans().is_listed() {
-            self.health.watch_listed(PLAN_KIND);
+        if let Some(kind) = listed {
+            self.health.watch_listed(kind);
         }
     }
 
@@ -201,6 +207,7 @@ impl MainLoop {
     /// Decides on everything that has been observed, if this replica is the leader. Returns whether it did.
     fn decide(&mut self) -> bool {
         self.observe_queued();
+        self.is_idle.send_replace(self.reconciler.synced() && !self.reconciler.plans().any_in_progress());
         let started = Instant::now();
         let now = self.now();
         if let Some(outage) = self.health.take_outage() {
@@ -396,7 +403,7 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::{ObjectEvent, WireObject};
+    use crate::cluster::{ObjectEvent, ObjectKind, WireObject};
     use crate::controller::fake::{FakeApi, Mode};
     use crate::controller::lease::{Elector, Identity};
     use crate::controller::rate_limit::RateLimit;

@@ -26,6 +26,7 @@
 //! [`Outcome::Eviction`]: crate::reconciler::Outcome::Eviction
 
 mod api_worker;
+mod batched_reads;
 mod budget_review;
 mod call;
 pub mod command;
@@ -124,7 +125,8 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
     let metrics = Metrics::new();
     // Three connections: watches and the lease do not wait behind evictions, and a dead connection affects only one of them.
     let client = options.access.connect(USER_AGENT, Pings::default(), Some(&metrics)).await?;
-    let watch_client = options.access.connect(USER_AGENT, Pings::default(), Some(&metrics)).await?;
+    let (report_idle, is_idle) = tokio::sync::watch::channel(false);
+    let watch_client = options.access.connect_watches(USER_AGENT, is_idle, &metrics).await?;
     let lease_client = options.access.connect(USER_AGENT, Pings::FAST, Some(&metrics)).await?;
     let health = Health::new(MAX_SILENCE, watched_kinds());
     let listener =
@@ -167,6 +169,7 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         metrics,
         health,
     )
+    .report_idle(report_idle)
     .review_budgets(options.budget_events);
 
     // The order of the shutdown: first the main loop ends, then the lease is released and the last events are sent. If a

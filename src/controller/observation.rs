@@ -19,6 +19,16 @@ pub enum Observation {
 }
 
 impl Observation {
+    /// Returns the kind whose list is complete with this event.
+    pub fn completed_list(&self) -> Option<&'static str> {
+        match self {
+            Self::Object { kind, event } => {
+                matches!(**event, ObjectEvent::ListCompleted(_)).then(|| kind.name())
+            }
+            Self::Plan(event) => matches!(**event, Event::InitDone).then_some(PLAN_KIND),
+        }
+    }
+
     /// Passes the event on to the reconciler. An object that cannot be read is counted, logged and skipped.
     pub fn pass_to(self, reconciler: &mut Reconciler, metrics: &Metrics, now: Now) {
         match self {
