@@ -132,7 +132,11 @@ pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, nodes: &[Text])
     let pods = nodes.iter().filter_map(|node| draft.pods.get(node)).flat_map(|pods| &pods.pods);
     let evicted = pods.filter(|judged| judged.judgement.treatment == Treatment::Evict);
     let owners = evicted.filter_map(|judged| Some((&*judged.pod, owner_to_list(draft, judged)?)));
+    let mut owners: Vec<_> = owners.filter(|(_, owner)| !listed.contains(&owner.uid)).collect();
+    // An entry names the budget of the owner's first pod, and a budget may select only some of its pods.
+    owners.sort_by_cached_key(|(pod, _)| ctx.cluster.budgets_of(pod).next().is_none());
     let new: Vec<(Text, Arc<MovedOwner>)> = owners
+        .into_iter()
         .filter(|(_, owner)| listed.insert(&owner.uid))
         .map(|(pod, owner)| (owner.uid.clone(), Arc::new(entry(ctx, pod, owner))))
         .collect();

@@ -45,6 +45,18 @@ fn lists_an_owner_until_its_replacements_are_ready() {
 }
 
 #[test]
+fn lists_a_budget_that_selects_only_some_pods_of_an_owner() {
+    for unselected in ["web-0", "web-1"] {
+        let mut world = World::new().node("a").service("web", &["a", "a", "b"], Some(("minAvailable", 1)));
+        world.cluster.apply_pod(Pod { labels: Labels::default(), ..pod(unselected, "web", Some("a")) });
+        world.report_budgets();
+        world = world.plan("p", &over(&["a"], &json!({"pace": {"awaitReplacements": true}})));
+        world.step();
+        assert_eq!(moved(&world, "p", "web").unwrap().budget.as_deref(), Some("web"), "{unselected}");
+    }
+}
+
+#[test]
 fn an_owner_without_replacements_stays_listed_after_the_end() {
     let mut world = World::new().node("a").service("web", &["a", "b"], Some(("maxUnavailable", 1)));
     world = world.plan("p", &over(&["a"], &json!({})));
