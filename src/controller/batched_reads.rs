@@ -1,7 +1,7 @@
 //! Reads the connection of the watches in batches while no plan is in progress.
 //!
-//! Waking up for a changed pod costs more CPU time than reading it. All watches share the connection, so a new plan does not
-//! overtake the changes before it.
+//! Waking up for a changed pod costs more CPU time than reading it. All watches share the connection, so a new plan
+//! arrives together with the changes before it.
 
 use std::io::{IoSlice, Result};
 use std::pin::Pin;
@@ -126,7 +126,7 @@ mod tests {
     }
 
     #[tokio::test(start_paused = true)]
-    async fn does_not_hold_up_a_list() {
+    async fn does_not_pause_after_a_large_batch() {
         assert_eq!(read_at(1_000_000, true).await, [0, 10, 20, 500]);
     }
 }
