@@ -47,6 +47,11 @@ function run(module, request) {
       crypto.getRandomValues(new Uint8Array(memory.buffer, start, length));
       return 0;
     },
+    // Only for the seeds of hash maps. In nanoseconds.
+    clock_time_get: (clock, precision, time) => {
+      new DataView(memory.buffer).setBigUint64(time, BigInt(Date.now()) * 1_000_000n, true);
+      return 0;
+    },
     // No environment.
     environ_sizes_get: (count, size) => {
       new DataView(memory.buffer).setUint32(count, 0, true);
