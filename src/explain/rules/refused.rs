@@ -21,7 +21,10 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
 /// The controller has no permission to evict the pod, or the server has just answered 403 and has not been asked why.
 fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
     let (memory, pod) = (case.snapshot.memory, case.pod);
-    if case.treatment != Treatment::Evict || pod.terminating() || memory.evictions.is_in_flight(&pod.uid) {
+    // An eviction without an answer may be lost, and cannot be sent again without the permission.
+    let is_leaving = memory.evictions.is_deleted(&pod.uid)
+        || (memory.evictions.is_in_flight(&pod.uid) && !memory.permissions.denied(&pod.namespace));
+    if case.treatment != Treatment::Evict || pod.terminating() || is_leaving {
         return None;
     }
     match memory.permissions.of(&pod.namespace) {

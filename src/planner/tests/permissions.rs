@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::cluster::Scale;
-use crate::memory::Permissions;
+use crate::memory::{InFlight, Permissions};
 
 fn denied() -> Permission {
     Permission::Denied { user: "drainer".into(), why: Text::default() }
@@ -40,6 +40,18 @@ fn checks_the_permission_before_a_node_starts() {
     world.memory.permissions = Permissions::default();
     world.run(None);
     assert_eq!(world.phase("p"), PlanPhase::Completed);
+}
+
+#[test]
+fn an_unanswered_eviction_does_not_replace_the_permission() {
+    let mut world = World::new().node("a").service("web", &["a"], None).plan("p", &over(&["a"], &json!({})));
+    world.answer(&denied());
+    let pod = world.cluster.pods_on("a").next().unwrap();
+    let (pod, uid) = (pod.key(), pod.uid.clone());
+    let lost = InFlight { pod, uid, node: "a".into(), owner: None, budgets: Vec::new(), accepted: None };
+    world.memory.evictions.sent(lost);
+    world.step();
+    assert_eq!(world.node_status("p", "a").reason.as_deref(), Some("Blocked"));
 }
 
 /// How many pods an owner wants may say that its budget never allows.
