@@ -16,7 +16,7 @@ pub struct Decision {
     pub plan: String,
     /// The uid of the plan.
     pub uid: String,
-    /// The new status; `None` if the plan is being deleted, or if the report can wait. The requests rely only on the status that is
+    /// The new status; `None` if the plan is being deleted, or if the status is postponed. The requests rely only on the status that is
     /// already written.
     pub status: Option<DrainPlanStatus>,
     /// The requests to send, in this order, without waiting for the responses.

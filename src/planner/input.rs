@@ -18,6 +18,8 @@ pub struct Plans {
     pub unreadable: Vec<Arc<UnreadablePlan>>,
     /// The uids of plans whose status was written a moment ago. A new report can wait.
     pub just_reported: HashSet<String>,
+    /// The uids of plans whose status is being written. Even an urgent status has to wait for that.
+    pub being_written: HashSet<String>,
 }
 
 /// A plan of which only the metadata can be read.

@@ -116,7 +116,7 @@ pub fn decide(
 
     let awaited: Vec<_> = drafts.iter().flat_map(|draft| moved_owners::scales_to_read(draft, &ctx)).collect();
     let mut decisions: Vec<Decision> =
-        drafts.into_iter().map(|draft| to_decision(draft, &ctx, &plans.just_reported)).collect();
+        drafts.into_iter().map(|draft| to_decision(draft, &ctx, plans)).collect();
     if !taints.left_over {
         decisions.extend(holders::release_unreadable(&ctx, plans));
     }
@@ -142,12 +142,13 @@ pub fn decide(
 }
 
 /// Returns the decision for one plan, with its status.
-fn to_decision(draft: PlanDraft<'_>, ctx: &Context<'_>, just_reported: &HashSet<String>) -> Decision {
-    let can_wait = just_reported.contains(draft.uid()) && !status::is_urgent(&draft);
+fn to_decision(draft: PlanDraft<'_>, ctx: &Context<'_>, plans: &Plans) -> Decision {
+    let is_postponed = plans.being_written.contains(draft.uid())
+        || (plans.just_reported.contains(draft.uid()) && !status::is_urgent(&draft));
     Decision {
         plan: draft.name().to_owned(),
         uid: draft.uid().to_owned(),
-        status: if can_wait { None } else { status::of(&draft, ctx) },
+        status: if is_postponed { None } else { status::of(&draft, ctx) },
         waits: (draft.preflight != draft::Preflight::Reused).then(|| counts::waits(&draft)),
         requests: draft.requests,
     }

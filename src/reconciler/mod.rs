@@ -227,7 +227,11 @@ impl Reconciler {
         }
         self.memory.expire(now.wall);
         self.tasks.forget_old(now.steady);
-        let plans = Plans { just_reported: self.status_writes.recent(now.steady), ..self.plans.view() };
+        let plans = Plans {
+            just_reported: self.status_writes.recent(now.steady),
+            being_written: self.status_writes.in_progress(),
+            ..self.plans.view()
+        };
         Some(decide(&plans, &self.cluster, &self.memory, now.wall, &self.settings, &mut self.cache))
     }
 

@@ -220,7 +220,7 @@ impl PlanStore {
         Plans {
             readable: self.readable.values().cloned().collect(),
             unreadable: self.unreadable.values().cloned().collect(),
-            just_reported: HashSet::default(),
+            ..Plans::default()
         }
     }
 }

@@ -60,6 +60,11 @@ impl StatusWrites {
         self.next.iter().filter(|(_, next)| **next > now).map(|(uid, _)| uid.clone()).collect()
     }
 
+    /// Returns the plans whose status is being written.
+    pub fn in_progress(&self) -> HashSet<String> {
+        self.in_progress.keys().cloned().collect()
+    }
+
     /// Returns when the report of a plan is due that had to wait.
     pub fn due(&self, uid: &str, now: Duration) -> Option<Duration> {
         self.next.get(uid).copied().filter(|next| *next > now)

@@ -92,6 +92,16 @@ fn only_the_leader_decides() {
 }
 
 #[test]
+fn builds_no_status_while_one_is_being_written() {
+    let mut reconciler = leading();
+    let write = write_of(&turn(&mut reconciler, at(10)));
+    assert_eq!(reconciler.decide(true, at(20)).unwrap().plans[0].status, None);
+    reconciler.conclude(refused(&write), at(30));
+    assert!(reconciler.decide_at() < at(40).steady);
+    assert!(reconciler.decide(true, at(40)).unwrap().plans[0].status.is_some());
+}
+
+#[test]
 fn changes_of_pods_wake_only_a_plan_in_progress() {
     let pod = || {
         let pod = json!({"metadata": {"namespace": "shop", "name": "web-1", "uid": "uid-1", "resourceVersion": "9"}});
