@@ -89,7 +89,8 @@ pub struct Evictions {
     sent: HashMap<Text, Text>,
     /// When a pod of an owner was last evicted, by the uid of the owner.
     owners: HashMap<Text, Timestamp>,
-    unreported: HashSet<UnreportedEviction>,
+    /// By node.
+    unreported: HashMap<Text, HashSet<UnreportedEviction>>,
     /// The pod of the controller, if the lease was handed over for its eviction.
     handed_over: Option<Text>,
     /// Checks of nodes that look empty. A pod that appears on the node removes the check.
@@ -107,7 +108,7 @@ impl Evictions {
     pub fn accepted(&mut self, uid: &str, now: Timestamp) {
         self.refusals.remove(uid);
         let Some(eviction) = self.in_flight.get_mut(uid) else { return };
-        self.unreported.insert(UnreportedEviction {
+        self.unreported.entry(eviction.node.clone()).or_default().insert(UnreportedEviction {
             pod: eviction.uid.clone(),
             node: eviction.node.clone(),
             owner: eviction.owner.clone(),
@@ -121,7 +122,11 @@ impl Evictions {
     }
     /// Records that a pod was deleted at the deadline of its node. The next status counts it like an eviction.
     pub fn deleted_at_deadline(&mut self, pod: Text, node: Text) {
-        self.unreported.insert(UnreportedEviction { pod, node, owner: None });
+        self.unreported.entry(node.clone()).or_default().insert(UnreportedEviction {
+            pod,
+            node,
+            owner: None,
+        });
     }
     /// Records that the API server reports a pod as deleted. The watch may have shown that before the response.
     fn record_deleted(&mut self, uid: &str, now: Timestamp) {
@@ -258,16 +263,21 @@ impl Evictions {
     }
     /// Returns the accepted evictions from a node that no written status contains yet, in no order.
     pub fn unreported_of(&self, node: &str) -> impl Iterator<Item = &UnreportedEviction> {
-        self.unreported.iter().filter(move |eviction| &*eviction.node == node)
+        self.unreported.get(node).into_iter().flatten()
     }
     /// Returns all accepted evictions that the next status will contain.
     #[must_use]
     pub fn unreported(&self) -> HashSet<UnreportedEviction> {
-        self.unreported.clone()
+        self.unreported.values().flatten().cloned().collect()
     }
     /// Records that a written status contains these evictions.
     pub fn reported(&mut self, evictions: &HashSet<UnreportedEviction>, nodes: impl Fn(&str) -> bool) {
-        self.unreported.retain(|eviction| !(evictions.contains(eviction) && nodes(&eviction.node)));
+        self.unreported.retain(|node, unreported| {
+            if nodes(node) {
+                unreported.retain(|eviction| !evictions.contains(eviction));
+            }
+            !unreported.is_empty()
+        });
     }
     /// Records that the pods of a node that looks empty are being listed.
     pub fn check_empty(&mut self, node: Text, since: Timestamp) {

@@ -35,7 +35,7 @@ pub struct BudgetDetails<'a> {
     pub surplus: Vec<Surplus>,
     /// How many pods need more than time to be healthy, for any reason.
     need_help: usize,
-    /// What the last pod that found the budget exhausted was told, for which cause, and when time alone changes that.
+    /// Why the budget is exhausted, and until when. All pods with the same cause share this explanation.
     pub exhausted: RefCell<Option<(Cause, Explanation, Option<Timestamp>)>>,
 }
 

@@ -110,11 +110,14 @@ pub fn count_evictions(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 /// Lists the owners of pods on the nodes in progress, and drops those whose replacements are Ready.
 pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let in_progress: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
-    list_owners(draft, ctx, &in_progress);
-    let in_progress: HashSet<&Text> = in_progress.iter().collect();
-    let on_nodes = in_progress.iter().filter_map(|name| draft.pods.get(*name)).flat_map(|pods| &pods.pods);
+    let on_nodes = in_progress.iter().filter_map(|name| draft.pods.get(name)).flat_map(|pods| &pods.pods);
     let on_nodes: HashSet<&Text> =
         on_nodes.filter_map(|judged| Some(&judged.judgement.owner.as_ref()?.uid)).collect();
+    if on_nodes.iter().any(|owner| !draft.state.moved.contains_key(*owner)) {
+        let new = new_owners(draft, ctx, &in_progress);
+        draft.state.moved.extend(new);
+    }
+    let in_progress: HashSet<&Text> = in_progress.iter().collect();
     // Evictions of the last run count too.
     let last_run = draft.state.last.as_ref().and_then(|last| last.started_at.as_ref());
     let started = last_run.map(|time| time.0).or(draft.state.started_at);
@@ -126,21 +129,27 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     });
 }
 
-/// Lists the owners of the pods that must leave these nodes.
-pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, nodes: &[Text]) {
-    let mut listed: HashSet<&Text> = draft.state.moved.keys().collect();
+/// Lists the owners of the pods that must leave a node.
+pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Text) {
+    let new = new_owners(draft, ctx, std::slice::from_ref(node));
+    draft.state.moved.extend(new);
+}
+
+/// Returns the missing entries for the pods that must leave these nodes, with the uids of the owners.
+fn new_owners(draft: &PlanDraft<'_>, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(Text, Arc<MovedOwner>)> {
     let pods = nodes.iter().filter_map(|node| draft.pods.get(node)).flat_map(|pods| &pods.pods);
     let evicted = pods.filter(|judged| judged.judgement.treatment == Treatment::Evict);
     let owners = evicted.filter_map(|judged| Some((&*judged.pod, owner_to_list(draft, judged)?)));
-    let mut owners: Vec<_> = owners.filter(|(_, owner)| !listed.contains(&owner.uid)).collect();
+    let mut owners: Vec<_> =
+        owners.filter(|(_, owner)| !draft.state.moved.contains_key(&owner.uid)).collect();
     // An entry names the budget of the owner's first pod, and a budget may select only some of its pods.
     owners.sort_by_cached_key(|(pod, _)| ctx.cluster.budgets_of(pod).next().is_none());
-    let new: Vec<(Text, Arc<MovedOwner>)> = owners
+    let mut listed = HashSet::default();
+    owners
         .into_iter()
         .filter(|(_, owner)| listed.insert(&owner.uid))
         .map(|(pod, owner)| (owner.uid.clone(), Arc::new(entry(ctx, pod, owner))))
-        .collect();
-    draft.state.moved.extend(new);
+        .collect()
 }
 
 fn entry(ctx: &Context<'_>, pod: &Pod, owner: &OwnerRef) -> MovedOwner {

@@ -148,7 +148,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     let mut state = NodeState { evicted, ..NodeState::started(&node.uid, ctx.now) };
     operators::begin(draft, ctx, node, &mut state);
     draft.state.nodes.insert(node.name.clone(), state);
-    moved_owners::list_owners(draft, ctx, std::slice::from_ref(&node.name));
+    moved_owners::list_owners(draft, ctx, &node.name);
     let (uid, name) = (draft.uid().to_owned(), draft.name().to_owned());
     ctx.start(&node.name, Holder { uid, name, is_command: ctx.settings.is_command });
 }
