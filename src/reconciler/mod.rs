@@ -175,11 +175,16 @@ impl Reconciler {
         observed
     }
 
-    /// Whether a change may lead to another decision. While no plan is in progress, only nodes matter: a plan may have left
-    /// something on them.
+    /// Whether a change may lead to another decision. While no plan is in progress, only what a plan may have left behind matters:
+    /// marks on nodes, extra replicas, and deletion costs of pods.
     fn matters(&self, observed: &ObservedObject) -> bool {
+        let has_surges = || {
+            self.cluster.deployments_with_extra_replica().next().is_some()
+                || self.cluster.pods_deleted_first().next().is_some()
+        };
         // A node's heartbeat changes nothing that is read.
-        observed.changed && (observed.kind == ObjectKind::Node || self.plans.any_in_progress())
+        observed.changed
+            && (observed.kind == ObjectKind::Node || self.plans.any_in_progress() || has_surges())
     }
 
     /// Takes in a change from the watch of plans.

@@ -6,7 +6,7 @@ use foldhash::{HashMap, HashSet};
 use kube::ResourceExt as _;
 use kube::core::ObjectMeta;
 
-use crate::api::DrainPlan;
+use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase};
 use crate::cluster::is_older_version;
 use crate::planner::{Plans, UnreadablePlan};
 
@@ -98,15 +98,19 @@ impl PlanStore {
         self.listed
     }
 
-    /// Whether a plan has not ended, or is being deleted.
+    /// Whether a plan has work to do. A plan has none after its end, and while it waits for a window to start a run.
     #[must_use]
     pub fn any_in_progress(&self) -> bool {
-        let has_ended = |plan: &DrainPlan| {
-            plan.metadata.deletion_timestamp.is_none()
-                && !plan.spec.repeats()
-                && plan.status.as_ref().is_some_and(|status| status.finished_at.is_some())
+        let awaits_run = |status: &DrainPlanStatus| {
+            status.phase == Some(PlanPhase::Scheduled)
+                && (status.started_at.is_none() || status.run_has_ended())
         };
-        !self.unreadable.is_empty() || self.readable.values().any(|plan| !has_ended(plan))
+        let is_idle = |plan: &DrainPlan| {
+            let Some(status) = &plan.status else { return false };
+            let has_ended = !plan.spec.repeats() && status.finished_at.is_some();
+            plan.metadata.deletion_timestamp.is_none() && (has_ended || awaits_run(status))
+        };
+        !self.unreadable.is_empty() || self.readable.values().any(|plan| !is_idle(plan))
     }
 
     fn see(&mut self, plan: ObservedPlan) {

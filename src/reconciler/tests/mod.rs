@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
 
 use super::*;
-use crate::api::DrainPlanStatus;
+use crate::api::{DrainPlanStatus, NodeCounts, names};
 use crate::cluster::{ObjectEvent, ObjectKind, OwnerRef, PodKey, Scale, WireObject};
 use crate::memory::Permission;
 use crate::planner::PodDeletion;
@@ -107,21 +107,35 @@ fn changes_of_pods_wake_only_a_plan_in_progress() {
         let pod = json!({"metadata": {"namespace": "shop", "name": "web-1", "uid": "uid-1", "resourceVersion": "9"}});
         ObjectEvent::Applied(WireObject::decode(ObjectKind::Pod, &pod.to_string()))
     };
-    let next_after = |finished: bool, event: ObjectEvent| {
+    let next_after = |status: &serde_json::Value, event: ObjectEvent| {
         let (mut reconciler, mut plan) = (synced(), plan(8, false));
-        plan.status =
-            finished.then(|| serde_json::from_value(json!({"finishedAt": "2027-01-15T07:30:00Z"})).unwrap());
+        plan.status = serde_json::from_value(status.clone()).unwrap();
         reconciler.observe_plan(PlanChange::Applied(ObservedPlan::Readable(Arc::new(plan))), at(0));
         assert!(reconciler.decide(false, at(5)).is_none());
         reconciler.observe(event, at(100));
         reconciler.decide_at()
     };
-    assert!(next_after(false, pod()) < at(200).steady);
-    assert_eq!(next_after(true, pod()), at(30_005).steady);
-    // A plan that is gone may have left something on a node.
+    let time = "2027-01-15T07:30:00Z";
+    let ended = json!({"finishedAt": time});
+    let last_run = json!({"run": 1, "finishedAt": time, "phase": "Completed", "nodeCounts": NodeCounts::default(),
+        "podsEvicted": 0, "message": ""});
+    let scheduled =
+        |run: i32| json!({"phase": "Scheduled", "startedAt": time, "run": run, "lastRun": last_run});
+    // A run that a window has interrupted still waits for replacements.
+    for in_progress in [json!(null), json!({"phase": "Checked"}), scheduled(2)] {
+        assert!(next_after(&in_progress, pod()) < at(200).steady, "{in_progress}");
+    }
+    for idle in [&ended, &json!({"phase": "Scheduled"}), &scheduled(1)] {
+        assert_eq!(next_after(idle, pod()), at(30_005).steady, "{idle}");
+    }
+    // A plan that is gone may have left something on a pod or a node.
+    let marked = json!({"metadata": {"namespace": "shop", "name": "web-1", "uid": "uid-1", "resourceVersion": "9",
+        "annotations": {names::DELETION_COST: names::DELETED_FIRST.to_string()}}});
+    let marked = WireObject::decode(ObjectKind::Pod, &marked.to_string());
+    assert!(next_after(&ended, ObjectEvent::Applied(marked)) < at(200).steady);
     let cordoned = json!({"metadata": {"name": "a", "uid": "uid-a", "resourceVersion": "6"}, "spec": {"unschedulable": true}});
     let node = WireObject::decode(ObjectKind::Node, &cordoned.to_string());
-    assert!(next_after(true, ObjectEvent::Applied(node)) < at(200).steady);
+    assert!(next_after(&ended, ObjectEvent::Applied(node)) < at(200).steady);
 }
 
 #[test]
