@@ -1,11 +1,13 @@
 //! Changes of pods while there is no plan.
 
+use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
 
 use anyhow::Result;
-use futures::{TryStreamExt as _, stream::FuturesUnordered};
+use futures::{StreamExt as _, TryStreamExt as _, stream};
 use kube::Client;
 use serde_json::{Value, json};
+use tokio::time::{Instant, sleep_until};
 
 use super::load::send;
 use super::objects::{self, REPLICAS, owner};
@@ -46,17 +48,19 @@ pub async fn replace_and_update(
 pub async fn update(client: &Client, Size { nodes, pods }: Size, time: Duration) -> Result<()> {
     steadily(UPDATES_PER_SECOND, time, |number| {
         // This step and the number of pods have no common factor, so the pods are visited in a scattered order.
-        update_pod(client, nodes, number * 7919 % pods / REPLICAS * REPLICAS, number)
+        update_pod(client, nodes, number * 7919 % pods / REPLICAS * REPLICAS)
     })
     .await
 }
 
-async fn update_pod(client: &Client, nodes: usize, number: usize, restarts: usize) -> Result<()> {
+async fn update_pod(client: &Client, nodes: usize, number: usize) -> Result<()> {
+    // The API server sends no event for an update that changes nothing.
+    static RESTARTS: AtomicUsize = AtomicUsize::new(1);
     let pod: Value = serde_json::from_str(&objects::pod(number, true, nodes))?;
     let name = pod.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
     let mut statuses = pod.pointer("/status/containerStatuses").cloned().unwrap_or_default();
     if let Some(count) = statuses.pointer_mut("/0/restartCount") {
-        *count = json!(restarts + 1);
+        *count = json!(RESTARTS.fetch_add(1, Ordering::Relaxed));
     }
     let path = format!("/api/v1/namespaces/{}/pods/{name}/status", owner(number).0);
     send(client, "PATCH", &path, &json!({"status": {"containerStatuses": statuses}})).await.map(drop)
@@ -80,14 +84,8 @@ async fn steadily<F: Future<Output = Result<()>>>(
     time: Duration,
     act: impl Fn(usize) -> F,
 ) -> Result<()> {
-    let mut ticks = tokio::time::interval(Duration::from_secs(1) / per_second);
-    let mut running = FuturesUnordered::new();
-    for number in 0..usize::try_from(per_second)? * usize::try_from(time.as_secs())? {
-        ticks.tick().await;
-        running.push(act(number));
-        while running.len() > MAX_IN_PROGRESS {
-            running.try_next().await?;
-        }
-    }
-    running.try_collect::<()>().await
+    let (start, pause) = (Instant::now(), Duration::from_secs(1) / per_second);
+    let times = (0..).map(|number| pause * number).take_while(|after| *after < time);
+    let due = stream::iter(times).then(|after| sleep_until(start + after)).enumerate();
+    due.map(Ok).try_for_each_concurrent(MAX_IN_PROGRESS, |(number, ())| act(number)).await
 }

@@ -166,6 +166,7 @@ async fn measure(size: Size, churn_minutes: usize, program: &Path) -> Result<()>
     let server_cpu = server_after.percent_of_core(&server_before, UPDATING);
     println!("    the API server needs {server_cpu:.0} % of a core and {:.0} MB", server_after.megabytes);
     churn::replace_and_update(&client, size, &others, churn_minutes, process).await?;
+    wait_for_window(&installation, &client, size).await?;
 
     probe::start(installation.testbed.kubeconfig().to_owned());
     for (pool, startup) in DRAINS {
@@ -177,6 +178,27 @@ async fn measure(size: Size, churn_minutes: usize, program: &Path) -> Result<()>
         process::run(&program.with_file_name("kubectl-drainplan"), installation.testbed.kubeconfig()).await?;
     println!("  budgets -A: {:.1} s, at most {peak:.0} MB", took.as_secs_f64());
     Ok(())
+}
+
+/// Updates pods while a plan waits for its window. Prints what that costs.
+async fn wait_for_window(installation: &Installation, client: &Client, size: Size) -> Result<()> {
+    let opens = Timestamp::now().checked_add(Duration::from_hours(12))?;
+    let spec = json!({
+        "nodes": {"names": [node_name(0)]},
+        "windows": [{"schedule": opens.strftime("0 %-H * * *").to_string(), "duration": "1h", "timeZone": "UTC"}],
+        "afterDrain": {"then": "Uncordon"},
+    });
+    let plan = PlanRun::create(installation.client(), "later", spec).await?;
+    let process = installation.controller.process()?;
+    process::until_idle(process).await?;
+    let before = Usage::of(process)?;
+    churn::update(client, size, UPDATING).await?;
+    let percent = Usage::of(process)?.percent_of_core(&before, UPDATING);
+    let phase = plan.statuses().pop().and_then(|status| status.phase);
+    ensure!(phase == Some(PlanPhase::Scheduled), "the plan does not wait for its window: {phase:?}");
+    println!("  {percent:.1} % of a core with these updates while a plan waits for its window");
+    plan.delete().await?;
+    plan.gone(MAX_START).await
 }
 
 /// Drains the nodes of a pool at once. Prints how that went.
