@@ -91,7 +91,7 @@ fuzz-long: # Runs fuzz for 1,000,000 steps and outlooks for 20,000 clusters.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ)
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
-	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" e2e/planted/run $(FUZZ) --features planted
+	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" e2e/planted/run $(LONG_FUZZ) --features planted
 
 monitoring-check: # Tests the alerts and the dashboard with promtool, which Go builds first: about 5 minutes, once.
 	@$(STAGE) "alerts and dashboard" e2e/monitoring/check
