@@ -34,7 +34,7 @@ use jiff::Timestamp;
 use kube::core::{ObjectMeta, Status};
 
 use crate::api::DrainPlan;
-use crate::cluster::{self, Cluster, ObjectKind, ObservedObject, OwnerRef, Scale, Text, WireObject};
+use crate::cluster::{self, Cluster, ObservedObject, OwnerRef, Scale, Text, WireObject};
 use crate::memory::{ExpectedCourse, FirstSeen, Memory, Permission, Right, UnreportedEviction};
 use crate::planner::{
     Cache, Decision, Decisions, Evict, NodeChange, Plans, Request, Settings, StatusWrite, compare_status,
@@ -166,25 +166,13 @@ impl Reconciler {
             self.memory.terminations.record(&owner, took);
         }
         let observed = self.update_cluster(event, now);
-        if observed.as_ref().is_none_or(|observed| self.matters(observed)) {
+        if observed.as_ref().is_none_or(|observed| timing::matters(&self.cluster, &self.plans, observed)) {
             self.timer.soon(now.steady);
             if observed.as_ref().is_some_and(|observed| allows_eviction(&self.cluster, observed)) {
                 self.timer.at_once(now.steady);
             }
         }
         observed
-    }
-
-    /// Whether a change may lead to another decision. While no plan is in progress, only what a plan may have left behind matters:
-    /// marks on nodes, extra replicas, and deletion costs of pods.
-    fn matters(&self, observed: &ObservedObject) -> bool {
-        let has_surges = || {
-            self.cluster.deployments_with_extra_replica().next().is_some()
-                || self.cluster.pods_deleted_first().next().is_some()
-        };
-        // A node's heartbeat changes nothing that is read.
-        observed.changed
-            && (observed.kind == ObjectKind::Node || self.plans.any_in_progress() || has_surges())
     }
 
     /// Takes in a change from the watch of plans.

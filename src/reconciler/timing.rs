@@ -3,6 +3,9 @@
 use std::collections::VecDeque;
 use std::time::Duration;
 
+use super::PlanStore;
+use crate::cluster::{Cluster, ObjectKind, ObservedObject};
+
 /// How long changes are collected before a decision.
 const COALESCE: Duration = Duration::from_millis(1);
 /// The shortest pause between two decisions, unless a budget allows an eviction again.
@@ -15,6 +18,17 @@ const MAX_LONGER_PAUSE: Duration = Duration::from_millis(50);
 const MAX_PAUSE: Duration = Duration::from_secs(30);
 /// How many taints may change within a second. Every client that watches nodes receives each change.
 const TAINTS_PER_SECOND: usize = 5;
+
+/// Whether a change may lead to another decision. While no plan is in progress, only what a plan may have left behind matters:
+/// marks on nodes, extra replicas, and deletion costs of pods.
+pub fn matters(cluster: &Cluster, plans: &PlanStore, observed: &ObservedObject) -> bool {
+    let has_surges = || {
+        cluster.deployments_with_extra_replica().next().is_some()
+            || cluster.pods_deleted_first().next().is_some()
+    };
+    // A node's heartbeat changes nothing that is read.
+    observed.changed && (observed.kind == ObjectKind::Node || plans.any_in_progress() || has_surges())
+}
 
 /// The time of the next decision.
 #[derive(Debug)]
