@@ -1,4 +1,4 @@
-//! Crashes of the controller.
+//! Crashes and restarts of the controller.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{BuildHasher as _, RandomState};
@@ -18,6 +18,7 @@ pub fn cases() -> Vec<Case> {
     vec![
         alone!(5, continues_after_a_crash),
         alone!(16, continues_after_many_crashes),
+        alone!(242, counts_evictions_before_a_shutdown),
         shared!(24, second_controller_with_same_name_exits),
     ]
 }
@@ -82,6 +83,30 @@ async fn continues_after_a_crash(env: CaseEnv) -> Result<()> {
     for node in &nodes {
         env.node_becomes(node, false, &[]).await?;
     }
+    Ok(())
+}
+
+async fn counts_evictions_before_a_shutdown(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 6).await?;
+    // The node does not become empty, so no status is urgent.
+    env.namespace.deployment("web", 6, &Template::new().sim("terminate-after", "20s")).await?;
+    env.namespace.all_ready("web", 6).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    env.namespace
+        .pods_until("web", "one is evicted", |now| {
+            now.iter().any(|pod| pod.metadata.deletion_timestamp.is_some())
+        })
+        .await?;
+    env.installation.controller.terminate()?;
+    env.installation.controller.ends(TIMEOUT).await?;
+    // Forgets the process that has ended.
+    env.installation.controller.kill()?;
+    env.installation.controller.start().await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let evicted = status.pod_counts.map_or(0, |counts| counts.evicted);
+    ensure!(evicted == 6, "the status counts {evicted} of 6 evictions");
     Ok(())
 }
 

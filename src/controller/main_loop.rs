@@ -153,12 +153,26 @@ impl MainLoop {
                 () = tokio::time::sleep_until(wake_at) => {}
             }
         };
-        let outcomes = async { while self.in_progress.join_next().await.is_some() {} };
-        let all_answered = tokio::time::timeout(SHUTDOWN_TIMEOUT, outcomes).await.is_ok();
+        let all_answered = tokio::time::timeout(SHUTDOWN_TIMEOUT, self.finish_requests()).await.is_ok();
         if !all_answered {
             tracing::warn!("some requests had no response yet when the controller ended");
         }
         result.map(|()| all_answered)
+    }
+
+    /// Waits for the requests in progress, and writes the statuses that count their evictions.
+    async fn finish_requests(&mut self) {
+        loop {
+            if self.leadership.borrow().is_leader() && !self.is_view_stale {
+                self.reconciler.report_evictions(self.now());
+                self.send_requests();
+            }
+            let Some(outcome) = self.in_progress.join_next().await else { break };
+            self.observe_queued();
+            if let Ok(outcome) = outcome {
+                self.conclude(outcome);
+            }
+        }
     }
 
     /// Takes in observations until every kind of object was listed once.

@@ -14,6 +14,7 @@ mod random;
 mod refusals;
 mod request_tasks;
 mod scale_reads;
+mod shutdown;
 mod status_writes;
 mod tasks;
 #[cfg(test)]
