@@ -133,7 +133,7 @@ cases: testbed # Plays the situations from bug reports in e2e/cases/. [CASE="C01
 	@$(STAGE) "situations from bug reports" cargo test --locked --test cases -- $(CASE) $(if $(PLANES),--test-threads $(PLANES))
 
 .PHONY: parity parity-quick parity-errors fidelity
-parity: testbed # Compares the model of budgets with the real control plane. [N=300 SEED=n MUTATE=1…12|all KEEP=1]
+parity: testbed # Compares the model of budgets with the real control plane. [N=360 SEED=n MUTATE=1…12|all KEEP=1]
 	@N=$(N) SEED=$(SEED) MUTATE=$(MUTATE) $(if $(MUTATE),e2e/planted/run) $(PARITY) $(if $(MUTATE),--features planted)
 
 parity-quick: testbed # Runs parity on 30 namespaces.

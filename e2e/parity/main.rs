@@ -1,6 +1,6 @@
 //! Compares the model of budgets with the real disruption controller and Eviction API, in a random cluster.
 //!
-//! `make parity [N=300] [SEED=…] [MUTATE=n|all]`. Creates N namespaces, changes them, and waits until nothing changes.
+//! `make parity [N=360] [SEED=…] [MUTATE=n|all]`. Creates N namespaces, changes them, and waits until nothing changes.
 //! Then compares every number of every budget, and the response to a dry-run eviction of every pod. Repeats this for a
 //! few namespaces without a controller manager. Prints the seed, both sides of every difference, and a census. Fails
 //! with a difference, or when the census has too few cases. With `MUTATE` the model has a deliberate error, which must
@@ -69,7 +69,7 @@ async fn run() -> Result<bool> {
     let started = Instant::now();
     let say = |what: &str| eprintln!("parity: {:6.1} s  {what}", started.elapsed().as_secs_f64());
     let clock = SystemTime::now().duration_since(UNIX_EPOCH).map_or(1, |now| now.as_secs());
-    let (count, seed) = (number("N", 300)?, number("SEED", clock)?);
+    let (count, seed) = (number("N", 360)?, number("SEED", clock)?);
     if mutate::chosen() != [0] && !cfg!(feature = "planted") {
         bail!("MUTATE needs the deliberate errors: make parity MUTATE=all");
     }
