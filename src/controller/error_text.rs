@@ -16,6 +16,8 @@ pub fn with_causes(error: &(dyn Error + 'static)) -> String {
     let mut sentence = String::new();
     for cause in anyhow::Chain::new(error) {
         let (text, is_complete) = own_text(cause, &sentence);
+        // Each layer of the client adds this word.
+        let text = text.replace("ServiceError: ", "");
         if sentence.is_empty() {
             sentence = text;
         } else if !sentence.contains(&text) {
@@ -32,9 +34,6 @@ pub fn with_causes(error: &(dyn Error + 'static)) -> String {
 fn own_text(error: &(dyn Error + 'static), sentence: &str) -> (String, bool) {
     if let Some(kube::Error::Api(status)) = error.downcast_ref() {
         return (format!("{} ({})", status.message, status.code), true);
-    }
-    if let Some(kube::Error::Service(cause)) = error.downcast_ref() {
-        return (cause.to_string(), false);
     }
     if let Some(KubeconfigError::ReadConfig(cause, path)) = error.downcast_ref() {
         let path = path.display().to_string();
@@ -61,6 +60,13 @@ mod tests {
             std::fs::read_to_string("/nonexistent").context("cannot read /nonexistent").unwrap_err();
         let error = missing.context("cannot read /nonexistent: No such file or directory (os error 2)");
         assert_eq!(sentence(&error), "cannot read /nonexistent: No such file or directory (os error 2)");
+    }
+
+    #[test]
+    fn leaves_out_the_layers_of_the_client() {
+        let broken = kube::Error::Service(Box::new(kube::Error::Service("connection reset".into())));
+        let error = kube::Error::ReadEvents(std::io::Error::other(broken));
+        assert_eq!(with_causes(&error), "Error reading events stream: connection reset");
     }
 
     #[test]

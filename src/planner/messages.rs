@@ -140,10 +140,11 @@ pub fn between_runs(last: &LastRun, opens: Option<Timestamp>) -> String {
 /// Only blocked nodes are left. `which` lists them.
 pub fn all_blocked(nodes: usize, until: Timestamp, which: &str) -> String {
     format!(
-        "no node can be started; {} {} at {} unless their blockers are removed; {which}",
+        "no node can be started; {} {} at {} unless {} blockers are removed; {which}",
         count(nodes, "node"),
         plural(nodes, "fails", "fail"),
-        instant(until)
+        instant(until),
+        plural(nodes, "its", "their")
     )
 }
 
@@ -153,6 +154,11 @@ pub fn maintenance_ends_plan(node: &str) -> String {
 }
 
 // --- nodes that are not started ---
+
+/// The API server has not answered all questions about the pods of the next node.
+pub fn awaiting_answers() -> String {
+    "waits until the API server has said whether the pods may be evicted".to_owned()
+}
 
 /// Other nodes come first.
 pub fn awaiting_slot(limit: usize) -> String {

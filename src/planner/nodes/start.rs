@@ -102,6 +102,7 @@ fn start_candidates(
                 {
                     // The node is not cordoned before it is known whether its pods can be evicted.
                     incomplete = true;
+                    draft.others_pending = Some((NodeReason::AwaitingSlot, messages::awaiting_answers()));
                     free = 0;
                 } else {
                     free -= 1;

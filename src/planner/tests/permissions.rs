@@ -30,6 +30,11 @@ fn checks_the_permission_before_a_node_starts() {
     assert!(world.changes.is_empty());
     assert_eq!(world.status("p").node_counts.as_ref().unwrap().pending, 1);
     assert_eq!(world.status("p").idle_since, None);
+    let conditions = &world.status("p").conditions;
+    assert!(
+        conditions.iter().any(|of| of.message.contains("a: waits until the API server")),
+        "{conditions:?}"
+    );
     world.answer(&Permission::Granted);
     world.run(Some("b"));
     assert_eq!(world.phase("p"), PlanPhase::Completed);
