@@ -163,7 +163,8 @@ impl MainLoop {
     /// Waits for the requests in progress, and writes the statuses that count their evictions.
     async fn finish_requests(&mut self) {
         loop {
-            if self.leadership.borrow().is_leader() && !self.is_view_stale {
+            let has_unreported = !self.reconciler.memory().evictions.unreported().is_empty();
+            if has_unreported && self.leadership.borrow().is_leader() && !self.is_view_stale {
                 self.reconciler.report_evictions(self.now());
                 self.send_requests();
             }

@@ -14,7 +14,6 @@ mod random;
 mod refusals;
 mod request_tasks;
 mod scale_reads;
-mod shutdown;
 mod status_writes;
 mod tasks;
 #[cfg(test)]
@@ -44,22 +43,13 @@ use crate::planner::{
 use budget_changes::{allows_eviction, outcome_allows_eviction, scales_to_check};
 use eviction_pace::EvictionPace;
 use lease_handover::{Handover, LeaseHandover};
+use plans::PlansRead;
 use request_tasks::task_of;
 use scale_reads::ScaleReads;
-use status_writes::{StatusWrites, When, nodes_with_evictions};
+use status_writes::{StatusWrites, When, evicted_pods, nodes_with_evictions};
 use tasks::{Task, Tasks};
 use timing::{DecisionTimer, TaintRateLimit};
 use watch_freshness::WatchFreshness;
-
-/// Whether this process has read the plans since it last could not decide.
-#[derive(Debug, Clone, PartialEq, Eq)]
-enum PlansRead {
-    No,
-    /// The watch may lack the last writes of the last leader, so the plans are read first. Has the versions that were known at the
-    /// request, by the uid of the plan.
-    Reading(HashMap<String, String>),
-    Yes,
-}
 
 /// The bookkeeping of a controller.
 #[derive(Debug)]
@@ -331,6 +321,18 @@ impl Reconciler {
             self.memory.evictions.lease_handed_over(pod.clone());
             self.handover = LeaseHandover::Releasing;
             self.requests.push(Request::HandOverLease { pod });
+        }
+    }
+
+    /// Queues the statuses that count more evictions than the written ones. The next leader could not count them.
+    pub fn report_evictions(&mut self, now: Now) {
+        self.status_writes.skip_all_pauses();
+        let Some(decisions) = self.decide(true, now) else { return };
+        for mut decision in decisions.plans {
+            let written = self.plans.by_uid(&decision.uid).and_then(|plan| plan.status.as_ref());
+            if evicted_pods(decision.status.as_ref()) > evicted_pods(written) {
+                self.write_status(&mut decision, now);
+            }
         }
     }
 

@@ -10,6 +10,16 @@ use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase};
 use crate::cluster::is_older_version;
 use crate::planner::{Plans, UnreadablePlan};
 
+/// Whether this process has read the plans since it last could not decide.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum PlansRead {
+    No,
+    /// The watch may lack the last writes of the last leader, so the plans are read first. Has the versions that were known at the
+    /// request, by the uid of the plan.
+    Reading(HashMap<String, String>),
+    Yes,
+}
+
 /// A plan as a watch brings it.
 #[derive(Debug, Clone)]
 pub enum ObservedPlan {

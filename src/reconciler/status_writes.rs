@@ -75,6 +75,11 @@ impl StatusWrites {
         self.next.remove(uid).is_some()
     }
 
+    /// Allows the next write of each plan at once.
+    pub fn skip_all_pauses(&mut self) {
+        self.next.clear();
+    }
+
     /// A write begins.
     pub fn begin(&mut self, uid: String, status: &DrainPlanStatus) {
         let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress());
@@ -101,6 +106,11 @@ impl StatusWrites {
     pub fn drops_owner(&self, uid: &str, owner: &str) -> bool {
         self.in_progress.get(uid).is_some_and(|status| !status.owners.contains(owner))
     }
+}
+
+/// Returns how many evictions a status counts.
+pub fn evicted_pods(status: Option<&DrainPlanStatus>) -> i32 {
+    status.and_then(|status| status.pod_counts.as_ref()).map_or(0, |counts| counts.evicted)
 }
 
 /// Returns the nodes whose evictions a status counts.
