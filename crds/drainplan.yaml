@@ -1123,6 +1123,12 @@ spec:
                       description: When the node was empty. Its maintenance begins then.
                       format: date-time
                       type: string
+                    emptySince:
+                      description: >-
+                        Since when the node has no pods, and waits until such replacements are on other
+                        nodes.
+                      format: date-time
+                      type: string
                     finishedAt:
                       description: When the node was done, failed or skipped.
                       format: date-time
@@ -1184,7 +1190,7 @@ spec:
                         Pods that were created again on this node although it was cordoned, at most two
                         of an owner.
                       items:
-                        description: A pod that was created again on a node that was being drained.
+                        description: A pod on a node that is being drained, and its controller.
                         properties:
                           owner:
                             description: UID of the pod's controller.
@@ -1201,6 +1207,30 @@ spec:
                       description: When the node was started.
                       format: date-time
                       type: string
+                    timesUnanswered:
+                      description: >-
+                        How often the node was uncordoned before, because an operator did not move its
+                        pod.
+                      format: int32
+                      type: integer
+                    tolerating:
+                      description: >-
+                        Pods of this node that tolerate the cordon, at most 20 and mostly one of an
+                        owner. Their replacements may come back.
+                      items:
+                        description: A pod on a node that is being drained, and its controller.
+                        properties:
+                          owner:
+                            description: UID of the pod's controller.
+                            type: string
+                          pod:
+                            description: UID of the pod.
+                            type: string
+                        required:
+                        - owner
+                        - pod
+                        type: object
+                      type: array
                     uid:
                       description: >-
                         UID of the node. A node that is created again with the same name is another
@@ -1345,9 +1375,9 @@ spec:
                       format: int32
                       type: integer
                     failure:
-                      description: >-
-                        Why the pod was not moved. It is tried again after 5 minutes, three times in
-                        all, and when the spec of the plan changes.
+                      description: |-
+                        Why the pod was not moved. It is tried again after 5 minutes, three times in all, unless the Deployment has more
+                        replicas than before. It is also tried again when the spec of the plan changes.
                       type: string
                     name:
                       description: Name of the Deployment.
@@ -1370,7 +1400,7 @@ spec:
                       format: int32
                       type: integer
                     scaled:
-                      description: Whether the Deployment has run an extra replica.
+                      description: "Whether the Deployment has run an extra replica. After a failed attempt: whether the replica is still to be taken back."
                       type: boolean
                     since:
                       description: >-
@@ -1420,6 +1450,13 @@ spec:
                     podsEvicted:
                       default: 0
                       description: Number of pods that had been evicted from the node by then.
+                      format: int32
+                      type: integer
+                    times:
+                      default: 0
+                      description: >-
+                        How often this has happened to the node. After three times only a change of the
+                        spec starts it again.
                       format: int32
                       type: integer
                     uid:

@@ -327,6 +327,15 @@ pub struct NodeStatus {
     /// Pods that were created again on this node although it was cordoned, at most two of an owner.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub returned: Vec<ReturnedPod>,
+    /// Pods of this node that tolerate the cordon, at most 20 and mostly one of an owner. Their replacements may come back.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tolerating: Vec<ReturnedPod>,
+    /// Since when the node has no pods, and waits until such replacements are on other nodes.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub empty_since: Option<Time>,
+    /// How often the node was uncordoned before, because an operator did not move its pod.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub times_unanswered: i32,
 }
 
 impl NodeStatus {
@@ -373,12 +382,15 @@ pub struct UnansweredNode {
     /// them and its budget are unchanged.
     #[serde(default)]
     pub pods: Vec<String>,
+    /// How often this has happened to the node. After three times only a change of the spec starts it again.
+    #[serde(default)]
+    pub times: i32,
     /// Number of pods that had been evicted from the node by then.
     #[serde(default)]
     pub pods_evicted: i32,
 }
 
-/// A pod that was created again on a node that was being drained.
+/// A pod on a node that is being drained, and its controller.
 #[derive(KubeSchema, Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct ReturnedPod {
@@ -410,13 +422,14 @@ pub struct SurgedDeployment {
     pub replicas: i32,
     /// Since when the plan wants an extra replica or, after a failed attempt, when it failed.
     pub since: Time,
-    /// Whether the Deployment has run an extra replica.
+    /// Whether the Deployment has run an extra replica. After a failed attempt: whether the replica is still to be taken back.
     #[serde(default, skip_serializing_if = "is_false")]
     pub scaled: bool,
     /// Number of the attempt, counted from 1.
     #[serde(default)]
     pub attempt: i32,
-    /// Why the pod was not moved. It is tried again after 5 minutes, three times in all, and when the spec of the plan changes.
+    /// Why the pod was not moved. It is tried again after 5 minutes, three times in all, unless the Deployment has more
+    /// replicas than before. It is also tried again when the spec of the plan changes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub failure: Option<String>,
 }

@@ -26,7 +26,10 @@ impl NodeIndexes {
     pub(super) fn update(&mut self, node: &Arc<Node>) {
         let is_marked = !node.annotations.is_empty()
             || node.labels.get(names::STATE).is_some()
-            || node.taints.iter().any(|taint| &*taint.key == names::PENDING_TAINT)
+            || node
+                .taints
+                .iter()
+                .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
             || node.maintenance.values().any(|is_ours| *is_ours);
         set(&mut self.marked, node, is_marked);
         set(&mut self.unhealthy, node, node.is_unhealthy());

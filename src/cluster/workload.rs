@@ -32,6 +32,8 @@ pub struct Surge {
     pub allowed: bool,
     /// drainplan has added one replica, and nobody has changed the scale since. The managed fields say so.
     pub extra_replica: bool,
+    /// No field manager owns `spec.replicas`, as after a server-side apply without that field. So nothing says who has set the scale.
+    pub unowned: bool,
 }
 
 impl Workload {

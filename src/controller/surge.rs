@@ -3,6 +3,7 @@
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Pod;
 use kube::api::{Patch, PatchParams};
+use kube::core::Status;
 use kube::{Api, Client};
 use serde_json::json;
 
@@ -13,6 +14,23 @@ use crate::planner::SurgeChange;
 pub async fn carry_out(client: &Client, change: &SurgeChange) -> Result<(), kube::Error> {
     let params = PatchParams { field_manager: Some(change.field_manager().into()), ..PatchParams::default() };
     match change {
+        SurgeChange::Scale { namespace, name, uid, from, to } if change.is_applied() => {
+            let deployments: Api<Deployment> = Api::namespaced(client.clone(), namespace);
+            // An apply cannot test a field. So the scale is read, and its resourceVersion is the precondition.
+            let scale = deployments.get_scale(name).await?;
+            let replicas = scale.spec.and_then(|spec| spec.replicas);
+            if scale.metadata.uid.as_deref() != Some(uid) || replicas != Some(*from) {
+                let changed = Status::failure(&format!("Deployment {name} has changed"), "Conflict");
+                return Err(kube::Error::Api(changed.with_code(409).boxed()));
+            }
+            let raised = json!({
+                "apiVersion": "autoscaling/v1",
+                "kind": "Scale",
+                "metadata": {"name": &**name, "resourceVersion": scale.metadata.resource_version},
+                "spec": {"replicas": to},
+            });
+            deployments.patch_scale(name, &params.force(), &Patch::Apply(raised)).await?;
+        }
         SurgeChange::Scale { namespace, name, uid, from, to } => {
             let patch = json!([
                 {"op": "test", "path": "/metadata/uid", "value": &**uid},

@@ -84,6 +84,7 @@ pub fn decide(
         claimed: HashMap::default(),
         holders: BTreeMap::new(),
         without_deadline: HashSet::default(),
+        being_released: HashSet::default(),
         cordoned: HashSet::default(),
         drained: HashMap::default(),
         spent: HashMap::default(),
@@ -96,7 +97,7 @@ pub fn decide(
     }
 
     let mut cleanup = holders::find_holders(&mut ctx, &known, &plans.unreadable);
-    cleanup.extend(surge::restore(&ctx));
+    cleanup.extend(surge::restore(&ctx, &known));
     let mut drafts: Vec<PlanDraft<'_>> =
         known.iter().map(|known| advance::advance(&mut ctx, known)).collect();
     let judged = drafts.iter().flat_map(|draft| draft.pods.values()).flat_map(|pods| &pods.pods);

@@ -142,6 +142,13 @@ impl SurgeChange {
             Self::Scale { .. } | Self::Mark { .. } => names::FIELD_MANAGER,
         }
     }
+
+    /// Whether the step is a server-side apply. If nobody owns `spec.replicas`, the API server records no field manager for any other
+    /// write to the scale.
+    #[must_use]
+    pub fn is_applied(&self) -> bool {
+        self.field_manager() == names::SURGE_FIELD_MANAGER
+    }
 }
 
 /// What a patch does to a node.
@@ -161,7 +168,9 @@ pub enum NodeChange {
     Release,
     /// Add the taint `drainplan.dev/pending`: pods prefer other nodes.
     AddPendingTaint,
-    /// Remove that taint.
+    /// Add that taint and `drainplan.dev/draining` to a claimed node: pods that tolerate its cordon prefer even the next nodes.
+    AddDrainingTaints,
+    /// Remove these taints.
     RemovePendingTaint,
     /// Remove the annotation of an earlier plan: somebody has uncordoned the node since.
     DropStaleAnnotation,

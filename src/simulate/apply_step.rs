@@ -1,6 +1,7 @@
 //! Applies what people, machines and networks do to the cluster.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
@@ -8,7 +9,7 @@ use super::components::WorkStep;
 use super::disruption::{put_budget, wake_all_budgets};
 use super::kubelet::{add_kubelet, fail_pod, go_down, revive, silence};
 use super::operators::operator_denies;
-use super::owners::{wake_all_owners, wake_owner};
+use super::owners::{remove_pod, wake_all_owners, wake_owner};
 use super::process_start::stop_leader;
 use super::process_stop::{crash, partition};
 use super::scenario::{PlanEdit, ScenarioStep};
@@ -102,6 +103,8 @@ pub(super) fn apply_step(world: &mut WorldState, step: ScenarioStep) {
             scale(world, &workload, replicas);
         }
         ScenarioStep::DeletePod(workload, number) => delete_pod_by_hand(world, &workload, number),
+        ScenarioStep::DeleteUnreadyPods(workload) => delete_unready_pods(world, &workload),
+        ScenarioStep::BreakNewPods(workload) => break_new_pods(world, &workload),
         ScenarioStep::EvictPod(workload, number) => evict_pod_by_hand(world, &workload, number),
         ScenarioStep::PutBudget(setup) => {
             world.count_fault("budget edited");
@@ -241,6 +244,20 @@ fn delete_pod_by_hand(world: &mut WorldState, workload: &str, number: usize) {
     let grace = world.pods.get(&uid).map_or(30, |state| state.template.grace_seconds);
     let now = world.now;
     world.store.delete_pod(&key, grace, now);
+}
+
+fn delete_unready_pods(world: &mut WorldState, workload: &str) {
+    for pod in world.pods_of(workload).iter().filter(|pod| !pod.ready && !pod.terminating()) {
+        world.count_fault("unready pod deleted by hand");
+        remove_pod(world, pod);
+    }
+}
+
+fn break_new_pods(world: &mut WorldState, workload: &str) {
+    if let Some(owner) = world.owners.get_mut(workload) {
+        Arc::make_mut(&mut owner.template).ready = Delay::Never;
+        world.count_fault("new pods never become Ready");
+    }
 }
 
 fn evict_pod_by_hand(world: &mut WorldState, workload: &str, number: usize) {

@@ -127,7 +127,7 @@ fn add_owner(
         template: Template::clone(template),
         operator: is_operated
             .then_some(OperatorSetup { moves: MoveStrategy::WhenAsked, takes: Delay::After(operator_takes) }),
-        placed: Vec::new(),
+        ..WorkloadSetup::deployment("", "", 0)
     };
     let key = reference.uid.to_string();
     if is_operated {

@@ -49,8 +49,8 @@ pub use load::PodTimes;
 pub use process::Process;
 pub use scenario::{CallFault, CallKind, PlanEdit, ScenarioStep, Stream};
 pub use setup::{
-    BudgetSetup, Delay, MaintenanceSetup, MoveStrategy, NodeSetup, OperatorSetup, OwnerKind, Span, Template,
-    Timing, Work, WorkloadSetup,
+    BudgetSetup, Delay, MaintenanceSetup, MoveStrategy, NodeSetup, OperatorSetup, OwnerKind, ScaleManagers,
+    Span, Template, Timing, Work, WorkloadSetup,
 };
 pub use store::Store;
 pub use trace::TraceEvent;

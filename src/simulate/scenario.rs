@@ -28,6 +28,10 @@ pub enum ScenarioStep {
     Scale(String, i32),
     /// Deletes the n-th pod of a workload.
     DeletePod(String, usize),
+    /// Deletes the pods of a workload that are not Ready.
+    DeleteUnreadyPods(String),
+    /// New pods of a workload start, and never become Ready.
+    BreakNewPods(String),
     /// Evicts the n-th pod of a workload.
     EvictPod(String, usize),
     /// Creates a budget, or changes the spec of the budget with this name.

@@ -141,6 +141,18 @@ pub struct OperatorSetup {
     pub takes: Delay,
 }
 
+/// What the managed fields of a Deployment say about its `spec.replicas`.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub enum ScaleManagers {
+    /// Somebody owns the field. Each write to the scale records the new owner.
+    #[default]
+    Recorded,
+    /// The Deployment was applied without the field. Only a server-side apply records a first owner.
+    NoneYet,
+    /// A webhook removes the managed fields in each write.
+    Removed,
+}
+
 /// An owner and its pods.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WorkloadSetup {
@@ -153,6 +165,7 @@ pub struct WorkloadSetup {
     pub operator: Option<OperatorSetup>,
     /// The nodes of its first pods. Later pods are scheduled.
     pub placed: Vec<String>,
+    pub scale_managers: ScaleManagers,
 }
 
 impl WorkloadSetup {
@@ -167,6 +180,7 @@ impl WorkloadSetup {
             template: Template::new(name),
             operator: None,
             placed: Vec::new(),
+            scale_managers: ScaleManagers::Recorded,
         }
     }
 

@@ -23,7 +23,7 @@ pub(super) fn carry_out(world: &mut WorldState, process: usize, change: SurgeCha
             if world.store.cluster().workload(uid).is_none_or(|deployment| deployment.replicas != *from) {
                 return has_changed();
             }
-            set_scale(world, &key, *to, to > from);
+            set_scale(world, &key, *to, Some(&change));
         }
         SurgeChange::Mark { pod, uid, delete_first } => {
             if world.store.pod_of(pod, uid).is_none() {

@@ -5,13 +5,15 @@ use std::sync::Arc;
 use super::components::{Owner, PodState};
 use super::operators::write_budget_of;
 use super::owners::{gets_role, is_migrated, remove_pod, role, wake_owner};
-use super::setup::{OwnerKind, Template, WorkloadSetup, cpus, labels};
+use super::setup::{OwnerKind, ScaleManagers, Template, WorkloadSetup, cpus, labels};
 use super::state::WorldState;
 use super::store::whole_second;
+use crate::api::names;
 use crate::cluster::{
     DaemonSet, Job, Labels, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase, PodTerm,
     Requirement, RestartPolicy, Scale, Selector, Surge, Text, Toleration, Workload, WorkloadKind,
 };
+use crate::planner::SurgeChange;
 use jiff::Timestamp;
 
 /// Creates a workload. Its controller creates the pods.
@@ -56,7 +58,11 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
         template_labels: labels(&setup.template.labels),
         replica_failure: None,
         ordinals: Ordinals::default(),
-        surge: Surge { allowed: kind == WorkloadKind::Deployment, extra_replica: false },
+        surge: Surge {
+            allowed: kind == WorkloadKind::Deployment,
+            extra_replica: false,
+            unowned: setup.scale_managers != ScaleManagers::Recorded,
+        },
     };
     match setup.kind {
         OwnerKind::Deployment => {
@@ -108,23 +114,28 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
 /// Sets a workload's scale, as people and autoscalers do.
 pub(super) fn scale(world: &mut WorldState, workload: &str, replicas: i32) {
     if world.owners.get(workload).is_some_and(|owner| owner.setup.replicas != replicas) {
-        set_scale(world, workload, replicas, false);
+        set_scale(world, workload, replicas, None);
     }
 }
 
-/// Sets a workload's scale. `extra_replica` says that the controller has added a replica for a while.
-pub(super) fn set_scale(world: &mut WorldState, workload: &str, replicas: i32, extra_replica: bool) {
+/// Sets a workload's scale, for a step of the controller or for somebody else.
+pub(super) fn set_scale(world: &mut WorldState, workload: &str, replicas: i32, step: Option<&SurgeChange>) {
     let Some(owner) = world.owners.get_mut(workload) else { return };
     owner.setup.replicas = replicas;
     let uid = owner.deployment.clone().or_else(|| owner.reference.as_ref().map(|own| own.uid.clone()));
     let custom = owner.setup.kind == OwnerKind::Custom { has_scale: true };
+    let is_removed = owner.setup.scale_managers == ScaleManagers::Removed;
     let Some(uid) = uid else { return };
     if custom {
         world.store.put_scale(&uid, Scale::Replicas { uid: uid.clone(), replicas });
     } else {
         world.store.edit_workload(&uid, |workload| {
             workload.replicas = replicas;
-            workload.surge.extra_replica = extra_replica;
+            let surge = &mut workload.surge;
+            // An update is tracked only for an object that has managed fields, and a Scale has only those of `spec.replicas`.
+            surge.unowned = is_removed || (surge.unowned && !step.is_some_and(SurgeChange::is_applied));
+            surge.extra_replica =
+                !surge.unowned && step.is_some_and(|step| step.field_manager() == names::SURGE_FIELD_MANAGER);
         });
     }
     wake_owner(world, workload);

@@ -147,6 +147,12 @@ impl Nodes {
                     format!("{name} is to be avoided until its claim, and is {after:?}")
                 })
             }
+            NodeChange::AddDrainingTaints => {
+                let has_both = after.taints.iter().filter(|taint| is_ours(taint)).count() == 2;
+                hold(LEFT_BEHIND, has_both && Claim::on(after).is_some(), || {
+                    format!("{name} is to be avoided while it is claimed, and is {after:?}")
+                })
+            }
             NodeChange::RemovePendingTaint => {
                 hold(LEFT_BEHIND, !marked(after), || format!("{name} is not to be avoided, and is {after:?}"))
             }
@@ -239,12 +245,16 @@ fn unmarked(node: &Node) -> bool {
 }
 
 fn marked(node: &Node) -> bool {
-    node.taints.iter().any(|taint| &*taint.key == names::PENDING_TAINT)
+    node.taints.iter().any(is_ours)
+}
+
+fn is_ours(taint: &Taint) -> bool {
+    matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT)
 }
 
 /// Returns the taints and labels of others.
 fn foreign(node: &Node) -> (Vec<&Taint>, Vec<(&Text, &Text)>) {
-    let taints = node.taints.iter().filter(|taint| &*taint.key != names::PENDING_TAINT);
+    let taints = node.taints.iter().filter(|taint| !is_ours(taint));
     (taints.collect(), node.labels.iter().filter(|(key, _)| ***key != *names::STATE).collect())
 }
 

@@ -7,7 +7,7 @@ rules:
 # Add one replica, and take it back.
 - apiGroups: [apps]
   resources: [deployments/scale]
-  verbs: [patch]
+  verbs: [get, patch]
 # Ask the ReplicaSet to delete the pod first, by the annotation controller.kubernetes.io/pod-deletion-cost.
 - apiGroups: [""]
   resources: [pods]

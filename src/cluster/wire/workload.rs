@@ -8,7 +8,7 @@ use crate::api::names;
 use crate::cluster::interner::Interner;
 use crate::cluster::{DaemonSet, Job, Ordinals, Surge, Workload, WorkloadKind};
 
-use super::meta::{Condition, Meta, Writer, condition, or_default, writers};
+use super::meta::{Condition, Meta, condition, or_default, writers};
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
@@ -18,8 +18,9 @@ pub(crate) struct WireWorkload {
     spec: Spec,
     #[serde(deserialize_with = "or_default")]
     status: Status,
+    /// The field managers of `spec.replicas`. Only for a Deployment.
     #[serde(skip)]
-    has_extra_replica: bool,
+    scaled_by: Vec<SmolStr>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -88,16 +89,19 @@ struct Status {
 }
 
 impl WireWorkload {
-    /// Decodes a workload. The managed fields are decoded only where they name drainplan.
+    /// Decodes a workload. The managed fields are decoded only for a Deployment, the one kind with a strategy.
     pub(super) fn decode(json: &str) -> serde_json::Result<Self> {
         let workload = serde_json::from_str::<Self>(json)?;
-        let is_ours = |writer: &Writer| writer.manager == names::SURGE_FIELD_MANAGER;
-        let has_extra_replica = json.contains(names::SURGE_FIELD_MANAGER)
-            && writers(json, "/f:spec/f:replicas").iter().any(is_ours);
-        Ok(Self { has_extra_replica, ..workload })
+        if workload.spec.strategy.kind.is_empty() {
+            return Ok(workload);
+        }
+        let scaled_by =
+            writers(json, "/f:spec/f:replicas").into_iter().map(|writer| writer.manager).collect();
+        Ok(Self { scaled_by, ..workload })
     }
     pub(super) fn into_workload(self, kind: WorkloadKind, interner: &mut Interner) -> Workload {
-        let Self { metadata, spec, status, has_extra_replica } = self;
+        let Self { metadata, spec, status, scaled_by } = self;
+        let replicas = spec.replicas.unwrap_or(1);
         let is_deployment = kind == WorkloadKind::Deployment;
         let failure = condition(&status.conditions, "ReplicaFailure").filter(|found| found.status == "True");
         Workload {
@@ -105,14 +109,16 @@ impl WireWorkload {
             namespace: interner.text(&metadata.namespace),
             name: interner.text(&metadata.name),
             uid: interner.text(&metadata.uid(kind.name())),
-            replicas: spec.replicas.unwrap_or(1),
+            replicas,
             owner: metadata.controller(interner, None),
             template_labels: spec.template.metadata.labels(interner),
             replica_failure: failure.map(|found| found.message.as_str().into()),
             ordinals: Ordinals { start: spec.ordinals.start, parallel: spec.pod_management == "Parallel" },
             surge: Surge {
                 allowed: is_deployment && spec.strategy.surges(),
-                extra_replica: is_deployment && has_extra_replica,
+                // A move begins with at least one replica, so the last one is never ours to take back.
+                extra_replica: replicas > 1 && scaled_by.iter().any(|by| by == names::SURGE_FIELD_MANAGER),
+                unowned: is_deployment && scaled_by.is_empty(),
             },
         }
     }

@@ -2,16 +2,19 @@
 //!
 //! The taint belongs to no plan: a node has it while any plan wants it. So the next decision removes a taint that is left over, however a
 //! plan ended.
+//!
+//! A pod that tolerates the cordon would prefer the node that it was evicted from to those nodes. So while a plan moves such pods, its
+//! nodes in progress have two taints: this one and `drainplan.dev/draining`. The scheduler counts them.
 
 use foldhash::HashSet;
 use jiff::SignedDuration;
 
-use crate::cluster::Text;
+use crate::cluster::{Node, Placement, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
-use crate::planner::state::node_patch::{self, has_pending_taint};
+use crate::planner::state::node_patch::{self, has_draining_taint, has_pending_taint};
 
 /// Evictions wait until this many of the next nodes have the taint. As many are patched in a second.
 const FIRST_NODES: usize = 5;
@@ -36,7 +39,14 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
     let patched: HashSet<&Text> = requests.filter_map(patched_node).collect();
     let mut wanted: HashSet<&Text> = HashSet::default();
     let mut added = Vec::new();
+    let mut draining: HashSet<&Text> = HashSet::default();
     for draft in drafts.iter().filter(|draft| may_add_taints(draft)) {
+        for node in avoided_nodes(ctx, draft) {
+            draining.insert(&node.name);
+            if !has_both_taints(node) && !patched.contains(&node.name) {
+                added.push(node_patch::patch(node, NodeChange::AddDrainingTaints));
+            }
+        }
         for name in &draft.upcoming {
             let Some(node) = ctx.cluster.node(name) else { continue };
             if wanted.insert(name) && !has_pending_taint(node) && !patched.contains(name) {
@@ -46,9 +56,12 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
     }
     let mut left_over = false;
     let mut patches = Vec::new();
-    for node in
-        ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node) && !wanted.contains(&node.name))
-    {
+    let is_unwanted = |node: &Node| {
+        let has_unwanted =
+            has_draining_taint(node) || (has_pending_taint(node) && !wanted.contains(&node.name));
+        has_unwanted && !draining.contains(&node.name)
+    };
+    for node in ctx.cluster.marked_nodes().filter(|node| is_unwanted(node)) {
         // The patch that claims the node removes the taint.
         let is_starting = ctx.holders.contains_key(&node.name) && Claim::on(node).is_none();
         if is_starting {
@@ -61,6 +74,32 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
     }
     patches.extend(added);
     Taints { patches, left_over }
+}
+
+/// Returns the nodes that a plan has claimed, if it moves pods that tolerate the cordon.
+///
+/// A plan with one node taints no other. It leaves the choice to the scheduler, unless the taints of another plan would repel the pods.
+fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a Node> {
+    if ctx.settings.is_command || draft.state.in_progress().all(|(_, state)| state.tolerating.is_empty()) {
+        return Vec::new();
+    }
+    let is_repelled = |placement: &Placement| {
+        let mut tainted = ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node));
+        placement.tolerates_cordon() && tainted.any(|node| placement.admits(node))
+    };
+    let is_avoided = |node: &Node| {
+        let leaving = draft.pods.get(&node.name).into_iter().flat_map(|pods| &pods.pods);
+        let mut placements = leaving.filter_map(|judged| judged.pod.placement.as_deref());
+        draft.total > 1 || has_draining_taint(node) || placements.any(is_repelled)
+    };
+    let nodes = draft.state.in_progress().filter_map(|(name, _)| ctx.cluster.node(name)).map(AsRef::as_ref);
+    nodes
+        .filter(|node| Claim::on(node).is_some_and(|claim| claim.uid == draft.uid()) && is_avoided(node))
+        .collect()
+}
+
+fn has_both_taints(node: &Node) -> bool {
+    has_pending_taint(node) && has_draining_taint(node)
 }
 
 /// Whether a plan may add taints: it has started, and its finalizer makes sure that they are removed.
@@ -79,7 +118,9 @@ fn patched_node(request: &Request) -> Option<&Text> {
 /// Holds back the evictions of a plan until the next nodes have the taint: the pods might land there, and would be moved twice.
 pub fn hold_back_evictions(ctx: &mut Context<'_>, draft: &mut PlanDraft<'_>) {
     let lacks_taint = |name: &Text| ctx.cluster.node(name).is_some_and(|node| !has_pending_taint(node));
-    if !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint) {
+    if !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint)
+        && avoided_nodes(ctx, draft).into_iter().all(has_both_taints)
+    {
         return;
     }
     for node in &mut draft.draining {

@@ -67,18 +67,26 @@ pub fn is_common(reason: NodeReason) -> bool {
 
 /// Whether time alone will let a pending node start: a window opens, a pause ends, pods become Ready, or another plan reaches
 /// a deadline.
-pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
-    let replaced = LazyCell::new(|| replacements_start(draft, ctx));
-    let has_deadline = |holder: &Holder| !ctx.without_deadline.contains(&holder.uid);
+///
+/// Each of these has an end that the awaited objects cannot move. Otherwise the plan could wait for ever.
+pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
+    let overdue = replacements_overdue_at(draft, ctx);
+    ctx.wake(overdue);
+    let ctx = &*ctx;
+    let replaced = LazyCell::new(|| ctx.now < overdue && replacements_start(draft, ctx));
+    let has_deadline = |(node, holder): (&Text, &Holder)| {
+        !ctx.without_deadline.contains(&holder.uid) && !ctx.being_released.contains(node)
+    };
     let is_control_plane = |node: &Text| ctx.cluster.is_control_plane(node);
     draft.obstacles().any(|(node, (reason, _))| match reason {
         NodeReason::WindowTooShort | NodeReason::AwaitingSoak => true,
         NodeReason::AwaitingReplacements => *replaced,
-        NodeReason::ClaimedByOther => ctx.holders.get(node).is_some_and(has_deadline),
-        NodeReason::AwaitingSlot => ctx.holders.values().any(has_deadline),
-        NodeReason::ControlPlaneAtRisk => {
-            ctx.holders.iter().any(|(held, by)| held != node && is_control_plane(held) && has_deadline(by))
-        }
+        NodeReason::ClaimedByOther => ctx.holders.get_key_value(node).is_some_and(has_deadline),
+        NodeReason::AwaitingSlot => ctx.holders.iter().any(has_deadline),
+        NodeReason::ControlPlaneAtRisk => ctx
+            .holders
+            .iter()
+            .any(|(held, by)| held != node && is_control_plane(held) && has_deadline((held, by))),
         _ => false,
     })
 }
@@ -168,6 +176,17 @@ fn replacements(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
     let (owner, awaited) = short_owners(draft, ctx).next()?;
     let lacks = ctx.explainer.lacks(&moved_owners::reference(owner), awaited);
     Some((NodeReason::AwaitingReplacements, messages::awaiting_replacements(&owner.namespace, &lacks)))
+}
+
+/// Returns when the replacements have had their time to start. It counts from the end of the last node, not from the creation of a
+/// pod: a pod that is deleted every few minutes is always young.
+fn replacements_overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
+    let state = &draft.state;
+    let ended = state.nodes.values().filter_map(|node| node.finished_at);
+    let released =
+        state.yielded.iter().map(|node| node.at.0).chain(state.unanswered.iter().map(|node| node.at.0));
+    let since = ended.chain(released).chain(state.started_at).max().unwrap_or(ctx.now);
+    since.saturating_add(ctx.settings.thresholds.starting).unwrap_or(Timestamp::MAX)
 }
 
 /// Whether all awaited pods are starting.

@@ -125,7 +125,8 @@ fn step_claimed(
     }
     let is_empty = pods.pods.is_empty() && ctx.memory.evictions.is_empty_confirmed(name, since);
     let attached = volumes::attached(&draft.plan.spec, ctx.cluster, name).filter(|_| is_empty);
-    if is_empty && attached.is_none() {
+    let returning = if is_empty { returning_pods::awaited(ctx, state, deadline) } else { None };
+    if is_empty && attached.is_none() && returning.is_none() {
         maintenance::begin(draft, node, state, now);
     } else if now >= deadline && deletions::step(draft, ctx, node, state, pods) {
         state.message = Some(messages::deleting_pods(&draft.plan.spec.node_timeout()));
@@ -143,6 +144,9 @@ fn step_claimed(
     } else if attached.is_some() {
         state.reason = Some(NodeReason::VolumesAttached.to_string());
         state.message = attached;
+    } else if returning.is_some() {
+        state.reason = Some(NodeReason::PodsMayReturn.to_string());
+        state.message = returning;
     } else if pods.pods.is_empty() {
         draft.requests.push(Request::ListPods { node: name.clone(), since });
     } else if draft.allows_evictions() {

@@ -2,9 +2,14 @@
 //!
 //! The boot ID and the kubelet's version are written to the status before the label announces the maintenance. So no reboot
 //! is missed.
+//!
+//! A cordon does not keep every pod away. A node on which pods have arrived is not announced. If it is announced already, its
+//! maintenance may have begun and goes on; the status names the pods.
 
 use jiff::Timestamp;
 
+use super::judge;
+use super::node_pods::NodePods;
 use crate::api::{NodePhase, NodeReason, Then, WaitFor, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
@@ -53,7 +58,14 @@ pub fn step(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text, state
     remember(state, &node);
     let deadline = draft.maintenance_deadline(state).unwrap_or(Timestamp::MAX);
     ctx.wake(deadline);
-    match progress(draft, &node, state) {
+    let arrived = arrived_pods(draft, ctx, &node);
+    let progress = match (progress(draft, &node, state), &arrived) {
+        (Progress::Waiting(awaited), Some(pods)) => {
+            Progress::Waiting(messages::pods_arrived(pods, node_patch::is_announced(&node), &awaited))
+        }
+        (progress, _) => progress,
+    };
+    match progress {
         Progress::Over(why) => {
             state.end(NodePhase::Done, None, now);
             state.message = Some(why);
@@ -65,10 +77,23 @@ pub fn step(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text, state
         }
         Progress::Waiting(awaited) => {
             state.message = Some(messages::in_maintenance(&awaited, draft.maintenance_deadline(state)));
-            announce(draft, &node, state);
+            state.reason = arrived.is_some().then(|| NodeReason::PodsArrived.to_string());
+            if arrived.is_none() || node_patch::is_announced(&node) {
+                announce(draft, &node, state);
+            }
         }
     }
     true
+}
+
+/// Counts the pods that a drain would remove from the node now. Returns their names, if there are any.
+fn arrived_pods(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Vec<String>> {
+    let pods = judge::pods_of(node, ctx, draft);
+    let names = pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name));
+    let names: Vec<String> = names.collect();
+    // The plan does not evict them, so none of them waits.
+    draft.pods.insert(node.name.clone(), NodePods::counted(pods.numbers(ctx.memory)));
+    (!names.is_empty()).then_some(names)
 }
 
 /// Ends the maintenance of a node whose object was deleted.

@@ -39,6 +39,11 @@ impl NodePods {
         Self { pods, others: PodNumbers::default() }
     }
 
+    /// Returns pods of which only the numbers are known.
+    pub fn counted(numbers: PodNumbers) -> Self {
+        Self { pods: Vec::new(), others: numbers }
+    }
+
     /// Whether the API server has answered all questions about these pods: permissions, and scales of owners.
     pub fn is_complete(&self, cluster: &Cluster, memory: &Memory) -> bool {
         let is_evicted =

@@ -27,8 +27,12 @@ use crate::planner::state::plan_state::NodeState;
 /// How many pods of a node are awaited. Operators that have moved these move the others too.
 const MAX_AWAITED: usize = 20;
 
+/// How often a node is released before only a change of the spec starts it again. Pods and budgets may change without end.
+const MAX_RELEASES: i32 = 3;
+
 /// Records which pods of a node that starts now must be moved by operators.
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
+    state.times_unanswered = released(draft, node).map_or(0, |released| released.times);
     let pods = draft.pods.get(&node.name).filter(|_| !draft.policy.evicts_others());
     let Some(pods) = pods else { return };
     let moved = pods.pods.iter().filter(|judged| judged.is_moved_by_operator()).take(MAX_AWAITED);
@@ -89,6 +93,7 @@ pub fn give_up(
         uid: state.uid.clone(),
         at: Time(ctx.now),
         pods: silent.cloned().collect(),
+        times: state.times_unanswered.saturating_add(1),
         pods_evicted: state.evicted,
     };
     draft.state.unanswered.retain(|other| *other.name != *node.name);
@@ -100,23 +105,32 @@ pub fn give_up(
 pub fn retry_after_change(draft: &mut PlanDraft<'_>) {
     let observed = draft.plan.status.as_ref().and_then(|status| status.observed_generation);
     if observed != draft.plan.metadata.generation {
-        draft.state.unanswered.iter_mut().for_each(|node| node.pods.clear());
+        for node in &mut draft.state.unanswered {
+            (node.pods, node.times) = (Vec::new(), 0);
+        }
     }
 }
 
-/// Returns why a released node is not started again: one of its pods and the pod's budget have not changed. The waits of these
-/// pods then say that their operators did not react.
+/// Returns the last release of a node.
+fn released<'d>(draft: &'d PlanDraft<'_>, node: &Node) -> Option<&'d UnansweredNode> {
+    draft.state.unanswered.iter().find(|other| *other.uid == *node.uid)
+}
+
+/// Returns why a released node is not started again: one of its pods and the pod's budget have not changed, or the node was
+/// released too often. The waits of these pods then say that their operators did not react.
 pub fn obstacle(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
     pods: &mut NodePods,
 ) -> Option<String> {
-    let released = draft.state.unanswered.iter().find(|other| *other.uid == *node.uid)?;
+    let released = released(draft, node)?;
+    let is_final = released.times >= MAX_RELEASES;
     let was_awaited = |pod: &Pod| released.pods.iter().any(|uid| **uid == *pod.uid);
     let mut silent = Vec::new();
-    for judged in pods.pods.iter_mut().filter(|judged| was_awaited(&judged.pod)) {
-        if is_silent(ctx, judged, Some(released.at.0)) {
+    for judged in &mut pods.pods {
+        let is_unchanged = was_awaited(&judged.pod) && is_silent(ctx, judged, Some(released.at.0));
+        if is_unchanged || (is_final && judged.is_moved_by_operator()) {
             if let Some(mut wait) = judged.judgement.wait.clone() {
                 ctx.explainer.operator_timed_out(&judged.pod, &mut wait);
                 judged.set_wait(wait);
@@ -126,7 +140,7 @@ pub fn obstacle(
     }
     let silent = silent.first()?;
     let timeout = draft.plan.spec.operator_timeout();
-    Some(messages::operator_timed_out(&silent.describe(false), released.at.0, &timeout))
+    Some(messages::operator_timed_out(&silent.describe(false), released.at.0, &timeout, is_final))
 }
 
 /// Whether the operator of a pod has not reacted since an instant. Reactions are: the pod is terminating, its budget has

@@ -2,6 +2,9 @@
 //!
 //! A pod on the node that was created after the node's start has come back. The status lists it before it is evicted, so that
 //! a restart does not lose the count. After two pods of one owner, the owner's pods on this node are no longer evicted.
+//!
+//! The status also lists the owners of pods that tolerate the cordon. A StatefulSet creates the new pod only when the old one is
+//! gone, so the node looks empty for a moment. It counts as empty only when the new pods are on other nodes.
 
 use std::collections::BTreeSet;
 
@@ -9,16 +12,35 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::node_pods::NodePods;
 use crate::api::{Outlook, Reason, ReturnedPod};
-use crate::cluster::{Pod, Text};
+use crate::cluster::{Cluster, Pod, Scale, Text};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
+use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 
 /// How many pods of one owner may come back.
 const MAX_RETURNS: usize = 2;
 
+/// How many pods that tolerate the cordon are listed for a node.
+const MAX_TOLERATING: usize = 20;
+
 /// How long after the start a pod may still be bound that does not tolerate the cordon.
 const BINDING_DELAY: SignedDuration = SignedDuration::from_secs(10);
+
+/// How long an empty node waits for pods that may come back.
+const PATIENCE: SignedDuration = SignedDuration::from_secs(30);
+
+/// Records the pods that tolerate the cordon, on a node that starts now.
+///
+/// Times have whole seconds. So only this list tells a pod from the second of the start from one that has come back in that second.
+pub fn begin(now: Timestamp, state: &mut NodeState, pods: &NodePods) {
+    for (pod, owner) in evicted(pods).filter(|(pod, _)| tolerates_cordon(pod)) {
+        let is_new = pod.created.is_some_and(|created| created.as_second() >= now.as_second());
+        if is_new || !has_owner(&state.tolerating, owner) {
+            list_tolerating(state, pod, owner);
+        }
+    }
+}
 
 /// Records pods that have come back, and holds those that would come back again.
 ///
@@ -30,12 +52,17 @@ pub fn update(
     pods: &mut NodePods,
 ) -> BTreeSet<Text> {
     let mut new = BTreeSet::new();
-    for judged in pods.pods.iter().filter(|judged| judged.judgement.treatment == Treatment::Evict) {
-        let pod = &judged.pod;
-        let Some(owner) = pod.owner.as_ref().filter(|_| has_come_back(pod, since)) else { continue };
-        let is_listed = state.returned.iter().any(|returned| *returned.pod == *pod.uid);
-        if !is_listed && returns(state, &owner.uid) < MAX_RETURNS {
-            state.returned.push(ReturnedPod { pod: pod.uid.to_string(), owner: owner.uid.to_string() });
+    if !pods.pods.is_empty() {
+        state.empty_since = None;
+    }
+    for (pod, owner) in evicted(pods) {
+        if tolerates_cordon(pod) && !has_owner(&state.tolerating, owner) && list_tolerating(state, pod, owner)
+        {
+            new.insert(pod.uid.clone());
+        }
+        let is_new_return = has_come_back(pod, since, state) && !has_pod(&state.returned, pod);
+        if is_new_return && returns(state, owner) < MAX_RETURNS {
+            state.returned.push(entry(pod, owner));
             new.insert(pod.uid.clone());
         }
     }
@@ -56,6 +83,68 @@ pub fn update(
     new
 }
 
+/// Returns why an empty node is not drained yet: new pods of an owner may still be scheduled to it.
+///
+/// The wait ends at the node's deadline at the latest.
+pub fn awaited(ctx: &mut Context<'_>, state: &mut NodeState, deadline: Timestamp) -> Option<String> {
+    let cluster = ctx.cluster;
+    let mut owners = state.tolerating.iter().chain(&state.returned);
+    let owner = owners.find(|listed| !has_all_pods_bound(cluster, &listed.owner))?.owner.as_str();
+    let since = *state.empty_since.get_or_insert(ctx.now);
+    let until = since.saturating_add(PATIENCE).unwrap_or(deadline).min(deadline);
+    ctx.wake(until);
+    (ctx.now < until).then(|| messages::may_return(name_of(cluster, owner).as_deref(), until))
+}
+
+/// Whether an owner is known to have all its pods on nodes.
+fn has_all_pods_bound(cluster: &Cluster, owner: &str) -> bool {
+    let wanted = match (cluster.workload(owner), cluster.job(owner), cluster.scale(owner)) {
+        (Some(workload), ..) => workload.replicas,
+        (_, Some(job), _) if job.finished => 0,
+        (_, Some(job), _) => job.parallelism,
+        (.., Some(Scale::Replicas { replicas, .. })) => *replicas,
+        _ => return false,
+    };
+    let bound =
+        cluster.pods_of(owner).filter(|pod| pod.node.is_some() && !pod.terminating() && !pod.finished());
+    i32::try_from(bound.count()).unwrap_or(i32::MAX) >= wanted
+}
+
+/// `StatefulSet shop/db`, if the owner is watched.
+fn name_of(cluster: &Cluster, owner: &str) -> Option<String> {
+    let workload = cluster.workload(owner).map(|of| (of.kind.name(), &of.namespace, &of.name));
+    let (kind, namespace, name) =
+        workload.or_else(|| cluster.job(owner).map(|job| ("Job", &job.namespace, &job.name)))?;
+    Some(format!("{kind} {namespace}/{name}"))
+}
+
+/// Returns the pods that the plan evicts and a controller replaces, with the uid of that controller.
+fn evicted(pods: &NodePods) -> impl Iterator<Item = (&Pod, &str)> {
+    let evicted = pods.pods.iter().filter(|judged| judged.judgement.treatment == Treatment::Evict);
+    evicted.filter_map(|judged| Some((&*judged.pod, &*judged.pod.owner.as_ref()?.uid)))
+}
+
+/// Lists a pod that tolerates the cordon. Returns false if the list is full.
+fn list_tolerating(state: &mut NodeState, pod: &Pod, owner: &str) -> bool {
+    let has_space = state.tolerating.len() < MAX_TOLERATING;
+    if has_space {
+        state.tolerating.push(entry(pod, owner));
+    }
+    has_space
+}
+
+fn entry(pod: &Pod, owner: &str) -> ReturnedPod {
+    ReturnedPod { pod: pod.uid.to_string(), owner: owner.to_owned() }
+}
+
+fn has_owner(list: &[ReturnedPod], owner: &str) -> bool {
+    list.iter().any(|listed| listed.owner == owner)
+}
+
+fn has_pod(list: &[ReturnedPod], pod: &Pod) -> bool {
+    list.iter().any(|listed| *listed.pod == *pod.uid)
+}
+
 /// Whether a blocker is less important than the return of the pod.
 fn is_weaker(wait: &Wait) -> bool {
     wait.outlook != Outlook::NeverClears && wait.reason > Reason::ReturnsToNode
@@ -65,10 +154,14 @@ fn returns(state: &NodeState, owner: &str) -> usize {
     state.returned.iter().filter(|returned| returned.owner == owner).count()
 }
 
-/// Times have whole seconds, so a pod from the second of the start may have been there before.
-fn has_come_back(pod: &Pod, since: Timestamp) -> bool {
-    let tolerates = pod.placement.as_ref().is_some_and(|placement| placement.tolerates_cordon());
-    let delay = if tolerates { SignedDuration::ZERO } else { BINDING_DELAY };
-    let cordoned = since.saturating_add(delay).unwrap_or(Timestamp::MAX);
-    pod.created.is_some_and(|created| created > cordoned)
+fn tolerates_cordon(pod: &Pod) -> bool {
+    pod.placement.as_ref().is_some_and(|placement| placement.tolerates_cordon())
+}
+
+fn has_come_back(pod: &Pod, since: Timestamp, state: &NodeState) -> bool {
+    let Some(created) = pod.created else { return false };
+    if !tolerates_cordon(pod) {
+        return created > since.saturating_add(BINDING_DELAY).unwrap_or(Timestamp::MAX);
+    }
+    created > since || (created.as_second() == since.as_second() && !has_pod(&state.tolerating, pod))
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::gates::{self, CommonGates, InProgress};
-use super::{deletions, judge, moved_owners, operators};
+use super::{deletions, judge, moved_owners, operators, returning_pods};
 use crate::api::{NodePhase, NodeReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
@@ -145,9 +145,12 @@ fn start_candidates(
 
 fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     draft.pending.remove(&node.name);
-    let evicted = draft.state.restart(&node.name);
-    let mut state = NodeState { evicted, ..NodeState::started(&node.uid, ctx.now) };
+    let mut state = NodeState::started(&node.uid, ctx.now);
     operators::begin(draft, ctx, node, &mut state);
+    if let Some(pods) = draft.pods.get(&node.name) {
+        returning_pods::begin(ctx.now, &mut state, pods);
+    }
+    state.evicted = draft.state.restart(&node.name);
     draft.state.nodes.insert(node.name.clone(), state);
     moved_owners::list_owners(draft, ctx, &node.name);
     let (uid, name) = (draft.uid().to_owned(), draft.name().to_owned());

@@ -9,6 +9,11 @@
 //! Every other ending is step 5 as well: a crash, a deleted plan, a closed window, a deadline. The Deployment itself says whether
 //! the replica is ours: nobody else has written `spec.replicas` since. The pod is marked before the scale is raised, so that
 //! the move also succeeds when an autoscaler takes the replica back.
+//!
+//! Two rules bound the damage if the Deployment does not say so. They rely on the number in the status alone:
+//!
+//! - The scale is never raised above that number plus one. A higher number ends the move, and no further attempt is made.
+//! - That number plus one, without any field manager, counts as our replica. The move fails, and the replica is taken back.
 
 use std::collections::BTreeSet;
 
@@ -16,7 +21,7 @@ use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::node_pods::{JudgedPod, NodePods};
-use crate::api::{DrainPlanStatus, Outlook, PodPolicy, Reason, SurgedDeployment};
+use crate::api::{DrainPlanStatus, Outlook, PodPolicy, Reason, SurgedDeployment, names};
 use crate::cluster::{Cluster, Pod, PodKey, Text, Workload};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -26,7 +31,7 @@ use crate::planner::state::plan_state::{KnownPlan, NodeState};
 
 /// How long a Deployment is left alone after a failed attempt.
 const PAUSE: SignedDuration = SignedDuration::from_mins(5);
-/// How often a pod is tried.
+/// How often a Deployment is tried.
 const MAX_ATTEMPTS: i32 = 3;
 
 /// Returns the uids of the Deployments that run an extra replica for a plan, as the written statuses say.
@@ -40,7 +45,7 @@ pub fn in_progress(plans: &[KnownPlan]) -> BTreeSet<Text> {
 }
 
 /// Takes back the replicas and the deletion costs that no plan needs any more.
-pub fn restore(ctx: &Context<'_>) -> Vec<Request> {
+pub fn restore(ctx: &Context<'_>, plans: &[KnownPlan]) -> Vec<Request> {
     if ctx.settings.is_command {
         // Only a controller knows all plans.
         return Vec::new();
@@ -48,21 +53,45 @@ pub fn restore(ctx: &Context<'_>) -> Vec<Request> {
     let is_over = |deployment: &Workload| !ctx.surging.contains(&deployment.uid);
     let extra = ctx.cluster.deployments_with_extra_replica().filter(|deployment| is_over(deployment));
     let scales = extra.map(|deployment| scale(deployment, deployment.lasting_replicas()));
+    let unrecorded: Vec<&Workload> = plans.iter().flat_map(|known| unrecorded(ctx.cluster, known)).collect();
+    let scales = scales.chain(unrecorded.iter().map(|deployment| scale(deployment, deployment.replicas - 1)));
+    let is_restored = |of: &Workload| {
+        is_over(of) && !of.surge.extra_replica && unrecorded.iter().all(|other| other.uid != of.uid)
+    };
     let is_forgotten = |pod: &&std::sync::Arc<Pod>| {
         let deployment = deployment_of(ctx.cluster, pod);
         // The ReplicaSet may be about to delete this pod.
-        !pod.terminating()
-            && deployment
-                .is_none_or(|of| is_over(of) && !of.surge.extra_replica && !has_surplus(ctx.cluster, of))
+        !pod.terminating() && deployment.is_none_or(|of| is_restored(of) && !has_surplus(ctx.cluster, of))
     };
     let forgotten = ctx.cluster.pods_deleted_first().filter(is_forgotten);
     scales.chain(forgotten.map(|pod| mark(pod, false))).collect()
 }
 
+/// Returns the Deployments whose move is over, and whose extra replica only the status of this plan knows.
+fn unrecorded<'a>(cluster: &'a Cluster, known: &'a KnownPlan) -> impl Iterator<Item = &'a Workload> {
+    // The status of a deleted plan is not written any more. It is valid until the plan is released.
+    let metadata = &known.plan.metadata;
+    let is_deleted = metadata.deletion_timestamp.is_some();
+    let is_held = metadata.finalizers.iter().flatten().any(|finalizer| finalizer == names::FINALIZER);
+    let is_over =
+        move |surge: &&SurgedDeployment| if surge.failure.is_some() { surge.scaled } else { is_deleted };
+    let over = known.state.surges.iter().filter(move |_| is_held).filter(is_over);
+    over.filter_map(|surge| {
+        cluster.workload(&surge.uid).map(AsRef::as_ref).filter(|of| is_unrecorded(of, surge))
+    })
+}
+
+/// Whether a Deployment has the number of replicas that the move sets, and no field manager for it.
+fn is_unrecorded(deployment: &Workload, surge: &SurgedDeployment) -> bool {
+    deployment.surge.unowned && deployment.replicas == surge.replicas.saturating_add(1)
+}
+
 /// Whether a Deployment still has the extra replica of this plan.
 pub fn is_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     let has_extra = |surge: &SurgedDeployment| {
-        ctx.cluster.workload(&surge.uid).is_some_and(|deployment| deployment.surge.extra_replica)
+        let may_be_ours = surge.failure.is_none() || surge.scaled;
+        let deployment = ctx.cluster.workload(&surge.uid);
+        deployment.is_some_and(|of| of.surge.extra_replica || (may_be_ours && is_unrecorded(of, surge)))
     };
     draft.written.surges.iter().any(has_extra)
 }
@@ -76,10 +105,13 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         if surge.failure.is_none() {
             return advance(draft, ctx, surge);
         }
-        if let Some(at) = retry_at(surge) {
+        if let Some(at) = retry_at(ctx.cluster, surge) {
             ctx.wake(at);
         }
-        !has_changed && find(ctx.cluster, surge).is_some_and(|pod| !pod.terminating())
+        // The failure outlasts its pod. Otherwise each new pod of the Deployment would get new attempts, without end.
+        let Some(deployment) = ctx.cluster.workload(&surge.uid) else { return false };
+        surge.scaled &= is_unrecorded(deployment, surge);
+        !has_changed || surge.scaled
     });
     draft.state.surges = surges;
     begin(draft, ctx);
@@ -87,13 +119,18 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 
 /// Advances one move. Returns false when the scale can be restored.
 fn advance(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, surge: &mut SurgedDeployment) -> bool {
+    if ctx.cluster.workload(&surge.uid).is_some_and(|deployment| is_unrecorded(deployment, surge)) {
+        surge.scaled = true;
+        fail(surge, messages::scale_not_recorded(&surge.name, surge.replicas), ctx.now);
+        return true;
+    }
     let Some(pod) = find(ctx.cluster, surge).filter(|pod| !pod.terminating()) else {
         count_move(draft, surge);
         return false;
     };
     let Some(deployment) = ctx.cluster.workload(&surge.uid) else { return false };
     let has_extra = deployment.surge.extra_replica;
-    if surge.scaled && !has_extra {
+    if !has_extra && (surge.scaled || deployment.replicas > surge.replicas) {
         // The ReplicaSet may be about to delete this pod.
         if !has_surplus(ctx.cluster, deployment) {
             fail(surge, messages::scaled_by_others(&surge.name, deployment.replicas), ctx.now);
@@ -109,8 +146,8 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, surge: &mut SurgedD
     }
     surge.scaled = has_extra;
     if !has_extra {
-        if deployment.replicas != surge.replicas {
-            // Somebody has scaled it meanwhile. The move begins anew, with the new number.
+        if deployment.replicas < surge.replicas {
+            // Somebody has scaled it down meanwhile. The move begins anew, with the new number.
             return false;
         }
         let is_written = draft.written.surges.iter().any(|written| written.pod_uid == surge.pod_uid);
@@ -191,12 +228,13 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut Nod
         let is_of = |surge: &&SurgedDeployment| owner.is_some_and(|owner| *owner.uid == *surge.uid);
         let Some(surge) = draft.state.surges.iter().find(is_of) else { continue };
         let Some(why) = &surge.failure else { continue };
-        if retry_at(surge).is_some_and(|at| ctx.now >= at) {
+        let retry_at = retry_at(ctx.cluster, surge);
+        if retry_at.is_some_and(|at| ctx.now >= at) {
             continue;
         }
         let without = PodPolicy { surge: None, ..draft.policy.clone() };
         if let Some(mut wait) = ctx.explainer.judge(&judged.pod, &without).wait {
-            wait.message = messages::surge_failed(&wait.message, surge.since.0, why, retry_at(surge));
+            wait.message = messages::surge_failed(&wait.message, surge.since.0, why, retry_at);
             // The extra replica is being removed. That must not look as if this pod was about to leave.
             wait.outlook = Outlook::NeverClears;
             judged.set_wait(wait);
@@ -205,9 +243,10 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut Nod
 }
 
 /// Returns when a failed move is tried again, if it is.
-fn retry_at(surge: &SurgedDeployment) -> Option<Timestamp> {
+fn retry_at(cluster: &Cluster, surge: &SurgedDeployment) -> Option<Timestamp> {
     let at = surge.since.0.saturating_add(PAUSE).unwrap_or(Timestamp::MAX);
-    (surge.attempt < MAX_ATTEMPTS).then_some(at)
+    let has_grown = cluster.workload(&surge.uid)?.lasting_replicas() > surge.replicas;
+    (surge.attempt < MAX_ATTEMPTS && !has_grown).then_some(at)
 }
 
 /// Lets the other pods of a node wait until it is known that the new pods find a node. Otherwise the node might be left half

@@ -108,7 +108,7 @@ fn node_size(node: &NodeStatus) -> usize {
         let budgets: usize = pod.budgets.iter().map(|budget| budget.len() + 3).sum();
         POD + pod.namespace.len() + pod.pod.len() + pod.message.len() + budgets
     });
-    NODE + RETURNED_POD * node.returned.len()
+    NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()
         + node.name.len()
         + node.message.as_ref().map_or(0, String::len)

@@ -76,7 +76,7 @@ fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
                 (
                     node.phase,
                     &node.started_at,
-                    &node.returned,
+                    (&node.returned, &node.tolerating),
                     &node.awaiting_operators,
                     &node.deleting_since,
                 ),
@@ -92,7 +92,8 @@ fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
 /// Returns the same as [`read_back`], without the phase.
 fn read_back_of(state: &PlanState) -> impl PartialEq {
     let nodes = state.nodes.iter().map(|(name, node)| {
-        (name, (node.phase, node.started_at, &node.returned, &node.awaited, node.deleting_since))
+        let returns = (&node.returned, &node.tolerating);
+        (name, (node.phase, node.started_at, returns, &node.awaited, node.deleting_since))
     });
     let last_run = state.last.as_ref().map(|last| last.run);
     let times = (state.started_at, state.finished, state.idle_since);
@@ -302,6 +303,9 @@ fn started_node(
         awaiting_operators_since: state.awaited_since.filter(|_| in_progress).map(Time),
         deleting_since: state.deleting_since.filter(|_| in_progress).map(Time),
         returned: if in_progress { state.returned.clone() } else { Vec::new() },
+        tolerating: if in_progress { state.tolerating.clone() } else { Vec::new() },
+        empty_since: state.empty_since.filter(|_| state.phase == NodePhase::Draining).map(Time),
+        times_unanswered: state.times_unanswered,
         ..empty_node(name, state.phase)
     };
     let pods = draft.pods.get(name);
@@ -407,6 +411,9 @@ fn empty_node(name: &Text, phase: NodePhase) -> NodeStatus {
         awaiting_operators_since: None,
         deleting_since: None,
         returned: Vec::new(),
+        tolerating: Vec::new(),
+        empty_since: None,
+        times_unanswered: 0,
     }
 }
 

@@ -7,9 +7,9 @@ use kube::ResourceExt as _;
 
 use super::claims::Claim;
 use super::node_patch;
-use super::plan_state::KnownPlan;
+use super::plan_state::{KnownPlan, NodeState};
 use crate::api::{NodePhase, names};
-use crate::cluster::Node;
+use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::decision::Decision;
 use crate::planner::input::{Plans, UnreadablePlan};
@@ -55,6 +55,10 @@ pub fn find_holders(
     }
     for KnownPlan { plan, state } in plans {
         let Some(uid) = plan.uid() else { continue };
+        let is_deleted = plan.metadata.deletion_timestamp.is_some();
+        let is_over =
+            |node: &&Text| is_deleted || !state.nodes.get(*node).is_some_and(NodeState::is_in_progress);
+        ctx.being_released.extend(ctx.claimed.get(&uid).into_iter().flatten().filter(is_over).cloned());
         for (node, state) in &state.nodes {
             let holder =
                 || Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.settings.is_command };

@@ -8,8 +8,11 @@ use serde_json::{Value, json};
 use super::claims::Claim;
 use super::plan_state::NodeState;
 use crate::api::{DrainPlanSpec, NodePhase, NodeReason, OnNodeTimeout, Then, WaitFor, names};
-use crate::cluster::{Node, Taint};
+use crate::cluster::Node;
 use crate::planner::request::{NodeChange, Request};
+
+/// The keys of the taints that plans set.
+const TAINTS: [&str; 2] = [names::PENDING_TAINT, names::DRAINING_TAINT];
 
 /// Returns how to release a node that a plan no longer works on. `state` is the node's last state in the plan, if any.
 pub fn release(plan: &str, spec: &DrainPlanSpec, node: &Node, state: Option<&NodeState>) -> NodeChange {
@@ -76,7 +79,8 @@ pub fn patch(node: &Node, change: NodeChange) -> Request {
             }
         }
         NodeChange::Release => remove_claim(&mut ops, node),
-        NodeChange::AddPendingTaint => add_taint(&mut ops, node),
+        NodeChange::AddPendingTaint => add_taints(&mut ops, node, &[names::PENDING_TAINT]),
+        NodeChange::AddDrainingTaints => add_taints(&mut ops, node, &TAINTS),
         NodeChange::RemovePendingTaint => remove_taint(&mut ops, node),
         NodeChange::DropStaleAnnotation => {
             remove_annotation(&mut ops, node, names::KEPT_CORDONED);
@@ -112,25 +116,32 @@ pub fn is_announced(node: &Node) -> bool {
 /// Whether the node has the taint `drainplan.dev/pending`.
 #[must_use]
 pub fn has_pending_taint(node: &Node) -> bool {
-    node.taints.iter().any(is_pending_taint)
+    has_taint(node, names::PENDING_TAINT)
 }
 
-fn is_pending_taint(taint: &Taint) -> bool {
-    &*taint.key == names::PENDING_TAINT
+/// Whether the node has the taint `drainplan.dev/draining`.
+pub fn has_draining_taint(node: &Node) -> bool {
+    has_taint(node, names::DRAINING_TAINT)
 }
 
-fn add_taint(ops: &mut Vec<Value>, node: &Node) {
-    let taint = json!({"key": names::PENDING_TAINT, "effect": "PreferNoSchedule"});
-    ops.push(if node.taints.is_empty() {
-        json!({"op": "add", "path": "/spec/taints", "value": [taint]})
+fn has_taint(node: &Node, key: &str) -> bool {
+    node.taints.iter().any(|taint| &*taint.key == key)
+}
+
+fn add_taints(ops: &mut Vec<Value>, node: &Node, keys: &[&str]) {
+    let missing = keys.iter().filter(|key| !has_taint(node, key));
+    let taints = missing.map(|key| json!({"key": key, "effect": "PreferNoSchedule"}));
+    if node.taints.is_empty() {
+        ops.push(json!({"op": "add", "path": "/spec/taints", "value": taints.collect::<Value>()}));
     } else {
-        json!({"op": "add", "path": "/spec/taints/-", "value": taint})
-    });
+        ops.extend(taints.map(|taint| json!({"op": "add", "path": "/spec/taints/-", "value": taint})));
+    }
 }
 
-/// Removes the taint by its index. The test of the resourceVersion proves that the index is right.
+/// Removes the taints by their index. The test of the resourceVersion proves that the index is right.
 fn remove_taint(ops: &mut Vec<Value>, node: &Node) {
-    for (index, _) in node.taints.iter().enumerate().rev().filter(|(_, taint)| is_pending_taint(taint)) {
+    for (index, _) in node.taints.iter().enumerate().rev().filter(|(_, taint)| TAINTS.contains(&&*taint.key))
+    {
         ops.push(json!({"op": "remove", "path": format!("/spec/taints/{index}")}));
     }
 }

@@ -81,6 +81,12 @@ pub struct NodeState {
     pub evicted: i32,
     /// Pods that came back although the node is cordoned.
     pub returned: Vec<ReturnedPod>,
+    /// Pods that tolerate the cordon.
+    pub tolerating: Vec<ReturnedPod>,
+    /// Since when the empty node waits for the replacements of these pods.
+    pub empty_since: Option<Timestamp>,
+    /// How often the node was released because of its operators.
+    pub times_unanswered: i32,
     /// The uids of pods whose operators have not reacted yet.
     pub awaited: Vec<String>,
     /// Since when these operators could react.
@@ -235,6 +241,9 @@ impl NodeState {
             finished_at: None,
             evicted: 0,
             returned: Vec::new(),
+            tolerating: Vec::new(),
+            empty_since: None,
+            times_unanswered: 0,
             awaited: Vec::new(),
             awaited_since: None,
             deleting_since: None,
@@ -256,6 +265,9 @@ impl NodeState {
             finished_at: node.finished_at.as_ref().map(|time| time.0),
             evicted: node.pods_evicted,
             returned: node.returned.clone(),
+            tolerating: node.tolerating.clone(),
+            empty_since: node.empty_since.as_ref().map(|time| time.0),
+            times_unanswered: node.times_unanswered,
             awaited: node.awaiting_operators.clone(),
             awaited_since: node.awaiting_operators_since.as_ref().map(|time| time.0),
             deleting_since: node.deleting_since.as_ref().map(|time| time.0),

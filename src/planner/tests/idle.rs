@@ -40,6 +40,43 @@ fn a_plan_is_not_idle_while_replacements_start() {
 }
 
 #[test]
+fn a_replacement_that_is_always_young_does_not_move_the_deadline() {
+    let mut world = replaced(|_| {});
+    for (minute, phase) in
+        [(4, PlanPhase::Running), (8, PlanPhase::Running), (10, PlanPhase::Running), (11, PlanPhase::Failed)]
+    {
+        world.now = START + SignedDuration::from_mins(minute);
+        let again = pod("web-again", "web", Some("c"));
+        world.cluster.apply_pod(Pod {
+            ready: false,
+            created: Some(world.now),
+            uid: minute.to_string().into(),
+            ..again
+        });
+        world.run(None);
+        assert_eq!(world.phase("p"), phase, "after {minute} minutes");
+    }
+    let message = world.node_status("p", "b").message.clone().unwrap();
+    assert!(message.contains("namespace shop: ReplicaSet web has 1 of 2 pods Ready"), "{message}");
+}
+
+/// The API server may refuse the release of the node for ever.
+#[test]
+fn a_plan_is_idle_while_another_one_fails_to_release_its_node() {
+    let maintain = json!({"afterDrain": {"waitFor": "Release", "then": "Uncordon"}});
+    let mut world = World::new().node("a").plan("first", &over(&["a"], &maintain));
+    world.run(None);
+    world = world.plan("p", &over(&["a"], &json!({})));
+    world.run(None);
+    assert!(!idles(&world, "p"), "the maintenance has a deadline");
+    world.edit_plan("first", |plan| {
+        plan.metadata.deletion_timestamp = plan.metadata.creation_timestamp.clone()
+    });
+    world.step();
+    assert!(idles(&world, "p"));
+}
+
+#[test]
 fn a_plan_is_idle_while_replacements_crash_or_find_no_node() {
     let crashes = |pod: &mut Pod| {
         let trouble = crate::cluster::ContainerTrouble { restarts: 1, ..Default::default() };

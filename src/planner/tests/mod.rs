@@ -21,6 +21,7 @@ mod pending_taint;
 mod permissions;
 mod preflight;
 mod repeat;
+mod returning_pods;
 mod rules;
 mod status;
 mod surge;

@@ -292,3 +292,28 @@ fn deleted_pods_do_not_wait_for_their_operators() {
     let node = world.node_status("p", "a");
     assert_eq!((node.reason.as_deref(), &*node.awaiting_operators), (Some("DeletingPods"), &[][..]));
 }
+
+/// Each new pod counts as a change, so the node would be cordoned and uncordoned without end.
+#[test]
+fn a_node_is_released_three_times_at_most() {
+    let mut world = world(&json!({}));
+    let replace = |world: &mut World, number: i32| {
+        let old = world.cluster.pod(&crate::cluster::PodKey { namespace: "shop".into(), name: "vm".into() });
+        world.cluster.apply_pod(Pod { uid: format!("vm-{number}").into(), ..Pod::clone(old.unwrap()) });
+        world.steps(5);
+    };
+    for number in 1..=3 {
+        replace(&mut world, number);
+        assert!(world.cordoned("a"), "start {number}");
+        world.wait(600);
+        world.steps(5);
+        assert_eq!((world.cordoned("a"), world.status("p").unanswered[0].times), (false, number));
+    }
+    replace(&mut world, 4);
+    assert!(!world.cordoned("a"));
+    let message = world.node_status("p", "a").message.clone().unwrap();
+    assert!(message.contains("That was the third time"), "{message}");
+    world.edit_plan("p", |plan| plan.metadata.generation = Some(2));
+    world.steps(5);
+    assert!(world.cordoned("a"));
+}

@@ -15,7 +15,7 @@ impl World {
         let replicas = i32::try_from(nodes.len()).unwrap();
         let above =
             OwnerRef { kind: "Deployment".into(), uid: format!("{name}-deployment").into(), ..owner(name) };
-        let surge = Surge { allowed: true, extra_replica: false };
+        let surge = Surge { allowed: true, ..Surge::default() };
         let (kind, uid) = (WorkloadKind::Deployment, above.uid.clone());
         self.cluster.apply_workload(Workload { kind, uid, surge, ..workload(name, replicas) });
         self = self.service(name, nodes, Some(("minAvailable", replicas)));
@@ -42,9 +42,17 @@ impl World {
     fn scale(&mut self, name: &str, replicas: i32, extra_replica: bool) {
         let both: Vec<_> = self.cluster.workloads().filter(|of| &*of.name == name).cloned().collect();
         for of in both {
-            let surge = Surge { extra_replica: extra_replica && of.surge.allowed, ..of.surge };
+            let surge =
+                Surge { extra_replica: extra_replica && of.surge.allowed && !of.surge.unowned, ..of.surge };
             self.cluster.apply_workload(Workload { replicas, surge, ..Workload::clone(&of) });
         }
+    }
+
+    /// From now on the server records no field manager for the scale of a Deployment.
+    fn remove_managers(&mut self, name: &str) {
+        let of = self.cluster.workload(&format!("{name}-deployment")).unwrap();
+        let surge = Surge { extra_replica: false, unowned: true, ..of.surge };
+        self.cluster.apply_workload(Workload { surge, ..Workload::clone(of) });
     }
 
     /// The scale of a Deployment, and whether it has an extra replica.
@@ -342,15 +350,88 @@ fn says_why_an_extra_replica_does_not_help() {
     assert!(wait.message.contains(why), "{}", wait.message);
 }
 
-#[test]
-fn begins_anew_when_somebody_scales_the_deployment_before_the_extra_replica() {
+/// Returns the changes of scales in a quarter of an hour. New pods do not become Ready.
+fn scalings(world: &mut World) -> Vec<String> {
+    let mut done = Vec::new();
+    for _ in 0..90 {
+        done.extend(surges(&world.step()));
+        world.sync("queue", false);
+        world.wait(10);
+    }
+    done.retain(|step| step.starts_with("queue"));
+    done
+}
+
+fn patient_world() -> World {
     let mut world = world(&surging());
+    world.edit_plan("p", |plan| plan.spec.timeouts.as_mut().unwrap().node = "1h".parse().ok());
+    world
+}
+
+/// The higher number may be our own write, under another name or changed by a webhook.
+#[test]
+fn never_scales_above_the_recorded_number_plus_one() {
+    for (steps, replicas) in [(1, 2), (1, 3), (2, 2), (2, 4)] {
+        let mut world = patient_world();
+        for _ in 0..steps {
+            next(&mut world);
+        }
+        world.scale("queue", replicas, false);
+        assert_eq!(scalings(&mut world), [""; 0], "{replicas} replicas after {steps} steps");
+        let failure = world.status("p").surges[0].failure.clone().unwrap();
+        assert!(failure.contains(&format!("scaled Deployment queue to {replicas} replicas")), "{failure}");
+    }
+}
+
+#[test]
+fn begins_anew_when_somebody_scales_down_before_the_extra_replica() {
+    let world = World::new().node("a").node("b").node("spare").deployment("queue", &["a", "b"]);
+    let mut world = world.plan("p", &over(&["a"], &surging()));
+    world.memory.surge_permissions.record(None, Permission::Granted, START);
     assert_eq!(next(&mut world), ["mark queue-0"]);
-    world.scale("queue", 3, false);
-    world.sync("queue", true);
-    world.sync("queue", true);
-    let done: Vec<String> = (0..4).flat_map(|_| next(&mut world)).collect();
-    assert!(done.iter().all(|step| !step.starts_with("queue") || step == "queue 3 to 4"), "{done:?}");
+    world.scale("queue", 1, false);
+    world.cluster.delete_pod(&PodKey { namespace: "shop".into(), name: "queue-1".into() });
+    world.report_budgets();
+    let done: Vec<String> = (0..3).flat_map(|_| next(&mut world)).collect();
+    assert_eq!(done, ["unmark queue-0", "mark queue-0", "queue 1 to 2"]);
+}
+
+#[test]
+fn takes_back_a_replica_that_the_server_has_not_recorded() {
+    let mut world = patient_world();
+    world.remove_managers("queue");
+    assert_eq!(scalings(&mut world), ["queue 1 to 2", "queue 2 to 1"].repeat(3));
+    assert_eq!((world.pods(), world.cluster.pods_deleted_first().count()), (vec!["queue-0".to_owned()], 0));
+    let message = &world.node_status("p", "a").waiting[0].message;
+    assert!(message.contains("do not say who has added a replica, so it is scaled back to 1"), "{message}");
+    // From now on one more replica is somebody else's.
+    world.scale("queue", 2, false);
+    assert_eq!(scalings(&mut world), [""; 0]);
+}
+
+#[test]
+fn a_deleted_plan_takes_back_a_replica_that_the_server_has_not_recorded() {
+    let mut world = world(&surging());
+    world.remove_managers("queue");
+    next(&mut world);
+    assert_eq!(next(&mut world), ["queue 1 to 2"]);
+    world.edit_plan("p", |plan| plan.metadata.deletion_timestamp = plan.metadata.creation_timestamp.clone());
+    assert_eq!(scalings(&mut world), ["queue 2 to 1"]);
+    assert_eq!(world.plans.readable[0].metadata.finalizers, None);
+    world.scale("queue", 2, false);
+    assert_eq!(scalings(&mut world), [""; 0], "the plan is released");
+}
+
+/// Otherwise the node would be cordoned and uncordoned for as long as somebody replaces the pod.
+#[test]
+fn a_new_pod_gets_no_new_attempts() {
+    let mut world = patient_world();
+    world.remove_managers("queue");
+    assert_eq!(scalings(&mut world).len(), 6);
+    world.cluster.delete_pod(&PodKey { namespace: "shop".into(), name: "queue-0".into() });
+    world.cluster.apply_pod(pod("queue-again", "queue", Some("a")));
+    world.report_budgets();
+    assert_eq!(scalings(&mut world), [""; 0]);
 }
 
 /// If the move fails, nobody would know the old value.

@@ -1,12 +1,19 @@
 //! Sentences about nodes and plans, made from plain values. Those about pods come from `explain`.
 
+mod maintenance;
+mod surge;
+mod words;
+
+pub use maintenance::*;
+pub use surge::*;
+pub use words::*;
+
 use std::borrow::Cow;
 
 use jiff::Timestamp;
 
 use crate::api::{
-    LastRun, NodeReason, Nodes, Outlook, PlanDuration, PlanPhase, Reason, SurgedDeployment, WaitingPod,
-    names, visible_line,
+    LastRun, NodeReason, Nodes, Outlook, PlanDuration, PlanPhase, Reason, WaitingPod, names, visible_line,
 };
 use crate::budget::Numbers;
 use crate::cluster::{Pdb, Pod};
@@ -15,38 +22,6 @@ use crate::memory::ExpectedCourse;
 
 /// Why a node is not started: the reason, and a sentence.
 pub type Obstacle = (NodeReason, String);
-
-/// How many pods or nodes a sentence names.
-pub const MAX_NAMES: usize = 3;
-
-/// Formats an instant as it stands in the status.
-pub fn instant(at: Timestamp) -> String {
-    at.strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
-}
-
-/// Formats a list: `a, b, c and 4 more`.
-pub fn list(names: &[impl AsRef<str>]) -> String {
-    list_first(names, names.len())
-}
-
-/// The same for a list of which only the first names are there.
-fn list_first(names: &[impl AsRef<str>], all: usize) -> String {
-    let named = names.iter().take(MAX_NAMES).map(AsRef::as_ref).collect::<Vec<_>>().join(", ");
-    match all.saturating_sub(MAX_NAMES) {
-        0 => named,
-        more => format!("{named} and {more} more"),
-    }
-}
-
-/// Formats a number with its noun: `1 pod`, `2 pods`.
-pub fn count(number: usize, noun: &str) -> String {
-    if number == 1 { format!("1 {noun}") } else { format!("{number} {noun}s") }
-}
-
-/// Returns `one` for 1 and `many` for other numbers.
-fn plural(number: usize, one: &'static str, many: &'static str) -> &'static str {
-    if number == 1 { one } else { many }
-}
 
 // --- plans ---
 
@@ -252,10 +227,14 @@ pub fn blocked(pods: usize, first: &str) -> String {
 }
 
 /// The node was uncordoned because an operator did not move its pod. `pod` is a sentence about that pod.
-pub fn operator_timed_out(pod: &str, at: Timestamp, timeout: &PlanDuration) -> String {
+pub fn operator_timed_out(pod: &str, at: Timestamp, timeout: &PlanDuration, is_final: bool) -> String {
+    let again = if is_final {
+        "That was the third time, so the node is started again only when the spec of the plan changes"
+    } else {
+        "The node is started again when this pod, its budget or the spec of the plan changes"
+    };
     format!(
-        "uncordoned at {}: an operator did not move its pod within {timeout} (timeouts.operator). The node is started again \
-         when this pod, its budget or the spec of the plan changes; {pod}",
+        "uncordoned at {}: an operator did not move its pod within {timeout} (timeouts.operator). {again}; {pod}",
         instant(at)
     )
 }
@@ -350,6 +329,16 @@ pub fn volumes_attached(attached: &[String]) -> String {
     )
 }
 
+/// The node has no pods, and the replacement of one may come back.
+pub fn may_return(owner: Option<&str>, until: Timestamp) -> String {
+    format!(
+        "no pods are left, but the pods of {} tolerate the cordon and may come back. The node waits until they are on other \
+         nodes, at most until {}",
+        owner.unwrap_or("an owner"),
+        instant(until)
+    )
+}
+
 // --- pods that are deleted at the deadline ---
 
 /// Adds to the message of a waiting pod that it will be deleted.
@@ -386,126 +375,6 @@ pub fn budget_overridden(plan: &str, node: &str, pod: &Pod, budget: &Pdb, number
         numbers.expected_pods,
         numbers.current_healthy,
         numbers.desired_healthy
-    )
-}
-
-// --- pods that move with an extra replica ---
-
-/// Adds to the message of a waiting pod why it did not move with an extra replica.
-pub fn surge_failed(message: &str, at: Timestamp, why: &str, retry_at: Option<Timestamp>) -> String {
-    let next = retry_at.map_or_else(
-        || "It is not tried again".to_owned(),
-        |at| format!("The next try is at {}", instant(at)),
-    );
-    format!(
-        "{message} The move with an extra replica (spec.pods.surge) failed at {}: {why}. {next}.",
-        instant(at)
-    )
-}
-
-/// A pod begins to move.
-pub fn surge_begins(plan: &str, surge: &SurgedDeployment) -> String {
-    let SurgedDeployment { namespace, name, pod, replicas, .. } = surge;
-    let more = count(usize::try_from(*replicas).unwrap_or(0) + 1, "replica");
-    format!(
-        "plan {plan} moves pod {namespace}/{pod} with an extra replica: Deployment {name} runs {more} instead of {replicas} until \
-         the new pod is Ready"
-    )
-}
-
-/// A pod did not move.
-pub fn surge_ended(plan: &str, surge: &SurgedDeployment, why: &str) -> String {
-    let SurgedDeployment { namespace, name, pod, .. } = surge;
-    format!(
-        "plan {plan} could not move pod {namespace}/{pod} with an extra replica of Deployment {name}: {why}"
-    )
-}
-
-/// The node of the pod was uncordoned before the pod had moved.
-pub fn surge_given_up(node: &str) -> String {
-    format!("node {node} is no longer drained, so the pod stays there")
-}
-
-/// Somebody else has changed the scale meanwhile.
-pub fn scaled_by_others(deployment: &str, replicas: i32) -> String {
-    format!(
-        "somebody else has scaled Deployment {deployment} to {}, and the plan does not change that",
-        count(usize::try_from(replicas).unwrap_or(0), "replica")
-    )
-}
-
-/// The scheduler finds no node for the new pod.
-pub fn no_room(pod: &str, why: &str) -> String {
-    format!(
-        "the scheduler finds no node for the new pod {pod} (“{}”)",
-        why.split(" preemption: ").next().unwrap_or(why)
-    )
-}
-
-/// The ReplicaSet cannot create the new pod.
-pub fn no_new_pod(why: &str) -> String {
-    format!("its ReplicaSet cannot create a new pod (“{why}”)")
-}
-
-// --- nodes in maintenance ---
-
-/// The node is empty and the plan waits for its maintenance.
-pub fn in_maintenance(awaited: &str, deadline: Option<Timestamp>) -> String {
-    match deadline {
-        Some(deadline) => format!("in maintenance until {}: {awaited}", instant(deadline)),
-        None => format!("in maintenance: {awaited}"),
-    }
-}
-
-/// Maintenance was not over at its deadline.
-pub fn maintenance_timed_out(timeout: &PlanDuration, node: &str, is_ready: bool, awaited: &str) -> String {
-    let stays = if is_ready {
-        String::new()
-    } else {
-        format!(". The node stays cordoned until somebody runs `kubectl uncordon {node}`")
-    };
-    format!("maintenance took longer than {timeout} (timeouts.maintenance): {awaited}{stays}")
-}
-
-/// The node has not rebooted yet.
-pub fn not_rebooted(boot_id: &str) -> String {
-    if boot_id.is_empty() {
-        return "waits for a reboot; the kubelet reports no boot ID".to_owned();
-    }
-    format!("waits for a reboot; the boot ID is still {boot_id}")
-}
-
-/// The kubelet has not been upgraded yet.
-pub fn not_upgraded(version: &str) -> String {
-    format!("waits for an upgrade; the kubelet is still {version}")
-}
-
-/// The kubelet was upgraded.
-pub fn upgraded(before: &str, now: &str) -> String {
-    format!("kubelet upgraded from {before} to {now}")
-}
-
-/// Maintenance is over, but the node is not Ready.
-pub fn not_ready(so_far: &str, ready: &str) -> String {
-    format!(
-        "{so_far}, but the node is not Ready (condition Ready is {ready}); it is uncordoned when it is Ready"
-    )
-}
-
-/// Nobody has released the node for this plan.
-pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> String {
-    let (other, overwrite) = match released_for {
-        Some(other) => (format!(" (it is released for plan {other})"), " --overwrite"),
-        None => (String::new(), ""),
-    };
-    format!("waits for a release{other}: kubectl annotate{overwrite} node {node} {}={plan}", names::RELEASE)
-}
-
-/// The node stays cordoned after maintenance.
-pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
-    format!(
-        "node {node} stays cordoned after maintenance by plan {plan}, because it is not Ready (condition Ready is {ready}). \
-         When it is healthy: kubectl uncordon {node}"
     )
 }
 

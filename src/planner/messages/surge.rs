@@ -1,0 +1,70 @@
+//! Sentences about pods that move with an extra replica.
+
+use jiff::Timestamp;
+
+use super::words::{count, instant};
+use crate::api::SurgedDeployment;
+
+/// Adds to the message of a waiting pod why it did not move with an extra replica.
+pub fn surge_failed(message: &str, at: Timestamp, why: &str, retry_at: Option<Timestamp>) -> String {
+    let next = retry_at.map_or_else(
+        || "It is not tried again".to_owned(),
+        |at| format!("The next try is at {}", instant(at)),
+    );
+    format!(
+        "{message} The move with an extra replica (spec.pods.surge) failed at {}: {why}. {next}.",
+        instant(at)
+    )
+}
+
+/// A pod begins to move.
+pub fn surge_begins(plan: &str, surge: &SurgedDeployment) -> String {
+    let SurgedDeployment { namespace, name, pod, replicas, .. } = surge;
+    let more = count(usize::try_from(*replicas).unwrap_or(0) + 1, "replica");
+    format!(
+        "plan {plan} moves pod {namespace}/{pod} with an extra replica: Deployment {name} runs {more} instead of {replicas} until \
+         the new pod is Ready"
+    )
+}
+
+/// A pod did not move.
+pub fn surge_ended(plan: &str, surge: &SurgedDeployment, why: &str) -> String {
+    let SurgedDeployment { namespace, name, pod, .. } = surge;
+    format!(
+        "plan {plan} could not move pod {namespace}/{pod} with an extra replica of Deployment {name}: {why}"
+    )
+}
+
+/// The node of the pod was uncordoned before the pod had moved.
+pub fn surge_given_up(node: &str) -> String {
+    format!("node {node} is no longer drained, so the pod stays there")
+}
+
+/// Somebody else has changed the scale meanwhile.
+pub fn scaled_by_others(deployment: &str, replicas: i32) -> String {
+    format!(
+        "somebody else has scaled Deployment {deployment} to {}, and the plan does not change that",
+        count(usize::try_from(replicas).unwrap_or(0), "replica")
+    )
+}
+
+/// The Deployment has the extra replica, and does not say whose it is.
+pub fn scale_not_recorded(deployment: &str, replicas: i32) -> String {
+    format!(
+        "the managedFields of Deployment {deployment} do not say who has added a replica, so it is scaled back to {replicas}. \
+         Check whether an admission webhook removes managedFields"
+    )
+}
+
+/// The scheduler finds no node for the new pod.
+pub fn no_room(pod: &str, why: &str) -> String {
+    format!(
+        "the scheduler finds no node for the new pod {pod} (“{}”)",
+        why.split(" preemption: ").next().unwrap_or(why)
+    )
+}
+
+/// The ReplicaSet cannot create the new pod.
+pub fn no_new_pod(why: &str) -> String {
+    format!("its ReplicaSet cannot create a new pod (“{why}”)")
+}

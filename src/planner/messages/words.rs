@@ -1,0 +1,35 @@
+//! Instants, lists and numbers as sentences have them.
+
+use jiff::Timestamp;
+
+/// How many pods or nodes a sentence names.
+pub const MAX_NAMES: usize = 3;
+
+/// Formats an instant as it stands in the status.
+pub fn instant(at: Timestamp) -> String {
+    at.strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
+}
+
+/// Formats a list: `a, b, c and 4 more`.
+pub fn list(names: &[impl AsRef<str>]) -> String {
+    list_first(names, names.len())
+}
+
+/// The same for a list of which only the first names are there.
+pub fn list_first(names: &[impl AsRef<str>], all: usize) -> String {
+    let named = names.iter().take(MAX_NAMES).map(AsRef::as_ref).collect::<Vec<_>>().join(", ");
+    match all.saturating_sub(MAX_NAMES) {
+        0 => named,
+        more => format!("{named} and {more} more"),
+    }
+}
+
+/// Formats a number with its noun: `1 pod`, `2 pods`.
+pub fn count(number: usize, noun: &str) -> String {
+    if number == 1 { format!("1 {noun}") } else { format!("{number} {noun}s") }
+}
+
+/// Returns `one` for 1 and `many` for other numbers.
+pub fn plural(number: usize, one: &'static str, many: &'static str) -> &'static str {
+    if number == 1 { one } else { many }
+}

@@ -1,0 +1,126 @@
+//! Pods that a cordon does not keep away.
+
+use super::*;
+use crate::cluster::{Placement, PodKey, Toleration};
+
+/// The pod of the owner `db`, which tolerates the cordon.
+fn tolerating(name: &str, node: Option<&str>, created: Timestamp) -> Pod {
+    let cordon =
+        Toleration { key: "node.kubernetes.io/unschedulable".into(), exists: true, ..Toleration::default() };
+    let placement = Placement { tolerations: vec![cordon], ..Placement::default() };
+    Pod { placement: Some(Arc::new(placement)), created: Some(created), ..pod(name, "db", node) }
+}
+
+/// A plan over all nodes, and one such pod on the first.
+fn world(created: Timestamp) -> World {
+    let mut world = World::new().node("a").node("b");
+    world.cluster.apply_workload(Workload { kind: WorkloadKind::StatefulSet, ..workload("db", 1) });
+    world.cluster.apply_pod(tolerating("db-0", Some("a"), created));
+    let release = json!({"afterDrain": {"waitFor": "Release", "then": "Uncordon"}});
+    world.plan("p", &over(&["a", "b"], &release))
+}
+
+/// The same, when the pod is gone and has no replacement yet.
+fn emptied() -> World {
+    let mut world = world(START - SignedDuration::from_hours(1));
+    world.run(None);
+    assert_eq!(world.evicted, ["db-0"]);
+    world
+}
+
+fn taints(world: &World, node: &str) -> Vec<String> {
+    world.cluster.node(node).unwrap().taints.iter().map(|taint| taint.key.to_string()).collect()
+}
+
+fn state(world: &World) -> (NodePhase, Option<&str>, i32) {
+    let node = world.node_status("p", "a");
+    (node.phase, node.reason.as_deref(), node.pods_left)
+}
+
+#[test]
+fn the_node_has_more_taints_than_the_next_ones_before_the_eviction() {
+    let mut world = world(START - SignedDuration::from_hours(1));
+    let is_evicted = (0..10).any(|_| {
+        let before = (taints(&world, "a"), taints(&world, "b").len());
+        let evicts = !evictions(&world.step()).is_empty();
+        assert!(!evicts || before == (vec![names::PENDING_TAINT.into(), names::DRAINING_TAINT.into()], 1));
+        evicts
+    });
+    assert!(is_evicted);
+    world.edit_plan("p", |plan| plan.metadata.deletion_timestamp = plan.metadata.creation_timestamp.clone());
+    world.run(None);
+    assert_eq!((taints(&world, "a"), taints(&world, "b")), (vec![], vec![]));
+}
+
+#[test]
+fn the_node_is_handed_over_when_the_new_pod_is_on_another_node() {
+    let mut world = emptied();
+    assert_eq!(state(&world), (NodePhase::Draining, Some("PodsMayReturn"), 0));
+    let message = world.node_status("p", "a").message.clone().unwrap();
+    assert!(message.contains("the pods of StatefulSet shop/db tolerate the cordon"), "{message}");
+    world.cluster.apply_pod(tolerating("db-1", None, START));
+    world.run(None);
+    assert!(!world.announced("a"), "the scheduler has not chosen yet");
+    world.cluster.apply_pod(tolerating("db-1", Some("b"), START));
+    world.run(None);
+    assert_eq!((state(&world), world.announced("a")), ((NodePhase::Maintenance, None, 0), true));
+}
+
+#[test]
+fn the_wait_for_the_new_pod_ends() {
+    let mut world = emptied();
+    world.wait(29);
+    world.run(None);
+    assert!(!world.announced("a"));
+    assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(30)));
+    world.wait(1);
+    world.run(None);
+    assert!(world.announced("a"));
+}
+
+/// All of this happens within the second of the start, so the times of the pods say nothing.
+#[test]
+fn counts_the_pods_that_come_back_in_the_second_of_the_start() {
+    let mut world = world(START);
+    world.run(None);
+    for name in ["db-1", "db-2"] {
+        world.cluster.apply_pod(tolerating(name, Some("a"), START));
+        world.run(None);
+    }
+    assert_eq!(world.evicted, ["db-0", "db-1"]);
+    assert_eq!(world.node_status("p", "a").waiting[0].reason, "ReturnsToNode");
+    assert!(!world.announced("a"));
+}
+
+#[test]
+fn reports_pods_that_arrive_during_maintenance() {
+    let mut world = emptied();
+    world.wait(30);
+    world.run(None);
+    let before = world.status("p").clone();
+    world.cluster.apply_pod(tolerating("db-1", Some("a"), world.now));
+    world.run(None);
+    assert_eq!(state(&world), (NodePhase::Maintenance, Some("PodsArrived"), 1));
+    let events = crate::planner::events_between("p", Some(&before), world.status("p"));
+    let told =
+        events.iter().filter(|event| event.reason == "PodsArrived" && event.note.contains("shop/db-1"));
+    assert_eq!(told.count(), 2, "on the plan and on the node: {events:?}");
+    assert_eq!((world.announced("a"), world.evicted.len()), (true, 1), "the maintenance may have begun");
+    world.cluster.delete_pod(&PodKey { namespace: "shop".into(), name: "db-1".into() });
+    world.run(None);
+    assert_eq!(state(&world), (NodePhase::Maintenance, None, 0));
+}
+
+#[test]
+fn a_node_with_a_new_pod_is_not_announced() {
+    let mut world = emptied();
+    world.wait(30);
+    world.step();
+    assert_eq!((state(&world).0, world.announced("a")), (NodePhase::Maintenance, false));
+    world.cluster.apply_pod(tolerating("db-1", Some("a"), world.now));
+    world.run(None);
+    assert_eq!(
+        (state(&world), world.announced("a")),
+        ((NodePhase::Maintenance, Some("PodsArrived"), 1), false)
+    );
+}
