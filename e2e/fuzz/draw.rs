@@ -46,6 +46,7 @@ pub fn scenario(seed: u64) -> Scenario {
         plans: Vec::new(),
         actors: Vec::new(),
         acts: Vec::new(),
+        endless: Vec::new(),
     };
     for number in 0..chance.number(1, 3) {
         let at = if number == 0 { Duration::ZERO } else { chance.millis(0, 20_000) };
@@ -260,7 +261,7 @@ fn budgets(chance: &mut Chance, workloads: &[WorkloadSetup]) -> Vec<BudgetSetup>
     budgets
 }
 
-fn budget(chance: &mut Chance, of: &WorkloadSetup, name: &str) -> BudgetSetup {
+pub fn budget(chance: &mut Chance, of: &WorkloadSetup, name: &str) -> BudgetSetup {
     let replicas = u32::try_from(of.replicas).unwrap_or(1);
     let mut budget = BudgetSetup::max_unavailable(&of.namespace, &of.name, 1);
     name.clone_into(&mut budget.name);

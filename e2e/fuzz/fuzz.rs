@@ -7,7 +7,7 @@ use super::invariants::Violation;
 use super::run::{Run, run, run_traced, run_without_caches};
 use super::scenario::Scenario;
 use super::shrink::shrink;
-use super::{draw, quiet, twin};
+use super::{draw, endless, quiet, twin};
 
 /// Maximum number of printed events.
 const MAX_EVENTS: usize = 200;
@@ -53,7 +53,10 @@ impl Fuzz {
                 0 => self.quiet(seed),
                 1 => self.twins(seed),
                 2 => self.twice(seed),
-                _ => self.faulty(seed),
+                3 if seed % 16 == 3 => {
+                    self.faulty("with faults that never stop", seed, endless::scenario(seed))
+                }
+                _ => self.faulty("with faults", seed, draw::scenario(seed)),
             };
             if failure.is_some() {
                 return failure;
@@ -63,13 +66,13 @@ impl Fuzz {
         None
     }
 
-    fn faulty(&mut self, seed: u64) -> Option<Failure> {
+    fn faulty(&mut self, kind: &'static str, seed: u64, scenario: Scenario) -> Option<Failure> {
         let try_out = |scenario: &Scenario| {
             let run = run(scenario);
             let violation = run.violation.clone();
             (run, violation)
         };
-        self.one("with faults", seed, draw::scenario(seed), try_out)
+        self.one(kind, seed, scenario, try_out)
     }
 
     /// Runs a scenario twice. Both runs must be the same, although maps have a random order and the second one reuses nothing

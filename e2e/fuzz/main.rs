@@ -13,6 +13,7 @@
 
 mod chance;
 mod draw;
+mod endless;
 mod fuzz;
 mod invariants;
 mod maintenance;

@@ -104,8 +104,8 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
     let begin = world.now();
     let rested = world.steps();
     world.take_trace();
-    let mut checker =
-        Checker::new(&world, scenario.most_cordoned, scenario.acts.is_empty() && scenario.actors.is_empty());
+    let undisturbed = scenario.acts.is_empty() && scenario.actors.is_empty() && scenario.endless.is_empty();
+    let mut checker = Checker::new(&world, scenario.most_cordoned, undisturbed);
     checker.tracing = tracing;
     for _ in 0..scenario.processes {
         world.add_process();
@@ -123,7 +123,7 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
         // Cordons of administrators stay, so the controller needs another node.
         world.schedule(calm, ScenarioStep::AddNode(NodeSetup::new("refuge", "new", 30)));
     }
-    let violation = play(&mut world, &mut checker, calm).err();
+    let violation = play(&mut world, &mut checker, calm, &scenario.endless).err();
     let digest = digest(&world);
     Run {
         steps: world.steps() - rested,
@@ -138,16 +138,31 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
     }
 }
 
-fn play(world: &mut World, checker: &mut Checker, calm: Timestamp) -> Result<(), Violation> {
+fn play(
+    world: &mut World,
+    checker: &mut Checker,
+    calm: Timestamp,
+    endless: &[(Duration, ScenarioStep)],
+) -> Result<(), Violation> {
     // All plans of the scenario exist by then.
     let all_there = later(calm, Duration::from_secs(31));
+    repeat(world, endless, all_there);
     while world.step(all_there) {
         checker.look(world)?;
     }
-    let until = later(all_there, longest(world) + SLACK);
+    let (invariant, starting) = if endless.is_empty() {
+        ("7 every plan ends once faults stop", Duration::ZERO)
+    } else {
+        (
+            "7 every plan ends although faults never stop",
+            Settings::default().thresholds.starting.unsigned_abs(),
+        )
+    };
+    let until = later(all_there, longest(world, starting) + SLACK);
+    repeat(world, endless, until);
     while !at_rest(world) {
         if !world.step(until) {
-            return Err(Checker::violation(world, "7 every plan ends once faults stop", waiting(world)));
+            return Err(Checker::violation(world, invariant, waiting(world)));
         }
         checker.look(world)?;
     }
@@ -158,8 +173,19 @@ fn play(world: &mut World, checker: &mut Checker, calm: Timestamp) -> Result<(),
     checker.look_at_the_end(world)
 }
 
-/// Returns the longest duration of all plans. Plans that share nodes wait for each other, so their timeouts add up.
-fn longest(world: &World) -> Duration {
+/// Lets each fault happen again and again, from now until a time.
+fn repeat(world: &mut World, endless: &[(Duration, ScenarioStep)], until: Timestamp) {
+    for (period, step) in endless {
+        let times = std::iter::successors(Some(world.now()), |at| Some(later(*at, *period)));
+        for at in times.skip(1).take_while(|at| *at < until) {
+            world.schedule(at, step.clone());
+        }
+    }
+}
+
+/// Returns the longest duration of all plans. Plans that share nodes wait for each other, so their timeouts add up. After each node
+/// the replacements may be starting for a time.
+fn longest(world: &World, starting: Duration) -> Duration {
     let nodes = u32::try_from(world.store().cluster().nodes().count() + 2).unwrap_or(u32::MAX);
     let of = |timeout: PlanDuration| Duration::try_from(timeout.value()).unwrap_or_default();
     let maintenance = |plan: &DrainPlan| match plan.spec.wait_for() {
@@ -173,7 +199,7 @@ fn longest(world: &World) -> Duration {
     let timeout = |plan: &DrainPlan| of(plan.spec.node_timeout()) + termination(plan) + maintenance(plan);
     // Windows open every minute, so a plan waits less than a minute for one.
     let waits = |plan: &DrainPlan| Duration::from_mins(u64::from(!plan.spec.windows.is_empty()));
-    world.store().plans().map(|plan| (timeout(plan) + waits(plan)) * nodes).sum()
+    world.store().plans().map(|plan| (timeout(plan) + waits(plan) + starting) * nodes).sum()
 }
 
 /// Whether all plans have ended or can do nothing.

@@ -28,6 +28,8 @@ pub struct Scenario {
     pub actors: Vec<(String, MaintenanceSetup)>,
     /// All faults and other events, with their time since the start of the controller.
     pub acts: Vec<(Duration, ScenarioStep)>,
+    /// Faults that never stop, with their period.
+    pub endless: Vec<(Duration, ScenarioStep)>,
 }
 
 /// Time from the creation of the cluster to the start of the controller.
@@ -74,6 +76,7 @@ impl Scenario {
         let mut acts: Vec<_> = self.acts.iter().collect();
         acts.sort_by_key(|(at, _)| *at);
         lines.extend(acts.into_iter().map(|(at, act)| format!("at {:>7.3} s {act:?}", at.as_secs_f64())));
+        lines.extend(self.endless.iter().map(|(period, act)| format!("every {period:?} {act:?}")));
         lines.join("\n")
     }
 }

@@ -49,7 +49,8 @@ impl<F: FnMut(&Scenario) -> bool> Shrinker<F> {
         let spares = self.drop_some(|scenario| &mut scenario.spares);
         let actors = self.drop_some(|scenario| &mut scenario.actors);
         let nodes = self.drop_some(|scenario| &mut scenario.nodes);
-        acts | plans | workloads | budgets | spares | actors | nodes
+        let endless = self.drop_some(|scenario| &mut scenario.endless);
+        endless | acts | plans | workloads | budgets | spares | actors | nodes
     }
 
     fn drop_some<T>(&mut self, list: impl Fn(&mut Scenario) -> &mut Vec<T>) -> bool {

@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use drainplan::api::{PodPolicy, Surge};
 use drainplan::cluster::Amount;
-use drainplan::simulate::{BudgetSetup, Delay, ScenarioStep, WorkloadSetup};
+use drainplan::simulate::{BudgetSetup, Delay, ScaleManagers, ScenarioStep, WorkloadSetup};
 use serde_json::json;
 
 use super::chance::Chance;
@@ -14,12 +14,19 @@ use super::scenario::{Scenario, plan};
 /// scenarios nothing else happens: then it returns true.
 pub fn add(chance: &mut Chance, scenario: &mut Scenario) -> bool {
     let calm = chance.percent(50);
+    let mut server = Chance::new(scenario.seed ^ 0x5CA1);
     for number in 0..chance.number(1, 3) {
         let replicas = if chance.percent(60) { 1 } else { chance.int(2, 4) };
         let mut workload = WorkloadSetup::deployment("shop", &format!("solo-{number}"), replicas);
         workload.template.ready = Delay::After(chance.millis(50, 4_000));
         workload.template.terminates = Delay::After(chance.millis(20, 2_000));
         workload.template.spread = chance.percent(15);
+        workload.scale_managers = match server.number(0, 9) {
+            0..=3 => ScaleManagers::NoneYet,
+            // Then only the status knows of the replica, and other faults may end the plan before the status does.
+            4..=6 if calm => ScaleManagers::Removed,
+            _ => ScaleManagers::Recorded,
+        };
         let mut budget = BudgetSetup::max_unavailable("shop", &workload.name, 0);
         if chance.percent(50) {
             budget.max_unavailable = None;

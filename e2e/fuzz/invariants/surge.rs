@@ -1,11 +1,11 @@
 //! Moves of pods with an extra replica: the status lists a Deployment before its scale is raised, its Ready pods are never fewer than
-//! before, and nothing is left behind.
+//! before, and nothing is left behind. The scales are compared with those that others have set, whatever the managed fields say.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use drainplan::cluster::{Text, Workload};
+use drainplan::cluster::{Text, Workload, WorkloadKind};
 use drainplan::planner::SurgeChange;
-use drainplan::simulate::{TraceEvent, World};
+use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 use jiff::Timestamp;
 
 use super::{Verdict, hold};
@@ -22,11 +22,29 @@ pub struct Surges {
     complete: BTreeMap<Text, Timestamp>,
     /// When a written status last listed a Deployment, by uid.
     listed: BTreeMap<Text, Timestamp>,
+    /// The scale of each Deployment, by uid.
+    scales: BTreeMap<Text, Scale>,
+}
+
+struct Scale {
+    now: i32,
+    /// What others have set last.
+    theirs: i32,
+    /// Others have set the very number that a move was about to set, and nobody can tell who it was.
+    looks_like_ours: bool,
+}
+
+impl Scale {
+    fn lowest(&self) -> i32 {
+        self.theirs - i32::from(self.looks_like_ours)
+    }
 }
 
 impl Surges {
-    pub fn new(undisturbed: bool) -> Self {
+    pub fn new(world: &World, undisturbed: bool) -> Self {
+        let scale = |of: &Workload| Scale { now: of.replicas, theirs: of.replicas, looks_like_ours: false };
         Self {
+            scales: deployments(world).map(|of| (of.uid.clone(), scale(of))).collect(),
             undisturbed,
             ready_before: BTreeMap::new(),
             complete: BTreeMap::new(),
@@ -51,11 +69,29 @@ impl Surges {
                 hold("a scale is changed by one replica", by.abs() == 1, || {
                     format!("{uid} is scaled from {from} to {to}")
                 })?;
+                if let Some(scale) = self.scales.get_mut(uid) {
+                    scale.now = *to;
+                    let is_near = (scale.lowest()..=scale.theirs + 1).contains(to);
+                    hold("a scale is that of others, or one more", is_near, || {
+                        format!("{uid} is scaled from {from} to {to}, and others have set {}", scale.theirs)
+                    })?;
+                }
                 hold(
                     "the status lists a Deployment before its scale is raised",
                     by < 0 || self.lists(world, uid),
                     || format!("{uid} is scaled from {from} to {to}, and no status lists it"),
                 )
+            }
+            TraceEvent::StepApplied(ScenarioStep::Scale(workload, replicas)) => {
+                let found =
+                    deployments(world).find(|of| format!("{}/{}", of.namespace, of.name) == *workload);
+                let scale = found.and_then(|of| Some((of, self.scales.get_mut(&of.uid)?)));
+                // The server ignores a write that changes nothing.
+                if let Some((of, scale)) = scale.filter(|(_, scale)| scale.now != *replicas) {
+                    let looks_like_ours = of.surge.unowned && *replicas == scale.now + 1;
+                    *scale = Scale { now: *replicas, theirs: *replicas, looks_like_ours };
+                }
+                Ok(())
             }
             _ => Ok(()),
         }
@@ -114,12 +150,20 @@ impl Surges {
     }
 
     /// Checks that nothing is left when all plans have ended.
-    pub fn judge_the_end(world: &World) -> Verdict {
+    pub fn judge_the_end(&self, world: &World) -> Verdict {
         let cluster = world.store().cluster();
-        let extra: Vec<&str> = cluster.deployments_with_extra_replica().map(|of| &*of.name).collect();
+        let has_extra = |of: &&Workload| {
+            of.surge.extra_replica || self.scales.get(&of.uid).is_some_and(|scale| of.replicas > scale.theirs)
+        };
+        let extra: Vec<&str> = deployments(world).filter(has_extra).map(|of| &*of.name).collect();
         hold("no extra replica is left behind", extra.is_empty(), || format!("{extra:?} have one"))?;
         let marked = cluster.pods_deleted_first().filter(|pod| !pod.terminating());
         let marked: Vec<&str> = marked.map(|pod| &*pod.name).collect();
         hold("no deletion cost is left behind", marked.is_empty(), || format!("{marked:?} have one"))
     }
+}
+
+fn deployments(world: &World) -> impl Iterator<Item = &Workload> {
+    let workloads = world.store().cluster().workloads().map(AsRef::as_ref);
+    workloads.filter(|of: &&Workload| of.kind == WorkloadKind::Deployment)
 }
