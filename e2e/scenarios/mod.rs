@@ -1,6 +1,7 @@
 //! All end-to-end cases, with one file for each theme.
 
 mod answers;
+mod bounded;
 mod dead_nodes;
 mod deletions;
 mod drain_command;
@@ -48,6 +49,7 @@ const TIMEOUT: Duration = Duration::from_mins(2);
 pub fn all() -> Vec<Case> {
     let themes = [
         answers::cases(),
+        bounded::cases(),
         gentle::cases(),
         gitops::cases(),
         explained::cases(),

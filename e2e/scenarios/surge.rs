@@ -38,7 +38,7 @@ pub fn path(component: &str) -> String {
     manifests.join(component).display().to_string()
 }
 
-fn with_surge(nodes: &[String], timeout: &str) -> Value {
+pub fn with_surge(nodes: &[String], timeout: &str) -> Value {
     let mut spec = over(nodes, timeout, "Uncordon");
     spec["pods"] = json!({"surge": "WhenBlocked"});
     spec
@@ -66,7 +66,7 @@ fn ensure_always_ready(watched: &Recorder<Pod>, apps: &[&str]) -> Result<()> {
     Ok(())
 }
 
-fn deployments(env: &CaseEnv) -> Api<Deployment> {
+pub fn deployments(env: &CaseEnv) -> Api<Deployment> {
     Api::namespaced(env.client(), &env.name)
 }
 
@@ -259,7 +259,10 @@ async fn respects_the_scale_of_others(env: CaseEnv) -> Result<()> {
     let watched = Recorder::start(env.namespace.pods(), None).await?;
     let scales = Recorder::start(deployments(&env), None).await?;
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.name), None).await?;
-    let plan = env.plan("plan", with_surge(&nodes, "3m")).await?;
+    // Otherwise the first move that fails releases the node, and ends the two others before their scale changes.
+    let mut spec = with_surge(&nodes, "3m");
+    spec["pods"]["whenBlocked"] = json!("EvictOthers");
+    let plan = env.plan("plan", spec).await?;
     let all_scaled = |status: &DrainPlanStatus| {
         status.surges.iter().filter(|surge| surge.scaled && surge.failure.is_none()).count() == apps.len()
     };
