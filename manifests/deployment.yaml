@@ -50,7 +50,8 @@ spec:
       containers:
       - name: controller
         image: drainplan-controller
-        args: [--log-format=json, "--listen=0.0.0.0:8080"]
+        # [::] means IPv6 and IPv4, or the one of them that the pod has.
+        args: [--log-format=json, "--listen=[::]:8080"]
         env:
         - name: POD_NAME
           valueFrom: {fieldRef: {fieldPath: metadata.name}}

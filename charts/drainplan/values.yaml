@@ -20,7 +20,8 @@ maxCordonedNodes: ""
 # The log filter, for example info, debug or info,drainplan=debug. Default: info
 logLevel: ""
 
-# More flags of `drainplan-controller --help`, for example [--kube-api-qps=200]
+# More flags of `drainplan-controller --help`, for example [--kube-api-qps=200]. They override those that the chart sets.
+# With ["--listen=[::]:9090"] the probes, the PodMonitor and the NetworkPolicy use that port, too.
 extraArgs: []
 
 resources:

@@ -18,8 +18,15 @@ use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
 /// Drain Kubernetes nodes as DrainPlans describe.
+///
+/// If a flag is given twice, the last value counts.
 #[derive(Parser)]
-#[command(name = "drainplan-controller", version, args_conflicts_with_subcommands = true)]
+#[command(
+    name = "drainplan-controller",
+    version,
+    args_conflicts_with_subcommands = true,
+    args_override_self = true
+)]
 struct Arguments {
     #[command(subcommand)]
     role: Option<Role>,
@@ -29,7 +36,10 @@ struct Arguments {
     /// The context of the kubeconfig. Default: its current context
     #[arg(long, value_name = "NAME", global = true)]
     context: Option<String>,
-    /// The address for /livez, /readyz and /metrics. In a pod use 0.0.0.0:8080, so that the kubelet and Prometheus can connect
+    /// The address for /livez, /readyz and /metrics.
+    ///
+    /// In a pod use [::]:8080, so that the kubelet and Prometheus can connect. It means all addresses of IPv6 and IPv4, and
+    /// also works where IPv6 is switched off. 0.0.0.0:8080 means IPv4 only.
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8080")]
     listen: SocketAddr,
     /// The namespace of the Lease for leader election. Only one replica, the leader, drains nodes

@@ -358,8 +358,11 @@ fn proxy(
 
 /// Removes the port of an entry in `NO_PROXY` if it is the server's port. Any other port makes the entry match nothing.
 fn without_port<'a>(host: &'a str, port: &str) -> &'a str {
-    match host.split_once(':') {
-        Some((name, entry_port)) if entry_port == port => name,
+    match host.rsplit_once(':') {
+        // An IPv6 address has a port only after brackets.
+        Some((name, entry_port)) if entry_port == port && host.parse::<IpAddr>().is_err() => {
+            name.trim_matches(['[', ']'])
+        }
         _ => host,
     }
 }
@@ -430,6 +433,8 @@ mod tests {
             (SERVER, None, vec![https, ("NO_PROXY", "api.example.com:443")], Some("http://proxy:3128/")),
             (SERVER, None, vec![https, ("NO_PROXY", "proxy")], Some("http://proxy:3128/")),
             ("https://10.1.2.3", None, vec![https, ("NO_PROXY", "10.0.0.0/8")], None),
+            ("https://[fd00::1]:6443", None, vec![https, ("NO_PROXY", "[fd00::1]:6443")], None),
+            ("https://[fd00::1:443]", None, vec![https, ("NO_PROXY", "fd00::1:443")], None),
             ("https://127.0.0.1:6443", None, vec![https], None),
             ("https://localhost:6443", None, vec![https], None),
             ("https://[::1]:6443", None, vec![https], None),

@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 use std::io;
-use std::net::SocketAddr;
+use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
 use std::time::Duration;
 
 use axum::Router;
@@ -16,7 +16,8 @@ use futures::future::join_all;
 use hyper::server::conn::http1;
 use hyper_util::rt::TokioIo;
 use hyper_util::service::TowerToHyperService;
-use tokio::net::{TcpListener, TcpStream};
+use socket2::SockRef;
+use tokio::net::{TcpListener, TcpSocket, TcpStream};
 use tokio::task::JoinHandle;
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
@@ -30,6 +31,8 @@ const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);
 const MAX_CONNECTIONS: usize = 100;
 /// Timeout of a connection, for its request and the response.
 const CONNECTION_TIMEOUT: Duration = Duration::from_secs(30);
+/// How many connections may wait to be accepted.
+const BACKLOG: u32 = 1024;
 
 /// The server, listening on its address.
 pub struct Server {
@@ -38,9 +41,13 @@ pub struct Server {
 }
 
 impl Server {
-    /// Listens on an address. Port 0 means any free port.
+    /// Listens on an address. Port 0 means any free port, and `[::]` all addresses of IPv6 and IPv4.
     pub async fn bind(address: SocketAddr) -> io::Result<Self> {
-        let listener = TcpListener::bind(address).await?;
+        let listener = if address.ip() == Ipv6Addr::UNSPECIFIED {
+            listen_everywhere(address).await?
+        } else {
+            TcpListener::bind(address).await?
+        };
         let address = listener.local_addr()?;
         Ok(Self { listener, address })
     }
@@ -72,6 +79,23 @@ impl Server {
         }
         let _ = timeout(SHUTDOWN_TIMEOUT, join_all(&mut connections)).await;
         connections.iter().for_each(JoinHandle::abort);
+    }
+}
+
+/// Listens on both families, whatever `net.ipv6.bindv6only` says. Listens on IPv4 alone if the machine has no IPv6.
+async fn listen_everywhere(address: SocketAddr) -> io::Result<TcpListener> {
+    let both = TcpSocket::new_v6().and_then(|socket| {
+        SockRef::from(&socket).set_only_v6(false)?;
+        socket.set_reuseaddr(true)?;
+        socket.bind(address)?;
+        socket.listen(BACKLOG)
+    });
+    match both {
+        Err(error) if error.kind() != io::ErrorKind::AddrInUse => {
+            tracing::info!(%error, "cannot listen on IPv6; using IPv4 only");
+            TcpListener::bind((Ipv4Addr::UNSPECIFIED, address.port())).await
+        }
+        both => both,
     }
 }
 
@@ -120,7 +144,7 @@ mod tests {
 
     use super::*;
 
-    const LOOPBACK: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(std::net::Ipv4Addr::LOCALHOST), 0);
+    const LOOPBACK: SocketAddr = SocketAddr::new(std::net::IpAddr::V4(Ipv4Addr::LOCALHOST), 0);
 
     struct Serving {
         address: SocketAddr,

@@ -17,8 +17,14 @@
 {{- $_ := set (index $object.spec.template.spec.containers 0) "image" (include "drainplan.image" $root) }}
 {{- else if eq $object.kind "CustomResourceDefinition" }}
 {{- $_ := set $object.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
-{{- else if and (eq $object.kind "NetworkPolicy") $root.Values.networkPolicy.from }}
-{{- $_ := set (index $object.spec.ingress 0) "from" $root.Values.networkPolicy.from }}
+{{- else if eq $object.kind "NetworkPolicy" }}
+{{- $rule := index $object.spec.ingress 0 }}
+{{- with $root.Values.networkPolicy.from }}
+{{- $_ := set $rule "from" . }}
+{{- end }}
+{{- with include "drainplan.port" $root }}
+{{- $_ := set (index $rule.ports 0) "port" (atoi .) }}
+{{- end }}
 {{- end }}
 ---
 {{ toYaml $object }}
@@ -31,6 +37,13 @@
 {{- printf "%s@%s" $image.repository $image.digest }}
 {{- else }}
 {{- printf "%s:%s" $image.repository ($image.tag | default .Chart.AppVersion) }}
+{{- end }}
+{{- end }}
+
+{{- /* The port of the last --listen in extraArgs, if there is one. */}}
+{{- define "drainplan.port" }}
+{{- with regexFindAll "--listen=[^ ]*:[0-9]+" (join " " .Values.extraArgs) -1 }}
+{{- regexFind "[0-9]+$" (last .) }}
 {{- end }}
 {{- end }}
 
@@ -53,6 +66,9 @@
 {{- $args = append $args (printf "--log=%s" .) }}
 {{- end }}
 {{- $_ := set $container "args" (concat $args $values.extraArgs) }}
+{{- with include "drainplan.port" (index . 0) }}
+{{- $_ := set (index $container.ports 0) "containerPort" (atoi .) }}
+{{- end }}
 {{- $_ := set $deployment.spec "replicas" $values.replicas }}
 {{- $_ := set $pod.metadata "labels" (merge $pod.metadata.labels $values.podLabels) }}
 {{- $_ := set $pod.metadata "annotations" (merge $pod.metadata.annotations $values.podAnnotations) }}
