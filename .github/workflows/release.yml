@@ -26,6 +26,7 @@ jobs:
       with:
         name: programs-${{ matrix.architecture }}
         path: programs
+        if-no-files-found: error
 
   release:
     needs: programs
@@ -58,7 +59,7 @@ jobs:
         } >>"$GITHUB_ENV"
     - run: make dist
 
-    - uses: docker/login-action@v3
+    - uses: docker/login-action@v3.7.0
       with:
         registry: ghcr.io
         username: ${{ github.actor }}
@@ -67,7 +68,7 @@ jobs:
       id: push
       run: release/push "$VERSION" >>"$GITHUB_OUTPUT"
 
-    - uses: sigstore/cosign-installer@v4
+    - uses: sigstore/cosign-installer@v4.1.2
     - run: cosign sign --yes "$REGISTRY/drainplan-controller@${{ steps.push.outputs.image }}" "$REGISTRY/charts/drainplan@${{ steps.push.outputs.chart }}"
     - uses: actions/attest-build-provenance@v3
       with:

@@ -1,0 +1,84 @@
+//! The scripts of a release fail when one of their steps does, and the workflows name versions of actions that can exist.
+//!
+//! `make install-check` runs the same scripts with the real tools and a registry.
+
+#![allow(clippy::unwrap_used, reason = "a test says so by failing")]
+
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+
+/// Copies the scripts into an empty directory, and runs a shell script there. Returns its success, stdout and stderr.
+fn run(name: &str, script: &str) -> (bool, String, String) {
+    let directory: PathBuf = [env!("CARGO_TARGET_TMPDIR"), "release", name].iter().collect();
+    let _ = fs::remove_dir_all(&directory);
+    fs::create_dir_all(&directory).unwrap();
+    let script = format!("cp -r \"$ROOT/release\" \"$ROOT/Dockerfile\" .\n{script}");
+    let mut shell = Command::new("bash");
+    let output = shell.args(["-ec", &script]).env("ROOT", ROOT).current_dir(directory).output().unwrap();
+    let text = |bytes| String::from_utf8(bytes).unwrap();
+    (output.status.success(), text(output.stdout), text(output.stderr))
+}
+
+#[test]
+fn push_succeeds_only_with_both_digests() {
+    let (image, chart) = (format!("sha256:{}", "a".repeat(64)), format!("sha256:{}", "b".repeat(64)));
+    let crane = format!("echo registry.example/drainplan-controller@{image}");
+    let helm =
+        format!("echo 'Pushed: registry.example/charts/drainplan:1.0.0' >&2; echo 'Digest: {chart}' >&2");
+    let push = |crane: &str, helm: &str| {
+        let script = format!(
+            "mkdir -p e2e target/dist
+             cat >e2e/tool <<'TOOL'\n#!/bin/sh\ncase $1 in crane) {crane} ;; helm) {helm} ;; esac\nTOOL
+             chmod +x e2e/tool
+             tar -czf target/dist/drainplan-controller-1.0.0-image.tar.gz Dockerfile
+             touch target/dist/drainplan-1.0.0-chart.tgz
+             REGISTRY=registry.example release/push 1.0.0"
+        );
+        run("push", &script)
+    };
+    assert_eq!(push(&crane, &helm), (true, format!("image={image}\nchart={chart}\n"), String::new()));
+    let denied = "echo 'Error: access denied' >&2; exit 1";
+    for (crane, helm, words) in [
+        (denied, helm.as_str(), ["Error: access denied", "the image was not pushed"]),
+        (&crane, denied, ["Error: access denied", "the chart was not"]),
+        ("echo done", &helm, ["done", "did not print the digest of the image"]),
+        (&crane, "echo done", ["done", "did not print the digest of the chart"]),
+    ] {
+        let (has_succeeded, printed, error) = push(crane, helm);
+        assert!(!has_succeeded && printed.is_empty(), "{words:?}: {printed}");
+        assert!(words.iter().all(|part| error.contains(part)), "{words:?}: {error}");
+    }
+}
+
+#[test]
+fn no_image_is_built_from_a_dockerfile_that_cannot_be_used() {
+    let image = |change: &str| {
+        let program = "mkdir -p programs/amd64; touch programs/amd64/drainplan-controller";
+        run("image", &format!("{program}; {change}; release/image programs layout 1.0.0"))
+    };
+    let (has_succeeded, digest, error) = image("true");
+    assert!(has_succeeded && digest.starts_with("sha256:"), "{digest} {error}");
+    for change in ["rm Dockerfile", "sed -i /^ENTRYPOINT/d Dockerfile", "sed -i /^USER/d Dockerfile"] {
+        let (has_succeeded, digest, error) = image(change);
+        assert!(!has_succeeded && error.contains("Dockerfile"), "{change}: {digest} {error}");
+    }
+}
+
+/// GitHub's own actions have a tag such as `v4` for each major version. Those of others may have none.
+#[test]
+fn actions_of_others_are_named_with_a_whole_version() {
+    let mut seen = 0;
+    for file in fs::read_dir(Path::new(ROOT).join(".github/workflows")).unwrap() {
+        let workflow = fs::read_to_string(file.unwrap().path()).unwrap();
+        for (_, action) in workflow.lines().filter_map(|line| line.split_once("uses: ")) {
+            let (name, version) = action.split_once("@v").unwrap();
+            let numbers: Vec<u32> = version.split('.').map(|number| number.parse().unwrap()).collect();
+            assert!(numbers.len() == 3 || (numbers.len() == 1 && name.starts_with("actions/")), "{action}");
+            seen += 1;
+        }
+    }
+    assert!(seen > 10, "{seen}");
+}
