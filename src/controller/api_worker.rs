@@ -131,7 +131,7 @@ impl ApiWorker {
 
     /// Writes a plan's status. The resourceVersion makes the server refuse the write if the plan has changed.
     async fn write_status(self, write: StatusWrite) -> Outcome {
-        let StatusWrite { plan, status, counted, events } = write;
+        let StatusWrite { plan, status, counted, mut events } = write;
         let name = plan.name_any();
         let patch = json!({
             "apiVersion": DrainPlan::api_version(&()),
@@ -143,7 +143,10 @@ impl ApiWorker {
         let params = PatchParams::apply(FIELD_MANAGER).force();
         let result = self.send(plans.patch_status(&name, &params, &Patch::Apply(&patch))).await;
         self.metrics.status_write(write_result(&result));
-        if result.is_ok() {
+        if result.as_ref().is_ok_and(|stored| stored.status == plan.status) {
+            // A webhook or an older schema has dropped the change. Each repetition would report it again.
+            events.clear();
+        } else if result.is_ok() {
             for took in drain_durations(plan.status.as_ref(), &status) {
                 self.metrics.node_drained(took);
             }
@@ -347,6 +350,46 @@ mod tests {
     use crate::controller::fake::FakeApi;
     use crate::controller::health::Health;
     use crate::controller::lease::{Elector, Identity};
+    use crate::planner::{PlanEvent, Severity, Subject};
+
+    impl ApiWorker {
+        /// Returns a worker that never loses its lease.
+        pub fn leading(client: Client) -> Self {
+            let (sender, leadership) = watch::channel(Leadership::of_command());
+            tokio::spawn(async move { sender.closed().await });
+            let (metrics, rate_limit) = (Metrics::new(), RateLimit::default());
+            Self { client, leadership, metrics, rate_limit, lease: None, own_plan: None }
+        }
+    }
+
+    #[tokio::test]
+    async fn a_status_that_the_server_drops_has_no_events() {
+        let plan = |phase: &str| {
+            json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan",
+                "metadata": {"name": "p", "resourceVersion": "7"}, "spec": {"nodes": {"names": ["a"]}},
+                "status": {"phase": phase}})
+        };
+        for (stored, expected) in [("Running", 0), ("Completed", 1)] {
+            let api = FakeApi::default();
+            api.restore("/apis/drainplan.dev/v1alpha1/drainplans/p", plan(stored));
+            let (subject, severity) = (Subject::Plan, Severity::Normal);
+            let write = StatusWrite {
+                plan: Arc::new(serde_json::from_value(plan("Running")).unwrap()),
+                status: serde_json::from_value(json!({"phase": "Completed"})).unwrap(),
+                counted: foldhash::HashSet::default(),
+                events: vec![PlanEvent {
+                    subject,
+                    severity,
+                    reason: "Completed",
+                    action: "End",
+                    note: String::new(),
+                }],
+            };
+            let outcome = ApiWorker::leading(api.client().0).write_status(write).await;
+            let Outcome::Status { events, result: Ok(_), .. } = outcome else { panic!("{outcome:?}") };
+            assert_eq!(events.len(), expected, "the server has stored {stored}");
+        }
+    }
 
     #[tokio::test(start_paused = true)]
     async fn the_rate_limit_applies_to_requests_and_not_to_the_lease() {

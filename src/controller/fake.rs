@@ -155,6 +155,11 @@ impl FakeApi {
                 *stored = body.clone();
                 (200, body)
             }
+            // As if a webhook undid every patch.
+            Method::PATCH => match state.objects.get(path.trim_end_matches("/status")) {
+                Some(object) => (200, object.clone()),
+                None => status(404, "not found"),
+            },
             _ => status(405, "not served here"),
         }
     }

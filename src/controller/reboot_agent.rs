@@ -29,6 +29,8 @@ const INTERVAL: Duration = Duration::from_secs(5);
 /// How often the agent reads its node while the node has the label and no plan works on it. After an update all nodes of a
 /// cluster may have the label.
 const IDLE_INTERVAL: Duration = Duration::from_mins(1);
+/// How often in a row the agent sets a label that does not stay.
+const MAX_LABELS: u32 = 3;
 
 /// The flags of the agent.
 pub struct RebootAgent {
@@ -56,8 +58,15 @@ pub async fn run(agent: RebootAgent) -> anyhow::Result<()> {
     anyhow::ensure!(agent.directory.is_dir(), "there is no directory {}", agent.directory.display());
     let agent_name = concat!("drainplan-reboot-agent/", env!("CARGO_PKG_VERSION"));
     let client = agent.access.connect(agent_name, Pings::default(), None).await?;
+    shutdown.run_until_cancelled(follow_machine(&client, &agent)).await;
+    Ok(())
+}
+
+/// Looks at the shared directory again and again, and at the node when that is needed.
+async fn follow_machine(client: &Client, agent: &RebootAgent) {
     // An earlier agent may have set the label, so the node is always read at first.
     let mut last = None;
+    let mut labelled = 0;
     loop {
         let is_required = agent.directory.join(REQUIRED).exists();
         let is_due = last.as_ref().is_none_or(|(seen, state, at): &(bool, State, Instant)| {
@@ -70,31 +79,33 @@ pub async fn run(agent: RebootAgent) -> anyhow::Result<()> {
                 }
         });
         if is_due {
-            match step(&client, &agent, is_required).await {
+            match step(client, agent, is_required, &mut labelled).await {
                 Ok(state) => last = Some((is_required, state, Instant::now())),
                 Err(error) => {
                     tracing::warn!(node = agent.node, %error, "cannot read or label the node; retrying");
                 }
             }
         }
-        tokio::select! {
-            () = shutdown.cancelled() => return Ok(()),
-            () = sleep(INTERVAL) => {}
-        }
+        sleep(INTERVAL).await;
     }
 }
 
 /// What the agent has last seen of its node.
 enum State {
     Unlabelled,
-    /// The node has the label, and no plan works on it.
+    /// The machine needs a reboot or the node has the label, and no plan works on it.
     Idle,
     /// A plan has claimed the node.
     Claimed,
 }
 
-/// Does the next step.
-async fn step(client: &Client, agent: &RebootAgent, is_required: bool) -> Result<State, CallError> {
+/// Does the next step. `labelled` counts how often the label was set since the node last had it.
+async fn step(
+    client: &Client,
+    agent: &RebootAgent,
+    is_required: bool,
+    labelled: &mut u32,
+) -> Result<State, CallError> {
     let nodes: Api<Node> = Api::all(client.clone());
     let node = with_timeout(REQUEST_TIMEOUT, nodes.get(&agent.node)).await?;
     let plans: Api<DrainPlan> = Api::all(client.clone());
@@ -103,13 +114,25 @@ async fn step(client: &Client, agent: &RebootAgent, is_required: bool) -> Result
         None => None,
     };
     let mut has_label = node.labels().contains_key(REBOOT_REQUIRED);
+    if has_label || !is_required {
+        *labelled = 0;
+    }
     match next(&node, plan.as_ref(), is_required) {
         Step::Wait => {}
+        Step::Label(true) if *labelled >= MAX_LABELS => {
+            tracing::error!(
+                node = agent.node,
+                "the machine needs a reboot, but a webhook or another program removes the label {REBOOT_REQUIRED}; \
+                 allow the label, and delete this pod"
+            );
+            return Ok(State::Idle);
+        }
         Step::Label(wanted) => {
             let patch = json!({"metadata": {"labels": {REBOOT_REQUIRED: wanted.then_some("true")}}});
             let params = PatchParams { field_manager: Some(FIELD_MANAGER.into()), ..PatchParams::default() };
             with_timeout(REQUEST_TIMEOUT, nodes.patch(&agent.node, &params, &Patch::Merge(&patch))).await?;
             has_label = wanted;
+            *labelled += u32::from(wanted);
             let done = if wanted { "set" } else { "removed" };
             tracing::info!(node = agent.node, "{done} the label {REBOOT_REQUIRED}");
         }
@@ -154,6 +177,7 @@ mod tests {
     use serde_json::Value;
 
     use super::*;
+    use crate::controller::fake::FakeApi;
 
     fn node(labels: &Value, claimed: bool) -> Node {
         let annotations =
@@ -188,6 +212,19 @@ mod tests {
             "rebooted, and still claimed"
         );
         assert_eq!(next(&node(&marked, false), None, false), Step::Label(false));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn sets_a_label_that_does_not_stay_three_times() {
+        let directory = std::env::temp_dir().join(format!("drainplan-agent-{}", std::process::id()));
+        std::fs::create_dir_all(&directory).unwrap();
+        std::fs::write(directory.join(REQUIRED), "").unwrap();
+        let api = FakeApi::default();
+        api.restore("/api/v1/nodes/a", json!({"metadata": {"name": "a", "resourceVersion": "5"}}));
+        let agent = RebootAgent { access: Access::default(), node: "a".to_owned(), directory };
+        let _ = tokio::time::timeout(Duration::from_hours(1), follow_machine(&api.client().0, &agent)).await;
+        std::fs::remove_dir_all(&agent.directory).unwrap();
+        assert_eq!(api.take_log().iter().filter(|request| request.starts_with("PATCH")).count(), 3);
     }
 
     #[test]
