@@ -36,7 +36,7 @@ pub struct Node {
     pub ready: Text,
     /// The pressure conditions that are True: `MemoryPressure`, `DiskPressure`, `PIDPressure`.
     pub pressure: Box<[Text]>,
-    /// The [`MAINTENANCE_CONDITIONS`] that are True, and whether drainplan has set each of them.
+    /// The [`MAINTENANCE_CONDITIONS`] that are True or that drainplan has set, and whether it has set each of them.
     pub maintenance: BTreeMap<Text, bool>,
     pub boot_id: Text,
     pub kubelet_version: Text,

@@ -7,6 +7,7 @@ use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::time::Duration;
 
 use foldhash::HashSet;
+use futures::future::OptionFuture;
 use jiff::Timestamp;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
@@ -150,6 +151,9 @@ impl MainLoop {
                     Ok(courses) => self.reconciler.expect(courses, self.now()),
                     Err(error) => tracing::warn!("the forecast failed: {error}"),
                 },
+                Some(()) = OptionFuture::from(self.node_conditions.as_mut().map(NodeConditions::changed)) => {
+                    self.reconciler.decide_soon(self.now());
+                }
                 () = tokio::time::sleep_until(wake_at) => {}
             }
         };
@@ -235,7 +239,14 @@ impl MainLoop {
         }
         self.is_view_stale = stale_view.is_some();
         let may_decide = is_leader && !self.is_view_stale;
-        let Some(decisions) = self.reconciler.decide(may_decide, now) else { return false };
+        let Some(mut decisions) = self.reconciler.decide(may_decide, now) else { return false };
+        if let Some(conditions) = &mut self.node_conditions {
+            conditions.hold_finalizers(
+                &mut decisions.plans,
+                self.reconciler.cluster(),
+                self.reconciler.plans(),
+            );
+        }
         let took = started.elapsed();
         self.metrics.decision(took);
         self.update_plan_metrics(&decisions);

@@ -74,8 +74,8 @@ pub struct Reconciler {
     eviction_pace: EvictionPace,
     scale_reads: ScaleReads,
     status_writes: StatusWrites,
-    /// Nodes that are being claimed, with the uid of the plan.
-    claims: HashMap<Text, String>,
+    /// Nodes that are being claimed or tainted, with the uid of the plan. A taint belongs to no plan.
+    claims: HashMap<Text, Option<String>>,
     /// The direct owners, such as a ReplicaSet, of pods whose eviction has no answer, by the uid of the pod. The pod may
     /// be gone before the answer.
     owners_of_evictions: HashMap<Text, Text>,
@@ -373,8 +373,8 @@ impl Reconciler {
             }
             Request::PatchNode { node, change, .. } if change.is_claim() => writes.ends_node(uid, node),
             Request::Delete(deletion) => writes.ends_node(uid, &deletion.node),
-            // A claim may still succeed, and then the plan must exist.
-            Request::RemoveFinalizer(_) => self.claims.values().any(|claiming| claiming == uid),
+            // A claim or a taint may still succeed, and then the plan must exist.
+            Request::RemoveFinalizer(_) => self.claims.values().any(|by| by.iter().all(|plan| plan == uid)),
             _ => false,
         }
     }
@@ -392,9 +392,10 @@ impl Reconciler {
             return false;
         }
         match &mut request {
-            Request::PatchNode { node, change, .. } if change.is_claim() => {
-                let uid = plan.and_then(|plan| plan.uid.clone());
-                self.claims.extend(uid.map(|uid| (node.clone(), uid)));
+            Request::PatchNode { node, change, .. }
+                if change.is_claim() || *change == NodeChange::AddPendingTaint =>
+            {
+                self.claims.insert(node.clone(), plan.and_then(|plan| plan.uid.clone()));
             }
             Request::ListPods { node, since } => self.memory.evictions.check_empty(node.clone(), *since),
             Request::Evict(evict) => self.prepare_eviction(evict, now),

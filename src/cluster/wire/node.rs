@@ -81,8 +81,9 @@ impl WireNode {
             |name: &&&str| condition(&status.conditions, name).is_some_and(|found| found.status == "True");
         let pressure = PRESSURE.iter().filter(is_true).map(|name| interner.text(name)).collect();
         let set_by_us = |name: &&str| {
-            let found = condition(&status.conditions, name).filter(|found| found.status == "True")?;
-            Some((interner.text(name), found.reason == names::CONDITION_REASON))
+            let found = condition(&status.conditions, name)?;
+            let is_ours = found.reason == names::CONDITION_REASON;
+            (is_ours || found.status == "True").then(|| (interner.text(name), is_ours))
         };
         let maintenance = MAINTENANCE_CONDITIONS.iter().filter_map(set_by_us).collect();
         let mut taint = |taint: WireTaint| Taint {

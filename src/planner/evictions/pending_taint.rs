@@ -62,8 +62,11 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
         has_unwanted && !draining.contains(&node.name)
     };
     for node in ctx.cluster.marked_nodes().filter(|node| is_unwanted(node)) {
-        // The patch that claims the node removes the taint.
-        let is_starting = ctx.holders.contains_key(&node.name) && Claim::on(node).is_none();
+        // The patch that claims the node removes the taint. A plan that is being deleted sends none.
+        let is_deleted =
+            |uid: &str| drafts.iter().any(|draft| draft.uid() == uid && draft.is_being_deleted());
+        let holder = ctx.holders.get(&node.name).filter(|holder| !is_deleted(&holder.uid));
+        let is_starting = holder.is_some() && Claim::on(node).is_none();
         if is_starting {
             continue;
         }

@@ -109,6 +109,21 @@ fn the_finalizer_stays_until_the_last_taint_is_gone() {
 }
 
 #[test]
+fn a_deleted_plan_removes_the_taint_of_a_node_that_it_has_started_but_not_claimed() {
+    let mut world = under_way(&["a", "b"], &json!({}));
+    world.edit_plan("p", |plan| {
+        plan.spec.pace = serde_json::from_value(json!({"maxConcurrentNodes": 2})).unwrap();
+    });
+    world.step();
+    assert!(world.marked("b") && !world.claimed("b"));
+    world.edit_plan("p", |plan| {
+        plan.metadata.deletion_timestamp = Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(START));
+    });
+    world.step();
+    assert!(!world.marked("b"));
+}
+
+#[test]
 fn a_taint_stays_while_another_plan_wants_it() {
     let mut world = under_way(&["a", "b"], &json!({}));
     world = world.node("c").plan("q", &over(&["c", "b"], &json!({})));

@@ -500,15 +500,17 @@ fn a_changed_budget_asks_again_only_for_scales_that_exist() {
 }
 
 #[test]
-fn keeps_the_finalizer_while_a_node_is_being_claimed() {
-    let mut reconciler = leading();
-    let known = Arc::clone(reconciler.plans().by_uid("uid-p").unwrap());
+fn keeps_the_finalizer_while_a_node_is_being_claimed_or_tainted() {
     let claim = NodeChange::Claim { claim: "p/uid-p/1/2027-01-15T08:00:00Z".into() };
-    let action = Request::PatchNode { node: "a".into(), change: claim, patch: json!([]) };
-    reconciler.queue(Some(&known.metadata), action, at(5));
-    assert!(reconciler.is_outdated("uid-p", &Request::RemoveFinalizer(Box::default())));
-    reconciler.conclude(released(9), at(10));
-    assert!(!reconciler.is_outdated("uid-p", &Request::RemoveFinalizer(Box::default())));
+    for change in [claim, NodeChange::AddPendingTaint] {
+        let mut reconciler = leading();
+        let known = Arc::clone(reconciler.plans().by_uid("uid-p").unwrap());
+        let action = Request::PatchNode { node: "a".into(), change, patch: json!([]) };
+        reconciler.queue(Some(&known.metadata), action, at(5));
+        assert!(reconciler.is_outdated("uid-p", &Request::RemoveFinalizer(Box::default())));
+        reconciler.conclude(released(9), at(10));
+        assert!(!reconciler.is_outdated("uid-p", &Request::RemoveFinalizer(Box::default())));
+    }
 }
 
 #[test]
