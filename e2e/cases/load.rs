@@ -12,13 +12,11 @@ use serde_json::{Map, Value};
 
 use crate::expect::Case;
 use crate::harness::operators::{Behavior, Operator, Pool};
-use crate::harness::{Template, TestNamespace};
+use crate::harness::{Template, TestNamespace, in_effect};
 use crate::world::{HINT, World};
 
 /// The controller manager needs up to this time to discover a new kind.
 pub const LEARNS_KINDS: Duration = Duration::from_secs(32);
-/// The server needs up to this time to apply new admission rules.
-pub const LEARNS_ADMISSION: Duration = Duration::from_secs(4);
 /// All known hints.
 const HINTS: [&str; 10] = [
     "wave",
@@ -114,15 +112,15 @@ pub async fn wave(world: &mut World<'_>, number: u32) -> anyhow::Result<()> {
             operate(world, object).await?;
         }
     }
-    if objects.iter().any(|object| is_admission(kind(object))) {
-        tokio::time::sleep(LEARNS_ADMISSION).await;
+    if objects.iter().any(|object| is_rule(kind(object))) {
+        in_effect::rules(world.client.clone()).await?;
     }
     Ok(())
 }
 
 /// Whether the server applies and forgets objects of this kind with a delay.
-pub fn is_admission(kind: &str) -> bool {
-    ["AdmissionPolicy", "WebhookConfiguration"].iter().any(|part| kind.contains(part))
+pub fn is_rule(kind: &str) -> bool {
+    ["AdmissionPolicy", "WebhookConfiguration", "Role"].iter().any(|part| kind.contains(part))
 }
 
 fn kind(object: &DynamicObject) -> &str {

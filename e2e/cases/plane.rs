@@ -12,8 +12,8 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use crate::harness::{Audit, Controller, Installation, Testbed};
-use crate::load::{LEARNS_ADMISSION, is_admission};
+use crate::harness::{Audit, Controller, Installation, Testbed, in_effect};
+use crate::load::is_rule;
 use crate::world::{Created, World};
 
 /// The component that updates budgets, replaces pods and deletes namespaces.
@@ -106,9 +106,8 @@ impl Plane {
             ignore_missing(object.api.delete(&object.name, &DeleteParams::background()).await)?;
         }
         self.gone("everything", |_| true).await?;
-        if created.iter().any(|object| is_admission(&object.kind)) {
-            // No watch shows when the server no longer applies it.
-            sleep(LEARNS_ADMISSION).await;
+        if created.iter().any(|object| is_rule(&object.kind)) {
+            in_effect::rules(self.simulator.clone()).await?;
         }
         Ok(())
     }

@@ -10,6 +10,7 @@ use kube::api::PostParams;
 use kube::config::{AuthInfo, Kubeconfig};
 use serde_json::json;
 
+use crate::harness::in_effect;
 use crate::world::World;
 
 /// Returns a kubeconfig of a service account, which gets permission to read everything.
@@ -33,6 +34,7 @@ pub async fn kubeconfig(world: &mut World<'_>, subject: &str) -> anyhow::Result<
             "subjects": [{"kind": "ServiceAccount", "namespace": namespace, "name": name}],
         });
         world.create(&serde_json::from_value(bound)?).await?;
+        in_effect::rules(world.client.clone()).await?;
     }
     let accounts: Api<ServiceAccount> = Api::namespaced(world.client.clone(), namespace);
     let request = TokenRequest { spec: Some(TokenRequestSpec::default()), ..TokenRequest::default() };

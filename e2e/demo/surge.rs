@@ -1,6 +1,5 @@
 //! The second act: a plan with `pods.surge: WhenBlocked` moves the services that blocked their nodes, without downtime.
 
-use std::path::Path;
 use std::time::Duration;
 
 use anyhow::Result;
@@ -23,8 +22,7 @@ const EXPECTED: &str =
 
 /// Moves the pods whose budgets can never allow an eviction. Returns whether all of them were Ready all the time.
 pub async fn run(installation: &Installation) -> Result<bool> {
-    let component = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/components/surge");
-    installation.testbed.kubectl(&["apply", "--server-side", "-k", &component.display().to_string()]).await?;
+    installation.add_component("surge").await?;
     say!("{}", paint(Colour::Faint, "$ kubectl apply --server-side -k manifests/components/surge"));
     let all: &[Held] = &HELD;
     // This budget may allow evictions as soon as it can be computed.

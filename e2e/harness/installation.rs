@@ -12,7 +12,7 @@ use kube::api::{Patch, PatchParams, PostParams};
 use kube::{Api, Client};
 use serde_json::{Value, json};
 
-use super::{Audit, Controller, Testbed};
+use super::{Audit, Controller, Testbed, in_effect};
 
 /// Namespace and name of the controller in the manifests.
 const NAMESPACE: &str = "drainplan-system";
@@ -45,6 +45,7 @@ impl Installation {
                 "crd/drainplans.drainplan.dev",
             ])
             .await?;
+        in_effect::rules(testbed.client()).await?;
 
         let kubeconfig = kubeconfig(&testbed);
         let token = token(testbed.client(), NAMESPACE, NAME).await?;
@@ -53,6 +54,20 @@ impl Installation {
         let controller = Controller::new(program, &kubeconfig, NAMESPACE, log)?;
         controller.start().await?;
         Ok(Self { controller, testbed })
+    }
+
+    /// Applies a folder of `manifests/components`. Returns when its permissions and its policies are in effect.
+    pub async fn add_component(&self, name: &str) -> Result<()> {
+        self.testbed.kubectl(&["apply", "--server-side", "-k", &component(name)]).await?;
+        in_effect::rules(self.client()).await
+    }
+
+    /// Deletes a component, and restarts the controller, which remembers permissions for a while.
+    pub async fn remove_component(&self, name: &str) -> Result<()> {
+        self.testbed.kubectl(&["delete", "--ignore-not-found", "-k", &component(name)]).await?;
+        in_effect::rules(self.client()).await?;
+        self.kill_controller().await?;
+        self.controller.start().await
     }
 
     /// Changes how the controller connects to the server from its next start on. Overrides fields of the kubeconfig's
@@ -117,6 +132,10 @@ impl Installation {
     pub fn user() -> String {
         format!("system:serviceaccount:{NAMESPACE}:{NAME}")
     }
+}
+
+fn component(name: &str) -> String {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/components").join(name).display().to_string()
 }
 
 /// Returns the path of the controller's kubeconfig.

@@ -11,6 +11,7 @@ mod custom;
 mod dump;
 mod gitops;
 mod gitops_check;
+pub mod in_effect;
 mod installation;
 mod messages;
 pub mod nodes;

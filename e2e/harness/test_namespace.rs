@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::{Context as _, Result};
 use k8s_openapi::api::apps::v1::{DaemonSet, Deployment, StatefulSet};
 use k8s_openapi::api::batch::v1::Job;
-use k8s_openapi::api::core::v1::{Namespace, Pod, ServiceAccount};
+use k8s_openapi::api::core::v1::{Namespace, Pod, ResourceQuota, ServiceAccount};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::api::{Patch, PatchParams, PostParams};
 use kube::core::NamespaceResourceScope;
@@ -15,7 +15,9 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
-use super::{Check, Record, Recorder, Template, allowed, describe_pods, is_ready, owned_by, terminating};
+use super::{
+    Check, Record, Recorder, Template, allowed, describe_pods, in_effect, is_ready, owned_by, terminating,
+};
 
 /// Timeout for the control plane.
 const TIMEOUT: Duration = Duration::from_mins(1);
@@ -85,6 +87,16 @@ impl TestNamespace {
         let name = typed.meta().name.clone().unwrap_or_default();
         let created = self.api::<K>().create(&PostParams::default(), &typed).await;
         created.with_context(|| format!("cannot create {} {}/{name}", K::kind(&()), self.name))
+    }
+
+    /// Creates the quota `full`, which allows no new pod. Returns when the server refuses one.
+    pub async fn refuse_new_pods(&self) -> Result<()> {
+        self.add::<ResourceQuota>(json!({"metadata": {"name": "full"}, "spec": {"hard": {"pods": "0"}}}))
+            .await?;
+        let mut pod: Pod = serde_json::from_value(self.template("probe", &Template::new()))?;
+        pod.metadata.name = Some("probe".to_owned());
+        let (pods, dry_run) = (self.pods(), PostParams { dry_run: true, ..PostParams::default() });
+        in_effect::refusal("exceeded quota", || pods.create(&dry_run, &pod)).await
     }
 
     fn template(&self, app: &str, template: &Template) -> Value {

@@ -25,7 +25,7 @@ use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::server::TlsStream;
 
-use super::{Installation, Testbed};
+use super::{Installation, Testbed, in_effect};
 
 /// A webhook that is served until this is dropped.
 pub struct Webhook {
@@ -164,7 +164,7 @@ impl Webhook {
         self.create(testbed, name, asked).await
     }
 
-    /// Creates a registration. `asked` says when the server calls the webhook.
+    /// Creates a registration, and waits until it is in effect. `asked` says when the server calls the webhook.
     async fn create(&self, testbed: &Testbed, name: &str, asked: Value) -> Result<()> {
         let authority = std::fs::read(testbed.dir().join("pki/ca.crt")).context("the testbed's authority")?;
         let mut webhook = json!({
@@ -179,13 +179,13 @@ impl Webhook {
         let registered = json!({"metadata": {"name": name}, "webhooks": [webhook]});
         let registered: ValidatingWebhookConfiguration = serde_json::from_value(registered)?;
         registrations(testbed.client()).create(&PostParams::default(), &registered).await?;
-        Ok(())
+        in_effect::rules(testbed.client()).await
     }
 
-    /// Deletes a registration.
+    /// Deletes a registration, and waits until the server no longer uses it.
     pub async fn unregister(client: Client, name: &str) -> Result<()> {
-        registrations(client).delete(name, &DeleteParams::default()).await?;
-        Ok(())
+        registrations(client.clone()).delete(name, &DeleteParams::default()).await?;
+        in_effect::rules(client).await
     }
 }
 

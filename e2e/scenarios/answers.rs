@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail, ensure};
+use anyhow::{Context as _, Result, bail};
 use drainplan::api::PlanPhase;
 use k8s_openapi::api::core::v1::Namespace;
 use k8s_openapi::api::flowcontrol::v1::{FlowSchema, PriorityLevelConfiguration};
@@ -12,15 +12,12 @@ use kube::api::{DeleteParams, PostParams};
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Api, Client, Config, ResourceExt as _};
 use serde_json::{Value, json};
-use tokio::time::{Instant, sleep, timeout};
+use tokio::time::{Instant, timeout};
 
 use super::pods::Denial;
 use super::{TIMEOUT, over, shared};
 use crate::harness::{CaseEnv, Template, TestNamespace, Webhook};
 use crate::runner::Case;
-
-/// Interval between two requests, where no watch shows the change.
-const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -46,22 +43,6 @@ async fn with_one_pod(env: &CaseEnv, suffix: &str) -> Result<(TestNamespace, Str
     Ok((namespace, pods.first().context("no pod")?.name_any()))
 }
 
-/// Waits until a dry-run eviction is refused with a message that contains `words`.
-pub(super) async fn is_refused(namespace: &TestNamespace, pod: &str, words: &str) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
-    loop {
-        let answer = namespace
-            .pods()
-            .create_subresource::<_, Value>("eviction", pod, &dry_run(), &eviction(pod)?)
-            .await;
-        match answer {
-            Err(kube::Error::Api(status)) if status.message.contains(words) => return Ok(()),
-            Ok(_) | Err(kube::Error::Api(_)) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
-            other => bail!("evictions are not refused with \"{words}\": {other:?}"),
-        }
-    }
-}
-
 /// A webhook that denies with 429, one that cannot be reached, one whose condition fails, and a policy.
 async fn explains_denied_evictions(env: CaseEnv) -> Result<()> {
     const OWN_WORDS: &str = "virtual machine db is being migrated by its operator";
@@ -71,20 +52,18 @@ async fn explains_denied_evictions(env: CaseEnv) -> Result<()> {
     let nobody = Webhook::nobody().await?;
     let condition = Some("object.metadata.labels['team'] == 'x'");
     let mut namespaces = Vec::new();
-    for (suffix, webhook, condition, words, row) in [
-        ("denied", &denying, None, OWN_WORDS, "AdmissionDenied/MayClear/webhook"),
-        ("unserved", &nobody, None, "failed calling webhook", "AdmissionUnavailable/MayClear"),
-        ("broken", &nobody, condition, "resulted in error", "ServerError/MayClear"),
+    for (suffix, webhook, condition, row) in [
+        ("denied", &denying, None, "AdmissionDenied/MayClear/webhook"),
+        ("unserved", &nobody, None, "AdmissionUnavailable/MayClear"),
+        ("broken", &nobody, condition, "ServerError/MayClear"),
     ] {
         let (namespace, pod) = with_one_pod(&env, suffix).await?;
         webhook.register(testbed, &namespace.name, condition).await?;
-        is_refused(&namespace, &pod, words).await?;
         namespaces.push((namespace, pod, row));
     }
     let (namespace, pod) = with_one_pod(&env, "frozen").await?;
     let denial =
         Denial::of(&env, "pods/eviction", "CREATE", "evictions are frozen here", &[&namespace.name]).await?;
-    is_refused(&namespace, &pod, "evictions are frozen here").await?;
     let by_policy = [(namespace, pod, "AdmissionDenied/MayClear")];
     env.nodes(["spare"], 110).await?;
 
@@ -107,12 +86,6 @@ async fn explains_a_terminating_namespace(env: CaseEnv) -> Result<()> {
     let (namespace, pod) = with_one_pod(&env, "leaving").await?;
     env.nodes(["spare"], 110).await?;
     let denial = Denial::of(&env, "pods", "DELETE", "pods are kept here", &[&namespace.name]).await?;
-    let deadline = Instant::now() + TIMEOUT;
-    let asked = DeleteParams { dry_run: true, ..DeleteParams::default() };
-    while namespace.pods().delete(&pod, &asked).await.is_ok() {
-        ensure!(Instant::now() < deadline, "the policy does not take effect");
-        sleep(POLL_INTERVAL).await;
-    }
 
     // The namespace controller starts after five seconds.
     let namespaces: Api<Namespace> = Api::all(env.client());

@@ -8,7 +8,7 @@ use kube::Api;
 use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 
-use super::surge::{event, install, path};
+use super::surge::{event, install};
 use super::{TIMEOUT, alone, over, report, shared};
 use crate::harness::{CaseEnv, Recorder, Request, Template, TestNamespace, node_of};
 use crate::runner::Case;
@@ -93,8 +93,7 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
 
 /// Without the component no node is touched, and the status names it.
 async fn deletes_nothing_without_the_component(env: CaseEnv) -> Result<()> {
-    let component = path("delete-pods");
-    env.installation.testbed.kubectl(&["delete", "--ignore-not-found", "-k", &component]).await?;
+    env.installation.remove_component("delete-pods").await?;
     allow(&env, &env.name).await?;
     let nodes = env.nodes(["a"], 110).await?;
     let [a] = &nodes;

@@ -248,6 +248,7 @@ async fn drains_with_the_permissions_of_kubectl_drain(env: CaseEnv) -> Result<()
             .create(&params, &serde_json::from_value(binding)?)
             .await?;
     }
+    crate::harness::in_effect::rules(env.client()).await?;
 
     // Somebody who may not cordon the node is told so.
     let guest = env.installation.kubeconfig_of(&env.name, "guest").await?;

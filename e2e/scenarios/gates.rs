@@ -7,7 +7,7 @@ use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
 use k8s_openapi::api::apps::v1::ReplicaSet;
 use k8s_openapi::api::core::v1::{Node, ResourceQuota};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
-use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams};
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
@@ -58,9 +58,7 @@ async fn does_not_trust_a_shrunk_budget(env: CaseEnv) -> Result<()> {
     }
     env.namespace.budget_allows("all", 3, 1).await?;
     env.nodes(["spare"], 110).await?;
-    let quotas: Api<ResourceQuota> = Api::namespaced(env.client(), &env.name);
-    let quota = json!({"metadata": {"name": "full"}, "spec": {"hard": {"pods": "0"}}});
-    quotas.create(&PostParams::default(), &serde_json::from_value(quota)?).await?;
+    env.namespace.refuse_new_pods().await?;
 
     let plan = env.plan("plan", over(&[a], "2m", "Uncordon")).await?;
     env.shows("BudgetShrunk/MayClear", &plan, "").await?;
@@ -71,6 +69,7 @@ async fn does_not_trust_a_shrunk_budget(env: CaseEnv) -> Result<()> {
     };
     plan.shows("the owner that was moved", TIMEOUT, remembers).await?;
 
+    let quotas: Api<ResourceQuota> = Api::namespaced(env.client(), &env.name);
     quotas.delete("full", &DeleteParams::default()).await?;
     wake_replica_set_controller(&env).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;

@@ -16,7 +16,7 @@ use tokio::time::Instant;
 
 use super::{TIMEOUT, over, own};
 use crate::harness::{
-    CaseEnv, Check, ConnectProxy, FaultyProxy, Installation, PlanRun, Request, Template, Webhook, command,
+    CaseEnv, Check, ConnectProxy, FaultyProxy, PlanRun, Request, Template, Webhook, command, in_effect,
     program, uid,
 };
 use crate::runner::Case;
@@ -271,7 +271,7 @@ async fn recovers_from_an_etcd_restore(env: CaseEnv) -> Result<()> {
     proxy.hang();
     proxy.reset();
     testbed.restore().await?;
-    has_its_rights(&env).await?;
+    in_effect::rules(env.client()).await?;
     let controller = &env.installation.controller;
     controller.says("/readyz", "not in sync", TIMEOUT).await?;
     proxy.heal();
@@ -285,17 +285,6 @@ async fn recovers_from_an_etcd_restore(env: CaseEnv) -> Result<()> {
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     let after = env.plan("after", over(&[b], "2m", "Uncordon")).await?;
     after.ends(PlanPhase::Completed, TIMEOUT).await?;
-    Ok(())
-}
-
-/// Waits until the new server has loaded the controller's permissions.
-async fn has_its_rights(env: &CaseEnv) -> Result<()> {
-    let deadline = Instant::now() + TIMEOUT;
-    let user = Installation::user();
-    let asked = ["auth", "can-i", "watch", "volumeattachments.storage.k8s.io", "--as", &user];
-    while let Err(refused) = env.installation.testbed.kubectl(&asked).await {
-        ensure!(Instant::now() < deadline, "the server does not know the controller's rights: {refused:#}");
-    }
     Ok(())
 }
 
@@ -328,6 +317,7 @@ async fn waits_for_the_server_at_start(env: CaseEnv) -> Result<()> {
 
     env.installation.kill_controller().await?;
     testbed.kubectl(&["delete", "clusterrolebinding", "drainplan-controller"]).await?;
+    in_effect::rules(env.client()).await?;
     waits("waiting for the permission to list DrainPlans").await?;
     testbed.kubectl(&["apply", "--server-side", "-f", &manifest("manifests/cluster-role.yaml")]).await?;
     controller.ready().await?;

@@ -9,7 +9,6 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 use tokio::sync::watch;
 
-use super::answers::is_refused;
 use super::{TIMEOUT, over, report, shared};
 use crate::harness::operators::{Behavior, Operator, Pool, ROLE};
 use crate::harness::{CaseEnv, Check, Custom, Recorder, Template, Webhook, is_ready, node_of, terminating};
@@ -168,7 +167,6 @@ async fn virtual_machine_operator_migrates_the_pod(env: CaseEnv) -> Result<()> {
     let template = Template::new().empty_dir("run").never_restarted().sim("ready-after", "1s");
     let operator = operate(&env, &MACHINES, ("vm", 1), template, Behavior::Migrate(webhook.denied())).await?;
     env.namespace.budget_allows("vm", 1, 0).await?;
-    is_refused(&env.namespace, "vm-0", MIGRATES).await?;
     env.nodes(["spare"], 110).await?;
 
     let watched = record_pods(&env).await?;
@@ -192,7 +190,6 @@ async fn broker_operator_replaces_pods_one_by_one(env: CaseEnv) -> Result<()> {
     let manner = Behavior::RollOneByOne(webhook.denied());
     let operator = operate(&env, &BROKERS, ("broker", 3), template, manner).await?;
     env.namespace.budget_allows("broker", 3, 0).await?;
-    // Until then the server may not know the webhook.
     env.explains("AwaitingOperator/MayClear/answered", &env.name, "broker-0").await?;
     env.nodes(["spare"], 110).await?;
 

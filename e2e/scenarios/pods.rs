@@ -1,7 +1,5 @@
 //! Which pods are evicted, and which pods prevent a drain.
 
-use std::time::Duration;
-
 use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::{NodeReason, NodeStatus, PlanPhase, WaitingPod};
 use drainplan::cluster::{Watched, WireObject, kinds};
@@ -11,21 +9,15 @@ use k8s_openapi::api::admissionregistration::v1::{
     ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
 };
 use k8s_openapi::api::node::v1::RuntimeClass;
-use k8s_openapi::api::policy::v1::Eviction;
 use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
 use kube::runtime::watcher::{self, Config, Event, watcher};
 use kube::{Api, Client, ResourceExt};
-use serde_json::{Map, Value, json};
-use tokio::time::{Instant, sleep, timeout};
+use serde_json::{Value, json};
+use tokio::time::timeout;
 
 use super::{TIMEOUT, over, report, shared, waiting};
-use crate::harness::{
-    CaseEnv, Check, Recorder, Template, TestNamespace, is_ready, node_of, terminating, uid,
-};
+use crate::harness::{CaseEnv, Check, Recorder, Template, in_effect, is_ready, node_of, terminating, uid};
 use crate::runner::Case;
-
-/// Interval between two requests, where no watch shows the change.
-const POLL_INTERVAL: Duration = Duration::from_millis(50);
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -125,7 +117,7 @@ async fn does_not_evict_a_pod_again_on_its_new_node(env: CaseEnv) -> Result<()> 
     let pods = env.namespace.all_ready("db", 1).await?;
     let [held] = pods.as_slice() else { bail!("{} pods instead of 1", pods.len()) };
     env.nodes(["spare"], 110).await?;
-    deny_evictions(&env).await?;
+    Denial::of(&env, "pods/eviction", "CREATE", DENIED, &[&env.name]).await?;
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
     let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
@@ -164,8 +156,7 @@ pub struct Denial {
 }
 
 impl Denial {
-    /// Creates a policy with the name of the case that denies an operation on a resource. The server applies it after
-    /// a while.
+    /// Creates a policy with the name of the case that denies an operation on a resource. Returns when it is in effect.
     pub async fn of(
         env: &CaseEnv,
         resource: &str,
@@ -197,41 +188,18 @@ impl Denial {
             },
         });
         denial.bindings().create(&PostParams::default(), &serde_json::from_value(binding)?).await?;
+        in_effect::rules(env.client()).await?;
         Ok(denial)
     }
 
     /// Deletes the policy.
     pub async fn lift(self) -> Result<()> {
         self.bindings().delete(&self.name, &DeleteParams::default()).await?;
-        Ok(())
+        in_effect::rules(self.client).await
     }
 
     fn bindings(&self) -> Api<ValidatingAdmissionPolicyBinding> {
         Api::all(self.client.clone())
-    }
-}
-
-/// Denies all evictions in the case's namespace. Returns when the server does so.
-async fn deny_evictions(env: &CaseEnv) -> Result<()> {
-    // Tries it in another namespace, so that the case's own has only evictions of the controller.
-    let probe = format!("{}-probe", env.name);
-    // This pod is on no node.
-    let nowhere = Map::from_iter([("e2e.drainplan.dev/case".to_owned(), json!("none"))]);
-    let namespace = TestNamespace::create(env.client(), &probe, nowhere).await?;
-    namespace.pod("probe", &Template::new()).await?;
-    Denial::of(env, "pods/eviction", "CREATE", DENIED, &[&env.name, &probe]).await?;
-
-    let dry_run = PostParams { dry_run: true, ..PostParams::default() };
-    let eviction: Eviction =
-        serde_json::from_value(json!({"metadata": {"name": "probe", "namespace": probe}}))?;
-    let deadline = Instant::now() + TIMEOUT;
-    loop {
-        match namespace.pods().create_subresource::<_, Value>("eviction", "probe", &dry_run, &eviction).await
-        {
-            Err(kube::Error::Api(status)) if status.message.contains(DENIED) => return Ok(()),
-            Ok(_) | Err(kube::Error::Api(_)) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
-            other => bail!("the policy does not take effect: {other:?}"),
-        }
     }
 }
 

@@ -2,10 +2,7 @@
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::PlanPhase;
-use k8s_openapi::api::core::v1::ResourceQuota;
-use kube::Api;
 use kube::ResourceExt as _;
-use kube::api::PostParams;
 use serde_json::{Value, json};
 
 use super::{TIMEOUT, over, shared};
@@ -129,9 +126,7 @@ async fn quotes_why_replacements_are_missing(env: CaseEnv) -> Result<()> {
     env.namespace.all_ready("web", 3).await?;
     env.namespace.budget_allows("web", 3, 1).await?;
     env.nodes(["spare"], 110).await?;
-    let quotas: Api<ResourceQuota> = Api::namespaced(env.client(), &env.name);
-    let quota = json!({"metadata": {"name": "full"}, "spec": {"hard": {"pods": "0"}}});
-    quotas.create(&PostParams::default(), &serde_json::from_value(quota)?).await?;
+    env.namespace.refuse_new_pods().await?;
 
     let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
     env.shows_and_explains("ReplacementMissing/MayClear", &plan, "web-").await?;

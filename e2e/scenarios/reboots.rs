@@ -1,6 +1,5 @@
 //! The component that reboots nodes. The test plays the machine.
 
-use std::path::Path;
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
@@ -38,8 +37,7 @@ fn reboots() -> Value {
 
 async fn reboots_nodes_that_need_it(env: CaseEnv) -> Result<()> {
     let testbed = &env.installation.testbed;
-    let component = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/components/reboot");
-    testbed.kubectl(&["apply", "--server-side", "-k", &component.display().to_string()]).await?;
+    env.installation.add_component("reboot").await?;
     let all = env.nodes(["a", "b"], 10).await?;
     let [a, b] = &all;
     env.namespace.deployment("web", 2, &Template::new()).await?;

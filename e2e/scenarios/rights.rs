@@ -4,7 +4,6 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{NodeReason, PlanPhase, WaitingPod};
-use k8s_openapi::api::authorization::v1::SubjectAccessReview;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::rbac::v1::ClusterRole;
 use kube::api::{Patch, PatchParams, PostParams};
@@ -13,13 +12,14 @@ use serde_json::{Map, json};
 use tokio::time::{Instant, sleep};
 
 use super::{TIMEOUT, alone, over, report, slow, waiting};
-use crate::harness::{CaseEnv, Custom, Installation, Template, cordoned};
+use crate::harness::{CaseEnv, Custom, Template, cordoned, in_effect};
 use crate::runner::Case;
 
 pub fn cases() -> Vec<Case> {
     vec![
         alone!(23, touches_no_node_without_permission_to_evict),
         alone!(25, uncordons_when_permission_to_evict_is_removed),
+        alone!(281, releases_a_plan_without_permission_to_clear_conditions),
         slow!(206, judges_budgets_without_permission_to_read_scales),
     ]
 }
@@ -106,6 +106,25 @@ async fn uncordons_when_permission_to_evict_is_removed(env: CaseEnv) -> Result<(
     tried
 }
 
+async fn releases_a_plan_without_permission_to_clear_conditions(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 110).await?;
+    let [a] = &nodes;
+    env.namespace.deployment("web", 1, &Template::new().sim("terminate", "never")).await?;
+    env.namespace.all_ready("web", 1).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
+    env.node_has_conditions(a, &["DrainInProgress"]).await?;
+    TO_WRITE_CONDITIONS.take(&env).await?;
+    let tried = async {
+        plan.delete().await?;
+        plan.gone(TIMEOUT).await?;
+        env.node_has_conditions(a, &["DrainInProgress"]).await
+    };
+    let tried = tried.await;
+    TO_WRITE_CONDITIONS.give_back(&env).await?;
+    tried?;
+    env.node_becomes(a, false, &[]).await
+}
+
 const ROLE: &str = "drainplan-controller";
 
 /// A rule of the controller's role.
@@ -113,15 +132,11 @@ struct Right {
     groups: &'static str,
     resources: &'static str,
     verb: &'static str,
-    /// Group, resource and subresource of a request that only this rule allows.
-    asked: [&'static str; 3],
 }
 
-const TO_EVICT: Right =
-    Right { groups: "", resources: "pods/eviction", verb: "create", asked: ["", "pods", "eviction"] };
-
-const TO_READ_SCALES: Right =
-    Right { groups: "*", resources: "*/scale", verb: "get", asked: [STORES.group, "stores", "scale"] };
+const TO_EVICT: Right = Right { groups: "", resources: "pods/eviction", verb: "create" };
+const TO_READ_SCALES: Right = Right { groups: "*", resources: "*/scale", verb: "get" };
+const TO_WRITE_CONDITIONS: Right = Right { groups: "", resources: "nodes/status", verb: "patch" };
 
 impl Right {
     /// Removes the rule and waits until the server applies that.
@@ -132,7 +147,7 @@ impl Right {
         rules.retain(|rule| !rule.resources.iter().flatten().any(|resource| resource == self.resources));
         ensure!(rules.len() < before, "no rule of the role is about {}", self.resources);
         roles.replace(ROLE, &PostParams::default(), &role).await?;
-        self.becomes(env, false).await
+        in_effect::rules(env.client()).await
     }
 
     async fn give_back(&self, env: &CaseEnv) -> Result<()> {
@@ -140,28 +155,7 @@ impl Right {
         let rule = json!({"apiGroups": [self.groups], "resources": [self.resources], "verbs": [self.verb]});
         role.rules.as_mut().context("the role has no rules")?.push(serde_json::from_value(rule)?);
         roles.replace(ROLE, &PostParams::default(), &role).await?;
-        self.becomes(env, true).await
-    }
-
-    /// Waits until the server applies a changed role. No watch shows this.
-    async fn becomes(&self, env: &CaseEnv, wanted: bool) -> Result<()> {
-        let deadline = Instant::now() + TIMEOUT;
-        while self.is_there(env).await? != wanted {
-            ensure!(Instant::now() < deadline, "the role was changed, and the server does not see it");
-            sleep(Duration::from_millis(20)).await;
-        }
-        Ok(())
-    }
-
-    async fn is_there(&self, env: &CaseEnv) -> Result<bool> {
-        let [group, resource, subresource] = self.asked;
-        let review = json!({"spec": {"user": Installation::user(), "resourceAttributes": {
-            "namespace": env.name, "verb": self.verb,
-            "group": group, "resource": resource, "subresource": subresource,
-        }}});
-        let reviews: Api<SubjectAccessReview> = Api::all(env.client());
-        let answer = reviews.create(&PostParams::default(), &serde_json::from_value(review)?).await?;
-        Ok(answer.status.is_some_and(|status| status.allowed))
+        in_effect::rules(env.client()).await
     }
 }
 

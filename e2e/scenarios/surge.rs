@@ -1,7 +1,5 @@
 //! Pods that move without downtime, although their budget can never allow an eviction.
 
-use std::path::Path;
-
 use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, SurgedDeployment, names};
 use k8s_openapi::api::apps::v1::Deployment;
@@ -29,13 +27,7 @@ pub fn cases() -> Vec<Case> {
 
 /// Installs a component of the manifests.
 pub async fn install(env: &CaseEnv, component: &str) -> Result<()> {
-    env.installation.testbed.kubectl(&["apply", "--server-side", "-k", &path(component)]).await.map(drop)
-}
-
-/// Returns the directory of a component.
-pub fn path(component: &str) -> String {
-    let manifests = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/components");
-    manifests.join(component).display().to_string()
+    env.installation.add_component(component).await
 }
 
 pub fn with_surge(nodes: &[String], timeout: &str) -> Value {
@@ -348,11 +340,7 @@ async fn as_controller(env: &CaseEnv) -> Result<Client> {
 
 /// Without the component no node is touched, and the status names it. With it the controller may change nothing else.
 async fn needs_its_component_and_no_more_permissions(env: CaseEnv) -> Result<()> {
-    let testbed = &env.installation.testbed;
-    testbed.kubectl(&["delete", "--ignore-not-found", "-k", &path("surge")]).await?;
-    // Another case may have had the permission a moment ago, and the controller remembers it.
-    env.installation.kill_controller().await?;
-    env.installation.controller.start().await?;
+    env.installation.remove_component("surge").await?;
     let nodes = env.nodes(["a"], 110).await?;
     let [a] = &nodes;
     singleton(&env, "queue", json!({"minAvailable": 1}), &Template::new()).await?;
