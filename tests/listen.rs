@@ -44,8 +44,7 @@ impl Pod {
         if !tried.status.success() {
             // Not `eprintln!`, whose output only a failed test shows.
             let why = String::from_utf8_lossy(&tried.stderr);
-            writeln!(std::io::stderr(), "NOT CHECKED: this test needs user namespaces with IPv6: {why}")
-                .unwrap();
+            let _ = writeln!(std::io::stderr(), "NOT CHECKED: this needs user namespaces with IPv6: {why}");
             return None;
         }
         let deployment = std::fs::read_to_string(Path::new(ROOT).join("manifests/deployment.yaml")).unwrap();
