@@ -5,14 +5,15 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
+use kube::ResourceExt as _;
 
 use super::components::{Kubelet, Owner, PodState, PodStep};
 use super::setup::{Delay, MoveStrategy, OperatorSetup, OwnerKind, Template, Timing, WorkloadSetup};
 use super::state::{Event, Origin, WorldState};
 use super::store::Store;
 use super::world::World;
-use super::{disruption, owners, scheduler};
-use crate::api::DrainPlan;
+use super::{disruption, maintenance, owners, scheduler};
+use crate::api::{DrainPlan, NodePhase};
 use crate::budget::operator;
 use crate::cluster::{Cluster, Pod, PodPhase, Scale, Text, WorkloadKind};
 use crate::planner::Settings;
@@ -73,8 +74,13 @@ impl World {
         Self { state: world }
     }
 
-    /// Adds a plan as it is, with its status.
+    /// Adds a plan as it is, with its status. Maintenance that is in progress goes on, if it was set before.
     pub fn add_plan(&mut self, plan: DrainPlan) {
+        let nodes = plan.status.iter().flat_map(|status| &status.nodes);
+        for node in nodes.filter(|node| node.phase == NodePhase::Maintenance) {
+            let since = node.drained_at.as_ref().map_or(self.state.now, |at| at.0);
+            maintenance::resume(&mut self.state, &node.name, &plan.name_any(), since);
+        }
         self.state.store.put_plan(plan);
         super::world::react(&mut self.state);
     }
@@ -118,6 +124,9 @@ fn add_owner(
         (None, Some(Scale::Replicas { replicas, .. })) => (OwnerKind::Custom { has_scale: true }, *replicas),
         _ => (OwnerKind::Custom { has_scale: false }, running()),
     };
+    let first_ordinal = workload.map_or(0, |workload| workload.ordinals.start).max(0);
+    // Each pod of a StatefulSet needs an ordinal.
+    let replicas = replicas.clamp(0, i32::MAX - first_ordinal);
     let is_operated = cluster.budgets_of(pod).any(|budget| operator(cluster, budget, pod).is_some());
     let setup = WorkloadSetup {
         namespace: pod.namespace.to_string(),
@@ -140,7 +149,7 @@ fn add_owner(
         template: Arc::clone(template),
         created: 0,
         model: Some(Arc::clone(pod)),
-        first_ordinal: workload.map_or(0, |workload| workload.ordinals.start),
+        first_ordinal,
     };
     world.owners.insert(key, owner);
 }

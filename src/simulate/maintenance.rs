@@ -2,6 +2,8 @@
 
 use std::time::Duration;
 
+use jiff::Timestamp;
+
 use super::apply_step::apply_step;
 use super::components::WorkStep;
 use super::kubelet::{comes_back, work_later};
@@ -10,7 +12,7 @@ use super::setup::{Delay, NodeSetup, Work};
 use super::state::{Event, WorldState};
 use crate::api::names;
 use crate::cluster::{Node, Text};
-use crate::planner::Claim;
+use crate::planner::{Claim, is_announced};
 
 /// The maintenance look at a node that has changed.
 pub(super) fn node_changed(world: &mut WorldState, node: &Node) {
@@ -36,15 +38,26 @@ pub(super) fn work(world: &mut WorldState, name: &Text, uid: &Text, step: WorkSt
     };
     world.count_step();
     match step {
-        WorkStep::Begin(plan) => begin_work(world, &node, &plan),
+        WorkStep::Begin(plan) => begin_work(world, &node, &plan, Duration::ZERO),
         WorkStep::Back { upgraded, well } => comes_back(world, &node, upgraded, well),
         WorkStep::Well => world.store.edit_node(name, |node| node.ready = "True".into()),
         WorkStep::Release(plan) => apply_step(world, ScenarioStep::Release(name.to_string(), plan)),
     }
 }
 
-fn begin_work(world: &mut WorldState, node: &Node, plan: &str) {
-    let Some(setup) = world.maintenance.get(plan).cloned() else { return };
+/// Goes on with a maintenance that began before the simulation.
+pub(super) fn resume(world: &mut WorldState, node: &str, plan: &str, since: Timestamp) {
+    let Some(node) = world.store.cluster().node(node).filter(|node| is_announced(node)).cloned() else {
+        return;
+    };
+    world.maintained.insert(node.uid.clone());
+    begin_work(world, &node, plan, Duration::try_from(world.now.duration_since(since)).unwrap_or_default());
+}
+
+/// Begins the work on a node, of which so much is `done` already.
+fn begin_work(world: &mut WorldState, node: &Node, plan: &str, done: Duration) {
+    let Some(mut setup) = world.maintenance.get(plan).cloned() else { return };
+    setup.takes = setup.takes.saturating_sub(done);
     let name = node.name.to_string();
     match setup.work {
         Work::Reboot => {

@@ -30,7 +30,8 @@ struct NodeRoom {
     rank: Rank,
     avoided: usize,
     allocatable: Resources,
-    used: HashMap<Text, i64>,
+    /// A single request may be the largest 64-bit number.
+    used: HashMap<Text, i128>,
     pods: i64,
 }
 
@@ -94,7 +95,8 @@ impl Room {
         let requests = placement.into_iter().flat_map(|placement| placement.requests.iter());
         (limit == 0 || (room.pods + 1) * 1000 <= limit)
             && requests.filter(|(_, amount)| *amount > 0).all(|(name, amount)| {
-                room.used.get(name).copied().unwrap_or(0) + amount <= room.allocatable.amount(name)
+                room.used.get(name).copied().unwrap_or(0) + i128::from(amount)
+                    <= room.allocatable.amount(name).into()
             })
     }
 
@@ -102,7 +104,7 @@ impl Room {
         let room = self.nodes.entry(node.clone()).or_default();
         room.pods += sign;
         for (name, amount) in placement.into_iter().flat_map(|placement| placement.requests.iter()) {
-            *room.used.entry(name.clone()).or_default() += sign * amount;
+            *room.used.entry(name.clone()).or_default() += i128::from(sign) * i128::from(amount);
         }
         self.sort(node);
     }
@@ -123,7 +125,7 @@ impl NodeRoom {
     fn load(&self) -> i64 {
         let share = |name: &&str| {
             let used = self.used.get(*name).copied().unwrap_or(0);
-            (i128::from(used) * 1000).checked_div(i128::from(self.allocatable.amount(name)))
+            (used * 1000).checked_div(i128::from(self.allocatable.amount(name)))
         };
         let shares: Vec<i128> = WEIGHED.iter().filter_map(share).collect();
         let mean = shares.iter().sum::<i128>().checked_div(i128::try_from(shares.len()).unwrap_or(1));

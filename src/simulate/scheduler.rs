@@ -135,7 +135,7 @@ impl<'p> Neighbours<'p> {
             && spread.into_iter().all(|(spread, sizes)| {
                 let least = sizes.values().min().copied().unwrap_or(0);
                 node.labels.get(&spread.topology_key).is_some()
-                    && pods(sizes, &spread.topology_key) < least + spread.max_skew
+                    && pods(sizes, &spread.topology_key) < least.saturating_add(spread.max_skew)
             })
     }
 }

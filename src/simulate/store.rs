@@ -49,7 +49,9 @@ impl Store {
         let namespaces = pods.chain(cluster.budgets().map(|budget| budget.namespace.clone())).collect();
         let versions = cluster.nodes().map(|node| &node.resource_version);
         let versions = versions.chain(cluster.budgets().map(|budget| &budget.resource_version));
-        let version = versions.filter_map(|version| version.parse().ok()).max().unwrap_or(0);
+        // As in etcd, which leaves room for the writes of the simulation.
+        let version =
+            versions.filter_map(|version| version.parse().ok()).map(i64::unsigned_abs).max().unwrap_or(0);
         Self { cluster, namespaces, version, ..Self::default() }
     }
 
@@ -188,7 +190,8 @@ impl Store {
             return;
         }
         // A second deletion can only shorten the first.
-        let until = whole_second(now) + jiff::SignedDuration::from_secs(grace_seconds);
+        let grace = jiff::SignedDuration::from_secs(grace_seconds);
+        let until = whole_second(now).saturating_add(grace).unwrap_or(Timestamp::MAX);
         if pod.deletion.is_none_or(|deletion| until < deletion.at) {
             self.edit_pod(key, |pod| {
                 pod.deletion = Some(Deletion { at: until, grace_seconds, cut_short: true });
