@@ -1,5 +1,7 @@
 //! Says when the plans will be done. The simulation runs beside the main loop, on a copy of the cluster.
 
+use std::ops::ControlFlow;
+use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::time::Duration;
 
 use foldhash::HashMap;
@@ -9,16 +11,20 @@ use tokio::sync::oneshot;
 use tokio::time::Instant;
 
 use crate::api::DrainPlan;
-use crate::forecast::{Assumptions, Question, expected_course};
+use crate::forecast::{Assumptions, Question, watch_expected_course};
 use crate::memory::ExpectedCourse;
 use crate::planner::Settings;
 use crate::reconciler::Reconciler;
 
 /// The shortest pause between two simulations.
 const MIN_PAUSE: Duration = Duration::from_secs(10);
-/// The pause is so many times as long as the last simulation, which then uses at most 2 % of a core.
+/// The pause is so many times as long as the last simulation, which then uses 2 % of a core.
 const PAUSE_FACTOR: u32 = 50;
-/// Copies of larger clusters would need too much memory. `kubectl drainplan forecast` has no limit.
+/// The longest pause. The expected ends of all plans stay as they are meanwhile.
+const MAX_PAUSE: Duration = Duration::from_mins(5);
+/// How long the simulation of one plan may take.
+const MAX_DURATION: Duration = Duration::from_mins(1);
+/// Copies of larger clusters would need too much memory. `kubectl drainplan forecast` does not have this limit.
 const MAX_PODS: usize = 30_000;
 
 /// How the plans will go, by their uids.
@@ -39,21 +45,29 @@ impl Forecaster {
     /// Starts a simulation if plans have work to do and the last one was long enough ago.
     pub fn start_if_due(&mut self, reconciler: &Reconciler) {
         // Nobody reads the forecast of a command.
-        if self.settings.is_command
-            || Instant::now() < self.next
-            || self.running.is_some()
-            || reconciler.cluster().pod_count_of_all() > MAX_PODS
-        {
+        if self.settings.is_command || Instant::now() < self.next || self.running.is_some() {
             return;
         }
-        let plans: Vec<DrainPlan> =
-            reconciler.plans().view().readable.iter().map(|plan| DrainPlan::clone(plan)).collect();
-        if !plans.iter().any(is_interesting) {
+        let plans = reconciler.plans().view().readable;
+        let asked = plans.iter().filter(|plan| is_interesting(plan));
+        let asked: Vec<(String, String)> =
+            asked.filter_map(|plan| Some((plan.uid()?, plan.name_any()))).collect();
+        if asked.is_empty() {
             return;
         }
-        let question = Question {
+        self.next = Instant::now() + MIN_PAUSE;
+        let (done, running) = oneshot::channel();
+        self.running = Some(running);
+        if reconciler.cluster().pod_count_of_all() > MAX_PODS {
+            let why = format!(
+                "the cluster has more than {MAX_PODS} pods (kubectl drainplan forecast can simulate it)"
+            );
+            let courses = asked.into_iter().map(|(uid, _)| (uid, ExpectedCourse::declined(why.clone())));
+            return drop(done.send((courses.collect(), Duration::ZERO)));
+        }
+        let mut question = Question {
             cluster: reconciler.cluster().clone(),
-            plans,
+            plans: plans.iter().map(|plan| DrainPlan::clone(plan)).collect(),
             plan: String::new(),
             now: Timestamp::now(),
             settings: self.settings.clone(),
@@ -62,21 +76,25 @@ impl Forecaster {
                 ..Assumptions::default()
             },
         };
-        self.next = Instant::now() + MIN_PAUSE;
-        let (done, running) = oneshot::channel();
-        self.running = Some(running);
+        let simulate = move |plan| {
+            question.plan = plan;
+            course_within(&question, MAX_DURATION)
+        };
         // A thread of its own does not keep the process from ending, as a task of the runtime would.
-        std::thread::spawn(move || drop(done.send(simulate(question))));
+        let thread = std::thread::Builder::new().name("forecast".to_owned());
+        if let Err(error) = thread.spawn(move || drop(done.send(simulate_each(asked, simulate)))) {
+            tracing::warn!(%error, "cannot start a thread for the forecast; plans go on without an ETA");
+        }
     }
 
-    /// Returns the result of the simulation, or waits for ever if none is running.
-    pub async fn result(&mut self) -> Result<Courses, oneshot::error::RecvError> {
+    /// Returns the result of the simulation, or waits for ever if none is running. Without a result no plan has a course, so
+    /// that no status keeps an old one.
+    pub async fn result(&mut self) -> Courses {
         let Some(running) = &mut self.running else { return std::future::pending().await };
-        let result = running.await;
+        let (courses, took) = running.await.unwrap_or_default();
         self.running = None;
-        let (courses, took) = result?;
-        self.next = self.next.max(Instant::now() + took * PAUSE_FACTOR);
-        Ok(courses)
+        self.next = self.next.max(Instant::now() + (took * PAUSE_FACTOR).min(MAX_PAUSE));
+        courses
     }
 }
 
@@ -87,17 +105,29 @@ fn is_interesting(plan: &DrainPlan) -> bool {
     is_active && !plan.spec.suspend && !plan.spec.preflight_only
 }
 
-fn simulate(mut question: Question) -> (Courses, Duration) {
+/// Simulates plans, which are given by uid and name. A panic costs one plan its forecast, and nothing else.
+fn simulate_each(
+    plans: Vec<(String, String)>,
+    mut simulate: impl FnMut(String) -> Option<ExpectedCourse>,
+) -> (Courses, Duration) {
     let started = Instant::now();
-    let mut courses = Courses::default();
-    let names = question.plans.iter().filter(|plan| is_interesting(plan));
-    let names: Vec<(String, String)> =
-        names.filter_map(|plan| Some((plan.uid()?, plan.name_any()))).collect();
-    for (uid, name) in names {
-        question.plan = name;
-        courses.extend(expected_course(&question).map(|course| (uid, course)));
-    }
-    (courses, started.elapsed())
+    let failed = |_| {
+        Some(ExpectedCourse::declined("its simulation has failed (the controller's log says why)".to_owned()))
+    };
+    let course =
+        |(uid, name)| Some((uid, catch_unwind(AssertUnwindSafe(|| simulate(name))).unwrap_or_else(failed)?));
+    (plans.into_iter().filter_map(course).collect(), started.elapsed())
+}
+
+/// Simulates a plan, unless that takes longer than `limit`.
+fn course_within(question: &Question, limit: Duration) -> Option<ExpectedCourse> {
+    let (until, mut is_late) = (Instant::now() + limit, false);
+    let course = watch_expected_course(question, &mut |_, _| {
+        is_late = Instant::now() >= until;
+        if is_late { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
+    });
+    let why = || format!("its simulation takes longer than {} s", limit.as_secs());
+    if is_late { Some(ExpectedCourse::declined(why())) } else { course }
 }
 
 #[cfg(test)]
@@ -107,28 +137,87 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::cluster::Cluster;
+    use crate::cluster::{Cluster, Files, Pod};
     use crate::reconciler::{Now, ObservedPlan, PlanChange};
+
+    fn plan(suspend: bool) -> DrainPlan {
+        let plan = json!({
+            "apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "p", "uid": "p"},
+            "spec": {"nodes": {"names": ["a"]}, "afterDrain": {"then": "Uncordon"}, "suspend": suspend},
+            "status": {"phase": "Running"},
+        });
+        serde_json::from_value(plan).unwrap()
+    }
+
+    fn started(cluster: Cluster, is_command: bool, suspend: bool) -> Forecaster {
+        let settings = Settings { is_command, ..Settings::default() };
+        let mut reconciler = Reconciler::new(cluster, settings.clone(), 0);
+        let now = Now { wall: Timestamp::UNIX_EPOCH, steady: Duration::ZERO };
+        reconciler.observe_plan(PlanChange::Applied(ObservedPlan::Readable(Arc::new(plan(suspend)))), now);
+        let mut forecaster = Forecaster::new(settings);
+        forecaster.start_if_due(&reconciler);
+        forecaster
+    }
 
     #[test]
     fn only_the_controller_runs_simulations() {
-        let runs = |is_command, suspend| {
-            let settings = Settings { is_command, ..Settings::default() };
-            let mut reconciler = Reconciler::new(Cluster::new(), settings.clone(), 0);
-            let plan = json!({
-                "apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "p", "uid": "p"},
-                "spec": {"nodes": {"names": ["a"]}, "afterDrain": {"then": "Uncordon"}, "suspend": suspend},
-                "status": {"phase": "Running"},
-            });
-            let plan = ObservedPlan::Readable(Arc::new(serde_json::from_value(plan).unwrap()));
-            let now = Now { wall: Timestamp::UNIX_EPOCH, steady: Duration::ZERO };
-            reconciler.observe_plan(PlanChange::Applied(plan), now);
-            let mut forecaster = Forecaster::new(settings);
-            forecaster.start_if_due(&reconciler);
-            forecaster.running.is_some()
-        };
+        let runs = |is_command, suspend| started(Cluster::new(), is_command, suspend).running.is_some();
         assert!(runs(false, false));
         assert!(!runs(false, true), "a suspended plan has no end");
         assert!(!runs(true, false), "nobody reads the forecast of a command");
+    }
+
+    #[tokio::test]
+    async fn a_cluster_that_grows_too_large_loses_its_forecasts() {
+        let mut files = Files::default();
+        let pod = json!({"apiVersion": "v1", "kind": "Pod", "metadata": {"namespace": "shop", "name": "web", "uid": "web"}});
+        files.add_text("pod.json", &pod.to_string()).unwrap();
+        let mut cluster = files.finish().0;
+        let pod = Pod::clone(cluster.pods().next().unwrap());
+        for name in (0..MAX_PODS).map(|number| format!("web-{number}")) {
+            cluster.apply_pod(Pod { name: name.as_str().into(), uid: name.into(), ..pod.clone() });
+        }
+        let mut forecaster = started(cluster, false, false);
+        assert!(forecaster.running.is_some());
+        let why = forecaster.result().await["p"].declined.clone().unwrap();
+        assert!(why.starts_with("the cluster has more than 30000 pods"), "{why}");
+    }
+
+    #[test]
+    fn a_panic_costs_one_plan_its_forecast() {
+        let plans = ["bad", "good"].map(|name| (name.to_owned(), name.to_owned()));
+        let (courses, _) = simulate_each(plans.to_vec(), |name| {
+            assert_eq!(name, "good", "a bug");
+            Some(ExpectedCourse::default())
+        });
+        assert!(courses["bad"].declined.as_ref().is_some_and(|why| why.contains("has failed")));
+        assert_eq!(courses["good"], ExpectedCourse::default());
+    }
+
+    #[test]
+    fn gives_up_a_simulation_that_takes_too_long() {
+        let question = Question {
+            cluster: Cluster::new(),
+            plans: vec![plan(false)],
+            plan: "p".to_owned(),
+            now: Timestamp::UNIX_EPOCH,
+            settings: Settings::default(),
+            assumptions: Assumptions::default(),
+        };
+        let declined = |limit| course_within(&question, limit).unwrap().declined;
+        assert_eq!(declined(Duration::ZERO).as_deref(), Some("its simulation takes longer than 0 s"));
+        assert_eq!(declined(Duration::from_hours(1)), None);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_slow_or_lost_simulation_does_not_stop_the_next_ones() {
+        for result in [Some((Courses::default(), Duration::from_hours(1))), None] {
+            let (done, running) = oneshot::channel();
+            let mut forecaster =
+                Forecaster { running: Some(running), ..Forecaster::new(Settings::default()) };
+            drop(result.map(move |result| done.send(result)));
+            assert!(forecaster.result().await.is_empty());
+            assert!(forecaster.running.is_none() && forecaster.next <= Instant::now() + MAX_PAUSE);
+        }
     }
 }

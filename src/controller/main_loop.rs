@@ -147,10 +147,7 @@ impl MainLoop {
                     Ok(()) => self.reconciler.decide_soon(self.now()),
                     Err(_) => is_closed = true,
                 },
-                courses = self.forecaster.result() => match courses {
-                    Ok(courses) => self.reconciler.expect(courses, self.now()),
-                    Err(error) => tracing::warn!("the forecast failed: {error}"),
-                },
+                courses = self.forecaster.result() => self.reconciler.expect(courses, self.now()),
                 Some(()) = OptionFuture::from(self.node_conditions.as_mut().map(NodeConditions::changed)) => {
                     self.reconciler.decide_soon(self.now());
                 }

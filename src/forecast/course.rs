@@ -7,13 +7,14 @@ use std::time::Duration;
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
+use super::limits::{self, Bounded, Limit};
 use super::pod_times::Learner;
 use super::question::Question;
 use crate::api::{
     DrainPlan, DrainPlanStatus, NodeNames, NodePhase, NodeReason, NodeStatus, PlanPhase, Reason, WaitFor,
     condition,
 };
-use crate::cluster::Text;
+use crate::cluster::{Cluster, Text};
 use crate::planner::Settings;
 use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, World};
 
@@ -21,6 +22,8 @@ use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, W
 const MAINTENANCE: Duration = Duration::from_mins(5);
 /// A plan whose status has not changed for so long, although a window is open, does not end.
 const STUCK: SignedDuration = SignedDuration::from_hours(24);
+/// A plan that could not start for so long does not end. Nobody corrects it in a simulation.
+const STALLED: SignedDuration = SignedDuration::from_mins(1);
 /// A shorter wait is not worth mentioning.
 const SHORTEST_WAIT: SignedDuration = SignedDuration::from_secs(2);
 /// How long after the end of the plan its last pods may take to find a node.
@@ -92,14 +95,75 @@ pub struct Unplaced {
 }
 
 /// Runs the plan to its end.
-pub fn run(question: &Question) -> Course {
-    run_watched(question, &mut |_, _| ControlFlow::Continue(()))
+pub fn run(question: &Question, plan: &DrainPlan) -> Result<Course, Limit> {
+    run_watched(question, plan, &mut |_, _| ControlFlow::Continue(()))
 }
 
 /// Runs the plan to its end, or until `watch` ends it.
-pub fn run_watched(question: &Question, watch: Watch<'_>) -> Course {
+pub fn run_watched(question: &Question, plan: &DrainPlan, watch: Watch<'_>) -> Result<Course, Limit> {
+    run_within(limits::bound(&question.cluster, plan, question.now)?, question, plan, watch)
+}
+
+/// Runs the plan on a copy of the cluster of the question.
+pub fn run_within(
+    Bounded { cluster, max_steps }: Bounded,
+    question: &Question,
+    plan: &DrainPlan,
+    watch: Watch<'_>,
+) -> Result<Course, Limit> {
+    let mut world = world(question, cluster);
+    let mut steps = 0..max_steps;
+    let mut step =
+        |world: &mut World, until| steps.next().map(|_| world.step(until)).ok_or(Limit::Steps(max_steps));
+    let already_unplaced: BTreeSet<Text> = world.unplaced().map(|pod| pod.uid.clone()).collect();
+    let until = question.now + HORIZON;
+    let mut course = Course::default();
+    let mut next_window = None;
+    let mut changed_at = question.now;
+    let mut stalled_since = plan.status.as_ref().is_some_and(cannot_start).then_some(question.now);
+    let mut goes_on = watch(&world, &[]).is_continue();
+    while goes_on && step(&mut world, until)? {
+        let is_stuck = world.now().duration_since(changed_at) > STUCK && next_window.is_none();
+        if is_stuck || stalled_since.is_some_and(|since| world.now().duration_since(since) > STALLED) {
+            break;
+        }
+        if let Some(next) = next_window {
+            world.skip_to(until.min(next));
+        }
+        let trace = world.take_trace();
+        goes_on = watch(&world, &trace).is_continue();
+        for event in trace {
+            let TraceEvent::StatusWritten { plan, .. } = event else { continue };
+            let Some(status) = plan.status.as_ref().filter(|_| plan.name_any() == question.plan) else {
+                continue;
+            };
+            course.record(status, !plan.spec.soak().is_zero(), world.now());
+            course.record_unplaced(&world, &already_unplaced);
+            if status.run_has_ended() {
+                course.end(status, world.now());
+                // The last node has just been uncordoned.
+                let settled = world.now() + SETTLING;
+                while step(&mut world, settled)? {
+                    world.take_trace();
+                }
+                course.record_unplaced(&world, &already_unplaced);
+                course.without_room.retain(|_, unplaced| unplaced.lasts());
+                return Ok(course);
+            }
+            changed_at = world.now();
+            stalled_since = cannot_start(status).then(|| stalled_since.unwrap_or(changed_at));
+            let is_closed = status.phase == Some(PlanPhase::Scheduled);
+            next_window = status.next_window.as_ref().map(|next| next.0).filter(|_| is_closed);
+        }
+    }
+    let plan = world.store().plans().find(|plan| plan.name_any() == question.plan);
+    course.message = plan.and_then(|plan| why_it_does_not_end(plan.status.as_ref()?));
+    Ok(course)
+}
+
+/// Returns a simulated cluster with the plans and a controller in it.
+fn world(question: &Question, cluster: Cluster) -> World {
     let learner = Learner::new(&question.cluster, &question.assumptions);
-    let cluster = question.cluster.clone();
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
     let settings = Settings { lookahead: 0, listed_done: 0, ..question.settings.clone() };
     let mut world = World::of_cluster(question.now, timing(), settings, cluster, |pod| learner.times(pod));
@@ -118,44 +182,12 @@ pub fn run_watched(question: &Question, watch: Watch<'_>) -> Course {
         world.add_plan(plan);
     }
     world.add_process();
-    let already_unplaced: BTreeSet<Text> = world.unplaced().map(|pod| pod.uid.clone()).collect();
-    let until = question.now + HORIZON;
-    let mut course = Course::default();
-    let mut next_window = None;
-    let mut changed_at = question.now;
-    let mut goes_on = watch(&world, &[]).is_continue();
-    while goes_on && world.step(until) {
-        if world.now().duration_since(changed_at) > STUCK && next_window.is_none() {
-            break;
-        }
-        if let Some(next) = next_window {
-            world.skip_to(next);
-        }
-        let trace = world.take_trace();
-        goes_on = watch(&world, &trace).is_continue();
-        for event in trace {
-            let TraceEvent::StatusWritten { plan, .. } = event else { continue };
-            let Some(status) = plan.status.as_ref().filter(|_| plan.name_any() == question.plan) else {
-                continue;
-            };
-            course.record(status, !plan.spec.soak().is_zero(), world.now());
-            course.record_unplaced(&world, &already_unplaced);
-            if status.run_has_ended() {
-                course.end(status, world.now());
-                // The last node has just been uncordoned.
-                world.run(world.now() + SETTLING);
-                course.record_unplaced(&world, &already_unplaced);
-                course.without_room.retain(|_, unplaced| unplaced.lasts());
-                return course;
-            }
-            changed_at = world.now();
-            let is_closed = status.phase == Some(PlanPhase::Scheduled);
-            next_window = status.next_window.as_ref().map(|next| next.0).filter(|_| is_closed);
-        }
-    }
-    let plan = world.store().plans().find(|plan| plan.name_any() == question.plan);
-    course.message = plan.and_then(|plan| why_it_does_not_end(plan.status.as_ref()?));
-    course
+    world
+}
+
+/// Whether the plan does not start before a person corrects it or its nodes. Windows still change its status.
+fn cannot_start(status: &DrainPlanStatus) -> bool {
+    status.started_at.is_none() && matches!(status.phase, Some(PlanPhase::Invalid | PlanPhase::NoNodes))
 }
 
 fn why_it_does_not_end(status: &DrainPlanStatus) -> Option<String> {

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 
 use super::course::{self, Course};
 use super::question::Question;
-use crate::api::NodePhase;
+use crate::api::{DrainPlan, NodePhase};
 use crate::budget;
 use crate::cluster::{Amount, BudgetKey, Cluster, Pdb};
 
@@ -24,7 +24,7 @@ pub struct Cost {
 }
 
 /// Returns the budgets that pods waited on, those that cost the most time first, and what would save time.
-pub fn changes(question: &Question, course: &Course) -> Vec<Cost> {
+pub fn changes(question: &Question, plan: &DrainPlan, course: &Course) -> Vec<Cost> {
     let mut costs = costs(course);
     let Some(end) = course.ended_at else { return costs };
     for cost in costs.iter_mut().take(MAX_TRIED) {
@@ -32,7 +32,7 @@ pub fn changes(question: &Question, course: &Course) -> Vec<Cost> {
             let (change, changed) = looser(question, budget)?;
             let mut changed_question = question.clone();
             changed_question.cluster.apply_budget(changed);
-            let saved = end.duration_since(course::run(&changed_question).ended_at?).as_secs();
+            let saved = end.duration_since(course::run(&changed_question, plan).ok()?.ended_at?).as_secs();
             (saved > 0).then_some((change, saved))
         });
     }
@@ -86,19 +86,19 @@ impl Unavailable {
     /// Returns `None` if the disruption controller cannot compute the budget.
     #[must_use]
     pub fn of(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Option<Self> {
-        let pods = budget::recompute(cluster, budget, now).numbers.expected_pods;
+        let pods = budget::recompute(cluster, budget, now).numbers.expected_pods.max(0);
         let required = budget::desired_of(budget, pods).ok()?;
-        Some(Self { pods, allowed: (pods - required).clamp(0, pods) })
+        Some(Self { pods, allowed: pods.saturating_sub(required).clamp(0, pods) })
     }
 
     /// Returns the budget with another number of pods that may be unavailable, and the field to write for that.
     #[must_use]
     pub fn allow(self, budget: &Pdb, pods: i32) -> (String, Pdb) {
-        let mut changed = Pdb { generation: budget.generation + 1, ..budget.clone() };
+        let mut changed = Pdb { generation: budget.generation.saturating_add(1), ..budget.clone() };
         let (field, amount, pods) = if budget.max_unavailable.is_some() {
             ("maxUnavailable", &mut changed.max_unavailable, pods)
         } else {
-            ("minAvailable", &mut changed.min_available, (self.pods - pods).max(0))
+            ("minAvailable", &mut changed.min_available, self.pods.saturating_sub(pods).max(0))
         };
         *amount = Some(Amount::Int(pods));
         (format!("{field}: {pods}"), changed)

@@ -7,6 +7,7 @@
 //! | --- | --- |
 //! | `question.rs` | the plan, the cluster, and what is assumed |
 //! | `pod_times.rs` | how long the pods of a workload take to start and to stop |
+//! | `limits.rs` | how large a simulation may be, and how many steps it may take |
 //! | `course.rs` | runs the simulation, and records when each node starts and ends and what it waits for |
 //! | `faster.rs` | which change of a budget would save time |
 //! | `overlay.rs` | lays manifests over the cluster, for "what if" |
@@ -15,6 +16,7 @@
 
 mod course;
 mod faster;
+mod limits;
 mod overlay;
 mod page;
 mod pod_times;
@@ -22,6 +24,8 @@ mod question;
 mod report;
 #[cfg(test)]
 mod tests;
+
+use std::ops::ControlFlow;
 
 use jiff::Timestamp;
 use kube::ResourceExt as _;
@@ -31,6 +35,7 @@ use crate::memory::ExpectedCourse;
 
 pub use course::Watch;
 pub use faster::Unavailable;
+pub use limits::Limit;
 pub use overlay::{lay_over, new_plan};
 pub use page::{body, page};
 pub use question::{Assumptions, Question};
@@ -43,20 +48,22 @@ pub enum NoForecast {
     NoPlan(String),
     #[error("DrainPlan {plan} has ended at {at}; forecast a new plan with -f FILE")]
     HasEnded { plan: String, at: Timestamp },
+    #[error("no forecast for DrainPlan {plan}: {limit}")]
+    BeyondLimit { plan: String, limit: Limit },
 }
 
 /// Answers when the plan will be done, and what holds it up.
 pub fn forecast(question: &Question) -> Result<Forecast, NoForecast> {
     let plan = find(question)?;
-    let course = course::run(question);
-    let faster = faster::changes(question, &course);
+    let course = course::run(question, plan).map_err(|limit| beyond(question, limit))?;
+    let faster = faster::changes(question, plan, &course);
     Ok(report::report(plan, question, course, faster))
 }
 
 /// Answers like [`forecast`], but without what would make the plan faster. `watch` may look at each step.
 pub fn watch(question: &Question, watch: Watch<'_>) -> Result<Forecast, NoForecast> {
     let plan = find(question)?;
-    let course = course::run_watched(question, watch);
+    let course = course::run_watched(question, plan, watch).map_err(|limit| beyond(question, limit))?;
     let costs = faster::costs(&course);
     Ok(report::report(plan, question, course, costs))
 }
@@ -64,13 +71,27 @@ pub fn watch(question: &Question, watch: Watch<'_>) -> Result<Forecast, NoForeca
 /// Answers only how the plan will go, which is faster.
 #[must_use]
 pub fn expected_course(question: &Question) -> Option<ExpectedCourse> {
-    let forecast = report::report(find(question).ok()?, question, course::run(question), Vec::new());
+    watch_expected_course(question, &mut |_, _| ControlFlow::Continue(()))
+}
+
+/// Answers like [`expected_course`]. `watch` may look at each step.
+pub fn watch_expected_course(question: &Question, watch: Watch<'_>) -> Option<ExpectedCourse> {
+    let plan = find(question).ok()?;
+    let forecast = match course::run_watched(question, plan, watch) {
+        Ok(course) => report::report(plan, question, course, Vec::new()),
+        Err(limit) => return Some(ExpectedCourse::declined(limit.to_string())),
+    };
     let blocked = forecast.nodes.into_iter().filter(|node| node.blocked).map(|node| node.name);
     Some(ExpectedCourse {
         ends_at: forecast.ends_at,
         fits_window: forecast.fits_window,
         blocked: blocked.collect(),
+        declined: None,
     })
+}
+
+fn beyond(question: &Question, limit: Limit) -> NoForecast {
+    NoForecast::BeyondLimit { plan: question.plan.clone(), limit }
 }
 
 fn find(question: &Question) -> Result<&DrainPlan, NoForecast> {

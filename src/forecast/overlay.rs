@@ -11,7 +11,7 @@ pub fn lay_over(cluster: &mut Cluster, manifests: &Cluster) -> Vec<String> {
         let new = match cluster.budget(&budget.key()) {
             Some(known) => Pdb {
                 uid: known.uid.clone(),
-                generation: known.generation + 1,
+                generation: known.generation.saturating_add(1),
                 status: known.status.clone(),
                 ..Pdb::clone(budget)
             },

@@ -229,3 +229,99 @@ fn says_why_a_plan_does_not_end() {
     let why = forecast.message.take().unwrap();
     assert!(forecast.ends_at.is_none() && why.contains("gone"), "{why}");
 }
+
+impl Objects {
+    /// Lets a ReplicaSet want more pods than it has.
+    fn wanting(mut self, name: &str, replicas: i32) -> Self {
+        let set = self
+            .0
+            .iter_mut()
+            .find(|object| object["kind"] == "ReplicaSet" && object["metadata"]["name"] == name);
+        set.unwrap()["spec"]["replicas"] = json!(replicas);
+        self
+    }
+}
+
+fn declined(question: &Question) -> String {
+    forecast(question).unwrap_err().to_string()
+}
+
+#[test]
+fn declines_only_for_plans_that_a_huge_workload_matters_to() {
+    let cluster = || {
+        let nodes = Objects::nodes(&["a", "b", "spare"]);
+        nodes.service("web", &["a"], 5).service("big", &["b", "b"], 5).wanting("big", 10_000_000)
+    };
+    let why = "ReplicaSet shop/big lacks 9999998 pods, and a forecast simulates at most 5000 missing pods of all workloads \
+               together";
+    assert_eq!(declined(&cluster().ask(&over(&["b"]))), format!("no forecast for DrainPlan p: {why}"));
+    assert_eq!(
+        expected_course(&cluster().ask(&over(&["b"]))),
+        Some(ExpectedCourse::declined(why.to_owned()))
+    );
+    let without = forecast(&cluster().wanting("big", 2).ask(&over(&["a"]))).unwrap();
+    assert_eq!(forecast(&cluster().ask(&over(&["a"]))).unwrap(), without);
+    // The missing pods keep a budget of both workloads from allowing an eviction.
+    let mut shared = cluster().budget("all", &json!({"maxUnavailable": 1}));
+    shared.0.last_mut().unwrap()["spec"]["selector"] = json!({});
+    assert!(declined(&shared.ask(&over(&["a"]))).ends_with(why));
+}
+
+#[test]
+fn the_missing_pods_of_all_workloads_add_up() {
+    let mut cluster = Objects::nodes(&["a", "spare"]);
+    for number in 0..100 {
+        let name = format!("set-{number}");
+        cluster = cluster.service(&name, &["a"], 5).wanting(&name, 1000 + number);
+    }
+    let why = declined(&cluster.ask(&over(&["a"])));
+    assert!(why.contains("ReplicaSet shop/set-99 lacks 1098 pods"), "{why}");
+}
+
+#[test]
+fn declines_after_too_many_steps() {
+    let question = Objects::nodes(&["a", "spare"]).service("web", &["a"], 5).ask(&over(&["a"]));
+    let bounded = limits::Bounded { cluster: question.cluster.clone(), max_steps: 20 };
+    let course =
+        course::run_within(bounded, &question, &question.plans[0], &mut |_, _| ControlFlow::Continue(()));
+    assert_eq!(course.unwrap_err().to_string(), "its simulation has not ended after 20 steps");
+}
+
+#[test]
+fn declines_at_the_end_of_time() {
+    let question = Question { now: Timestamp::MAX, ..Objects::nodes(&["a"]).ask(&over(&["a"])) };
+    assert!(declined(&question).contains("a forecast cannot start at 9999-"));
+}
+
+#[test]
+fn does_not_follow_the_windows_of_a_plan_that_cannot_start() {
+    let mut spec = over(&["a", "typo"]);
+    spec["windows"] = json!([{"schedule": "0 * * * *", "duration": "30m"}]);
+    let mut steps = 0;
+    let forecast = watch(&Objects::nodes(&["a"]).ask(&spec), &mut |_, _| {
+        steps += 1;
+        assert!(steps < 100);
+        ControlFlow::Continue(())
+    });
+    assert!(forecast.unwrap().message.unwrap().contains("typo"));
+}
+
+#[test]
+fn the_end_stays_the_same_during_a_maintenance() {
+    for wait_for in ["Reboot", "Upgrade", "Release"] {
+        let spec = json!({"nodes": {"names": ["a", "b"]}, "afterDrain": {"waitFor": wait_for}});
+        let first = Objects::nodes(&["a", "b", "spare"]).service("web", &["a"], 5).ask(&spec);
+        let mut second = None;
+        let expected = watch(&first, &mut |world, _| {
+            if second.is_none() && world.now() > NOW + jiff::SignedDuration::from_mins(2) {
+                let plans = world.store().plans().map(|plan| DrainPlan::clone(plan)).collect();
+                let cluster = world.store().cluster().clone();
+                second = Some(Question { cluster, plans, now: world.now(), ..first.clone() });
+            }
+            ControlFlow::Continue(())
+        });
+        let (expected, later) = (expected.unwrap(), forecast(&second.unwrap()).unwrap());
+        let difference = later.ends_at.unwrap().duration_since(expected.ends_at.unwrap());
+        assert!(difference.as_secs().abs() < 5, "{wait_for}: {difference:#}, {later:#?}");
+    }
+}

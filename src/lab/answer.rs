@@ -114,10 +114,10 @@ fn respond(
         Want::Steps => {
             let mut recorder = Recorder::new(&question.plan);
             let forecast = forecast::watch(&question, &mut |world, trace| {
-                recorder.record(world, trace);
+                recorder.record(world, trace)?;
                 go_on()
             });
-            steps = recorder.finish();
+            steps = recorder.finish()?;
             forecast
         }
     };

@@ -1,5 +1,7 @@
 //! A drain as a list of steps, each with the state of all pods and budgets.
 
+use std::ops::ControlFlow;
+
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 use serde::Serialize;
@@ -13,6 +15,8 @@ use crate::simulate::{TraceEvent, World};
 const STEP: SignedDuration = SignedDuration::from_millis(100);
 /// More steps are not recorded.
 const MAX_STEPS: usize = 500;
+/// Each step has all pods, so the steps of larger clusters would need too much memory and time.
+const MAX_PODS: usize = 1000;
 
 /// Something happens.
 #[derive(Debug, Clone, Serialize)]
@@ -32,6 +36,7 @@ pub struct Recorder {
     steps: Vec<Step>,
     /// The latest state. It may differ from that of the last step: no step tells that a stopping pod is gone.
     latest: State,
+    has_too_many_pods: bool,
 }
 
 impl Recorder {
@@ -42,11 +47,16 @@ impl Recorder {
             status: DrainPlanStatus::default(),
             steps: Vec::new(),
             latest: State::default(),
+            has_too_many_pods: false,
         }
     }
 
-    /// Records what has changed.
-    pub fn record(&mut self, world: &World, trace: &[TraceEvent]) {
+    /// Records what has changed, or ends a simulation that is too large.
+    pub fn record(&mut self, world: &World, trace: &[TraceEvent]) -> ControlFlow<()> {
+        if world.store().cluster().pod_count_of_all() > MAX_PODS {
+            self.has_too_many_pods = true;
+            return ControlFlow::Break(());
+        }
         let written = trace.iter().rev().find_map(|event| match event {
             TraceEvent::StatusWritten { plan, .. } if plan.name_any() == self.plan => plan.status.clone(),
             _ => None,
@@ -68,13 +78,20 @@ impl Recorder {
             _ => self.steps.push(Step { at: now, happenings, state: state.clone() }),
         }
         self.latest = state;
+        ControlFlow::Continue(())
     }
 
-    #[must_use]
-    pub fn finish(mut self) -> Vec<Step> {
+    /// Returns the steps, or why there are none.
+    pub fn finish(mut self) -> Result<Vec<Step>, String> {
+        if self.has_too_many_pods {
+            let plan = self.plan;
+            return Err(format!(
+                "the steps of DrainPlan {plan} are shown only for clusters with at most {MAX_PODS} pods"
+            ));
+        }
         if let Some(last) = self.steps.last_mut() {
             last.state = self.latest;
         }
-        self.steps
+        Ok(self.steps)
     }
 }

@@ -121,3 +121,23 @@ fn says_what_is_wrong_with_the_input() {
     let answer = super::answer("{}", None, &|| ControlFlow::Continue(()));
     assert!(answer.contains("the page sent an invalid request"), "{answer}");
 }
+
+#[test]
+fn declines_a_cluster_that_wants_too_many_pods() {
+    let error = |replicas: i32, want: &str| {
+        let mut cluster = cluster(&json!({"maxUnavailable": 1}));
+        cluster["items"][4]["spec"]["replicas"] = json!(replicas);
+        ask(&cluster, PLAN, &json!({"want": want}))["error"].as_str().unwrap().to_owned()
+    };
+    for want in ["forecast", "steps", "savings"] {
+        let error = error(i32::MAX, want);
+        assert!(
+            error.starts_with("no forecast for DrainPlan p: ReplicaSet shop/web lacks 2147483645 pods"),
+            "{error}"
+        );
+    }
+    assert_eq!(
+        error(4000, "steps"),
+        "the steps of DrainPlan p are shown only for clusters with at most 1000 pods"
+    );
+}

@@ -19,6 +19,16 @@ pub struct ExpectedCourse {
     pub fits_window: Option<bool>,
     /// The nodes that will not be drained.
     pub blocked: Vec<String>,
+    /// Why the plan was not simulated to its end, as a sentence.
+    pub declined: Option<String>,
+}
+
+impl ExpectedCourse {
+    /// Creates the course of a plan that has no forecast.
+    #[must_use]
+    pub fn declined(why: String) -> Self {
+        Self { declined: Some(why), ..Self::default() }
+    }
 }
 
 /// How long deleted pods took to be gone, by the uid of their workload.

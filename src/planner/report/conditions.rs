@@ -12,6 +12,17 @@ use crate::planner::messages;
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
 
+/// The types of the conditions that the controller writes.
+const TYPES: [&str; 7] = [
+    condition::READY,
+    condition::RECONCILING,
+    condition::STALLED,
+    condition::DRAIN_BLOCKED,
+    condition::WINDOW_OPEN,
+    condition::NODES_HEALTHY,
+    condition::PREFLIGHT_PASSED,
+];
+
 /// The reason of a plan that ends early and waits for nodes in maintenance.
 pub const ENDING: &str = "Ending";
 
@@ -33,7 +44,7 @@ pub fn of(
 ) -> Vec<Condition> {
     let generation = draft.plan.metadata.generation;
     let conditions = [
-        Some(ready(draft, status)),
+        Some(ready(draft, status, expected)),
         reconciling(draft, status),
         stalled(draft, status),
         Some(drain_blocked(status)),
@@ -56,7 +67,13 @@ pub fn of(
     conditions.collect()
 }
 
-fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> NewCondition {
+/// Whether a write of the new conditions would change nothing. The API server keeps those of other programs.
+pub fn are_stored(stored: &[Condition], new: &[Condition]) -> bool {
+    let stays = |old: &Condition| new.contains(old) || !TYPES.contains(&old.type_.as_str());
+    new.iter().all(|condition| stored.contains(condition)) && stored.iter().all(stays)
+}
+
+fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> NewCondition {
     if let Some((completed, message)) = result(draft, status) {
         let reason = if completed { "Completed" } else { "Failed" };
         return NewCondition { type_: condition::READY, status: completed, reason, message };
@@ -65,8 +82,8 @@ fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> NewCondition {
         (Some(PlanPhase::Suspended), _) => ("Suspended", format!("suspended; {}", counts(status))),
         (_, Some(stall)) => (stall.reason(), stall.message().to_owned()),
         _ if draft.is_preflight() => ("PreflightOnly", summary::preflight(draft)),
-        (Some(PlanPhase::Scheduled), None) => ("AwaitingWindow", progress(draft, status)),
-        _ => (activity(draft, status), progress(draft, status)),
+        (Some(PlanPhase::Scheduled), None) => ("AwaitingWindow", progress(draft, status, expected)),
+        _ => (activity(draft, status), progress(draft, status, expected)),
     };
     NewCondition { type_: condition::READY, status: false, reason, message }
 }
@@ -213,10 +230,12 @@ fn counts(status: &DrainPlanStatus) -> String {
     text
 }
 
-/// Says what is in progress, and why other nodes are not started.
-fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> String {
+/// Says what is in progress, why other nodes are not started, and why the plan has no expected end.
+fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> String {
     let ending = draft.ending.as_ref().map(|why| format!("the plan ends: {why}")).unwrap_or_default();
-    join([ending, counts(status), summary::in_progress(status), summary::pending(draft)])
+    let declined = expected.and_then(|course| course.declined.as_ref());
+    let no_end = declined.map(|why| format!("no ETA: {why}")).unwrap_or_default();
+    join([ending, counts(status), summary::in_progress(status), summary::pending(draft), no_end])
 }
 
 fn join<const N: usize>(parts: [String; N]) -> String {
