@@ -37,8 +37,8 @@ use crate::api::DrainPlan;
 use crate::cluster::{self, Cluster, ObservedObject, OwnerRef, Scale, Text, WireObject};
 use crate::memory::{ExpectedCourse, FirstSeen, Memory, Permission, Right, UnreportedEviction};
 use crate::planner::{
-    Cache, Decision, Decisions, Evict, NodeChange, Plans, Request, Settings, StatusWrite, compare_status,
-    decide, events_between, left_cordoned,
+    Cache, Decision, Decisions, Evict, NodeChange, Plans, Request, Settings, StatusWrite, decide,
+    events_between, left_cordoned,
 };
 use budget_changes::{allows_eviction, outcome_allows_eviction, scales_to_check};
 use eviction_pace::EvictionPace;
@@ -345,14 +345,12 @@ impl Reconciler {
                 .map_or((), |due| self.timer.no_later_than(due));
         };
         let Some(plan) = self.plans.by_uid(&decision.uid).cloned() else { return };
-        let change = compare_status(plan.status.as_ref(), &status);
-        match self.status_writes.when(&decision.uid, change, now.steady) {
+        match self.status_writes.when(&decision.uid, &plan, &status, now.steady) {
             When::Now => {}
             When::Later(at) => return self.timer.no_later_than(at),
             When::Never => return,
         }
-        let version = plan.metadata.resource_version.as_deref().map(Text::from);
-        if !self.tasks.begin_for(Task::Status(decision.uid.clone()), version, now.steady) {
+        if !self.tasks.begin(Task::Status(decision.uid.clone()), now.steady) {
             return;
         }
         self.status_writes.begin(decision.uid.clone(), &status);
@@ -442,7 +440,7 @@ impl Reconciler {
         match outcome {
             Outcome::HandedOver => self.handover = LeaseHandover::default(),
             Outcome::Status { uid, counted, events, result } => {
-                self.status_writes.end(&uid, now.steady);
+                self.status_writes.end(&uid, result.as_ref().ok(), &self.plans, now.steady);
                 let plan = self.end_task(Task::Status(uid), result, now)?;
                 self.count_evictions(&plan, &counted);
                 self.plans.written(Arc::clone(&plan));

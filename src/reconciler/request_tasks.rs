@@ -18,8 +18,10 @@ pub fn task_of(
             let uid = plan.and_then(|plan| plan.uid.clone()).unwrap_or_default();
             (Task::Finalizer(uid), plan.and_then(|plan| plan.resource_version.as_deref().map(Text::from)))
         }
-        Request::PatchNode { node, .. } => {
-            let version = cluster.node(node).map(|node| node.resource_version.clone());
+        Request::PatchNode { node, change, .. } => {
+            // Another kind of change may have an effect where the last one had none.
+            let kind = std::mem::discriminant(change);
+            let version = cluster.node(node).map(|node| format!("{} {kind:?}", node.resource_version).into());
             (Task::Node(node.to_string()), version)
         }
         Request::ListPods { node, .. } => (Task::List(node.to_string()), None),

@@ -1,11 +1,13 @@
 //! The writes of statuses: how often, and what the ones in progress say.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use foldhash::{HashMap, HashSet};
 
-use crate::api::DrainPlanStatus;
-use crate::planner::StatusChange;
+use super::plans::PlanStore;
+use crate::api::{DrainPlan, DrainPlanStatus};
+use crate::planner::{StatusChange, compare_status};
 
 /// The shortest pause between two writes of a status in which no phase has changed.
 const MIN_PAUSE: Duration = Duration::from_secs(1);
@@ -21,11 +23,14 @@ pub struct StatusWrites {
     /// From when on a status is written in which no phase has changed.
     next: HashMap<String, Duration>,
     in_progress: HashMap<String, PendingStatus>,
+    /// The last status that was sent, and the plan in the response, if the API server has stored something else.
+    altered: HashMap<String, (DrainPlanStatus, Arc<DrainPlan>)>,
 }
 
 /// What a status says that is being written.
 #[derive(Debug)]
 struct PendingStatus {
+    sent: DrainPlanStatus,
     /// The nodes in progress.
     nodes: HashSet<String>,
     /// The uids of the owners of moved pods.
@@ -42,9 +47,9 @@ pub enum When {
 }
 
 impl StatusWrites {
-    /// Returns when to write a status that has changed this much.
-    pub fn when(&mut self, uid: &str, change: StatusChange, now: Duration) -> When {
-        match (change, self.due(uid, now)) {
+    /// Returns when to write the status of a plan.
+    pub fn when(&mut self, uid: &str, plan: &DrainPlan, status: &DrainPlanStatus, now: Duration) -> When {
+        match (self.change(uid, plan, status), self.due(uid, now)) {
             (StatusChange::None, None) => {
                 self.next.insert(uid.to_owned(), now + UNCHANGED_PAUSE);
                 When::Never
@@ -52,6 +57,18 @@ impl StatusWrites {
             (StatusChange::None, Some(_)) => When::Never,
             (StatusChange::Soon, Some(due)) => When::Later(due),
             _ => When::Now,
+        }
+    }
+
+    /// Returns how much a write would change. The API server may keep fields of other managers, and a webhook may change a
+    /// status. The same write would have the same result again.
+    fn change(&self, uid: &str, plan: &DrainPlan, status: &DrainPlanStatus) -> StatusChange {
+        let change = compare_status(plan.status.as_ref(), status);
+        match self.altered.get(uid) {
+            Some((sent, stored)) if change != StatusChange::None && stored.status == plan.status => {
+                change.min(compare_status(Some(sent), as_sent(status).as_ref().unwrap_or(status)))
+            }
+            _ => change,
         }
     }
 
@@ -87,14 +104,22 @@ impl StatusWrites {
         let owners = status.moved.iter().map(|owner| owner.uid.clone()).collect();
         let waiting = status.nodes.iter().flat_map(|node| &node.waiting);
         let pause = MIN_PAUSE + waiting.map(|_| PAUSE_PER_POD).sum::<Duration>();
-        self.in_progress.insert(uid, PendingStatus { nodes, owners, pause });
+        self.in_progress.insert(uid, PendingStatus { sent: status.clone(), nodes, owners, pause });
     }
 
-    /// A write has ended.
-    pub fn end(&mut self, uid: &str, now: Duration) {
+    /// A write has ended. `stored` is the plan in the response.
+    pub fn end(&mut self, uid: &str, stored: Option<&Arc<DrainPlan>>, plans: &PlanStore, now: Duration) {
         self.next.retain(|_, next| *next > now);
-        let pause = self.in_progress.remove(uid).map_or(MIN_PAUSE, |status| status.pause);
-        self.next.insert(uid.to_owned(), now + pause);
+        self.altered.retain(|other, _| other != uid && plans.by_uid(other).is_some());
+        let pending = self.in_progress.remove(uid);
+        self.next.insert(uid.to_owned(), now + pending.as_ref().map_or(MIN_PAUSE, |status| status.pause));
+        if let (Some(PendingStatus { sent, .. }), Some(stored)) = (pending, stored)
+            && stored.status.as_ref() != Some(&sent)
+            && serde_json::to_vec(&stored.status).ok() != serde_json::to_vec(&sent).ok()
+            && let Some(sent) = as_sent(&sent)
+        {
+            self.altered.insert(uid.to_owned(), (sent, Arc::clone(stored)));
+        }
     }
 
     /// Whether the status that is being written no longer lists this node as in progress.
@@ -106,6 +131,11 @@ impl StatusWrites {
     pub fn drops_owner(&self, uid: &str, owner: &str) -> bool {
         self.in_progress.get(uid).is_some_and(|status| !status.owners.contains(owner))
     }
+}
+
+/// Returns a status as a request has it: its times have whole seconds.
+fn as_sent(status: &DrainPlanStatus) -> Option<DrainPlanStatus> {
+    serde_json::to_value(status).and_then(serde_json::from_value).ok()
 }
 
 /// Returns how many evictions a status counts.
@@ -138,7 +168,7 @@ mod tests {
             assert_eq!(status.nodes[0].waiting.len(), pods);
             let mut writes = StatusWrites::default();
             writes.begin("uid".to_owned(), &status);
-            writes.end("uid", now);
+            writes.end("uid", None, &PlanStore::default(), now);
             assert_eq!(writes.due("uid", now), Some(now + Duration::from_secs(pause)), "{pods} waiting pods");
         }
     }

@@ -40,7 +40,7 @@ pub enum Task {
 /// The state of all tasks. Times count from the start of the process.
 ///
 /// A task also waits if it has succeeded for this version of the object and is requested again. Then it had no effect, or the watch is
-/// late.
+/// late. A request for another version does not wait for that.
 #[derive(Debug, Default)]
 pub struct Tasks {
     states: HashMap<Task, State>,
@@ -49,7 +49,8 @@ pub struct Tasks {
 #[derive(Debug)]
 enum State {
     InProgress { failures: u32, since: Duration, version: Option<Text> },
-    Waiting { failures: u32, until: Duration },
+    // With a version, only requests for this version wait.
+    Waiting { failures: u32, until: Duration, version: Option<Text> },
     Done { failures: u32, since: Duration, version: Text },
 }
 
@@ -63,12 +64,13 @@ impl Tasks {
     pub fn begin_for(&mut self, task: Task, version: Option<Text>, now: Duration) -> bool {
         let failures = match self.states.get(&task) {
             Some(State::InProgress { .. }) => return false,
+            Some(State::Waiting { version: Some(done), .. }) if version.as_ref() != Some(done) => 0,
             Some(State::Waiting { until, .. }) if *until > now => return false,
             Some(State::Waiting { failures, .. }) => *failures,
             Some(State::Done { failures, version: done, .. }) if version.as_ref() == Some(done) => {
                 let failures = failures.saturating_add(1);
                 let until = now + doubled(FIRST_WAIT, failures, LONGEST_WAIT);
-                self.states.insert(task, State::Waiting { failures, until });
+                self.states.insert(task, State::Waiting { failures, until, version });
                 return false;
             }
             Some(State::Done { .. }) | None => 0,
@@ -94,7 +96,7 @@ impl Tasks {
             Some(State::Done { .. }) | None => 1,
         };
         let until = now + jittered(doubled(FIRST_WAIT, failures, LONGEST_WAIT), random);
-        self.states.insert(task, State::Waiting { failures, until });
+        self.states.insert(task, State::Waiting { failures, until, version: None });
     }
 
     /// Returns when the next waiting task may start.

@@ -54,7 +54,7 @@ pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusCh
     let Some(old) = old else { return StatusChange::Now };
     if (old.moved != new.moved && has_new_owners(old, new)) || read_back(old) != read_back(new) {
         StatusChange::Now
-    } else if report(old) == report(new) {
+    } else if report(old) == report(new) && conditions::are_stored(&old.conditions, &new.conditions) {
         StatusChange::None
     } else {
         StatusChange::Soon
@@ -101,7 +101,7 @@ fn read_back_of(state: &PlanState) -> impl PartialEq {
     (state.run, last_run, times, left_out, nodes.collect::<Vec<_>>())
 }
 
-/// Returns everything but the numbers of budgets.
+/// Returns everything but the conditions and the numbers of budgets.
 fn report(status: &DrainPlanStatus) -> impl PartialEq {
     let DrainPlanStatus {
         observed_generation,
@@ -120,7 +120,7 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
         blocked_on,
         node_counts,
         pod_counts,
-        conditions,
+        conditions: _,
         nodes,
         more_done,
         more_failed,
@@ -135,7 +135,7 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
     (
         (observed_generation, phase, run, started_at, suspended_at, finished_at, last_run, preflight_at),
         (idle_since, missing_nodes, expected_end, next_window, progress, blocked_on, node_counts, pod_counts),
-        (conditions, nodes, more_done, more_failed, more_skipped, yielded, unanswered, surges, moved),
+        (nodes, more_done, more_failed, more_skipped, yielded, unanswered, surges, moved),
         budgets.collect::<Vec<_>>(),
     )
 }
@@ -191,8 +191,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         unanswered: draft.state.unanswered.clone(),
         surges: if draft.state.finished.is_none() { draft.state.surges.clone() } else { Vec::new() },
         moved: moved_owners::sorted(&draft.state.moved),
-        expected_end: expected.and_then(|course| course.ends_at).map(Time),
-        next_window: draft.window.next_opens().filter(|_| draft.continues()).map(Time),
+        expected_end: expected.and_then(|course| course.ends_at).map(as_stored),
+        next_window: draft.window.next_opens().filter(|_| draft.continues()).map(as_stored),
         node_counts: Some(counts::nodes(draft)),
         budgets: counts::budgets(draft, ctx, &nodes),
         nodes,
@@ -213,6 +213,12 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status
 }
 
+/// Returns a time in whole seconds, as the API server stores it. A time that each decision computes anew would otherwise never
+/// equal the stored one. The other times are read back from the status.
+fn as_stored(at: Timestamp) -> Time {
+    Time(Timestamp::from_second(at.as_second()).unwrap_or(at))
+}
+
 /// Returns the status between two runs: that of the last run, with the start of the next one.
 fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     let mut status = draft.plan.status.clone().unwrap_or_default();
@@ -221,7 +227,7 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.suspended_at = suspended_at(draft, &status, now);
     status.phase = Some(phase(draft));
     status.finished_at = draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at));
-    status.next_window = draft.window.next_opens().filter(|_| draft.repeats()).map(Time);
+    status.next_window = draft.window.next_opens().filter(|_| draft.repeats()).map(as_stored);
     status.conditions = conditions::of(draft, &status, &status.conditions, None, now);
     status
 }
@@ -293,7 +299,7 @@ fn started_node(
         reason: state.reason.clone(),
         message: state.message.clone().map(|message| messages::bounded(message, MAX_MESSAGE)),
         started_at: state.started_at.map(Time),
-        deadline: deadline(draft, ctx, state).map(Time),
+        deadline: deadline(draft, ctx, state).map(as_stored),
         drained_at: state.drained_at.map(Time),
         boot_id: state.boot_id.clone(),
         kubelet_version: state.kubelet_version.clone(),

@@ -10,6 +10,7 @@ use crate::memory::Permission;
 use crate::planner::PodDeletion;
 
 mod handover;
+mod no_effect;
 mod stale_watch;
 
 const START: Timestamp = Timestamp::constant(1_800_000_000, 0);

@@ -127,7 +127,7 @@ fn does_not_repeat_a_status_write_without_effect() {
             writes += 1;
         }
     }
-    assert!((5..=8).contains(&writes), "{writes}");
+    assert_eq!(writes, 10, "only the start time makes a new status, once a second");
 }
 
 #[test]
