@@ -8,7 +8,8 @@ use jiff::Timestamp;
 use super::scenario::Stream;
 use super::store::StoredChange;
 use crate::cluster::{PodKey, Text};
-use crate::reconciler::{Random, Reconciler};
+use crate::memory::ExpectedCourse;
+use crate::reconciler::{Now, Random, Reconciler};
 
 /// One process of the controller.
 #[derive(Debug)]
@@ -36,6 +37,17 @@ impl Process {
         self.watches.clear();
         self.cut_off_until = None;
         self.back = None;
+    }
+
+    /// Gives each plan an expected end, as the controller's forecast does. A real forecast would take as long as the whole
+    /// simulation. This one has a fraction of a second too, and moves every 20 s.
+    pub(super) fn make_up_forecasts(&mut self, now: Now) {
+        const FIRST: Duration = Duration::new(3600, 123_456_789);
+        let later = Duration::from_mins(2 * (now.steady.as_secs() / 20));
+        let ends_at = self.started.checked_add(FIRST + later).ok();
+        let course = |uid| (uid, ExpectedCourse { ends_at, ..ExpectedCourse::default() });
+        let courses = self.reconciler.plans().versions().into_keys().map(course).collect();
+        self.reconciler.expect(courses, now);
     }
 
     /// Returns the reconciler.

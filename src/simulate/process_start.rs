@@ -159,6 +159,9 @@ pub(super) fn decide(world: &mut WorldState, process: usize, life: u32) {
     if reuse == Reuse::Nothing {
         deciding.reconciler.clear_cache();
     }
+    if world.origin == Origin::Empty {
+        deciding.make_up_forecasts(moment);
+    }
     if let Some(decisions) = deciding.reconciler.decide(is_leader, moment) {
         if world.origin == Origin::Copy {
             // Nobody checks the decisions of a forecast.
