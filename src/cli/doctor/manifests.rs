@@ -15,6 +15,9 @@ pub type Budgets = BTreeMap<BudgetKey, Value>;
 
 /// More pods of one workload say nothing new.
 const MAX_REPLICAS: i64 = 1000;
+/// How many pods are made for all workloads together. Each workload gets at least [`MIN_REPLICAS`], if it wants them.
+const MAX_PODS: i64 = 20_000;
+const MIN_REPLICAS: i64 = 10;
 
 /// The kinds that have pods in a cluster, and none in manifests. A DaemonSet is missing: its pods stay on drained nodes.
 const WORKLOADS: [&str; 4] = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
@@ -112,21 +115,33 @@ fn flatten(value: Value, objects: &mut Vec<Value>) {
 pub fn cluster(mut manifests: Vec<Manifest>) -> (Cluster, Notes) {
     let with_pods = owners(&manifests);
     let scaled_to = least_replicas(&manifests);
+    let wanted = |object: &Value| {
+        let name = name(object, kind(object));
+        let needs_pods = WORKLOADS.contains(&kind(object)) && !with_pods.contains(&name);
+        let written = object.pointer("/spec/replicas").and_then(Value::as_i64);
+        needs_pods.then(|| scaled_to.get(&name).copied().or(written).unwrap_or(1))
+    };
+    let most =
+        most_pods(&manifests.iter().filter_map(|manifest| wanted(&manifest.object)).collect::<Vec<_>>());
     let mut files = Files::default();
     for Manifest { object, file, document } in &mut manifests {
-        let made = if kind(object) == "Pod" {
+        if kind(object) == "Pod" {
             become_ready(object);
-            Vec::new()
-        } else if with_pods.contains(&name(object, kind(object))) {
-            Vec::new()
-        } else {
-            made_by(object, &scaled_to)
-        };
-        for object in std::iter::once(&*object).chain(&made) {
+        }
+        let made = wanted(object).map(|replicas| made_by(object, replicas, most));
+        files.add_object_of(file, *document, &object.to_string());
+        for object in made.into_iter().flatten() {
             files.add_object_of(file, *document, &object.to_string());
         }
     }
     files.finish()
+}
+
+/// Returns how many pods a workload gets at most, if the workloads want these numbers.
+fn most_pods(wanted: &[i64]) -> i64 {
+    let fits =
+        |most: &i64| wanted.iter().map(|replicas| (*replicas).clamp(0, *most)).sum::<i64>() <= MAX_PODS;
+    (MIN_REPLICAS..=MAX_REPLICAS).rev().find(fits).unwrap_or(MIN_REPLICAS)
 }
 
 /// Puts all objects without a namespace into this one, as `kubectl apply` does.
@@ -207,42 +222,33 @@ fn least_replicas(manifests: &[Manifest]) -> HashMap<WorkloadName, i64> {
     autoscalers.map(target).collect()
 }
 
-/// Returns the ReplicaSet and the pods that a workload will have.
-fn made_by(workload: &mut Value, scaled_to: &HashMap<WorkloadName, i64>) -> Vec<Value> {
-    let full_name = name(workload, kind(workload));
-    let replicas = scaled_to.get(&full_name).copied();
-    let (namespace, kind, name) = full_name;
-    if !WORKLOADS.contains(&kind.as_str()) {
-        return Vec::new();
-    }
+/// Returns the ReplicaSet that a workload will have, and up to `most` of its pods.
+fn made_by(workload: &mut Value, replicas: i64, most: i64) -> impl Iterator<Item = Value> + use<> {
+    let (namespace, kind, name) = name(workload, kind(workload));
     let uid = |kind: &str| format!("{kind}/{namespace}/{name}");
-    let replicas =
-        replicas.or_else(|| workload.pointer("/spec/replicas").and_then(Value::as_i64)).unwrap_or(1);
     json_patch::merge(workload, &json!({"metadata": {"uid": uid(&kind)}, "spec": {"replicas": replicas}}));
     let owner = |kind: &str| {
         let api_version = if kind == "ReplicationController" { "v1" } else { "apps/v1" };
         json!([{"apiVersion": api_version, "kind": kind, "name": name, "uid": uid(kind), "controller": true}])
     };
     let template = workload.pointer("/spec/template").cloned().unwrap_or_default();
-    let mut made = Vec::new();
-    let owner_of_pods = if kind == "Deployment" { "ReplicaSet" } else { kind.as_str() };
-    if kind == "Deployment" {
-        made.push(json!({
+    let set = (kind == "Deployment").then(|| {
+        json!({
             "apiVersion": "apps/v1", "kind": "ReplicaSet",
             "metadata": {"namespace": namespace, "name": name, "uid": uid("ReplicaSet"), "ownerReferences": owner(&kind)},
             "spec": {"replicas": replicas, "template": template},
-        }));
-    }
-    made.extend((0..replicas.min(MAX_REPLICAS)).map(|number| {
+        })
+    });
+    let (uid, owner) = (uid("Pod"), owner(if set.is_some() { "ReplicaSet" } else { &kind }));
+    set.into_iter().chain((0..replicas.min(most)).map(move |number| {
         json!({
             "apiVersion": "v1", "kind": "Pod",
             "metadata": {
-                "namespace": namespace, "name": format!("{name}-{number}"), "uid": format!("{}/{number}", uid("Pod")),
-                "labels": template.pointer("/metadata/labels"), "ownerReferences": owner(owner_of_pods),
+                "namespace": namespace, "name": format!("{name}-{number}"), "uid": format!("{uid}/{number}"),
+                "labels": template.pointer("/metadata/labels"), "ownerReferences": owner,
             },
             "spec": template.get("spec"),
             "status": ready(),
         })
-    }));
-    made
+    }))
 }

@@ -198,7 +198,7 @@ impl Patient {
         let one_at_a_time = json!({"maxUnavailable": 1, "minAvailable": null});
         let at_least = |pods: i32| json!({"minAvailable": pods.max(0), "maxUnavailable": null});
         match finding {
-            Finding::NeverAllows => vec![one_at_a_time, at_least(healthy - leaving)],
+            Finding::NeverAllows => vec![one_at_a_time, at_least(healthy.saturating_sub(leaving))],
             Finding::SyncFailed => {
                 let without_jobs = ["batch.kubernetes.io/job-name", "job-name"]
                     .map(|key| json!({"key": key, "operator": "DoesNotExist"}));
