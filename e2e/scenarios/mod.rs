@@ -7,6 +7,7 @@ mod deletions;
 mod drain_command;
 mod endings;
 mod explained;
+mod forecasts;
 mod gates;
 mod gentle;
 mod gitops;
@@ -53,6 +54,7 @@ pub fn all() -> Vec<Case> {
         gentle::cases(),
         gitops::cases(),
         explained::cases(),
+        forecasts::cases(),
         pods::cases(),
         lasting::cases(),
         own_pod::cases(),

@@ -185,9 +185,10 @@ fn keep_count(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i3
 fn keep_ordinals(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32, parallel: bool) {
     let Some(owner) = world.owners.get(key) else { return };
     let (name, first) = (owner.setup.name.clone(), owner.first_ordinal);
+    let by_name: foldhash::HashMap<&str, &Arc<Pod>> = pods.iter().map(|pod| (&*pod.name, pod)).collect();
     for ordinal in first..first + replicas {
         let pod_name = format!("{name}-{ordinal}");
-        let Some(pod) = pods.iter().find(|pod| *pod.name == *pod_name) else {
+        let Some(pod) = by_name.get(pod_name.as_str()) else {
             create_pod(world, key, Some(&pod_name), None);
             if parallel {
                 continue;
