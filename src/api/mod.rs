@@ -38,7 +38,7 @@ pub use status::{
     BudgetNumbers, BudgetStatus, DrainPlanStatus, LastRun, MovedOwner, NodeCounts, NodePhase, NodeStatus,
     PlanPhase, PodCounts, ReturnedPod, SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
 };
-pub use visible::{visible, visible_line};
+pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};
 pub use window::{Exclusion, OnWindowEnd, Repeat, Window};
 
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{

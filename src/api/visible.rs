@@ -1,6 +1,7 @@
 //! Escapes control characters in text of other programs, such as messages of webhooks, before users read it.
 //!
-//! Such characters can move the cursor of a terminal, change its colours, or reverse the direction of writing.
+//! Such characters can move the cursor of a terminal, change its colours, or reverse the direction of writing. Names in commands
+//! that users paste are quoted too.
 
 use std::borrow::Cow;
 use std::fmt::Write as _;
@@ -17,7 +18,44 @@ pub fn visible_line(text: &str) -> Cow<'_, str> {
     escape(text, is_control)
 }
 
+/// Returns JSON with the same value, in which all control characters are written as `\u009b`. JSON requires that only for some.
+#[must_use]
+pub fn visible_json(json: &str) -> Cow<'_, str> {
+    let write = |escaped: &mut String, found: char| {
+        found.encode_utf16(&mut [0; 2]).iter().try_for_each(|unit| write!(escaped, "\\u{unit:04x}"))
+    };
+    escape_with(json, |found| found != '\n' && is_control(found), write)
+}
+
+/// Returns a text as one argument of a shell command, in quotes if it needs them.
+#[must_use]
+pub fn shell_word(text: &str) -> Cow<'_, str> {
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./:@".contains(&byte);
+    if !text.is_empty() && text.bytes().all(is_plain) {
+        return Cow::Borrowed(text);
+    }
+    Cow::Owned(format!("'{}'", text.replace('\'', "'\\''")))
+}
+
+/// Returns the arguments that name an object for kubectl: `pdb web`, or `'pdb/$(web)'`. No text becomes a command or a flag.
+#[must_use]
+pub fn kubectl_object(kind: &str, name: &str) -> String {
+    let is_plain = |word: &str| !word.starts_with('-') && shell_word(word) == word;
+    if is_plain(kind) && is_plain(name) {
+        return format!("{kind} {name}");
+    }
+    shell_word(&format!("{}/{name}", kind.trim_start_matches('-'))).into_owned()
+}
+
 fn escape(text: &str, is_escaped: impl Fn(char) -> bool) -> Cow<'_, str> {
+    escape_with(text, is_escaped, |escaped, found| write!(escaped, "<U+{:04X}>", u32::from(found)))
+}
+
+fn escape_with(
+    text: &str,
+    is_escaped: impl Fn(char) -> bool,
+    write: impl Fn(&mut String, char) -> std::fmt::Result,
+) -> Cow<'_, str> {
     // Most texts are plain ASCII, and bytes are compared much faster than characters. Unlike `all`, `fold` compares many at once.
     let is_plain = text.bytes().fold(true, |is_plain, byte| is_plain & matches!(byte, b' '..=b'~'));
     if is_plain || !text.contains(&is_escaped) {
@@ -27,7 +65,7 @@ fn escape(text: &str, is_escaped: impl Fn(char) -> bool) -> Cow<'_, str> {
     for found in text.chars() {
         if is_escaped(found) {
             // Writing to a string never fails.
-            let _ = write!(escaped, "<U+{:04X}>", u32::from(found));
+            let _ = write(&mut escaped, found);
         } else {
             escaped.push(found);
         }
@@ -47,6 +85,24 @@ fn is_control(found: char) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn keeps_the_value_of_json() {
+        let value = serde_json::json!({"a": "\u{1b} \u{7f} \u{9b} \\\u{202e} \u{e0041}\n é"});
+        let json = serde_json::to_string_pretty(&value).unwrap();
+        let escaped = visible_json(&json);
+        assert_eq!(visible(&escaped), escaped);
+        assert_eq!(serde_json::from_str::<serde_json::Value>(&escaped).unwrap(), value);
+    }
+
+    #[test]
+    fn quotes_names_for_a_shell() {
+        assert_eq!(kubectl_object("pdb", "web.v2"), "pdb web.v2");
+        assert_eq!(kubectl_object("pdb", "$(id)'x"), "'pdb/$(id)'\\''x'");
+        assert_eq!(kubectl_object("pdb", "--all"), "pdb/--all");
+        assert_eq!(kubectl_object("--server=x", "web"), "'server=x/web'");
+        assert_eq!(shell_word(""), "''");
+    }
 
     #[test]
     fn escapes_control_characters_and_keeps_other_text() {

@@ -2,7 +2,7 @@
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::Outlook;
+use crate::api::{Outlook, kubectl_object};
 use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::budget::BudgetDetails;
@@ -88,5 +88,6 @@ fn where_to_look(owner: &OwnerRef, namespace: &str) -> String {
         return "look at the log of that operator".to_owned();
     }
     let (group, _) = owner.api_version.split_once('/').unwrap_or_default();
-    format!("run kubectl describe {}.{group} {} -n {namespace}", owner.kind.to_lowercase(), owner.name)
+    let object = kubectl_object(&format!("{}.{group}", owner.kind.to_lowercase()), &owner.name);
+    format!("run kubectl describe {object} -n {namespace}")
 }

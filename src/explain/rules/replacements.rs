@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::budget_numbers;
 use super::case::Case;
 
-use crate::api::Outlook;
+use crate::api::{Outlook, kubectl_object};
 use crate::cluster::{Pod, Text};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::{self, Owner, Shortage};
@@ -150,9 +150,9 @@ fn none_created(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
     let awaited: Vec<&Pod> = sets.flat_map(|set| stateful_sets::awaited_to_create(cluster, set)).collect();
     let (more, remedy) = if awaited.is_empty() {
         let namespace = &details.budget.namespace;
-        let (kind, name) = (first.kind.to_lowercase(), &first.name);
+        let object = kubectl_object(&first.kind.to_lowercase(), &first.name);
         let remedy = format!(
-            "read the events of {} (kubectl describe {kind} {name} -n {namespace}), and check that {} runs",
+            "read the events of {} (kubectl describe {object} -n {namespace}), and check that {} runs",
             first.name(),
             owners::controller_of(cluster, &first.uid, &first.name())
         );

@@ -2,7 +2,7 @@
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::Outlook;
+use crate::api::{Outlook, kubectl_object};
 use crate::budget::{self, Cause};
 use crate::cluster::OwnerRef;
 use crate::explain::facts::owners;
@@ -42,8 +42,8 @@ pub fn budget_shrunk(case: &Case<'_, '_>) -> Option<Explanation> {
 
 fn remedy(owners: &[&OwnerRef], namespace: &str, names: &str) -> String {
     let describe = owners.first().map_or_else(String::new, |owner| {
-        let kind = owner.kind.to_lowercase();
-        format!(" (kubectl describe {kind} {} -n {namespace})", owner.name)
+        let object = kubectl_object(&owner.kind.to_lowercase(), &owner.name);
+        format!(" (kubectl describe {object} -n {namespace})")
     });
     let (creates, it_is) = if owners.len() == 1 { ("creates", "it is") } else { ("create", "they are") };
     format!("find out why {names} {creates} no pod{describe}, or scale to 0 if {it_is} not needed")

@@ -5,7 +5,7 @@ use jiff::Timestamp;
 use super::budget_numbers::{self, name};
 use super::case::Case;
 use super::never_allows::overlapping_budgets;
-use crate::api::Outlook;
+use crate::api::{Outlook, kubectl_object};
 use crate::budget::Numbers;
 use crate::cluster::Pdb;
 use crate::explain::facts::budget::BudgetDetails;
@@ -75,8 +75,9 @@ fn wrong_status(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
         None => (
             String::new(),
             format!(
-                "have it computed again: kubectl annotate pdb {} -n {} checked=yes; if it stays outdated, {CHECK_CONTROLLER}",
-                budget.name, budget.namespace
+                "have it computed again: kubectl annotate {} -n {} checked=yes; if it stays outdated, {CHECK_CONTROLLER}",
+                kubectl_object("pdb", &budget.name),
+                budget.namespace
             ),
         ),
     };
