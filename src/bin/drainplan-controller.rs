@@ -12,6 +12,7 @@ use drainplan::api::{DurationOrZero, IntOrPercent, syntax};
 use drainplan::controller::connection::Access;
 use drainplan::controller::error_text::sentence;
 use drainplan::controller::lease::Identity;
+use drainplan::controller::log::{VisibleFields, VisibleJson};
 use drainplan::controller::reboot_agent::{self, RebootAgent};
 use drainplan::controller::{self, OwnPod};
 use tracing_subscriber::EnvFilter;
@@ -212,8 +213,8 @@ fn start_log(arguments: &Arguments) -> anyhow::Result<()> {
         .with_writer(std::io::stderr)
         .with_ansi(std::io::stderr().is_terminal());
     match arguments.log_format {
-        LogFormat::Text => log.init(),
-        LogFormat::Json => log.json().init(),
+        LogFormat::Text => log.fmt_fields(VisibleFields).init(),
+        LogFormat::Json => log.json().with_writer(|| VisibleJson).init(),
     }
     Ok(())
 }

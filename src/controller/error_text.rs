@@ -2,7 +2,9 @@
 
 use std::error::Error;
 
-use kube::config::{InferConfigError, KubeconfigError};
+use kube::config::KubeconfigError;
+
+use crate::api::visible_line;
 
 /// Returns an error and its causes as one sentence.
 #[must_use]
@@ -11,6 +13,7 @@ pub fn sentence(error: &anyhow::Error) -> String {
 }
 
 /// Returns an error and its causes as one sentence. An answer of the API server ends with its code: `not found (404)`.
+/// Control characters are escaped.
 #[must_use]
 pub fn with_causes(error: &(dyn Error + 'static)) -> String {
     let mut sentence = String::new();
@@ -27,7 +30,7 @@ pub fn with_causes(error: &(dyn Error + 'static)) -> String {
             break;
         }
     }
-    sentence
+    visible_line(&sentence).into_owned()
 }
 
 /// Returns the text of one error without its causes, and whether the causes would add nothing.
@@ -40,11 +43,7 @@ fn own_text(error: &(dyn Error + 'static), sentence: &str) -> (String, bool) {
         let is_named = sentence.contains(&path);
         return (if is_named { cause.to_string() } else { format!("cannot read {path}: {cause}") }, true);
     }
-    match error.downcast_ref::<InferConfigError>() {
-        // Outside of a cluster the missing service account of a pod is no news; the kubeconfig's error is.
-        Some(infer) => (infer.source().map(ToString::to_string).unwrap_or_default(), false),
-        None => (error.to_string(), false),
-    }
+    (error.to_string(), false)
 }
 
 #[cfg(test)]

@@ -30,6 +30,7 @@ mod batched_reads;
 mod budget_review;
 mod call;
 pub mod command;
+mod command_lock;
 mod command_plan;
 pub mod connection;
 pub mod error_text;
@@ -40,6 +41,7 @@ mod fake;
 mod forecasts;
 pub(crate) mod health;
 pub mod lease;
+pub mod log;
 mod main_loop;
 mod metrics;
 mod node_conditions;
@@ -121,13 +123,15 @@ pub struct Options {
 /// unexpectedly.
 pub async fn run(options: Options) -> anyhow::Result<()> {
     let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
-    let server = options.access.target().await?.config.cluster_url.to_string();
+    let target = options.access.target().await?;
+    tracing::info!("{}", target.describe());
+    let server = target.server();
     let metrics = Metrics::new();
     // Three connections: watches and the lease do not wait behind evictions, and a dead connection affects only one of them.
-    let client = options.access.connect(USER_AGENT, Pings::default(), Some(&metrics)).await?;
+    let client = target.connect(USER_AGENT, Pings::default(), Some(&metrics)).await?;
     let (report_idle, is_idle) = tokio::sync::watch::channel(false);
-    let watch_client = options.access.connect_watches(USER_AGENT, is_idle, &metrics).await?;
-    let lease_client = options.access.connect(USER_AGENT, Pings::FAST, Some(&metrics)).await?;
+    let watch_client = target.connect_watches(USER_AGENT, is_idle, &metrics).await?;
+    let lease_client = target.connect(USER_AGENT, Pings::FAST, Some(&metrics)).await?;
     let health = Health::new(MAX_SILENCE, watched_kinds());
     let listener =
         Server::bind(options.listen).await.with_context(|| format!("cannot listen on {}", options.listen))?;

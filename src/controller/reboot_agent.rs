@@ -17,7 +17,7 @@ use super::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use super::connection::{Access, Pings};
 use super::shutdown;
 use crate::api::names::{CLAIM, DRAINED, FIELD_MANAGER, REBOOT_REQUIRED, STATE};
-use crate::api::{DrainPlan, WaitFor};
+use crate::api::{DrainPlan, WaitFor, syntax};
 use crate::planner::Claim;
 
 /// The file that exists while the machine needs a reboot.
@@ -57,7 +57,9 @@ pub async fn run(agent: RebootAgent) -> anyhow::Result<()> {
     let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
     anyhow::ensure!(agent.directory.is_dir(), "there is no directory {}", agent.directory.display());
     let agent_name = concat!("drainplan-reboot-agent/", env!("CARGO_PKG_VERSION"));
-    let client = agent.access.connect(agent_name, Pings::default(), None).await?;
+    let target = agent.access.target().await?;
+    tracing::info!("{}", target.describe());
+    let client = target.connect(agent_name, Pings::default(), None).await?;
     shutdown.run_until_cancelled(follow_machine(&client, &agent)).await;
     Ok(())
 }
@@ -110,8 +112,11 @@ async fn step(
     let node = with_timeout(REQUEST_TIMEOUT, nodes.get(&agent.node)).await?;
     let plans: Api<DrainPlan> = Api::all(client.clone());
     let plan = match claim(&node) {
-        Some((plan, _)) => with_timeout(REQUEST_TIMEOUT, plans.get_opt(plan)).await?,
-        None => None,
+        Some((plan, _)) if syntax::is_subdomain(plan) => {
+            with_timeout(REQUEST_TIMEOUT, plans.get_opt(plan)).await?
+        }
+        // The annotation may have any text, but no plan has another name.
+        _ => None,
     };
     let mut has_label = node.labels().contains_key(REBOOT_REQUIRED);
     if has_label || !is_required {

@@ -5,6 +5,8 @@ use kube::core::{GroupVersion, Status};
 use kube::{Api, Client, discovery};
 use serde_json::Value;
 
+use super::connection::url_path;
+use super::error_text::with_causes;
 use crate::cluster::{OwnerRef, Scale, Text};
 
 /// Reads the `scale` subresource of an owner (see `getScaleController` in `disruption.go`).
@@ -12,12 +14,15 @@ pub async fn read(client: &Client, namespace: &str, owner: &OwnerRef) -> Scale {
     match try_read(client, namespace, owner).await {
         Ok(scale) => scale,
         Err(kube::Error::Api(status)) => Scale::Unreadable(Text::from(status.message.as_str())),
-        Err(error) => Scale::Unreadable(Text::from(error.to_string())),
+        Err(error) => Scale::Unreadable(Text::from(with_causes(&error))),
     }
 }
 
 async fn try_read(client: &Client, namespace: &str, owner: &OwnerRef) -> Result<Scale, kube::Error> {
     let no_kind = || Scale::NoScale(Scale::no_kind(owner).into());
+    if !url_path::is_api_version(&owner.api_version) {
+        return Ok(no_kind());
+    }
     let Ok(version) = owner.api_version.parse::<GroupVersion>() else { return Ok(no_kind()) };
     let (resource, capabilities) = match discovery::pinned_kind(client, &version.with_kind(&owner.kind)).await
     {
@@ -26,8 +31,12 @@ async fn try_read(client: &Client, namespace: &str, owner: &OwnerRef) -> Result<
         Err(kube::Error::Discovery(_)) => return Ok(no_kind()),
         Err(error) => return Err(error),
     };
+    let name = match url_path::segment(&owner.name) {
+        Ok(name) => name,
+        Err(invalid) => return Ok(Scale::NoScale(invalid.to_string().into())),
+    };
     let objects: Api<DynamicObject> = Api::namespaced_with(client.clone(), namespace, &resource);
-    match objects.get_subresource("scale", &owner.name).await {
+    match objects.get_subresource("scale", &name).await {
         Ok(scale) => Ok(Scale::Replicas {
             uid: Text::from(scale.metadata.uid.as_deref().unwrap_or_default()),
             replicas: replicas(&scale.data),

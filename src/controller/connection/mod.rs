@@ -4,6 +4,10 @@
 //! an admission webhook. This client speaks HTTP/2 and sends pings. So it notices in seconds when a machine has lost power
 //! or a load balancer has dropped the connection, and can still wait for a slow response.
 
+mod credential_errors;
+mod kubeconfig;
+pub(crate) mod url_path;
+
 use std::net::IpAddr;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -18,14 +22,19 @@ use hyper_util::client::legacy::connect::{Connect, Connection, HttpConnector};
 use hyper_util::client::proxy::matcher::{Intercept, Matcher};
 use hyper_util::rt::{TokioExecutor, TokioIo, TokioTimer};
 use kube::client::{Body, ConfigExt as _, RustlsTlsError};
-use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Client, Config};
+use tokio::task::spawn_blocking;
 use tokio::time::Instant;
 use tower::{BoxError, ServiceBuilder, service_fn};
 
 use super::batched_reads::{BatchedReads, IsIdle};
 use super::error_text::sentence;
 use super::metrics::Metrics;
+use crate::api::visible_line;
+use credential_errors::Plugin;
+use kubeconfig::Selection;
+
+pub(crate) use kubeconfig::NoConfiguration;
 
 /// Timeout of a new connection, TLS handshake included.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -64,45 +73,59 @@ impl Default for Pings {
     }
 }
 
-/// The configuration of a connection.
+/// A cluster and a user. Both stay the same for all clients of a target, whatever happens to the kubeconfig.
+#[derive(Clone)]
 pub struct Target {
     pub config: Config,
     proxy: Option<Intercept>,
+    /// `None` for the pod's service account.
+    selection: Option<Selection>,
 }
 
 impl Access {
-    /// Reads the kubeconfig, or the pod's service account.
+    /// Reads the kubeconfig, or the pod's service account. A program does this once.
     pub async fn target(&self) -> anyhow::Result<Target> {
-        let options = KubeConfigOptions { context: self.context.clone(), ..KubeConfigOptions::default() };
-        let (mut config, kubeconfig) = match (&self.kubeconfig, &self.context) {
-            (Some(path), _) => {
-                let kubeconfig = Kubeconfig::read_from(path)
-                    .with_context(|| format!("cannot read the kubeconfig {}", path.display()))?;
-                let config = Config::from_custom_kubeconfig(kubeconfig.clone(), &options).await;
-                let config =
-                    config.with_context(|| format!("cannot use the kubeconfig {}", path.display()))?;
-                (config, Some(kubeconfig))
-            }
-            (None, Some(name)) => {
-                let config = Config::from_kubeconfig(&options).await.with_context(|| {
-                    format!("cannot use the context {name}; kubectl config get-contexts lists them")
-                })?;
-                (config, Kubeconfig::read().ok())
-            }
-            (None, None) => {
-                let config = Config::infer().await;
-                let config = config.context("found neither a kubeconfig nor a pod's service account")?;
-                (config, Kubeconfig::read().ok())
-            }
-        };
+        let Self { kubeconfig: file, context, .. } = self.clone();
+        let select = move || kubeconfig::select(file.as_deref(), context.as_deref());
+        let (mut config, selection) = spawn_blocking(select).await??;
         if self.impersonate.is_some() {
             config.auth_info.impersonate.clone_from(&self.impersonate);
             config.auth_info.impersonate_groups = Some(self.impersonate_groups.clone());
         }
-        let configured =
-            kubeconfig.and_then(|kubeconfig| configured_proxy(&kubeconfig, self.context.as_deref()));
-        let proxy = proxy(&config.cluster_url, configured.as_deref(), |name| std::env::var(name).ok())?;
-        Ok(Target { config, proxy })
+        let configured = selection.as_ref().and_then(|selection| selection.proxy_url.as_deref());
+        let proxy = proxy(&config.cluster_url, configured, |name| std::env::var(name).ok())?;
+        Ok(Target { config, proxy, selection })
+    }
+
+    /// Returns the only client of a program. Several clients come from one [`Target`].
+    pub async fn connect(
+        &self,
+        agent: &'static str,
+        pings: Pings,
+        metrics: Option<&Metrics>,
+    ) -> anyhow::Result<Client> {
+        self.target().await?.connect(agent, pings, metrics).await
+    }
+}
+
+impl Target {
+    /// Returns the address of the API server, for messages.
+    #[must_use]
+    pub fn server(&self) -> String {
+        without_password(&self.config.cluster_url.to_string())
+    }
+
+    /// Names the context and its server: `context staging (https://10.0.0.1:6443)`.
+    #[must_use]
+    pub fn describe(&self) -> String {
+        let server = self.server();
+        let server = server.trim_end_matches('/');
+        match &self.selection {
+            Some(selection) => format!("context {} ({server})", visible_line(selection.name())),
+            None => {
+                format!("no context: there is no kubeconfig, so the pod's service account is used ({server})")
+            }
+        }
     }
 
     /// Returns a client with this user agent. It never retries, and reads its credentials again when the server rejects
@@ -113,7 +136,7 @@ impl Access {
         pings: Pings,
         metrics: Option<&Metrics>,
     ) -> anyhow::Result<Client> {
-        Connector { access: self.clone(), agent, pings, is_idle: None }.into_client(metrics.cloned()).await
+        Connector { target: self.clone(), agent, pings, is_idle: None }.into_client(metrics.cloned()).await
     }
 
     /// Returns such a client for the watches of the controller. It reads in batches while no plan is in progress.
@@ -124,14 +147,28 @@ impl Access {
         metrics: &Metrics,
     ) -> anyhow::Result<Client> {
         let connector =
-            Connector { access: self.clone(), agent, pings: Pings::default(), is_idle: Some(is_idle) };
+            Connector { target: self.clone(), agent, pings: Pings::default(), is_idle: Some(is_idle) };
         connector.into_client(Some(metrics.clone())).await
     }
+
+    /// Returns the same target with the user's present credentials. Each new client reads a service account's token itself.
+    fn renewed(mut self) -> anyhow::Result<Self> {
+        if let Some(selection) = &self.selection {
+            self.config.auth_info = selection.credentials(&self.config)?;
+        }
+        Ok(self)
+    }
+}
+
+/// Returns a URL without its `user:password@`.
+fn without_password(url: &str) -> String {
+    let Some((before, host)) = url.rsplit_once('@') else { return url.to_owned() };
+    before.split_once("://").map_or_else(|| host.to_owned(), |(scheme, _)| format!("{scheme}://{host}"))
 }
 
 /// Creates clients with the current credentials.
 struct Connector {
-    access: Access,
+    target: Target,
     agent: &'static str,
     pings: Pings,
     is_idle: Option<IsIdle>,
@@ -140,9 +177,8 @@ struct Connector {
 impl Connector {
     /// Returns a client that always uses the newest credentials.
     async fn into_client(self, metrics: Option<Metrics>) -> anyhow::Result<Client> {
-        let target = self.access.target().await?;
-        let namespace = target.config.default_namespace.clone();
-        let client = self.connect(target).await?;
+        let namespace = self.target.config.default_namespace.clone();
+        let client = self.connect(self.target.clone()).await?;
         let session = Session { client, created_at: Instant::now(), renewal_tried_at: None };
         let (session, connector) = (SharedSession(Arc::new(Mutex::new(session))), Arc::new(self));
         let service = service_fn(move |request: Request<Body>| {
@@ -169,7 +205,7 @@ impl Connector {
     /// Returns a new client. Credential plugins run as processes, so this runs on a thread for blocking work.
     async fn connect(&self, target: Target) -> anyhow::Result<Client> {
         let (agent, pings, is_idle) = (self.agent, self.pings, self.is_idle.clone());
-        let client = tokio::task::spawn_blocking(move || connect(target, agent, pings, is_idle)).await?;
+        let client = spawn_blocking(move || connect(target, agent, pings, is_idle)).await?;
         client.context("cannot set up the connection that the kubeconfig describes")
     }
 }
@@ -208,7 +244,8 @@ impl SharedSession {
     }
 
     async fn renew(&self, connector: &Connector) {
-        let client = async { connector.connect(connector.access.target().await?).await };
+        let target = connector.target.clone();
+        let client = async { connector.connect(spawn_blocking(|| target.renewed()).await??).await };
         match client.await {
             Ok(client) => {
                 tracing::info!("the API server rejected the credentials; they were read again");
@@ -230,7 +267,7 @@ fn connect(
     pings: Pings,
     is_idle: Option<IsIdle>,
 ) -> Result<Client, kube::Error> {
-    let Target { mut config, proxy } = target;
+    let Target { mut config, proxy, .. } = target;
     config.headers.push((USER_AGENT, HeaderValue::from_static(agent)));
     let mut tcp = HttpConnector::new();
     tcp.enforce_http(false);
@@ -298,9 +335,12 @@ where
         .map_response(in_batches)
         .timeout(CONNECT_TIMEOUT)
         .service(connector);
+    let plugin = Plugin::of(config);
+    let credentials = config.auth_layer().map_err(|error| plugin.at_start(error))?;
     let service = ServiceBuilder::new()
+        .map_err(move |error| plugin.in_request(error))
         .layer(config.base_uri_layer())
-        .option_layer(config.auth_layer()?)
+        .option_layer(credentials)
         .layer(config.extra_headers_layer()?)
         .map_err(BoxError::from)
         .service(http_client(connector, pings));
@@ -320,14 +360,6 @@ fn http_client<C: Connect + Clone>(
         .build(connector)
 }
 
-/// Returns the `proxy-url` of the context's cluster.
-fn configured_proxy(kubeconfig: &Kubeconfig, context: Option<&str>) -> Option<String> {
-    let context = context.or(kubeconfig.current_context.as_deref())?;
-    let context = kubeconfig.contexts.iter().find(|named| named.name == context)?.context.as_ref()?;
-    let cluster = kubeconfig.clusters.iter().find(|named| named.name == context.cluster)?.cluster.as_ref()?;
-    cluster.proxy_url.clone().filter(|url| !url.is_empty())
-}
-
 /// Returns the proxy that kubectl would use: the one in the kubeconfig, or the one in the environment. The latter is
 /// ignored if `NO_PROXY` names the server, or if the server runs on this machine.
 fn proxy(
@@ -338,6 +370,7 @@ fn proxy(
     if let Some(url) = configured {
         let proxy = Matcher::builder().all(url.to_owned()).build().intercept(server);
         return proxy.map(Some).with_context(|| {
+            let url = without_password(url);
             format!("cannot use the proxy-url {url:?} of the kubeconfig; write http://HOST:PORT")
         });
     }
@@ -445,7 +478,7 @@ mod tests {
             let proxy = proxy_for(server, configured, &environment);
             assert_eq!(proxy, expected, "{server} {configured:?} {environment:?}");
         }
-        let error = proxy(&SERVER.parse().unwrap(), Some("ftp://x"), |_| None).unwrap_err();
+        let error = proxy(&SERVER.parse().unwrap(), Some("ftp://alice:secret@x"), |_| None).unwrap_err();
         assert!(error.to_string().contains("proxy-url \"ftp://x\""), "{error}");
     }
 }
