@@ -5,7 +5,6 @@
 
 use std::collections::BTreeSet;
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
-use std::process::Stdio;
 use std::time::Duration;
 
 use foldhash::HashSet;
@@ -17,8 +16,9 @@ use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use super::api_worker::ApiWorker;
+use super::command_lock::{self, CommandLock};
 use super::command_plan::CommandPlan;
-use super::connection::{Access, Pings};
+use super::connection::{Access, Pings, Target};
 use super::events::Publisher;
 use super::health::Health;
 use super::lease::Leadership;
@@ -28,7 +28,7 @@ use super::observation::Observation;
 use super::rate_limit::RateLimit;
 use super::shutdown::{self, BackgroundTasks};
 use super::watch as watches;
-use crate::api::DrainPlan;
+use crate::api::{DrainPlan, syntax};
 use crate::cluster::{Cluster, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds};
 use crate::planner::{Claim, Settings};
 
@@ -63,9 +63,18 @@ impl Command {
         agent: &'static str,
         plan: DrainPlan,
     ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<News>)> {
+        Self::start_at(&access.target().await?, agent, plan).await
+    }
+
+    /// Does the same as [`Self::start`], for a cluster that is selected already.
+    pub(crate) async fn start_at(
+        target: &Target,
+        agent: &'static str,
+        plan: DrainPlan,
+    ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<News>)> {
         let metrics = Metrics::new();
-        let client = access.connect(agent, Pings::default(), None).await?;
-        let watch_client = access.connect(agent, Pings::default(), None).await?;
+        let client = target.connect(agent, Pings::default(), None).await?;
+        let watch_client = target.connect(agent, Pings::default(), None).await?;
         let health = Health::new(MAX_SILENCE, ObjectKind::ALL.map(ObjectKind::name));
         let mut tasks = BackgroundTasks::default();
         let (observe, observations) =
@@ -121,7 +130,8 @@ impl Command {
         let cluster = self.main_loop.cluster();
         let owners = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter_map(|pod| {
             let owner = pod.owner.as_ref().filter(|owner| &*owner.kind == "DaemonSet")?;
-            Some((pod.namespace.to_string(), owner.name.to_string()))
+            // An owner reference may have any text, but no DaemonSet has another name.
+            syntax::is_subdomain(&owner.name).then(|| (pod.namespace.to_string(), owner.name.to_string()))
         });
         for (namespace, name) in owners.collect::<BTreeSet<_>>() {
             let api: Api<Watched<kinds::DaemonSet>> = Api::namespaced(self.client.clone(), &namespace);
@@ -161,6 +171,7 @@ impl Command {
         let Self { main_loop, observe, mut tasks, plan: own_plan, leadership, .. } = self;
         let guard = |plan| DeserializeGuard(Ok(plan));
         let plan = own_plan.select(nodes);
+        let lock = plan.metadata.uid.as_deref().and_then(CommandLock::take);
         for event in [Event::Init, Event::InitApply(guard(plan)), Event::InitDone] {
             observe.send(Observation::Plan(Box::new(event))).await?;
         }
@@ -182,7 +193,12 @@ impl Command {
             () = gives_up => {}
         }
         drop(leadership);
-        Ok(own_plan.read())
+        let plan = own_plan.read();
+        // A plan has its finalizer as long as it holds a node.
+        if let Some(lock) = lock.filter(|_| plan.metadata.finalizers.iter().flatten().next().is_none()) {
+            lock.remove();
+        }
+        Ok(plan)
     }
 }
 
@@ -199,31 +215,18 @@ where
     }
 }
 
-/// Returns the uids of earlier commands on this machine by the same user whose process is gone.
+/// Returns the uids of earlier commands on this machine by the same user that have certainly ended.
 fn ended_commands(cluster: &Cluster, plan: &DrainPlan) -> HashSet<String> {
     let claims = cluster.nodes().filter_map(|node| Claim::on(node));
     let earlier =
         claims.filter(|claim| claim.expires.is_some() && Some(claim.plan) == plan.metadata.name.as_deref());
-    let has_ended = |claim: &Claim<'_>| process_of(claim.uid).is_some_and(|process| !is_running(process));
-    earlier.filter(has_ended).map(|claim| claim.uid.to_owned()).collect()
+    earlier.filter(|claim| command_lock::has_ended(claim.uid)).map(|claim| claim.uid.to_owned()).collect()
 }
 
 /// Returns a new uid for the plan of this process.
 #[must_use]
 pub fn new_uid() -> String {
     format!("{}-{:016x}", std::process::id(), RandomState::new().build_hasher().finish())
-}
-
-/// Returns the process whose command has this uid.
-fn process_of(uid: &str) -> Option<u32> {
-    uid.split_once('-').and_then(|(process, _)| process.parse().ok())
-}
-
-/// Whether a process of this user runs on this machine.
-fn is_running(process: u32) -> bool {
-    let signal =
-        std::process::Command::new("kill").args(["-0", &process.to_string()]).stderr(Stdio::null()).status();
-    signal.is_ok_and(|status| status.success())
 }
 
 /// Returns a token that the first Ctrl-C cancels. The second one ends the process at once.
