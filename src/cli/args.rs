@@ -8,6 +8,7 @@ use clap::{ArgAction, Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
 
 use super::drain::pod_labels::PodLabels;
 use super::drain::timeout::Timeout;
+use crate::api::shell_word;
 
 /// Drain Kubernetes nodes, and see which PodDisruptionBudget blocks which pod.
 ///
@@ -56,6 +57,16 @@ pub struct Global {
     /// Read objects from YAML or JSON files instead of a cluster; - reads the standard input.
     #[arg(long, global = true, value_name = "FILE", num_args = 1.., conflicts_with_all = ["kubeconfig", "context", "impersonate"])]
     pub from: Vec<PathBuf>,
+}
+
+impl Global {
+    /// Returns the flags that select the cluster, each behind a space. A suggested command needs them to reach the same cluster.
+    pub fn cluster_flags(&self) -> String {
+        let kubeconfig = self.kubeconfig.as_ref().map(|path| path.display().to_string());
+        let flags = [("--kubeconfig", kubeconfig), ("--context", self.context.clone())];
+        let flag = |(flag, value): (&str, Option<String>)| Some(format!(" {flag} {}", shell_word(&value?)));
+        flags.into_iter().filter_map(flag).collect()
+    }
 }
 
 /// An output format.

@@ -6,6 +6,7 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::explain_report::{ExplainReport, PodReport};
 use super::table::{self, Table};
+use crate::api::shell_word;
 
 /// How many groups are shown, and how many pods of a group.
 const MAX_GROUPS: usize = 20;
@@ -36,6 +37,8 @@ fn plans(report: &ExplainReport, width: usize) -> String {
     let mut table = Table::new(&[], width);
     for (plan, nodes) in &report.plans {
         let nodes: Vec<String> = nodes.iter().cloned().collect();
+        // The name is from an annotation, which may have any text.
+        let plan = shell_word(plan.trim_start_matches('-'));
         table.sentence(&format!(
             "Plan {plan} drains {} and may hold pods back, for example by spec.pods.rules: kubectl drainplan \
              status {plan} shows what it waits for.",

@@ -10,14 +10,18 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use anyhow::Context as _;
 use axum::Router;
-use axum::extract::{DefaultBodyLimit, State};
-use axum::http::HeaderName;
-use axum::http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE};
+use axum::extract::{DefaultBodyLimit, Request, State};
+use axum::http::header::{CACHE_CONTROL, CONTENT_SECURITY_POLICY, CONTENT_TYPE, HOST, ORIGIN};
+use axum::http::uri::Authority;
+use axum::http::{HeaderMap, HeaderName, StatusCode};
+use axum::middleware::{Next, from_fn};
+use axum::response::{IntoResponse as _, Response};
 use axum::routing::{get, post};
 use tokio::net::TcpListener;
 use tokio::runtime::Handle;
 
 use super::args::{self, Global};
+use super::failure::sentence;
 use super::forecast::load;
 use super::output::{Outcome, warn};
 use super::source::Source;
@@ -44,10 +48,11 @@ const PAGE: &str = include_str!("../../site/lab/index.html");
 const POLICY: &str = "frame-ancestors 'none'";
 
 pub(super) async fn run(global: &Global, arguments: &args::Lab) -> anyhow::Result<Outcome> {
-    let (cluster, plans) = load(&Source::open(global).await?).await?;
+    let source = Source::open(global).await?;
+    let (cluster, plans) = load(&source).await?;
     let (nodes, pods) = (cluster.node_count(), cluster.pod_count_of_all());
     let lab = Arc::new(Lab {
-        global: global.clone(),
+        live: matches!(source, Source::Live(_)).then_some(source),
         loaded: Mutex::new(Arc::new(Loaded { cluster, plans, warnings: Vec::new() })),
         is_new: AtomicBool::new(true),
     });
@@ -60,13 +65,29 @@ pub(super) async fn run(global: &Global, arguments: &args::Lab) -> anyhow::Resul
     let url = format!("http://{}{path}/lab/", listener.local_addr()?);
     println!("The lab with {nodes} nodes and {pods} pods of your cluster: {url}\nCtrl-C ends it.");
     open_browser(&url);
-    axum::serve(listener, Router::new().nest(&path, pages(lab))).await?;
+    axum::serve(listener, Router::new().nest(&path, pages(lab)).layer(from_fn(refuse_other_sites))).await?;
     Ok(Outcome::success(String::new()))
+}
+
+/// Refuses requests of other sites. A browser names the site in `Origin`, or in `Host` if its name resolves to this machine.
+async fn refuse_other_sites(request: Request, next: Next) -> Response {
+    if is_from_the_lab(request.headers()) {
+        return next.run(request).await;
+    }
+    (StatusCode::FORBIDDEN, "the lab answers only its own page, at 127.0.0.1 or localhost\n").into_response()
+}
+
+fn is_from_the_lab(headers: &HeaderMap) -> bool {
+    let host = headers.get(HOST).and_then(|host| host.to_str().ok()?.parse::<Authority>().ok());
+    // A tunnel such as `ssh -L` may have another port.
+    let host = host.filter(|host| matches!(host.host(), "127.0.0.1" | "localhost" | "[::1]"));
+    host.is_some_and(|host| headers.get_all(ORIGIN).iter().all(|origin| *origin == format!("http://{host}")))
 }
 
 /// What the page is about.
 struct Lab {
-    global: Global,
+    /// The cluster that was selected at the start. Files are not read again.
+    live: Option<Source>,
     loaded: Mutex<Arc<Loaded>>,
     /// Nobody has opened the page since the cluster was read.
     is_new: AtomicBool,
@@ -80,12 +101,14 @@ impl Lab {
     /// Reads the cluster again. If that fails, the page stays as it was.
     async fn read_again(self: Arc<Self>) {
         let reading = tokio::task::spawn_blocking(move || {
-            let read = async { load(&Source::open(&self.global).await?).await };
-            match Handle::current().block_on(read) {
+            let Some(source) = &self.live else { return };
+            match Handle::current().block_on(load(source)) {
                 Ok((cluster, plans)) => {
                     *self.loaded() = Arc::new(Loaded { cluster, plans, warnings: Vec::new() });
                 }
-                Err(error) => warn(&format!("the lab still shows the cluster as it was: {error:#}")),
+                Err(error) => {
+                    warn(&format!("the lab still shows the cluster as it was: {}", sentence(&error)))
+                }
             }
         });
         // A panic was printed.
@@ -110,7 +133,7 @@ fn pages(lab: Arc<Lab>) -> Router {
 
 /// Returns the page. Each time it is loaded again, it shows the present cluster.
 async fn page(State(lab): State<Arc<Lab>>) -> (Headers, String) {
-    if !lab.is_new.swap(false, Ordering::Relaxed) && lab.global.from.is_empty() {
+    if !lab.is_new.swap(false, Ordering::Relaxed) {
         lab.read_again().await;
     }
     (headers("text/html; charset=utf-8"), PAGE.replace("data-planner=\"browser\"", "data-planner=\"local\""))

@@ -3,7 +3,7 @@
 use std::future::ready;
 use std::time::Duration;
 
-use anyhow::ensure;
+use anyhow::{Context as _, ensure};
 use futures::stream::TryReadyChunksError;
 use futures::{StreamExt as _, TryStreamExt as _};
 use kube::core::{ClusterResourceScope, NamespaceResourceScope};
@@ -17,6 +17,7 @@ use super::args::Scope;
 use super::failure;
 use super::output::warn;
 use crate::cluster::{Cluster, Kind, ObjectEvent, Watched};
+use crate::controller::connection::url_path::segment;
 use crate::controller::health::Health;
 use crate::controller::watch::{self, WATCH_SECONDS};
 
@@ -83,7 +84,9 @@ impl Reader {
         let client = self.client::<K>();
         let api = match &self.scope {
             Scope::All => Api::all(client),
-            Scope::One(namespace) => Api::namespaced(client, namespace),
+            Scope::One(namespace) => {
+                Api::namespaced(client, &segment(namespace).context("cannot read the namespace")?)
+            }
         };
         // The API server has all objects in memory. It reads each page after the first one from etcd.
         if self.scope == Scope::All && self.list::<K>(&api, Config::default().streaming_lists()).await.is_ok()

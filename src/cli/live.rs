@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use anyhow::Context as _;
 use futures::{StreamExt as _, stream};
 use http::Request;
 use kube::Client;
@@ -16,7 +15,7 @@ use super::lists::Lists;
 use super::output::warn;
 use crate::budget;
 use crate::cluster::{Cluster, kinds};
-use crate::controller::connection::{Access, Pings};
+use crate::controller::connection::{Access, NoConfiguration, Pings, Target};
 use crate::controller::scales;
 
 /// The user agent, which the audit log shows.
@@ -29,39 +28,41 @@ pub(super) struct Live {
     client: Client,
     /// A client without retries: a refused eviction must not be repeated.
     once: Client,
-    namespace: String,
+    target: Target,
     server: String,
 }
 
 impl Live {
     pub(super) async fn connect(global: &Global) -> anyhow::Result<Self> {
-        let access = Self::access(global);
-        let once = async {
-            let config = access.target().await?.config;
-            anyhow::Ok((access.connect(USER_AGENT, Pings::default(), None).await?, config))
-        };
-        let (once, config) = if global.kubeconfig.is_none() && global.context.is_none() {
-            let elsewhere = "no cluster is configured: add --kubeconfig FILE, or read files with --from";
-            once.await.context(elsewhere)?
-        } else {
-            once.await?
-        };
-        let (namespace, server) = (config.default_namespace, config.cluster_url.to_string());
-        Ok(Self { client: with_retries(once.clone()), once, namespace, server })
-    }
-
-    pub(super) fn default_namespace(&self) -> &str {
-        &self.namespace
-    }
-
-    /// Returns the cluster to connect to.
-    pub(super) fn access(global: &Global) -> Access {
-        Access {
+        let access = Access {
             kubeconfig: global.kubeconfig.clone(),
             context: global.context.clone(),
             impersonate: global.impersonate.clone(),
             impersonate_groups: global.impersonate_groups.clone(),
-        }
+        };
+        let target = access.target().await.map_err(|error| {
+            if error.is::<NoConfiguration>() {
+                error.context("no cluster is configured: add --kubeconfig FILE, or read files with --from")
+            } else {
+                error
+            }
+        })?;
+        let once = target.connect(USER_AGENT, Pings::default(), None).await?;
+        Ok(Self { client: with_retries(once.clone()), once, server: target.server(), target })
+    }
+
+    pub(super) fn default_namespace(&self) -> &str {
+        &self.target.config.default_namespace
+    }
+
+    /// Returns the cluster and the user, for more clients.
+    pub(super) fn target(&self) -> &Target {
+        &self.target
+    }
+
+    /// Returns the first line of a command that changes something.
+    pub(super) fn context_line(&self) -> String {
+        self.target.describe() + "\n"
     }
 
     /// Returns the address of the API server.

@@ -7,7 +7,7 @@ use anyhow::Context as _;
 use serde::Serialize;
 
 use super::args::Format;
-use crate::api::{visible, visible_line};
+use crate::api::{visible, visible_json, visible_line};
 
 /// The exit status of a command that has printed its output.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -61,9 +61,14 @@ impl Outcome {
         let text = match format {
             Format::Table | Format::Html => visible(&table()).into_owned(),
             Format::Json => {
-                serde_json::to_string_pretty(report).context("cannot write the report as JSON")? + "\n"
+                let json = serde_json::to_string_pretty(report).context("cannot write the report as JSON")?;
+                visible_json(&json).into_owned() + "\n"
             }
-            Format::Yaml => serde_saphyr::to_string(report).context("cannot write the report as YAML")?,
+            // YAML escapes control characters, but not those that reverse the direction of writing.
+            Format::Yaml => {
+                visible(&serde_saphyr::to_string(report).context("cannot write the report as YAML")?)
+                    .into_owned()
+            }
         };
         Ok(Self { text, exit })
     }
@@ -81,6 +86,17 @@ pub(super) fn print(outcome: &Outcome) -> ExitCode {
             ExitCode::from(1)
         }
     }
+}
+
+/// Tells the user what happens. The standard output has nothing else if the result is a table.
+pub(super) fn say(format: Format, text: &str) {
+    let text = visible(text);
+    let written = match format {
+        Format::Table | Format::Html => std::io::stdout().lock().write_all(text.as_bytes()),
+        Format::Json | Format::Yaml => std::io::stderr().lock().write_all(text.as_bytes()),
+    };
+    // The command goes on when nobody reads any more.
+    drop(written);
 }
 
 /// Prints a warning to the standard error.

@@ -8,11 +8,12 @@ use serde_json::json;
 
 use super::args::Global;
 use super::live::Live;
-use super::output::{Exit, Outcome};
+use super::output::{Exit, Outcome, say};
 use super::status::missing;
 use super::table::{self, Table};
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{DrainPlan, PlanPhase};
+use crate::controller::connection::url_path::segment;
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]
@@ -70,28 +71,33 @@ fn text(report: &PlansReport, width: usize) -> String {
 /// Suspends or resumes a plan.
 pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
+    say(global.output, &live.context_line());
     let plans: Api<DrainPlan> = Api::all(live.once());
-    let plan = plans.get(name).await.map_err(|error| missing(name, error))?;
+    let escaped = segment(name)?;
+    let plan = plans.get(&escaped).await.map_err(|error| missing(name, error))?;
     if plan.status.as_ref().is_some_and(|status| status.finished_at.is_some()) {
         anyhow::bail!("plan {name} has ended: delete it, or create a new plan");
     }
     let params = PatchParams { field_manager: Some(COMMAND_FIELD_MANAGER.into()), ..PatchParams::default() };
     let patch = json!({"spec": {"suspend": suspend}});
     plans
-        .patch(name, &params, &Patch::Merge(&patch))
+        .patch(&escaped, &params, &Patch::Merge(&patch))
         .await
         .with_context(|| format!("cannot change plan {name}"))?;
+    let flags = global.cluster_flags();
     Ok(Outcome::success(if suspend {
         let end = git_tool(&plan).map_or_else(
-            || format!("`kubectl delete drainplan {name}` uncordons its nodes."),
+            || format!("`kubectl delete drainplan {name}{flags}` uncordons its nodes."),
             |tool| format!("To end it, remove it from git: if you delete it here, {tool} starts it anew."),
         );
         format!(
             "plan {name} is stopped: no more pods are evicted. Deadlines of nodes in progress still apply.\n\
-             `kubectl drainplan resume {name}` continues it. {end}\n"
+             `kubectl drainplan resume {name}{flags}` continues it. {end}\n"
         )
     } else {
-        format!("plan {name} continues: `kubectl drainplan status {name} --watch` shows its progress\n")
+        format!(
+            "plan {name} continues: `kubectl drainplan status {name} --watch{flags}` shows its progress\n"
+        )
     }))
 }
 

@@ -17,6 +17,7 @@ use super::live::Live;
 use super::output::{Exit, Outcome, warn};
 use super::table::{self, Table, instant};
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod, condition};
+use crate::controller::connection::url_path::segment;
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
 const MAX_NODES: usize = 20;
@@ -37,7 +38,7 @@ pub(super) struct StatusReport<'a> {
 pub(super) async fn run(global: &Global, status: &Status) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
     let plans: Api<DrainPlan> = Api::all(live.once());
-    let plan = plans.get(&status.plan).await.map_err(|error| missing(&status.plan, error))?;
+    let plan = plans.get(&segment(&status.plan)?).await.map_err(|error| missing(&status.plan, error))?;
     let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
     // Only a controller can finish the deletion of a plan.
     let is_over = has_ended && plan.metadata.deletion_timestamp.is_none();

@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{Forecast, NodeForecast, span};
+use crate::api::visible_line;
 
 const STYLE: &str = include_str!("page.css");
 /// The timeline is so many units long.
@@ -231,5 +232,5 @@ fn time(at: Timestamp) -> String {
 }
 
 fn escape(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
+    visible_line(text).replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;").replace('"', "&quot;")
 }

@@ -12,9 +12,11 @@ use serde_json::{Value, json};
 
 use super::manifests::{self, Budgets, key};
 use crate::api::names::COMMAND_FIELD_MANAGER;
+use crate::api::visible_line;
 use crate::cli::live::Live;
 use crate::cli::output::{Outcome, warn};
 use crate::cluster::BudgetKey;
+use crate::controller::connection::url_path::segment;
 
 /// The annotation of a kept budget that has the merge patch of `doctor --fix`.
 const CHANGE: &str = "drainplan.dev/change";
@@ -59,7 +61,7 @@ pub async fn restore(live: &Live, file: &Path) -> anyhow::Result<Outcome> {
         let key = key(&budget);
         let name = format!("{}/{}", key.namespace, key.name);
         match restore_one(live, &key, &budget, &change).await {
-            Ok(None) => text.extend(["budget ", &name, " is as it was before doctor --fix\n"]),
+            Ok(None) => text.extend(["budget ", &visible_line(&name), " is as it was before doctor --fix\n"]),
             Ok(Some(problem)) => {
                 is_complete = false;
                 warn(&format!("budget {name} {problem}"));
@@ -78,8 +80,9 @@ async fn restore_one(
     before: &Value,
     change: &Value,
 ) -> anyhow::Result<Option<&'static str>> {
-    let api: Api<PodDisruptionBudget> = Api::namespaced(live.once(), &key.namespace);
-    let Some(present) = api.get_opt(&key.name).await? else {
+    let api: Api<PodDisruptionBudget> = Api::namespaced(live.once(), &segment(&key.namespace)?);
+    let escaped = segment(&key.name)?;
+    let Some(present) = api.get_opt(&escaped).await? else {
         return Ok(Some("was deleted meanwhile, and stays so"));
     };
     let present = serde_json::to_value(present)?;
@@ -106,6 +109,6 @@ async fn restore_one(
     }));
     let params = PatchParams { field_manager: Some(COMMAND_FIELD_MANAGER.into()), ..PatchParams::default() };
     let patch = serde_json::from_value(Value::Array(patch))?;
-    api.patch(&key.name, &params, &Patch::Json::<()>(patch)).await?;
+    api.patch(&escaped, &params, &Patch::Json::<()>(patch)).await?;
     Ok(None)
 }

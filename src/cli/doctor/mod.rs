@@ -25,6 +25,7 @@ use super::source;
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{Finding, visible};
 use crate::cluster::BudgetKey;
+use crate::controller::connection::url_path::segment;
 use manifests::{Budgets, key};
 use repairs::Diagnosis;
 use report::DoctorReport;
@@ -40,6 +41,9 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
         return check_manifests(global);
     }
     let live = Live::connect(global).await?;
+    if arguments.fix || arguments.restore.is_some() {
+        say(&live.context_line());
+    }
     if let Some(file) = &arguments.restore {
         return backup::restore(&live, file).await;
     }
@@ -62,7 +66,8 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     }
     let file = backup::write(&changes, &budgets)?;
     say(&format!(
-        "the present budgets are in {file}: kubectl drainplan doctor --restore {file} takes the changes back\n"
+        "the present budgets are in {file}: kubectl drainplan doctor --restore {file}{} takes the changes back\n",
+        global.cluster_flags()
     ));
     for (key, patch) in &changes {
         apply(&live, key, patch, false).await?;
@@ -110,7 +115,7 @@ async fn examine(live: &Live, scope: &Scope) -> anyhow::Result<(Vec<Diagnosis>, 
     let cluster = live.read(scope).await?;
     let api: Api<PodDisruptionBudget> = match scope {
         Scope::All => Api::all(live.once()),
-        Scope::One(namespace) => Api::namespaced(live.once(), namespace),
+        Scope::One(namespace) => Api::namespaced(live.once(), &segment(namespace)?),
     };
     let listed = api.list(&ListParams::default()).await;
     let listed = listed.map_err(|error| failure::listing("poddisruptionbudgets", live.server(), error))?;
@@ -154,7 +159,7 @@ async fn apply(live: &Live, key: &BudgetKey, patch: &Value, dry_run: bool) -> an
     let api: Api<PodDisruptionBudget> = Api::namespaced(live.once(), &key.namespace);
     let params =
         PatchParams { field_manager: Some(COMMAND_FIELD_MANAGER.into()), dry_run, ..PatchParams::default() };
-    let patched = api.patch(&key.name, &params, &Patch::Merge(patch)).await;
+    let patched = api.patch(&segment(&key.name)?, &params, &Patch::Merge(patch)).await;
     let stage = if dry_run {
         "nothing was changed: the API server does not accept the change of"
     } else {
@@ -177,7 +182,7 @@ async fn await_computed(live: &Live, key: &BudgetKey) -> anyhow::Result<()> {
     let api: Api<PodDisruptionBudget> = Api::namespaced(live.once(), &key.namespace);
     let deadline = Instant::now() + COMPUTED_WITHIN;
     loop {
-        let budget = match api.get(&key.name).await {
+        let budget = match api.get(&segment(&key.name)?).await {
             Ok(budget) => budget,
             Err(error) => {
                 bail!("cannot read budget {}/{}: {}", key.namespace, key.name, sentence(&error.into()))

@@ -6,6 +6,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use super::repairs::Diagnosis;
+use crate::api::{kubectl_object, shell_word, visible_line};
 use crate::cli::args::Format;
 use crate::cli::output::{Exit, Outcome};
 use crate::cli::table::{self, Table};
@@ -81,11 +82,11 @@ impl DoctorReport {
                     table.remedy("the same change corrects this too");
                 }
                 Some(patch) => {
-                    // A quote would end the argument.
-                    let patch = patch.to_string().replace('\'', "'\\''");
-                    let (name, namespace) = (&found.name, &found.namespace);
                     table.command(format!(
-                        "kubectl patch pdb {name} -n {namespace} --type merge -p '{patch}'"
+                        "kubectl patch {} -n {} --type merge -p {}",
+                        kubectl_object("pdb", &found.name),
+                        shell_word(&found.namespace),
+                        shell_word(&patch.to_string())
                     ));
                 }
                 None if found.is_correctable => {
@@ -104,7 +105,7 @@ impl DoctorReport {
         };
         let mut text = table.render();
         if !fixed.is_empty() {
-            text.extend(["corrected: ", &names(&fixed).join(", "), "\n"]);
+            text.extend(["corrected: ", &visible_line(&names(&fixed).join(", ")), "\n"]);
         }
         let blocking = names(&left).len();
         let fixable: Vec<&Found> = left.iter().filter(|found| found.is_correctable).copied().collect();
@@ -122,19 +123,19 @@ impl DoctorReport {
 
 /// Shows why and how a patch changes a budget, and what to know before.
 pub fn difference(key: &BudgetKey, patch: &Value, budget: Option<&Value>, found: &[&Diagnosis]) -> String {
-    let mut text = format!("{}/{}\n", key.namespace, key.name);
-    text.extend(found.iter().flat_map(|of| ["  ", &of.problem.message, "\n"]));
+    let mut lines = vec![format!("{}/{}", key.namespace, key.name)];
+    lines.extend(found.iter().map(|of| format!("  {}", of.problem.message)));
     for (field, after) in patch.get("spec").and_then(Value::as_object).into_iter().flatten() {
         let before =
             budget.and_then(|budget| budget.get("spec")?.get(field)).filter(|value| !value.is_null());
         for (mark, value) in [("-", before), ("+", Some(after).filter(|value| !value.is_null()))] {
             if let Some(value) = value {
-                text.extend(["  ", mark, " ", field, ": ", &value.to_string(), "\n"]);
+                lines.push(format!("  {mark} {field}: {value}"));
             }
         }
     }
-    text.extend(found.iter().flat_map(|of| &of.notes).flat_map(|note| ["  ! ", note, "\n"]));
-    text
+    lines.extend(found.iter().flat_map(|of| &of.notes).map(|note| format!("  ! {note}")));
+    lines.iter().map(|line| visible_line(line).into_owned() + "\n").collect()
 }
 
 pub fn count(number: usize, what: &str) -> String {

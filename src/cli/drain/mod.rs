@@ -8,7 +8,6 @@ mod result;
 pub(super) mod timeout;
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::io::Write as _;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
@@ -22,11 +21,12 @@ use tokio_util::sync::CancellationToken;
 use super::args::{Drain, DryRun, Format, Global};
 use super::explain_report::ExplainReport;
 use super::live::{Live, USER_AGENT};
-use super::output::{Exit, Outcome, warn};
+use super::output::{Exit, Outcome, say, warn};
 use super::{explain_table, table, verify};
-use crate::api::{DrainPlanStatus, PodPolicy, names, visible};
+use crate::api::{DrainPlanStatus, PodPolicy, names};
 use crate::cluster::{ObjectKind, Pod};
 use crate::controller::command::{Command, News, on_interrupt};
+use crate::controller::connection::url_path::segment;
 use crate::memory::Memory;
 use crate::planner::Claim;
 use progress::Progress;
@@ -44,10 +44,11 @@ const LIST_REPORTS: Duration = Duration::from_secs(10);
 
 pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
+    say(global.output, &live.context_line());
     let nodes = select(&live, arguments).await?;
     let plan = plan::of(arguments);
     let policy = plan.spec.pod_policy();
-    let (mut command, news) = Command::start(&Live::access(global), USER_AGENT, plan).await?;
+    let (mut command, news) = Command::start_at(live.target(), USER_AGENT, plan).await?;
     let health = command.health();
     let reports = async {
         loop {
@@ -93,14 +94,15 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
         DrainReport::new(&refused, nodes, status, &cordoned, arguments.uncordon)
     };
     if nodes.is_empty() {
-        return report(&[], None).outcome(global.output, false);
+        return report(&[], None).outcome(global, false);
     }
     if arguments.dry_run != DryRun::None {
         return dry_run(global, arguments, &live, &command, &nodes, &policy, refused.is_empty()).await;
     }
     for node in cordoned.iter().filter(|node| arguments.uncordon && nodes.contains(node)) {
         let told = format!(
-            "node/{node} was cordoned before, and stays so; kubectl uncordon {node} puts it back into service\n"
+            "node/{node} was cordoned before, and stays so; kubectl uncordon {node}{} puts it back into service\n",
+            global.cluster_flags()
         );
         say(global.output, &told);
     }
@@ -124,7 +126,7 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     let mut report = report(&nodes, plan.status.as_ref());
     // Without an answer, the plan's last status counts.
     let _ = tokio::time::timeout(MAX_LOOK, report.look_at_nodes(&Api::all(live.once()))).await;
-    report.outcome(global.output, interrupted.is_cancelled())
+    report.outcome(global, interrupted.is_cancelled())
 }
 
 /// Names the kinds that the user may not list, the most important one first.
@@ -149,7 +151,9 @@ async fn select(live: &Live, arguments: &Drain) -> anyhow::Result<Vec<String>> {
     }
     let mut nodes: Vec<String> = Vec::new();
     for name in &arguments.nodes {
-        let found = api.get_metadata_opt(name).await.with_context(|| format!("cannot read node {name}"))?;
+        let problem = || format!("cannot read node {name}");
+        let found =
+            api.get_metadata_opt(&segment(name).with_context(problem)?).await.with_context(problem)?;
         ensure!(found.is_some(), "there is no node {name}; kubectl get nodes lists the nodes");
         if !nodes.contains(name) {
             nodes.push(name.clone());
@@ -206,17 +210,6 @@ fn would_be_evicted(pod: &Pod, waits_for: Option<&str>) -> String {
     let lost: Vec<&str> = lost.iter().filter(|(is_lost, _)| *is_lost).map(|(_, what)| *what).collect();
     let lost = if lost.is_empty() { String::new() } else { format!(": {}", lost.join(", ")) };
     format!("pod {}/{} {evicted} (dry run){lost}\n", pod.namespace, pod.name)
-}
-
-/// Tells the user what happens. The standard output has nothing else if the result is a table.
-fn say(format: Format, text: &str) {
-    let text = visible(text);
-    let written = match format {
-        Format::Table | Format::Html => std::io::stdout().lock().write_all(text.as_bytes()),
-        Format::Json | Format::Yaml => std::io::stderr().lock().write_all(text.as_bytes()),
-    };
-    // The drain goes on when nobody reads any more.
-    drop(written);
 }
 
 /// Shows what happens until the drain has ended. Fails when the API server has not answered for the time of a node.

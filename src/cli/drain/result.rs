@@ -7,7 +7,7 @@ use kube::Api;
 use serde::Serialize;
 
 use crate::api::{DrainPlanStatus, NodePhase, NodeStatus};
-use crate::cli::args::Format;
+use crate::cli::args::Global;
 use crate::cli::output::{Exit, Outcome};
 
 /// The report. Scripts read its JSON, so its keys stay.
@@ -91,25 +91,25 @@ impl DrainReport {
     }
 
     /// Returns the outcome of the command. The table has the nodes that are not drained, and after an interruption all.
-    pub fn outcome(&self, format: Format, is_interrupted: bool) -> anyhow::Result<Outcome> {
+    pub fn outcome(&self, global: &Global, is_interrupted: bool) -> anyhow::Result<Outcome> {
         let exit = match self.nodes.iter().all(|node| node.drained) {
             true => Exit::Success,
             false if is_interrupted => Exit::Error,
             false => Exit::Blocked,
         };
-        Outcome::of(format, self, exit, || {
+        Outcome::of(global.output, self, exit, || {
             let unclear =
                 |node: &&DrainedNode| is_interrupted || (!node.drained && node.state != State::Untouched);
-            self.nodes.iter().filter(unclear).map(DrainedNode::sentence).collect()
+            self.nodes.iter().filter(unclear).map(|node| node.sentence(&global.cluster_flags())).collect()
         })
     }
 }
 
 impl DrainedNode {
     /// Says what state the node is in.
-    fn sentence(&self) -> String {
+    fn sentence(&self, cluster_flags: &str) -> String {
         let name = &self.name;
-        let back = format!("kubectl uncordon {name} puts it back into service");
+        let back = format!("kubectl uncordon {name}{cluster_flags} puts it back into service");
         match (self.drained, self.cordoned) {
             _ if self.state == State::Deleted => {
                 format!("node/{name} is gone: it was deleted while it was drained\n")
