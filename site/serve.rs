@@ -17,12 +17,24 @@ pub fn serve(site: &Path, port: u16) -> io::Result<()> {
     Ok(())
 }
 
+/// Whether a request names this machine, and comes from no page of another site.
+fn is_from_the_site(host: &str, origin: Option<&str>) -> bool {
+    let name = host.rsplit_once(':').map_or(host, |(name, _port)| name);
+    matches!(name, "127.0.0.1" | "localhost" | "[::1]")
+        && origin.is_none_or(|origin| origin == format!("http://{host}"))
+}
+
 fn answer(mut stream: TcpStream, site: &Path) -> io::Result<()> {
     let mut lines = BufReader::new(stream.try_clone()?).lines();
     let request = lines.next().transpose()?.unwrap_or_default();
+    let (mut host, mut origin) = (String::new(), None);
     for line in lines {
-        if line?.is_empty() {
-            break;
+        let line = line?.to_ascii_lowercase();
+        match line.split_once(':') {
+            Some(("host", value)) => value.trim().clone_into(&mut host),
+            Some(("origin", value)) => origin = Some(value.trim().to_owned()),
+            Some(_) => {}
+            None => break,
         }
     }
     let path = request.split(' ').nth(1).unwrap_or_default().split('?').next().unwrap_or_default();
@@ -32,6 +44,9 @@ fn answer(mut stream: TcpStream, site: &Path) -> io::Result<()> {
     }
     let is_inside = file.components().all(|part| part != Component::ParentDir);
     let (status, content) = match fs::read(&file) {
+        _ if !is_from_the_site(&host, origin.as_deref()) => {
+            ("403 Forbidden", b"only for this machine".to_vec())
+        }
         Ok(content) if is_inside => ("200 OK", content),
         _ => ("404 Not Found", b"not found".to_vec()),
     };

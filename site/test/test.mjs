@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { get } from 'node:http';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -297,6 +298,15 @@ test('kubectl drainplan lab shows a cluster, and only to those who know the addr
   } finally {
     lab.kill();
   }
+});
+
+test('the server of the site refuses other sites', async () => {
+  const status = (headers) => new Promise((resolve, reject) => {
+    get(address, { headers }, (response) => resolve(response.resume().statusCode)).on('error', reject);
+  });
+  assert.equal(await status({ origin: new URL(address).origin }), 200);
+  assert.equal(await status({ host: 'other.example' }), 403);
+  assert.equal(await status({ origin: 'http://other.example' }), 403);
 });
 
 test('a failure of the planner is said in words', async () => {
