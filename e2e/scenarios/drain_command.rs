@@ -37,23 +37,23 @@ pub fn cases() -> Vec<Case> {
 const ALL: [&str; 3] = ["--ignore-daemonsets", "--force", "--delete-emptydir-data"];
 
 /// Starts `kubectl drainplan` for a user.
-fn start(kubeconfig: &Path, user: &str, arguments: &[&str]) -> Result<Child> {
+pub(super) fn start(kubeconfig: &Path, user: &str, arguments: &[&str]) -> Result<Child> {
     let mut command = Command::new(program("kubectl-drainplan")?);
     command.args(arguments).env("KUBECONFIG", kubeconfig).env("USER", user);
     command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
     command.spawn().context("cannot start kubectl-drainplan")
 }
 
-async fn ended(child: Child) -> Result<Output> {
+pub(super) async fn ended(child: Child) -> Result<Output> {
     Ok(tokio::task::spawn_blocking(move || child.wait_with_output()).await??)
 }
 
 /// Runs `kubectl drainplan` as the administrator.
-async fn run(env: &CaseEnv, arguments: &[&str]) -> Result<Output> {
+pub(super) async fn run(env: &CaseEnv, arguments: &[&str]) -> Result<Output> {
     ended(start(env.installation.testbed.kubeconfig(), "alice", arguments)?).await
 }
 
-fn text(output: &Output) -> String {
+pub(super) fn text(output: &Output) -> String {
     String::from_utf8_lossy(&[output.stdout.clone(), output.stderr.clone()].concat()).into_owned()
 }
 
@@ -67,7 +67,7 @@ fn evictions(env: &CaseEnv) -> Result<Vec<Request>> {
     Ok(evictions)
 }
 
-async fn node(env: &CaseEnv, name: &str) -> Result<Node> {
+pub(super) async fn node(env: &CaseEnv, name: &str) -> Result<Node> {
     Ok(Api::<Node>::all(env.client()).get(name).await?)
 }
 

@@ -2,6 +2,7 @@
 
 mod answers;
 mod bounded;
+mod command_limits;
 mod dead_nodes;
 mod deletions;
 mod drain_command;
@@ -62,6 +63,7 @@ pub fn all() -> Vec<Case> {
         dead_nodes::cases(),
         deletions::cases(),
         drain_command::cases(),
+        command_limits::cases(),
         endings::cases(),
         restart::cases(),
         reasons::cases(),
