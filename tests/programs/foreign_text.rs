@@ -215,6 +215,18 @@ fn doctor_quotes_names_in_its_commands_and_questions() {
 }
 
 #[test]
+fn remedies_quote_the_names_of_owners() {
+    let home = Home::new("remedies");
+    let mut objects = odd_cluster(&home);
+    for object in objects.iter_mut().filter(|object| object["metadata"]["uid"] == "web") {
+        object["metadata"]["ownerReferences"] = json!([{"apiVersion": "example.com/v1", "kind": "Db", "name": "$(id)", "uid": "db", "controller": true}]);
+    }
+    home.write("cluster", &list(&objects));
+    let ended = home.plugin(&["explain", "pod", "t/web", "-o", "json", "--from", "cluster"]);
+    assert!(ended.stdout.contains("kubectl describe 'db.example.com/$(id)' -n t"), "{ended:#?}");
+}
+
+#[test]
 fn the_lab_refuses_other_sites() {
     let home = Home::new("lab");
     odd_cluster(&home);
