@@ -107,7 +107,7 @@ impl Lab {
                     *self.loaded() = Arc::new(Loaded { cluster, plans, warnings: Vec::new() });
                 }
                 Err(error) => {
-                    warn(&format!("the lab still shows the cluster as it was: {}", sentence(&error)))
+                    warn(&format!("the lab still shows the cluster as it was: {}", sentence(&error)));
                 }
             }
         });
