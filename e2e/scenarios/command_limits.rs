@@ -17,7 +17,7 @@ use tokio::time::{Instant, sleep};
 
 use super::drain_command::{ended, node, run, start, text};
 use super::{TIMEOUT, shared, slow};
-use crate::harness::{CaseEnv, Custom, Template, command, cordoned, program};
+use crate::harness::{CaseEnv, Custom, Request, Template, command, cordoned, program};
 use crate::runner::Case;
 
 pub fn cases() -> Vec<Case> {
@@ -209,12 +209,16 @@ async fn odd_names_reach_no_other_object(env: CaseEnv) -> Result<()> {
     let output = run(&env, &["budgets", "--namespace", &env.name]).await?;
     let asked = env.audit().requests(|request| {
         request.agent.starts_with("kubectl-drainplan/")
+            && request.namespace == env.name
             && request.resource == "widgets"
-            && request.name != "other?x"
     })?;
-    ensure!(asked.is_empty(), "it has asked for other objects: {asked:#?}");
-    let said = text(&output).split_whitespace().collect::<Vec<_>>().join(" ");
-    ensure!(said.contains("invalid resource name \"../widgets/other\": [may not contain '/']"), "{said}");
+    // Only one of these names can be escaped. Other cases may ask for it too.
+    let is_escaped = |request: &Request| request.name == "other?x" && request.subresource == "scale";
+    ensure!(
+        !asked.is_empty() && asked.iter().all(is_escaped),
+        "it has asked for {asked:#?}: {}",
+        text(&output)
+    );
 
     // The server accepts such a name for a budget. Its neighbour must stay as it is.
     let namespace = env.another_namespace("budgets").await?;
