@@ -120,9 +120,35 @@ spec:
                 maxItems: 100
                 type: array
               handOff:
-                description: "Refused: handOff is now afterDrain, and handOff.until is now afterDrain.waitFor: Nothing, Release, Reboot, Upgrade or Deletion."
+                description: "Deprecated: use afterDrain."
+                properties:
+                  awaitVolumesDetached:
+                    description: "Deprecated: use afterDrain.awaitVolumesDetached."
+                    type: boolean
+                  then:
+                    description: "Deprecated: use afterDrain.then."
+                    enum:
+                    - KeepCordoned
+                    - Uncordon
+                    type: string
+                  until:
+                    description: |-
+                      Deprecated: use afterDrain.waitFor.
+
+                      Possible enum values:
+                       - `Drained`: Deprecated name of Nothing.
+                       - `Released`: Deprecated name of Release.
+                       - `Rebooted`: Deprecated name of Reboot.
+                       - `Upgraded`: Deprecated name of Upgrade.
+                       - `Deleted`: Deprecated name of Deletion.
+                    enum:
+                    - Drained
+                    - Released
+                    - Rebooted
+                    - Upgraded
+                    - Deleted
+                    type: string
                 type: object
-                x-kubernetes-preserve-unknown-fields: true
               maxFailedNodes:
                 description: |-
                   How many nodes may fail: a number, or a percentage of the selected nodes, rounded down. One more failed node ends
@@ -246,10 +272,14 @@ spec:
                    - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
                    - `KeepCordoned`: Leave the node cordoned.
                    - `DeletePods`: The last resort: delete the pods that are still there, whatever their PodDisruptionBudgets say, and uncordon the node if that does not help either. Only in namespaces with the label drainplan.dev/allow-delete=true, and never pods that the plan does not evict. Needs manifests/components/delete-pods.
+                   - `Return`: Deprecated name of Uncordon.
+                   - `Keep`: Deprecated name of KeepCordoned.
                 enum:
                 - Uncordon
                 - KeepCordoned
                 - DeletePods
+                - Return
+                - Keep
                 type: string
               onWindowEnd:
                 description: |-
@@ -258,9 +288,11 @@ spec:
                   Possible enum values:
                    - `Uncordon`: Uncordon them, and start them again in the next window.
                    - `Finish`: Go on until they are done, and start no other node.
+                   - `Return`: Deprecated name of Uncordon.
                 enum:
                 - Uncordon
                 - Finish
+                - Return
                 type: string
               pace:
                 description: >-
@@ -586,8 +618,16 @@ spec:
                 description: How long nodes, operators, maintenance and the whole plan may take.
                 properties:
                   handOff:
-                    description: "Refused: timeouts.handOff is now timeouts.maintenance."
+                    description: "Deprecated: use timeouts.maintenance."
+                    maxLength: 20
                     type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   maintenance:
                     description: |-
                       Time from when a node is empty until its maintenance must have ended, as afterDrain.waitFor defines it. Default:
@@ -651,8 +691,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                 type: object
                 x-kubernetes-validations:
-                - message: timeouts.handOff is now timeouts.maintenance
-                  rule: "!has(self.handOff)"
+                - message: "timeouts.handOff is the deprecated name of timeouts.maintenance: set only timeouts.maintenance"
+                  rule: "!(has(self.maintenance) && has(self.handOff))"
               windows:
                 description: "When nodes may be started and pods evicted. Default: at any time."
                 items:
@@ -689,10 +729,141 @@ spec:
                       x-kubernetes-validations:
                       - message: must be an IANA time zone, such as Europe/Berlin or UTC
                         rule: >-
-                          self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+){0,2}$') && self !=
-                          'Local'
-                      - message: must be an IANA time zone, such as Europe/Berlin or UTC
-                        rule: timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0
+                          self.lowerAscii() in ['africa/abidjan', 'africa/accra', 'africa/addis_ababa',
+                          'africa/algiers', 'africa/asmara', 'africa/asmera', 'africa/bamako',
+                          'africa/bangui', 'africa/banjul', 'africa/bissau', 'africa/blantyre', 'africa/brazzaville',
+                          'africa/bujumbura', 'africa/cairo', 'africa/casablanca', 'africa/ceuta',
+                          'africa/conakry', 'africa/dakar', 'africa/dar_es_salaam', 'africa/djibouti',
+                          'africa/douala', 'africa/el_aaiun', 'africa/freetown', 'africa/gaborone', 'africa/harare',
+                          'africa/johannesburg', 'africa/juba', 'africa/kampala', 'africa/khartoum',
+                          'africa/kigali', 'africa/kinshasa', 'africa/lagos', 'africa/libreville', 'africa/lome',
+                          'africa/luanda', 'africa/lubumbashi', 'africa/lusaka', 'africa/malabo',
+                          'africa/maputo', 'africa/maseru', 'africa/mbabane', 'africa/mogadishu', 'africa/monrovia',
+                          'africa/nairobi', 'africa/ndjamena', 'africa/niamey', 'africa/nouakchott',
+                          'africa/ouagadougou', 'africa/porto-novo', 'africa/sao_tome', 'africa/timbuktu',
+                          'africa/tripoli', 'africa/tunis', 'africa/windhoek', 'america/adak', 'america/anchorage',
+                          'america/anguilla', 'america/antigua', 'america/araguaina',
+                          'america/argentina/buenos_aires', 'america/argentina/catamarca', 'america/argentina/comodrivadavia',
+                          'america/argentina/cordoba', 'america/argentina/jujuy',
+                          'america/argentina/la_rioja', 'america/argentina/mendoza', 'america/argentina/rio_gallegos',
+                          'america/argentina/salta', 'america/argentina/san_juan', 'america/argentina/san_luis',
+                          'america/argentina/tucuman', 'america/argentina/ushuaia', 'america/aruba',
+                          'america/asuncion', 'america/atikokan', 'america/atka', 'america/bahia',
+                          'america/bahia_banderas', 'america/barbados', 'america/belem', 'america/belize',
+                          'america/blanc-sablon', 'america/boa_vista', 'america/bogota', 'america/boise',
+                          'america/buenos_aires', 'america/cambridge_bay', 'america/campo_grande', 'america/cancun',
+                          'america/caracas', 'america/catamarca', 'america/cayenne', 'america/cayman',
+                          'america/chicago', 'america/chihuahua', 'america/ciudad_juarez', 'america/coral_harbour',
+                          'america/cordoba', 'america/costa_rica', 'america/coyhaique', 'america/creston',
+                          'america/cuiaba', 'america/curacao', 'america/danmarkshavn', 'america/dawson',
+                          'america/dawson_creek', 'america/denver', 'america/detroit', 'america/dominica',
+                          'america/edmonton', 'america/eirunepe', 'america/el_salvador', 'america/ensenada',
+                          'america/fort_nelson', 'america/fort_wayne', 'america/fortaleza', 'america/glace_bay',
+                          'america/godthab', 'america/goose_bay', 'america/grand_turk', 'america/grenada',
+                          'america/guadeloupe', 'america/guatemala', 'america/guayaquil', 'america/guyana',
+                          'america/halifax', 'america/havana', 'america/hermosillo',
+                          'america/indiana/indianapolis', 'america/indiana/knox', 'america/indiana/marengo',
+                          'america/indiana/petersburg', 'america/indiana/tell_city', 'america/indiana/vevay',
+                          'america/indiana/vincennes', 'america/indiana/winamac', 'america/indianapolis', 'america/inuvik',
+                          'america/iqaluit', 'america/jamaica', 'america/jujuy', 'america/juneau',
+                          'america/kentucky/louisville', 'america/kentucky/monticello', 'america/knox_in',
+                          'america/kralendijk', 'america/la_paz', 'america/lima', 'america/los_angeles',
+                          'america/louisville', 'america/lower_princes', 'america/maceio', 'america/managua',
+                          'america/manaus', 'america/marigot', 'america/martinique', 'america/matamoros',
+                          'america/mazatlan', 'america/mendoza', 'america/menominee', 'america/merida',
+                          'america/metlakatla', 'america/mexico_city', 'america/miquelon', 'america/moncton',
+                          'america/monterrey', 'america/montevideo', 'america/montreal', 'america/montserrat',
+                          'america/nassau', 'america/new_york', 'america/nipigon', 'america/nome',
+                          'america/noronha', 'america/north_dakota/beulah', 'america/north_dakota/center',
+                          'america/north_dakota/new_salem', 'america/nuuk', 'america/ojinaga', 'america/panama',
+                          'america/pangnirtung', 'america/paramaribo', 'america/phoenix',
+                          'america/port-au-prince', 'america/port_of_spain', 'america/porto_acre', 'america/porto_velho',
+                          'america/puerto_rico', 'america/punta_arenas', 'america/rainy_river',
+                          'america/rankin_inlet', 'america/recife', 'america/regina', 'america/resolute',
+                          'america/rio_branco', 'america/rosario', 'america/santa_isabel', 'america/santarem',
+                          'america/santiago', 'america/santo_domingo', 'america/sao_paulo', 'america/scoresbysund',
+                          'america/shiprock', 'america/sitka', 'america/st_barthelemy', 'america/st_johns',
+                          'america/st_kitts', 'america/st_lucia', 'america/st_thomas', 'america/st_vincent',
+                          'america/swift_current', 'america/tegucigalpa', 'america/thule',
+                          'america/thunder_bay', 'america/tijuana', 'america/toronto', 'america/tortola', 'america/vancouver',
+                          'america/virgin', 'america/whitehorse', 'america/winnipeg', 'america/yakutat',
+                          'america/yellowknife', 'antarctica/casey', 'antarctica/davis',
+                          'antarctica/dumontdurville', 'antarctica/macquarie', 'antarctica/mawson', 'antarctica/mcmurdo',
+                          'antarctica/palmer', 'antarctica/rothera', 'antarctica/south_pole',
+                          'antarctica/syowa', 'antarctica/troll', 'antarctica/vostok', 'arctic/longyearbyen', 'asia/aden',
+                          'asia/almaty', 'asia/amman', 'asia/anadyr', 'asia/aqtau', 'asia/aqtobe',
+                          'asia/ashgabat', 'asia/ashkhabad', 'asia/atyrau', 'asia/baghdad', 'asia/bahrain',
+                          'asia/baku', 'asia/bangkok', 'asia/barnaul', 'asia/beirut', 'asia/bishkek', 'asia/brunei',
+                          'asia/calcutta', 'asia/chita', 'asia/choibalsan', 'asia/chongqing',
+                          'asia/chungking', 'asia/colombo', 'asia/dacca', 'asia/damascus', 'asia/dhaka', 'asia/dili',
+                          'asia/dubai', 'asia/dushanbe', 'asia/famagusta', 'asia/gaza', 'asia/harbin',
+                          'asia/hebron', 'asia/ho_chi_minh', 'asia/hong_kong', 'asia/hovd', 'asia/irkutsk',
+                          'asia/istanbul', 'asia/jakarta', 'asia/jayapura', 'asia/jerusalem', 'asia/kabul',
+                          'asia/kamchatka', 'asia/karachi', 'asia/kashgar', 'asia/kathmandu', 'asia/katmandu',
+                          'asia/khandyga', 'asia/kolkata', 'asia/krasnoyarsk', 'asia/kuala_lumpur',
+                          'asia/kuching', 'asia/kuwait', 'asia/macao', 'asia/macau', 'asia/magadan',
+                          'asia/makassar', 'asia/manila', 'asia/muscat', 'asia/nicosia', 'asia/novokuznetsk',
+                          'asia/novosibirsk', 'asia/omsk', 'asia/oral', 'asia/phnom_penh', 'asia/pontianak',
+                          'asia/pyongyang', 'asia/qatar', 'asia/qostanay', 'asia/qyzylorda', 'asia/rangoon',
+                          'asia/riyadh', 'asia/saigon', 'asia/sakhalin', 'asia/samarkand', 'asia/seoul',
+                          'asia/shanghai', 'asia/singapore', 'asia/srednekolymsk', 'asia/taipei', 'asia/tashkent',
+                          'asia/tbilisi', 'asia/tehran', 'asia/tel_aviv', 'asia/thimbu', 'asia/thimphu',
+                          'asia/tokyo', 'asia/tomsk', 'asia/ujung_pandang', 'asia/ulaanbaatar',
+                          'asia/ulan_bator', 'asia/urumqi', 'asia/ust-nera', 'asia/vientiane', 'asia/vladivostok',
+                          'asia/yakutsk', 'asia/yangon', 'asia/yekaterinburg', 'asia/yerevan',
+                          'atlantic/azores', 'atlantic/bermuda', 'atlantic/canary', 'atlantic/cape_verde',
+                          'atlantic/faeroe', 'atlantic/faroe', 'atlantic/jan_mayen', 'atlantic/madeira',
+                          'atlantic/reykjavik', 'atlantic/south_georgia', 'atlantic/st_helena', 'atlantic/stanley',
+                          'australia/act', 'australia/adelaide', 'australia/brisbane', 'australia/broken_hill',
+                          'australia/canberra', 'australia/currie', 'australia/darwin', 'australia/eucla',
+                          'australia/hobart', 'australia/lhi', 'australia/lindeman', 'australia/lord_howe',
+                          'australia/melbourne', 'australia/north', 'australia/nsw', 'australia/perth',
+                          'australia/queensland', 'australia/south', 'australia/sydney', 'australia/tasmania',
+                          'australia/victoria', 'australia/west', 'australia/yancowinna', 'brazil/acre',
+                          'brazil/denoronha', 'brazil/east', 'brazil/west', 'canada/atlantic',
+                          'canada/central', 'canada/eastern', 'canada/mountain', 'canada/newfoundland', 'canada/pacific',
+                          'canada/saskatchewan', 'canada/yukon', 'cet', 'chile/continental',
+                          'chile/easterisland', 'cst6cdt', 'cuba', 'eet', 'egypt', 'eire', 'est', 'est5edt', 'etc/gmt',
+                          'etc/gmt+0', 'etc/gmt+1', 'etc/gmt+10', 'etc/gmt+11', 'etc/gmt+12', 'etc/gmt+2',
+                          'etc/gmt+3', 'etc/gmt+4', 'etc/gmt+5', 'etc/gmt+6', 'etc/gmt+7', 'etc/gmt+8',
+                          'etc/gmt+9', 'etc/gmt-0', 'etc/gmt-1', 'etc/gmt-10', 'etc/gmt-11', 'etc/gmt-12',
+                          'etc/gmt-13', 'etc/gmt-14', 'etc/gmt-2', 'etc/gmt-3', 'etc/gmt-4', 'etc/gmt-5',
+                          'etc/gmt-6', 'etc/gmt-7', 'etc/gmt-8', 'etc/gmt-9', 'etc/gmt0', 'etc/greenwich',
+                          'etc/uct', 'etc/universal', 'etc/utc', 'etc/zulu', 'europe/amsterdam',
+                          'europe/andorra', 'europe/astrakhan', 'europe/athens', 'europe/belfast', 'europe/belgrade',
+                          'europe/berlin', 'europe/bratislava', 'europe/brussels', 'europe/bucharest',
+                          'europe/budapest', 'europe/busingen', 'europe/chisinau', 'europe/copenhagen',
+                          'europe/dublin', 'europe/gibraltar', 'europe/guernsey', 'europe/helsinki',
+                          'europe/isle_of_man', 'europe/istanbul', 'europe/jersey', 'europe/kaliningrad', 'europe/kiev',
+                          'europe/kirov', 'europe/kyiv', 'europe/lisbon', 'europe/ljubljana', 'europe/london',
+                          'europe/luxembourg', 'europe/madrid', 'europe/malta', 'europe/mariehamn',
+                          'europe/minsk', 'europe/monaco', 'europe/moscow', 'europe/nicosia', 'europe/oslo',
+                          'europe/paris', 'europe/podgorica', 'europe/prague', 'europe/riga', 'europe/rome',
+                          'europe/samara', 'europe/san_marino', 'europe/sarajevo', 'europe/saratov',
+                          'europe/simferopol', 'europe/skopje', 'europe/sofia', 'europe/stockholm',
+                          'europe/tallinn', 'europe/tirane', 'europe/tiraspol', 'europe/ulyanovsk', 'europe/uzhgorod',
+                          'europe/vaduz', 'europe/vatican', 'europe/vienna', 'europe/vilnius',
+                          'europe/volgograd', 'europe/warsaw', 'europe/zagreb', 'europe/zaporozhye', 'europe/zurich',
+                          'factory', 'gb', 'gb-eire', 'gmt', 'gmt+0', 'gmt-0', 'gmt0', 'greenwich', 'hongkong',
+                          'hst', 'iceland', 'indian/antananarivo', 'indian/chagos', 'indian/christmas',
+                          'indian/cocos', 'indian/comoro', 'indian/kerguelen', 'indian/mahe',
+                          'indian/maldives', 'indian/mauritius', 'indian/mayotte', 'indian/reunion', 'iran', 'israel',
+                          'jamaica', 'japan', 'kwajalein', 'libya', 'met', 'mexico/bajanorte',
+                          'mexico/bajasur', 'mexico/general', 'mst', 'mst7mdt', 'navajo', 'nz', 'nz-chat', 'pacific/apia',
+                          'pacific/auckland', 'pacific/bougainville', 'pacific/chatham', 'pacific/chuuk',
+                          'pacific/easter', 'pacific/efate', 'pacific/enderbury', 'pacific/fakaofo',
+                          'pacific/fiji', 'pacific/funafuti', 'pacific/galapagos', 'pacific/gambier',
+                          'pacific/guadalcanal', 'pacific/guam', 'pacific/honolulu', 'pacific/johnston',
+                          'pacific/kanton', 'pacific/kiritimati', 'pacific/kosrae', 'pacific/kwajalein',
+                          'pacific/majuro', 'pacific/marquesas', 'pacific/midway', 'pacific/nauru', 'pacific/niue',
+                          'pacific/norfolk', 'pacific/noumea', 'pacific/pago_pago', 'pacific/palau',
+                          'pacific/pitcairn', 'pacific/pohnpei', 'pacific/ponape', 'pacific/port_moresby',
+                          'pacific/rarotonga', 'pacific/saipan', 'pacific/samoa', 'pacific/tahiti', 'pacific/tarawa',
+                          'pacific/tongatapu', 'pacific/truk', 'pacific/wake', 'pacific/wallis',
+                          'pacific/yap', 'poland', 'portugal', 'prc', 'pst8pdt', 'roc', 'rok', 'singapore', 'turkey',
+                          'uct', 'universal', 'us/alaska', 'us/aleutian', 'us/arizona', 'us/central',
+                          'us/east-indiana', 'us/eastern', 'us/hawaii', 'us/indiana-starke', 'us/michigan',
+                          'us/mountain', 'us/pacific', 'us/samoa', 'utc', 'w-su', 'wet', 'zulu']
                   required:
                   - duration
                   - schedule
@@ -703,11 +874,13 @@ spec:
             - nodes
             type: object
             x-kubernetes-validations:
-            - message: "handOff is now afterDrain, and handOff.until is now afterDrain.waitFor: Nothing, Release, Reboot, Upgrade or Deletion"
-              rule: "!has(self.handOff)"
+            - message: "handOff is the deprecated name of afterDrain: set only afterDrain"
+              rule: "!(has(self.afterDrain) && has(self.handOff))"
+            - message: "handOff.then is required: set KeepCordoned or Uncordon"
+              rule: "!has(self.handOff) || has(self.handOff.then) || (has(self.handOff.until) && self.handOff.until != 'Drained')"
             - message: "afterDrain.then is required: set KeepCordoned or Uncordon"
               rule: >-
-                has(self.afterDrain) && (has(self.afterDrain.then) ||
+                has(self.handOff) || has(self.afterDrain) && (has(self.afterDrain.then) ||
                 (has(self.afterDrain.waitFor) && self.afterDrain.waitFor != 'Nothing'))
             - message: "a window is shorter than timeouts.node, so no node would ever be started: set a longer window, a shorter timeouts.node, or onWindowEnd: Finish"
               rule: "!has(self.windows) || (has(self.onWindowEnd) && self.onWindowEnd == 'Finish') || self.windows.all(w, !w.duration.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(w.duration) >= (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.node) : duration('15m')))"
@@ -715,8 +888,10 @@ spec:
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)"
             - message: "repeat: EachWindow drains the same nodes in each run: set afterDrain.then: Uncordon"
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.afterDrain) && has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned')"
+            - message: "repeat: EachWindow drains the same nodes in each run: set handOff.then: Uncordon"
+              rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.handOff) && has(self.handOff.then) && self.handOff.then == 'KeepCordoned')"
             - message: "repeat: EachWindow drains the same nodes in each run: set onNodeTimeout: Uncordon"
-              rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.onNodeTimeout) && self.onNodeTimeout == 'KeepCordoned')"
+              rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.onNodeTimeout) && self.onNodeTimeout in ['KeepCordoned', 'Keep'])"
           status:
             default:
               observedGeneration: -1
@@ -873,6 +1048,7 @@ spec:
                       done: 0
                       draining: 0
                       failed: 0
+                      handedOff: 0
                       maintenance: 0
                       pending: 0
                       skipped: 0
@@ -893,6 +1069,10 @@ spec:
                         type: integer
                       failed:
                         description: Nodes that have failed.
+                        format: int32
+                        type: integer
+                      handedOff:
+                        description: "Deprecated: use maintenance."
                         format: int32
                         type: integer
                       maintenance:
@@ -916,7 +1096,6 @@ spec:
                     - done
                     - draining
                     - failed
-                    - maintenance
                     - pending
                     - skipped
                     - total
@@ -1060,6 +1239,10 @@ spec:
                     description: Nodes that have failed.
                     format: int32
                     type: integer
+                  handedOff:
+                    description: "Deprecated: use maintenance."
+                    format: int32
+                    type: integer
                   maintenance:
                     description: Empty nodes whose maintenance the plan waits for.
                     format: int32
@@ -1081,7 +1264,6 @@ spec:
                 - done
                 - draining
                 - failed
-                - maintenance
                 - pending
                 - skipped
                 - total
@@ -1157,6 +1339,7 @@ spec:
                          - `Done`: The node was drained and, if the plan waits for it, maintained.
                          - `Failed`: The node was not drained, or its maintenance did not end in time. The reason says why.
                          - `Skipped`: The node was deleted before it was done.
+                         - `HandedOff`: Deprecated name of Maintenance.
                       enum:
                       - Pending
                       - Draining
@@ -1164,6 +1347,7 @@ spec:
                       - Done
                       - Failed
                       - Skipped
+                      - HandedOff
                       type: string
                     podsEvicted:
                       description: |-
@@ -1515,7 +1699,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "the plan has ended and its spec cannot change: delete the plan and create a new one"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || self.spec == oldSelf.spec"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
         - message: "the plan has started, so preflightOnly is too late: to pause the plan, set suspend: true"
           rule: "!has(self.spec.preflightOnly) || !self.spec.preflightOnly || (has(oldSelf.spec.preflightOnly) && oldSelf.spec.preflightOnly) || !has(oldSelf.status) || !has(oldSelf.status.startedAt)"
     served: true

@@ -12,6 +12,7 @@ resources:
 - pod-disruption-budget.yaml
 - network-policy.yaml
 - gitops-warning.yaml
+- deprecation-warning.yaml
 - removal-policy.yaml
 - deployment.yaml
 labels:

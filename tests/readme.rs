@@ -71,8 +71,8 @@ fn fields(
     rows: &BTreeMap<String, String>,
     found: &mut BTreeMap<String, String>,
 ) {
-    // Old names are in the schema only to be refused.
-    let is_old = |description: &str| description.starts_with("Refused: ");
+    // docs/upgrade.md lists the old names.
+    let is_old = |description: &str| description.starts_with("Deprecated: ");
     for (name, property) in schema.properties.iter().flatten() {
         let description = property.description.clone().unwrap_or_default();
         let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };

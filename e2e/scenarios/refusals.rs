@@ -143,8 +143,6 @@ fn wrong_plans() -> Vec<Wrong> {
             json!({"afterDrain": {"waitFor": "Monday"}}),
             r#"supported values: "Nothing", "Release", "Reboot", "Upgrade", "Deletion""#,
         ),
-        wrong(json!({"handOff": {"until": "Rebooted"}}), "handOff is now afterDrain"),
-        wrong(json!({"timeouts": {"handOff": "1h"}}), "timeouts.handOff is now timeouts.maintenance"),
         wrong(
             json!({"onNodeTimeout": "Delete"}),
             r#"supported values: "Uncordon", "KeepCordoned", "DeletePods""#,
@@ -172,12 +170,13 @@ fn wrong_plans() -> Vec<Wrong> {
         wrong(json!({"suspend": "yes"}), "must be of type boolean"),
     ]);
     table.extend(wrong_windows());
+    table.extend(wrong_old_spellings());
     for number in [json!(-1), json!(3_000_000_000_i64), json!("101%"), json!("5"), json!("%"), json!("-1%")] {
         table.push(wrong(json!({"maxFailedNodes": number}), NUMBER));
         table.push(wrong(json!({"pace": {"maxConcurrentNodes": number}}), NUMBER));
         table.push(wrong(json!({"pace": {"maxUnhealthyNodes": number}}), NUMBER));
     }
-    for field in ["node", "operator", "termination", "maintenance", "plan"] {
+    for field in ["node", "operator", "termination", "maintenance", "handOff", "plan"] {
         for (text, says) in [
             ("15", DURATION),
             ("1d", DURATION),
@@ -193,6 +192,27 @@ fn wrong_plans() -> Vec<Wrong> {
         }
     }
     table
+}
+
+/// Returns wrong plans with deprecated spellings.
+fn wrong_old_spellings() -> Vec<Wrong> {
+    const THEN: &str = "handOff.then is required: set KeepCordoned or Uncordon";
+    let hand_off = |hand_off: Value| json!({"afterDrain": null, "handOff": hand_off});
+    let mut repeated = each_window(json!({"handOff": {"then": "KeepCordoned"}}));
+    repeated["afterDrain"] = Value::Null;
+    vec![
+        wrong(json!({"handOff": {"then": "KeepCordoned"}}), "set only afterDrain"),
+        wrong(json!({"timeouts": {"handOff": "1h", "maintenance": "1h"}}), "set only timeouts.maintenance"),
+        wrong(hand_off(json!({})), THEN),
+        wrong(hand_off(json!({"until": "Drained"})), THEN),
+        wrong(
+            hand_off(json!({"until": "Reboot"})),
+            r#""Drained", "Released", "Rebooted", "Upgraded", "Deleted""#,
+        ),
+        wrong(hand_off(json!({"then": "Keep"})), r#"supported values: "KeepCordoned", "Uncordon""#),
+        wrong(repeated, "set handOff.then: Uncordon"),
+        wrong(each_window(json!({"onNodeTimeout": "Keep"})), "set onNodeTimeout: Uncordon"),
+    ]
 }
 
 /// Returns plans with impossible names of nodes and labels.
@@ -221,7 +241,7 @@ fn impossible_names() -> Vec<Wrong> {
     table
 }
 
-/// Returns specs with unusual but valid names of nodes and labels.
+/// Returns specs with unusual but valid names of nodes, labels and time zones.
 fn odd_names() -> Vec<Value> {
     let (name, part) = (["a"; 127].join("."), "x".repeat(63));
     assert!(syntax::is_subdomain(&name) && syntax::is_label_key(&format!("{name}/{part}")));
@@ -231,6 +251,8 @@ fn odd_names() -> Vec<Value> {
             "matchLabels": {format!("{name}/{part}"): part, "a_B.c-1": "", "kubernetes.io/os": "v1.2_3-X"},
             "matchExpressions": [{"key": "node.kubernetes.io/X", "operator": "In", "values": ["", "1", part]}],
         }}})),
+        spec(json!({"windows": (["utc", "Europe/berlin", "Etc/GMT+5", "America/Argentina/Salta"]
+            .map(|zone| json!({"schedule": "0 22 * * *", "duration": "1h", "timeZone": zone})))})),
     ]
 }
 

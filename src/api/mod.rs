@@ -4,16 +4,17 @@
 
 mod after_drain;
 mod defaults;
+mod deprecated;
 mod duration;
 mod enum_values;
 mod int_or_percent;
 mod lenient;
 mod name_rules;
+mod node_counts;
 mod node_names;
 mod pace;
 mod pods;
 mod reasons;
-mod renamed;
 mod selector;
 mod shared;
 mod spec;
@@ -25,6 +26,7 @@ mod window;
 pub use after_drain::{AfterDrain, Then, WaitFor};
 pub use duration::{DurationOrZero, PlanDuration};
 pub use int_or_percent::IntOrPercent;
+pub use node_counts::NodeCounts;
 pub use node_names::{NodeNames, except};
 pub use pace::Pace;
 pub use pods::{
@@ -35,8 +37,8 @@ pub use reasons::{Finding, NodeReason, Outlook, Reason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenNone};
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
-    BudgetNumbers, BudgetStatus, DrainPlanStatus, LastRun, MovedOwner, NodeCounts, NodePhase, NodeStatus,
-    PlanPhase, PodCounts, ReturnedPod, SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
+    BudgetNumbers, BudgetStatus, DrainPlanStatus, LastRun, MovedOwner, NodePhase, NodeStatus, PlanPhase,
+    PodCounts, ReturnedPod, SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
 };
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};
 pub use window::{Exclusion, OnWindowEnd, Repeat, Window};

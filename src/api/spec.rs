@@ -1,16 +1,17 @@
-//! The spec of a `DrainPlan`.
+//! The spec of a `DrainPlan`. `deprecated/read.rs` reads it.
 
 use kube::{CustomResource, KubeSchema};
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::deprecated::schema;
 use super::{
     AfterDrain, DrainPlanStatus, Exclusion, IntOrPercent, Nodes, OnWindowEnd, Pace, PlanDuration, PodPolicy,
-    Repeat, Window, enum_values, renamed,
+    Repeat, Window, enum_values,
 };
 
 /// Which nodes to drain, when, how fast, and what happens to them afterwards.
-#[derive(CustomResource, KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(CustomResource, KubeSchema, Debug, Clone, PartialEq, Serialize)]
 #[kube(
     group = "drainplan.dev",
     version = "v1alpha1",
@@ -19,7 +20,8 @@ use super::{
     status = "DrainPlanStatus",
     derive = "PartialEq",
     doc = "Drains nodes for maintenance, and reports for each waiting pod which PodDisruptionBudget it waits on and why.",
-    validation = Rule::new("!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || self.spec == oldSelf.spec")
+    validation = Rule::new(format!("!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ({})",
+        schema::same_spec::<DrainPlanSpec>()))
         .message("the plan has ended and its spec cannot change: delete the plan and create a new one"),
     validation = Rule::new("!has(self.spec.preflightOnly) || !self.spec.preflightOnly || \
         (has(oldSelf.spec.preflightOnly) && oldSelf.spec.preflightOnly) || \
@@ -35,8 +37,12 @@ use super::{
     printcolumn(name = "Message", type_ = "string", json_path = ".status.conditions[?(@.type==\"Ready\")].message", priority = 1)
 )]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = renamed::spec, transform = enum_values::describe)]
-#[x_kube(validation = Rule::new("has(self.afterDrain) && (has(self.afterDrain.then) || \
+#[schemars(transform = enum_values::describe, transform = schema::spec)]
+#[x_kube(validation = Rule::new("!(has(self.afterDrain) && has(self.handOff))").message(schema::BOTH_AFTER_DRAIN))]
+#[x_kube(validation = Rule::new("!has(self.handOff) || has(self.handOff.then) || \
+        (has(self.handOff.until) && self.handOff.until != 'Drained')")
+    .message("handOff.then is required: set KeepCordoned or Uncordon"))]
+#[x_kube(validation = Rule::new("has(self.handOff) || has(self.afterDrain) && (has(self.afterDrain.then) || \
         (has(self.afterDrain.waitFor) && self.afterDrain.waitFor != 'Nothing'))")
     .message("afterDrain.then is required: set KeepCordoned or Uncordon"))]
 // Invalid durations are refused by their own rule.
@@ -51,7 +57,10 @@ use super::{
         !(has(self.afterDrain) && has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned')")
     .message("repeat: EachWindow drains the same nodes in each run: set afterDrain.then: Uncordon"))]
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || \
-        !(has(self.onNodeTimeout) && self.onNodeTimeout == 'KeepCordoned')")
+        !(has(self.handOff) && has(self.handOff.then) && self.handOff.then == 'KeepCordoned')")
+    .message("repeat: EachWindow drains the same nodes in each run: set handOff.then: Uncordon"))]
+#[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || \
+        !(has(self.onNodeTimeout) && self.onNodeTimeout in ['KeepCordoned', 'Keep'])")
     .message("repeat: EachWindow drains the same nodes in each run: set onNodeTimeout: Uncordon"))]
 pub struct DrainPlanSpec {
     /// The nodes to drain: set either selector or names.
@@ -105,9 +114,9 @@ fn is_false(value: &bool) -> bool {
 }
 
 /// How long nodes, operators, maintenance and the whole plan may take.
-#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = renamed::timeouts)]
+#[x_kube(validation = Rule::new("!(has(self.maintenance) && has(self.handOff))").message(schema::BOTH_TIMEOUTS))]
 pub struct Timeouts {
     /// Time from a node's start until the node must be empty. Also how long a plan may idle, with no node in progress and
     /// none that can be started, before its remaining nodes fail. Default: 15m.
@@ -134,8 +143,10 @@ pub struct Timeouts {
 pub enum OnNodeTimeout {
     /// Uncordon the node, unless it was cordoned before the plan started it.
     #[default]
+    #[serde(alias = "Return")]
     Uncordon,
     /// Leave the node cordoned.
+    #[serde(alias = "Keep")]
     KeepCordoned,
     /// The last resort: delete the pods that are still there, whatever their PodDisruptionBudgets say, and uncordon the node if that
     /// does not help either. Only in namespaces with the label drainplan.dev/allow-delete=true, and never pods that the plan does not

@@ -5,9 +5,10 @@ use std::sync::Arc;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 use kube::KubeSchema;
 use schemars::JsonSchema;
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize};
 
-use super::{NodeNames, Outlook, enum_values, lenient, shared};
+use super::deprecated::schema;
+use super::{NodeCounts, NodeNames, NodeReason, Outlook, enum_values, lenient, shared};
 
 /// Types of conditions.
 pub mod condition {
@@ -30,7 +31,7 @@ pub mod condition {
 /// What the controller has done, and what it waits for.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-#[schemars(transform = enum_values::describe)]
+#[schemars(transform = enum_values::describe, transform = schema::status)]
 pub struct DrainPlanStatus {
     /// Generation of the spec that this status describes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
@@ -186,28 +187,6 @@ pub enum PlanPhase {
     Failed,
 }
 
-/// Number of nodes in each phase.
-#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct NodeCounts {
-    /// All nodes of the plan.
-    pub total: i32,
-    /// Nodes that have not been started.
-    pub pending: i32,
-    /// Nodes that are being drained.
-    pub draining: i32,
-    /// Empty nodes whose maintenance the plan waits for.
-    pub maintenance: i32,
-    /// Nodes that are done.
-    pub done: i32,
-    /// Nodes that have failed.
-    pub failed: i32,
-    /// Nodes that were deleted before they were done.
-    pub skipped: i32,
-    /// Pending nodes with the reason Blocked.
-    pub blocked: i32,
-}
-
 /// Number of pods on the plan's nodes.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
@@ -229,6 +208,7 @@ pub enum NodePhase {
     /// The node is cordoned and its pods are being evicted.
     Draining,
     /// The node is empty, and the plan waits for its maintenance.
+    #[serde(alias = "HandedOff")]
     Maintenance,
     /// The node was drained and, if the plan waits for it, maintained.
     Done,
@@ -264,7 +244,7 @@ pub struct NodeStatus {
     /// Phase of the node.
     pub phase: NodePhase,
     /// Why the node is in this phase, as one word. docs/reasons.md lists all reasons.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    #[serde(default, deserialize_with = "node_reason", skip_serializing_if = "Option::is_none")]
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub reason: Option<String>,
     /// Why the node is in this phase, as a sentence.
@@ -343,6 +323,13 @@ impl NodeStatus {
     pub fn waiting(&self) -> impl Iterator<Item = &WaitingPod> {
         self.waiting.iter().map(AsRef::as_ref)
     }
+}
+
+/// Reads the reason of a node, also under its deprecated name.
+fn node_reason<'de, D: Deserializer<'de>>(from: D) -> Result<Option<String>, D::Error> {
+    let reason: Option<String> = lenient::value(from)?;
+    let is_deprecated = reason.as_deref() == Some("HandOffTimedOut");
+    Ok(if is_deprecated { Some(NodeReason::MaintenanceTimedOut.to_string()) } else { reason })
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks for a reference")]

@@ -1,5 +1,8 @@
 //! `spec.windows` and `spec.exclusions`: when a plan may start nodes and evict pods.
 
+use std::collections::BTreeSet;
+
+use jiff::tz::TimeZoneDatabase;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::KubeSchema;
 use schemars::JsonSchema;
@@ -22,12 +25,19 @@ pub struct Window {
     /// IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 64))]
-    #[x_kube(validation = Rule::new("self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+){0,2}$') && self != 'Local'")
-        .message("must be an IANA time zone, such as Europe/Berlin or UTC"))]
-    // The API server knows all time zones: this rule fails with an error for an unknown one.
-    #[x_kube(validation = Rule::new("timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0")
+    #[x_kube(validation = Rule::new(is_time_zone())
         .message("must be an IANA time zone, such as Europe/Berlin or UTC"))]
     pub time_zone: Option<String>,
+}
+
+/// Returns the CEL expression for "the programs know this time zone".
+///
+/// The programs ignore the case of a name, such as `utc`. The API server's own database does not, so the rule lists the names.
+fn is_time_zone() -> String {
+    let zones = TimeZoneDatabase::bundled();
+    let names: BTreeSet<String> =
+        zones.available().map(|name| format!("'{}'", name.as_str().to_ascii_lowercase())).collect();
+    format!("self.lowerAscii() in [{}]", Vec::from_iter(names).join(", "))
 }
 
 /// A period without maintenance, such as a freeze over the holidays.
@@ -60,6 +70,7 @@ pub enum Repeat {
 pub enum OnWindowEnd {
     /// Uncordon them, and start them again in the next window.
     #[default]
+    #[serde(alias = "Return")]
     Uncordon,
     /// Go on until they are done, and start no other node.
     Finish,

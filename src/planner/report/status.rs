@@ -144,13 +144,26 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
 pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     if draft.is_being_deleted() {
         None
-    } else if draft.has_ended() || draft.preflight == Preflight::Reused {
+    } else if draft.has_ended() {
+        after_end(draft)
+    } else if draft.preflight == Preflight::Reused {
         draft.plan.status.clone()
     } else if draft.is_between_runs() {
         Some(between_runs(draft, ctx.now))
     } else {
         Some(of_run(draft, ctx))
     }
+}
+
+/// Returns the status of a plan that has ended. Its generation grows when the spelling of its spec changes, and GitOps tools wait
+/// until the status has that generation.
+fn after_end(draft: &PlanDraft<'_>) -> Option<DrainPlanStatus> {
+    let mut status = draft.plan.status.clone()?;
+    status.observed_generation = draft.plan.metadata.generation;
+    for condition in &mut status.conditions {
+        condition.observed_generation = status.observed_generation;
+    }
+    Some(status)
 }
 
 fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {

@@ -1,0 +1,116 @@
+//! Reading a spec in either spelling.
+
+use serde::de::Error;
+use serde::{Deserialize, Deserializer};
+
+use super::schema::{BOTH_AFTER_DRAIN, BOTH_TIMEOUTS};
+use crate::api::{
+    AfterDrain, DrainPlanSpec, Exclusion, IntOrPercent, Nodes, OnNodeTimeout, OnWindowEnd, Pace,
+    PlanDuration, PodPolicy, Repeat, Then, Timeouts, WaitFor, Window,
+};
+
+/// A spec as it is written. Aliases would also accept mixtures that the API server refuses, such as `afterDrain.until`.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", expecting = "the spec of a DrainPlan")]
+struct WrittenSpec {
+    nodes: Nodes,
+    #[serde(default)]
+    suspend: bool,
+    #[serde(default)]
+    preflight_only: bool,
+    repeat: Option<Repeat>,
+    pace: Option<Pace>,
+    #[serde(default)]
+    windows: Vec<Window>,
+    #[serde(default)]
+    exclusions: Vec<Exclusion>,
+    on_window_end: Option<OnWindowEnd>,
+    timeouts: Option<Timeouts>,
+    on_node_timeout: Option<OnNodeTimeout>,
+    max_failed_nodes: Option<IntOrPercent>,
+    pods: Option<PodPolicy>,
+    after_drain: Option<AfterDrain>,
+    hand_off: Option<HandOff>,
+}
+
+impl<'de> Deserialize<'de> for DrainPlanSpec {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let written = WrittenSpec::deserialize(from)?;
+        Ok(Self {
+            nodes: written.nodes,
+            suspend: written.suspend,
+            preflight_only: written.preflight_only,
+            repeat: written.repeat,
+            pace: written.pace,
+            windows: written.windows,
+            exclusions: written.exclusions,
+            on_window_end: written.on_window_end,
+            timeouts: written.timeouts,
+            on_node_timeout: written.on_node_timeout,
+            max_failed_nodes: written.max_failed_nodes,
+            pods: written.pods,
+            after_drain: either(written.after_drain, written.hand_off.map(Into::into), BOTH_AFTER_DRAIN)?,
+        })
+    }
+}
+
+/// `spec.timeouts` as it is written.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase", expecting = "timeouts, such as {node: 15m}")]
+struct WrittenTimeouts {
+    node: Option<PlanDuration>,
+    operator: Option<PlanDuration>,
+    termination: Option<PlanDuration>,
+    maintenance: Option<PlanDuration>,
+    hand_off: Option<PlanDuration>,
+    plan: Option<PlanDuration>,
+}
+
+impl<'de> Deserialize<'de> for Timeouts {
+    fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
+        let WrittenTimeouts { node, operator, termination, maintenance, hand_off, plan } =
+            WrittenTimeouts::deserialize(from)?;
+        let maintenance = either(maintenance, hand_off, BOTH_TIMEOUTS)?;
+        Ok(Self { node, operator, termination, maintenance, plan })
+    }
+}
+
+/// Returns the value of a field that has two names, or the error `both`.
+fn either<T, E: Error>(new: Option<T>, old: Option<T>, both: &str) -> Result<Option<T>, E> {
+    match (new, old) {
+        (Some(_), Some(_)) => Err(E::custom(both)),
+        (new, old) => Ok(new.or(old)),
+    }
+}
+
+/// The old spelling of [`AfterDrain`].
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+struct HandOff {
+    await_volumes_detached: Option<bool>,
+    until: Option<Until>,
+    then: Option<Then>,
+}
+
+/// The old spelling of [`WaitFor`].
+#[derive(Deserialize)]
+enum Until {
+    Drained,
+    Released,
+    Rebooted,
+    Upgraded,
+    Deleted,
+}
+
+impl From<HandOff> for AfterDrain {
+    fn from(HandOff { await_volumes_detached, until, then }: HandOff) -> Self {
+        let wait_for = until.map(|until| match until {
+            Until::Drained => WaitFor::Nothing,
+            Until::Released => WaitFor::Release,
+            Until::Rebooted => WaitFor::Reboot,
+            Until::Upgraded => WaitFor::Upgrade,
+            Until::Deleted => WaitFor::Deletion,
+        });
+        Self { await_volumes_detached, wait_for, then }
+    }
+}
