@@ -1,0 +1,1487 @@
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata:
+  name: drainplans.drainplan.dev
+spec:
+  group: drainplan.dev
+  names:
+    kind: DrainPlan
+    plural: drainplans
+    shortNames:
+    - dp
+    singular: drainplan
+  scope: Cluster
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: .status.phase
+      name: Phase
+      type: string
+    - description: Nodes that are done, of all nodes of the plan
+      jsonPath: .status.progress
+      name: Nodes
+      type: string
+    - description: Pods that cannot be evicted now
+      jsonPath: .status.podCounts.waiting
+      name: Waiting
+      type: integer
+    - description: PodDisruptionBudgets that these pods wait on
+      jsonPath: .status.blockedOn
+      name: Blocked On
+      type: string
+    - description: When the plan will end if nothing changes
+      jsonPath: .status.expectedEnd
+      name: ETA
+      type: string
+    - jsonPath: .metadata.creationTimestamp
+      name: Age
+      type: date
+    - jsonPath: .status.nextWindow
+      name: Next Window
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[?(@.type=="Ready")].message
+      name: Message
+      priority: 1
+      type: string
+    name: v1alpha1
+    schema:
+      openAPIV3Schema:
+        description: >-
+          Drains nodes for maintenance, and reports for each waiting pod which
+          PodDisruptionBudget it waits on and why.
+        properties:
+          spec:
+            description: Which nodes to drain, when, how fast, and what happens to them afterwards.
+            properties:
+              afterDrain:
+                description: What happens to a node when it is empty.
+                properties:
+                  awaitVolumesDetached:
+                    description: |-
+                      Wait until the node's volumes are detached before it counts as empty. Volumes of pods that stay on the node are
+                      ignored. Default: true.
+                    type: boolean
+                  then:
+                    description: |-
+                      What to do with the node at the end. Required with waitFor: Nothing; otherwise the default is Uncordon.
+
+                      Possible enum values:
+                       - `KeepCordoned`: Leave the node cordoned. The annotation drainplan.dev/kept-cordoned names the plan.
+                       - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
+                    enum:
+                    - KeepCordoned
+                    - Uncordon
+                    type: string
+                  waitFor:
+                    description: |-
+                      The maintenance to wait for on each empty node. During maintenance the node has the label
+                      drainplan.dev/state=drained. Default: Nothing.
+
+                      Possible enum values:
+                       - `Nothing`: No maintenance; a node is done when it is empty.
+                       - `Release`: Wait until somebody annotates the node with drainplan.dev/release=PLAN.
+                       - `Reboot`: Wait until the node has a new boot ID and is Ready.
+                       - `Upgrade`: Wait until the kubelet has a new version and the node is Ready.
+                       - `Deletion`: Wait until the Node object is deleted.
+                    enum:
+                    - Nothing
+                    - Release
+                    - Reboot
+                    - Upgrade
+                    - Deletion
+                    type: string
+                type: object
+              exclusions:
+                description: >-
+                  Periods in which no node is started and no pod is evicted, also when a window
+                  is open.
+                items:
+                  description: A period without maintenance, such as a freeze over the holidays.
+                  properties:
+                    end:
+                      description: When the exclusion ends. This instant is no longer excluded.
+                      format: date-time
+                      type: string
+                    start:
+                      description: When the exclusion begins.
+                      format: date-time
+                      type: string
+                  required:
+                  - end
+                  - start
+                  type: object
+                  x-kubernetes-validations:
+                  - message: the end of an exclusion must be after its start
+                    rule: self.start < self.end
+                  - message: an exclusion must be between the years 1000 and 9999
+                    rule: >-
+                      self.end < timestamp('9999-01-01T00:00:00Z') && self.start >
+                      timestamp('1000-01-01T00:00:00Z')
+                maxItems: 100
+                type: array
+              handOff:
+                description: "Refused: handOff is now afterDrain, and handOff.until is now afterDrain.waitFor: Nothing, Release, Reboot, Upgrade or Deletion."
+                type: object
+                x-kubernetes-preserve-unknown-fields: true
+              maxFailedNodes:
+                description: |-
+                  How many nodes may fail: a number, or a percentage of the selected nodes, rounded down. One more failed node ends
+                  the plan at once. A node whose maintenance fails always ends the plan. Default: 100%.
+                maxLength: 4
+                x-kubernetes-int-or-string: true
+                x-kubernetes-validations:
+                - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
+                  rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
+              nodes:
+                description: "The nodes to drain: set either selector or names."
+                properties:
+                  names:
+                    description: Names of the nodes. They are drained in this order.
+                    items:
+                      maxLength: 253
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: "must be a node name: lower-case letters, digits, dashes and dots, with a letter or digit at both ends, such as node-1.example"
+                        rule: >-
+                          self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*$')
+                    maxItems: 5000
+                    type: array
+                    x-kubernetes-list-type: set
+                  selector:
+                    description: Labels of the nodes. They are drained in the order of their names.
+                    properties:
+                      matchExpressions:
+                        description: Requirements that must all match.
+                        items:
+                          description: One requirement of a label selector.
+                          properties:
+                            key:
+                              description: Key of the label.
+                              maxLength: 317
+                              minLength: 1
+                              type: string
+                              x-kubernetes-validations:
+                              - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                                rule: >-
+                                  self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                            operator:
+                              description: How the label is compared with the values.
+                              enum:
+                              - In
+                              - NotIn
+                              - Exists
+                              - DoesNotExist
+                              type: string
+                            values:
+                              description: Values to compare with; none for Exists and DoesNotExist.
+                              items:
+                                maxLength: 63
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                                  rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                              maxItems: 256
+                              type: array
+                          required:
+                          - key
+                          - operator
+                          type: object
+                          x-kubernetes-validations:
+                          - message: operators In and NotIn need values
+                            rule: >-
+                              self.operator in ['Exists', 'DoesNotExist'] || (has(self.values) &&
+                              size(self.values) > 0)
+                          - message: operators Exists and DoesNotExist take no values
+                            rule: self.operator in ['In', 'NotIn'] || !has(self.values) || size(self.values) == 0
+                        maxItems: 64
+                        type: array
+                      matchLabels:
+                        additionalProperties:
+                          maxLength: 63
+                          type: string
+                          x-kubernetes-validations:
+                          - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                            rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                        description: Labels and values that must all match.
+                        maxProperties: 64
+                        type: object
+                        x-kubernetes-validations:
+                        - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                          rule: >-
+                            self.all(key,
+                            key.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') &&
+                            key.indexOf('/') <= 253)
+                    type: object
+                    x-kubernetes-validations:
+                    - message: "an empty selector selects all nodes: to drain them all, set matchExpressions: [{key: kubernetes.io/hostname, operator: Exists}]"
+                      rule: >-
+                        (has(self.matchLabels) && size(self.matchLabels) > 0) ||
+                        (has(self.matchExpressions) && size(self.matchExpressions) > 0)
+                  whenNone:
+                    description: |-
+                      What to do if the selector matches no node. Default: Stall.
+
+                      Possible enum values:
+                       - `Stall`: Wait until it matches one. The condition Stalled is True meanwhile.
+                       - `Complete`: Complete the plan, or its present run.
+                    enum:
+                    - Stall
+                    - Complete
+                    type: string
+                type: object
+                x-kubernetes-validations:
+                - message: nodes.selector or nodes.names is required
+                  rule: has(self.selector) || (has(self.names) && size(self.names) > 0)
+                - message: "nodes.selector and nodes.names exclude each other: set one of them"
+                  rule: "!(has(self.selector) && has(self.names) && size(self.names) > 0)"
+                - message: "nodes.whenNone needs nodes.selector: a name without a node is taken for a typing mistake"
+                  rule: "!has(self.whenNone) || has(self.selector)"
+              onNodeTimeout:
+                description: |-
+                  What to do with a node that is not empty at its deadline. Its phase is Failed either way. Default: Uncordon;
+                  KeepCordoned with pods.whenBlocked: EvictOthers, which is meant for a machine that is failing.
+
+                  Possible enum values:
+                   - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
+                   - `KeepCordoned`: Leave the node cordoned.
+                   - `DeletePods`: The last resort: delete the pods that are still there, whatever their PodDisruptionBudgets say, and uncordon the node if that does not help either. Only in namespaces with the label drainplan.dev/allow-delete=true, and never pods that the plan does not evict. Needs manifests/components/delete-pods.
+                enum:
+                - Uncordon
+                - KeepCordoned
+                - DeletePods
+                type: string
+              onWindowEnd:
+                description: |-
+                  What to do with nodes that are being drained when a window ends or an exclusion begins. Default: Uncordon.
+
+                  Possible enum values:
+                   - `Uncordon`: Uncordon them, and start them again in the next window.
+                   - `Finish`: Go on until they are done, and start no other node.
+                enum:
+                - Uncordon
+                - Finish
+                type: string
+              pace:
+                description: >-
+                  How many nodes to drain at once, and what to wait for before the next node is
+                  started.
+                properties:
+                  awaitReplacements:
+                    description: |-
+                      Start no node while a Deployment or another owner of pods that the plan evicted has fewer Ready pods than before.
+                      Default: true.
+                    type: boolean
+                  maxConcurrentNodes:
+                    description: |-
+                      How many nodes may be in progress at once: a number, or a percentage of the selected nodes, rounded down and at
+                      least 1. Default: 1.
+                    maxLength: 4
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
+                      rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
+                  maxUnhealthyNodes:
+                    description: |-
+                      Start no node while more nodes of the cluster than this are unhealthy: not Ready, or with memory, disk or PID
+                      pressure. A number, or a percentage of all nodes, rounded up. Default: 10%.
+                    maxLength: 4
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
+                      rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
+                  soak:
+                    description: "Minimum time between the end of a node that is done and the start of the next node. Default: 0s."
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or
+                        0s for none
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                  topologyKey:
+                    description: |-
+                      Key of a node label, such as topology.kubernetes.io/zone. All nodes with one value are finished before nodes with
+                      the next value are started. No default.
+                    maxLength: 317
+                    minLength: 1
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be the key of a node label, such as topology.kubernetes.io/zone
+                      rule: >-
+                        self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')
+                type: object
+                x-kubernetes-validations:
+                - message: "pace.maxConcurrentNodes must be at least 1, or a percentage above 0%; to start no node, set suspend: true"
+                  rule: "!has(self.maxConcurrentNodes) || (type(self.maxConcurrentNodes) == int ? self.maxConcurrentNodes > 0 : !self.maxConcurrentNodes.matches('^0+%$'))"
+              pods:
+                description: Which pods may be evicted, in which order, and how.
+                properties:
+                  emptyDir:
+                    description: |-
+                      Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. Default: Refuse.
+
+                      Possible enum values:
+                       - `Refuse`: Do not evict them.
+                       - `Evict`: Evict them.
+                    enum:
+                    - Refuse
+                    - Evict
+                    type: string
+                  gracePeriodSeconds:
+                    description: Grace period for all evicted pods, instead of their own. No default.
+                    format: int64
+                    minimum: 1.0
+                    type: integer
+                  protected:
+                    description: |-
+                      Whether to honor the annotations that ask not to evict a pod: karpenter.sh/do-not-disrupt and
+                      cluster-autoscaler.kubernetes.io/safe-to-evict=false. Default: Honor.
+
+                      Possible enum values:
+                       - `Honor`: Do not evict pods with such an annotation.
+                       - `Ignore`: Evict them like other pods.
+                    enum:
+                    - Honor
+                    - Ignore
+                    type: string
+                  rules:
+                    description: |-
+                      What to do with which pods. The first rule that matches a pod applies. Without such a rule the pod's label
+                      cluster.x-k8s.io/drain applies, if its value is skip or wait-completed.
+                    items:
+                      description: What to do with the pods that match.
+                      properties:
+                        action:
+                          description: |-
+                            What to do with these pods.
+
+                            Possible enum values:
+                             - `Evict`: Evict them.
+                             - `Skip`: Ignore them. They stay on the node, and the node counts as empty without them.
+                             - `AwaitCompletion`: Wait until they have finished, instead of evicting them.
+                          enum:
+                          - Evict
+                          - Skip
+                          - AwaitCompletion
+                          type: string
+                        namespaceSelector:
+                          description: "Labels of the pods' namespaces. Default: all namespaces."
+                          properties:
+                            matchExpressions:
+                              description: Requirements that must all match.
+                              items:
+                                description: One requirement of a label selector.
+                                properties:
+                                  key:
+                                    description: Key of the label.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                                      rule: >-
+                                        self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                                  operator:
+                                    description: How the label is compared with the values.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Values to compare with; none for Exists and DoesNotExist.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                                        rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                                    maxItems: 16
+                                    type: array
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: operators In and NotIn need values
+                                  rule: >-
+                                    self.operator in ['Exists', 'DoesNotExist'] || (has(self.values) &&
+                                    size(self.values) > 0)
+                                - message: operators Exists and DoesNotExist take no values
+                                  rule: self.operator in ['In', 'NotIn'] || !has(self.values) || size(self.values) == 0
+                              maxItems: 8
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                                  rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                              description: Labels and values that must all match.
+                              maxProperties: 8
+                              type: object
+                              x-kubernetes-validations:
+                              - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                                rule: >-
+                                  self.all(key,
+                                  key.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') &&
+                                  key.indexOf('/') <= 253)
+                          type: object
+                        order:
+                          description: "Pods with a lower order are evicted from a node before pods with a higher order. Default: 0."
+                          format: int32
+                          maximum: 1000.0
+                          minimum: -1000.0
+                          type: integer
+                        podSelector:
+                          description: "Labels of the pods. Default: all pods."
+                          properties:
+                            matchExpressions:
+                              description: Requirements that must all match.
+                              items:
+                                description: One requirement of a label selector.
+                                properties:
+                                  key:
+                                    description: Key of the label.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                                      rule: >-
+                                        self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                                  operator:
+                                    description: How the label is compared with the values.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Values to compare with; none for Exists and DoesNotExist.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                                        rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                                    maxItems: 16
+                                    type: array
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: operators In and NotIn need values
+                                  rule: >-
+                                    self.operator in ['Exists', 'DoesNotExist'] || (has(self.values) &&
+                                    size(self.values) > 0)
+                                - message: operators Exists and DoesNotExist take no values
+                                  rule: self.operator in ['In', 'NotIn'] || !has(self.values) || size(self.values) == 0
+                              maxItems: 8
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                                  rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                              description: Labels and values that must all match.
+                              maxProperties: 8
+                              type: object
+                              x-kubernetes-validations:
+                              - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                                rule: >-
+                                  self.all(key,
+                                  key.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') &&
+                                  key.indexOf('/') <= 253)
+                          type: object
+                      required:
+                      - action
+                      type: object
+                    maxItems: 50
+                    type: array
+                  surge:
+                    description: |-
+                      Whether to move pods of a Deployment without an eviction when their PodDisruptionBudget can never allow one: the
+                      Deployment runs an extra replica until the new pod is Ready. Needs manifests/components/surge. Default: Never.
+
+                      Possible enum values:
+                       - `Never`: Do not change any Deployment.
+                       - `WhenBlocked`: Add one replica for a while when the budget of a pod can never allow its eviction. Deployments that never run more pods than they want, such as those with strategy Recreate, are left alone.
+                    enum:
+                    - Never
+                    - WhenBlocked
+                    type: string
+                  unbudgeted:
+                    description: |-
+                      How to evict pods that no PodDisruptionBudget selects. Default: AllAtOnce.
+
+                      Possible enum values:
+                       - `AllAtOnce`: Evict them all at once.
+                       - `OneAtATime`: Evict one pod of an owner at a time, each when the replacement of the previous one is Ready.
+                    enum:
+                    - AllAtOnce
+                    - OneAtATime
+                    type: string
+                  unbudgetedWait:
+                    description: "With unbudgeted: OneAtATime, how long to wait for a replacement to be Ready before the next eviction. Default: 2m."
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                  unmanaged:
+                    description: |-
+                      Whether to evict pods without a controller. Nothing creates such pods again. Default: Refuse.
+
+                      Possible enum values:
+                       - `Refuse`: Do not evict them.
+                       - `Evict`: Evict them.
+                    enum:
+                    - Refuse
+                    - Evict
+                    type: string
+                  whenBlocked:
+                    description: |-
+                      What to do with a node that has a pod which can never be evicted. Default: SkipNode.
+
+                      Possible enum values:
+                       - `SkipNode`: Do not touch the node.
+                       - `EvictOthers`: Cordon the node and evict its other pods. Meant for a machine that is failing.
+                    enum:
+                    - SkipNode
+                    - EvictOthers
+                    type: string
+                type: object
+              preflightOnly:
+                description: |-
+                  Check all nodes and their pods, write the result to the status, and change nothing else. Set it to false to start
+                  the drain. Default: false.
+                type: boolean
+              repeat:
+                description: |-
+                  How often the plan runs. Default: Once.
+
+                  Possible enum values:
+                   - `Once`: Run once; then the plan has ended.
+                   - `EachWindow`: Start a new run each time a window opens, if the previous run has ended.
+                enum:
+                - Once
+                - EachWindow
+                type: string
+              suspend:
+                description: "While true, no node is started and no pod is evicted. Deadlines of nodes in progress still apply. Default: false."
+                type: boolean
+              timeouts:
+                description: How long nodes, operators, maintenance and the whole plan may take.
+                properties:
+                  handOff:
+                    description: "Refused: timeouts.handOff is now timeouts.maintenance."
+                    type: string
+                  maintenance:
+                    description: |-
+                      Time from when a node is empty until its maintenance must have ended, as afterDrain.waitFor defines it. Default:
+                      1h.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                  node:
+                    description: |-
+                      Time from a node's start until the node must be empty. Also how long a plan may idle, with no node in progress and
+                      none that can be started, before its remaining nodes fail. Default: 15m.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                  operator:
+                    description: |-
+                      How long operators that move their own pods may take to react to a node's cordon. Without a reaction the node is
+                      uncordoned. Default: 5m.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                  plan:
+                    description: Time from the plan's start until the plan must have ended. No default.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                  termination:
+                    description: "With onNodeTimeout: DeletePods, time from the node's deadline until its deleted pods must be gone. Default: 10m."
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                type: object
+                x-kubernetes-validations:
+                - message: timeouts.handOff is now timeouts.maintenance
+                  rule: "!has(self.handOff)"
+              windows:
+                description: "When nodes may be started and pods evicted. Default: at any time."
+                items:
+                  description: A maintenance window that opens on a schedule.
+                  properties:
+                    duration:
+                      description: >-
+                        How long the window stays open, in elapsed time, also when clocks change
+                        meanwhile.
+                      maxLength: 20
+                      type: string
+                      x-kubernetes-validations:
+                      - message: >-
+                          must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                          1h30m
+                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                      - message: must be a duration above zero, such as 15m
+                        rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                    schedule:
+                      description: |-
+                        When the window opens: five cron fields as in a CronJob (minute, hour, day of month, month, day of week), such
+                        as 0 22 * * SAT.
+                      maxLength: 100
+                      type: string
+                      x-kubernetes-validations:
+                      - message: >-
+                          must be five cron fields (minute, hour, day of month, month, day of week), such
+                          as 0 22 * * SAT
+                        rule: self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?-]+\\s*$')
+                    timeZone:
+                      description: "IANA time zone of the schedule, such as Europe/Berlin. Default: UTC."
+                      maxLength: 64
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be an IANA time zone, such as Europe/Berlin or UTC
+                        rule: >-
+                          self.matches('^[A-Za-z][A-Za-z0-9_+-]*(/[A-Za-z0-9_+-]+){0,2}$') && self !=
+                          'Local'
+                      - message: must be an IANA time zone, such as Europe/Berlin or UTC
+                        rule: timestamp('2026-01-01T00:00:00Z').getHours(self) >= 0
+                  required:
+                  - duration
+                  - schedule
+                  type: object
+                maxItems: 20
+                type: array
+            required:
+            - nodes
+            type: object
+            x-kubernetes-validations:
+            - message: "handOff is now afterDrain, and handOff.until is now afterDrain.waitFor: Nothing, Release, Reboot, Upgrade or Deletion"
+              rule: "!has(self.handOff)"
+            - message: "afterDrain.then is required: set KeepCordoned or Uncordon"
+              rule: >-
+                has(self.afterDrain) && (has(self.afterDrain.then) ||
+                (has(self.afterDrain.waitFor) && self.afterDrain.waitFor != 'Nothing'))
+            - message: "a window is shorter than timeouts.node, so no node would ever be started: set a longer window, a shorter timeouts.node, or onWindowEnd: Finish"
+              rule: "!has(self.windows) || (has(self.onWindowEnd) && self.onWindowEnd == 'Finish') || self.windows.all(w, !w.duration.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(w.duration) >= (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.node) : duration('15m')))"
+            - message: "repeat: EachWindow needs windows"
+              rule: "!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)"
+            - message: "repeat: EachWindow drains the same nodes in each run: set afterDrain.then: Uncordon"
+              rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.afterDrain) && has(self.afterDrain.then) && self.afterDrain.then == 'KeepCordoned')"
+            - message: "repeat: EachWindow drains the same nodes in each run: set onNodeTimeout: Uncordon"
+              rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.onNodeTimeout) && self.onNodeTimeout == 'KeepCordoned')"
+          status:
+            default:
+              observedGeneration: -1
+            description: What the controller has done, and what it waits for.
+            properties:
+              blockedOn:
+                description: "PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others."
+                type: string
+              budgets:
+                description: PodDisruptionBudgets that select waiting pods, with recomputed numbers.
+                items:
+                  description: A PodDisruptionBudget that selects waiting pods.
+                  properties:
+                    currentHealthy:
+                      description: Pods that are healthy now.
+                      format: int32
+                      type: integer
+                    desiredHealthy:
+                      description: Pods that must stay healthy.
+                      format: int32
+                      type: integer
+                    disruptionsAllowed:
+                      description: Evictions that the budget allows now.
+                      format: int32
+                      type: integer
+                    expectedPods:
+                      description: Pods that the budget expects.
+                      format: int32
+                      type: integer
+                    name:
+                      description: Name of the budget.
+                      type: string
+                    namespace:
+                      description: Namespace of the budget.
+                      type: string
+                    reported:
+                      description: Numbers in the budget's own status, if they differ.
+                      properties:
+                        currentHealthy:
+                          description: Pods that are healthy now.
+                          format: int32
+                          type: integer
+                        desiredHealthy:
+                          description: Pods that must stay healthy.
+                          format: int32
+                          type: integer
+                        disruptionsAllowed:
+                          description: Evictions that the budget allows now.
+                          format: int32
+                          type: integer
+                        expectedPods:
+                          description: Pods that the budget expects.
+                          format: int32
+                          type: integer
+                      required:
+                      - currentHealthy
+                      - desiredHealthy
+                      - disruptionsAllowed
+                      - expectedPods
+                      type: object
+                    waitingPods:
+                      description: Number of pods of the plan that wait on the budget.
+                      format: int32
+                      type: integer
+                  required:
+                  - currentHealthy
+                  - desiredHealthy
+                  - disruptionsAllowed
+                  - expectedPods
+                  - name
+                  - namespace
+                  - waitingPods
+                  type: object
+                type: array
+              conditions:
+                description: "Conditions: Ready, Reconciling, Stalled, DrainBlocked, WindowOpen, NodesHealthy and PreflightPassed."
+                items:
+                  description: >-
+                    Condition contains details for one aspect of the current state of this API
+                    Resource.
+                  properties:
+                    lastTransitionTime:
+                      description: >-
+                        lastTransitionTime is the last time the condition transitioned from one status
+                        to another. This should be when the underlying condition changed.  If that is not
+                        known, then using the time when the API field changed is acceptable.
+                      format: date-time
+                      type: string
+                    message:
+                      description: >-
+                        message is a human readable message indicating details about the transition.
+                        This may be an empty string.
+                      type: string
+                    observedGeneration:
+                      description: >-
+                        observedGeneration represents the .metadata.generation that the condition was
+                        set based upon. For instance, if .metadata.generation is currently 12, but the
+                        .status.conditions[x].observedGeneration is 9, the condition is out of date with
+                        respect to the current state of the instance.
+                      format: int64
+                      type: integer
+                    reason:
+                      description: >-
+                        reason contains a programmatic identifier indicating the reason for the
+                        condition's last transition. Producers of specific condition types may define expected
+                        values and meanings for this field, and whether the values are considered a
+                        guaranteed API. The value should be a CamelCase string. This field may not be empty.
+                      type: string
+                    status:
+                      description: status of the condition, one of True, False, Unknown.
+                      type: string
+                    type:
+                      description: type of condition in CamelCase or in foo.example.com/CamelCase.
+                      type: string
+                  required:
+                  - lastTransitionTime
+                  - message
+                  - reason
+                  - status
+                  - type
+                  type: object
+                type: array
+                x-kubernetes-list-map-keys:
+                - type
+                x-kubernetes-list-type: map
+              expectedEnd:
+                description: |-
+                  When the plan will end if nothing changes. A simulation on a copy of the cluster says so, about once a minute; absent in clusters
+                  with more than 30,000 pods. `kubectl drainplan forecast` says more.
+                format: date-time
+                type: string
+              finishedAt:
+                description: "When the plan ended. Never set with repeat: EachWindow."
+                format: date-time
+                type: string
+              idleSince:
+                description: Since when no node is in progress and none can be started.
+                format: date-time
+                type: string
+              lastRun:
+                description: "Last run that has ended. Only with repeat: EachWindow."
+                properties:
+                  finishedAt:
+                    description: When the run ended.
+                    format: date-time
+                    type: string
+                  message:
+                    default: ""
+                    description: How the run ended, as a sentence.
+                    type: string
+                  nodeCounts:
+                    default:
+                      blocked: 0
+                      done: 0
+                      draining: 0
+                      failed: 0
+                      maintenance: 0
+                      pending: 0
+                      skipped: 0
+                      total: 0
+                    description: Number of nodes in each phase at the end.
+                    properties:
+                      blocked:
+                        description: Pending nodes with the reason Blocked.
+                        format: int32
+                        type: integer
+                      done:
+                        description: Nodes that are done.
+                        format: int32
+                        type: integer
+                      draining:
+                        description: Nodes that are being drained.
+                        format: int32
+                        type: integer
+                      failed:
+                        description: Nodes that have failed.
+                        format: int32
+                        type: integer
+                      maintenance:
+                        description: Empty nodes whose maintenance the plan waits for.
+                        format: int32
+                        type: integer
+                      pending:
+                        description: Nodes that have not been started.
+                        format: int32
+                        type: integer
+                      skipped:
+                        description: Nodes that were deleted before they were done.
+                        format: int32
+                        type: integer
+                      total:
+                        description: All nodes of the plan.
+                        format: int32
+                        type: integer
+                    required:
+                    - blocked
+                    - done
+                    - draining
+                    - failed
+                    - maintenance
+                    - pending
+                    - skipped
+                    - total
+                    type: object
+                  phase:
+                    description: |-
+                      How the run ended: Completed or Failed.
+
+                      Possible enum values:
+                       - `Invalid`: The spec cannot be followed. The message of the condition Ready says what to correct.
+                       - `NoNodes`: The plan selects no node.
+                       - `Pending`: The plan has not started yet.
+                       - `Checked`: All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
+                       - `Scheduled`: The plan waits for a window, and no node is in progress.
+                       - `Running`: Nodes are being drained or in maintenance.
+                       - `Suspended`: spec.suspend is true.
+                       - `Completed`: All nodes are done.
+                       - `Failed`: The plan has ended, and some nodes were not drained.
+                    enum:
+                    - Invalid
+                    - NoNodes
+                    - Pending
+                    - Checked
+                    - Scheduled
+                    - Running
+                    - Suspended
+                    - Completed
+                    - Failed
+                    type: string
+                  podsEvicted:
+                    default: 0
+                    description: Number of pods that the run has removed from their nodes.
+                    format: int32
+                    type: integer
+                  run:
+                    description: Number of the run, counted from 1.
+                    format: int32
+                    type: integer
+                  startedAt:
+                    description: When the run started.
+                    format: date-time
+                    type: string
+                required:
+                - finishedAt
+                - phase
+                - run
+                type: object
+              missingNodes:
+                description: >-
+                  Names in spec.nodes.names without a node. The plan waits until they are
+                  corrected or such nodes exist.
+                items:
+                  type: string
+                type: array
+              moreDone:
+                description: Names of nodes that are done and not listed in nodes.
+                items:
+                  type: string
+                type: array
+              moreFailed:
+                description: Names of nodes that have failed and are not listed in nodes.
+                items:
+                  type: string
+                type: array
+              moreSkipped:
+                description: Names of nodes that were skipped and are not listed in nodes.
+                items:
+                  type: string
+                type: array
+              moved:
+                description: >-
+                  Owners of the pods that this plan evicts, until as many of their pods are Ready
+                  as before.
+                items:
+                  description: >-
+                    An owner of pods that the plan evicts. The status lists it before any of its
+                    pods is evicted.
+                  properties:
+                    apiVersion:
+                      description: API group and version of the owner.
+                      type: string
+                    budget:
+                      description: PodDisruptionBudget that selects its pods.
+                      type: string
+                    budgetExpected:
+                      description: >-
+                        Number of pods that this budget expected before, if it is computed from the
+                        scale of the owners.
+                      format: int32
+                      type: integer
+                    evicted:
+                      default: 0
+                      description: Number of its pods that the plan has evicted.
+                      format: int32
+                      type: integer
+                    kind:
+                      description: "Kind of the owner: a Deployment rather than its ReplicaSets."
+                      type: string
+                    name:
+                      description: Name of the owner.
+                      type: string
+                    namespace:
+                      description: Namespace of the owner.
+                      type: string
+                    readyBefore:
+                      default: 0
+                      description: Number of its pods that were Ready before the plan evicted any.
+                      format: int32
+                      type: integer
+                    uid:
+                      description: UID of the owner.
+                      type: string
+                  required:
+                  - apiVersion
+                  - kind
+                  - name
+                  - namespace
+                  - uid
+                  type: object
+                type: array
+              nextWindow:
+                description: When the next window opens.
+                format: date-time
+                type: string
+              nodeCounts:
+                description: Number of nodes in each phase.
+                properties:
+                  blocked:
+                    description: Pending nodes with the reason Blocked.
+                    format: int32
+                    type: integer
+                  done:
+                    description: Nodes that are done.
+                    format: int32
+                    type: integer
+                  draining:
+                    description: Nodes that are being drained.
+                    format: int32
+                    type: integer
+                  failed:
+                    description: Nodes that have failed.
+                    format: int32
+                    type: integer
+                  maintenance:
+                    description: Empty nodes whose maintenance the plan waits for.
+                    format: int32
+                    type: integer
+                  pending:
+                    description: Nodes that have not been started.
+                    format: int32
+                    type: integer
+                  skipped:
+                    description: Nodes that were deleted before they were done.
+                    format: int32
+                    type: integer
+                  total:
+                    description: All nodes of the plan.
+                    format: int32
+                    type: integer
+                required:
+                - blocked
+                - done
+                - draining
+                - failed
+                - maintenance
+                - pending
+                - skipped
+                - total
+                type: object
+              nodes:
+                description: |-
+                  All nodes in progress, and up to 100 others: nodes that have ended, and pending nodes that are blocked or claimed by
+                  another plan or tool.
+                items:
+                  description: A node of the plan.
+                  properties:
+                    awaitingOperators:
+                      description: |-
+                        UIDs of pods that an operator has to move and has not reacted to yet, at most 20. The other pods are not evicted
+                        meanwhile.
+                      items:
+                        type: string
+                      type: array
+                    awaitingOperatorsSince:
+                      description: Since when only these operators are awaited. timeouts.operator counts from then.
+                      format: date-time
+                      type: string
+                    bootID:
+                      description: Boot ID of the node when its maintenance began.
+                      type: string
+                    deadline:
+                      description: >-
+                        When the node must be empty or, during maintenance, when the maintenance must
+                        have ended.
+                      format: date-time
+                      type: string
+                    deletingSince:
+                      description: |-
+                        Since when the pods are deleted that were left at the deadline (onNodeTimeout: DeletePods). timeouts.termination counts from
+                        then.
+                      format: date-time
+                      type: string
+                    drainedAt:
+                      description: When the node was empty. Its maintenance begins then.
+                      format: date-time
+                      type: string
+                    finishedAt:
+                      description: When the node was done, failed or skipped.
+                      format: date-time
+                      type: string
+                    kubeletVersion:
+                      description: Version of the kubelet when the maintenance began.
+                      type: string
+                    message:
+                      description: Why the node is in this phase, as a sentence.
+                      type: string
+                    moreWaiting:
+                      description: Number of waiting pods that are not listed in waiting.
+                      format: int32
+                      type: integer
+                    name:
+                      description: Name of the node.
+                      type: string
+                    phase:
+                      description: |-
+                        Phase of the node.
+
+                        Possible enum values:
+                         - `Pending`: The node has not been started.
+                         - `Draining`: The node is cordoned and its pods are being evicted.
+                         - `Maintenance`: The node is empty, and the plan waits for its maintenance.
+                         - `Done`: The node was drained and, if the plan waits for it, maintained.
+                         - `Failed`: The node was not drained, or its maintenance did not end in time. The reason says why.
+                         - `Skipped`: The node was deleted before it was done.
+                      enum:
+                      - Pending
+                      - Draining
+                      - Maintenance
+                      - Done
+                      - Failed
+                      - Skipped
+                      type: string
+                    podsEvicted:
+                      description: |-
+                        Number of pods that the plan has removed from the node so far: evicted, moved with an extra replica, or deleted at the deadline.
+                        Includes those that are still terminating.
+                      format: int32
+                      type: integer
+                    podsLeft:
+                      description: >-
+                        Number of pods that still have to leave the node, including waiting and
+                        terminating pods.
+                      format: int32
+                      type: integer
+                    podsTerminating:
+                      description: Number of these pods that are terminating.
+                      format: int32
+                      type: integer
+                    reason:
+                      description: Why the node is in this phase, as one word. docs/reasons.md lists all reasons.
+                      pattern: ^[A-Z][A-Za-z]{0,63}$
+                      type: string
+                    returned:
+                      description: >-
+                        Pods that were created again on this node although it was cordoned, at most two
+                        of an owner.
+                      items:
+                        description: A pod that was created again on a node that was being drained.
+                        properties:
+                          owner:
+                            description: UID of the pod's controller.
+                            type: string
+                          pod:
+                            description: UID of the pod.
+                            type: string
+                        required:
+                        - owner
+                        - pod
+                        type: object
+                      type: array
+                    startedAt:
+                      description: When the node was started.
+                      format: date-time
+                      type: string
+                    uid:
+                      description: >-
+                        UID of the node. A node that is created again with the same name is another
+                        node.
+                      type: string
+                    waiting:
+                      description: Pods that cannot be evicted now, at most 20.
+                      items:
+                        description: A pod that cannot be evicted now, and why.
+                        properties:
+                          budgets:
+                            description: PodDisruptionBudgets that select the pod, at most 10.
+                            items:
+                              type: string
+                            type: array
+                          message:
+                            description: Why the pod waits, with names and numbers, and what to change.
+                            type: string
+                          namespace:
+                            description: Namespace of the pod.
+                            type: string
+                          outlook:
+                            description: |-
+                              Whether waiting helps.
+
+                              Possible enum values:
+                               - `WillClear`: Yes: the pod can be evicted after some time, and nobody has to do anything.
+                               - `MayClear`: Perhaps: something has to recover first.
+                               - `NeverClears`: No: somebody has to change something.
+                            enum:
+                            - WillClear
+                            - MayClear
+                            - NeverClears
+                            type: string
+                          pod:
+                            description: Name of the pod.
+                            type: string
+                          reason:
+                            description: Why the pod waits, as one word. docs/reasons.md lists all reasons.
+                            pattern: ^[A-Z][A-Za-z]{0,63}$
+                            type: string
+                          since:
+                            description: Since when the pod waits for this reason.
+                            format: date-time
+                            type: string
+                        required:
+                        - message
+                        - namespace
+                        - outlook
+                        - pod
+                        - reason
+                        - since
+                        type: object
+                      type: array
+                  required:
+                  - name
+                  - phase
+                  - podsEvicted
+                  - podsLeft
+                  type: object
+                type: array
+              observedGeneration:
+                description: Generation of the spec that this status describes.
+                format: int64
+                type: integer
+              phase:
+                description: |-
+                  Summary for people. Programs should read the conditions.
+
+                  Possible enum values:
+                   - `Invalid`: The spec cannot be followed. The message of the condition Ready says what to correct.
+                   - `NoNodes`: The plan selects no node.
+                   - `Pending`: The plan has not started yet.
+                   - `Checked`: All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
+                   - `Scheduled`: The plan waits for a window, and no node is in progress.
+                   - `Running`: Nodes are being drained or in maintenance.
+                   - `Suspended`: spec.suspend is true.
+                   - `Completed`: All nodes are done.
+                   - `Failed`: The plan has ended, and some nodes were not drained.
+                enum:
+                - Invalid
+                - NoNodes
+                - Pending
+                - Checked
+                - Scheduled
+                - Running
+                - Suspended
+                - Completed
+                - Failed
+                type: string
+              podCounts:
+                description: Number of evicted, waiting and terminating pods.
+                properties:
+                  evicted:
+                    description: |-
+                      Pods that the plan has removed from their nodes: evicted, moved with an extra replica, or deleted at the deadline. Includes those
+                      that are still terminating.
+                    format: int32
+                    type: integer
+                  terminating:
+                    description: Pods that are terminating.
+                    format: int32
+                    type: integer
+                  waiting:
+                    description: Pods that cannot be evicted now.
+                    format: int32
+                    type: integer
+                required:
+                - evicted
+                - terminating
+                - waiting
+                type: object
+              preflightAt:
+                description: >-
+                  When all nodes were last checked. Only with preflightOnly and more than 50
+                  nodes.
+                format: date-time
+                type: string
+              progress:
+                description: Nodes that are done, of all nodes of the plan, such as 5/12.
+                type: string
+              run:
+                description: "Number of the current run, counted from 1. Only with repeat: EachWindow."
+                format: int32
+                type: integer
+              startedAt:
+                description: "When the plan started: from then on it could start nodes."
+                format: date-time
+                type: string
+              surges:
+                description: |-
+                  Deployments that run an extra replica until one of their pods has moved (pods.surge), or that were left alone after a
+                  failed attempt.
+                items:
+                  description: >-
+                    A Deployment that runs an extra replica until one of its pods has moved. The
+                    status lists it before its scale is changed.
+                  properties:
+                    attempt:
+                      default: 0
+                      description: Number of the attempt, counted from 1.
+                      format: int32
+                      type: integer
+                    failure:
+                      description: >-
+                        Why the pod was not moved. It is tried again after 5 minutes, three times in
+                        all, and when the spec of the plan changes.
+                      type: string
+                    name:
+                      description: Name of the Deployment.
+                      type: string
+                    namespace:
+                      description: Namespace of the Deployment.
+                      type: string
+                    node:
+                      default: ""
+                      description: Name of the node that the pod leaves.
+                      type: string
+                    pod:
+                      description: Name of the pod that moves.
+                      type: string
+                    podUID:
+                      description: UID of the pod that moves.
+                      type: string
+                    replicas:
+                      description: Number of replicas before. The Deployment gets this number back.
+                      format: int32
+                      type: integer
+                    scaled:
+                      description: Whether the Deployment has run an extra replica.
+                      type: boolean
+                    since:
+                      description: >-
+                        Since when the plan wants an extra replica or, after a failed attempt, when it
+                        failed.
+                      format: date-time
+                      type: string
+                    uid:
+                      description: UID of the Deployment.
+                      type: string
+                  required:
+                  - name
+                  - namespace
+                  - pod
+                  - podUID
+                  - replicas
+                  - since
+                  - uid
+                  type: object
+                type: array
+              suspendedAt:
+                description: Since when the plan is suspended.
+                format: date-time
+                type: string
+              unanswered:
+                description: |-
+                  Nodes that were uncordoned because an operator did not move its pod. They are started again when the pod, its
+                  budget or the spec has changed.
+                items:
+                  description: A node that was uncordoned because an operator did not move its pod.
+                  properties:
+                    at:
+                      description: When the node was uncordoned.
+                      format: date-time
+                      type: string
+                    name:
+                      description: Name of the node.
+                      type: string
+                    pods:
+                      default: []
+                      description: |-
+                        UIDs of the pods that no operator has moved. The node is Blocked as long as one of
+                        them and its budget are unchanged.
+                      items:
+                        type: string
+                      type: array
+                    podsEvicted:
+                      default: 0
+                      description: Number of pods that had been evicted from the node by then.
+                      format: int32
+                      type: integer
+                    uid:
+                      description: UID of the node.
+                      type: string
+                  required:
+                  - at
+                  - name
+                  - uid
+                  type: object
+                type: array
+              yielded:
+                description: >-
+                  Nodes that were uncordoned to resolve a deadlock with another node. They are
+                  started again after all others.
+                items:
+                  description: >-
+                    A node that was uncordoned to resolve a deadlock with an older node, and is
+                    Pending again.
+                  properties:
+                    at:
+                      description: When the node was uncordoned.
+                      format: date-time
+                      type: string
+                    message:
+                      description: Why the node was uncordoned, as a sentence.
+                      type: string
+                    name:
+                      description: Name of the node.
+                      type: string
+                    podsEvicted:
+                      description: Number of pods that had been evicted from the node by then.
+                      format: int32
+                      type: integer
+                    to:
+                      description: >-
+                        Name of the older node. This node is not started while the older one is in
+                        progress.
+                      type: string
+                    uid:
+                      description: UID of the node.
+                      type: string
+                  required:
+                  - at
+                  - message
+                  - name
+                  - podsEvicted
+                  - to
+                  - uid
+                  type: object
+                type: array
+            type: object
+        required:
+        - spec
+        title: DrainPlan
+        type: object
+        x-kubernetes-validations:
+        - message: "the plan has ended and its spec cannot change: delete the plan and create a new one"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || self.spec == oldSelf.spec"
+        - message: "the plan has started, so preflightOnly is too late: to pause the plan, set suspend: true"
+          rule: "!has(self.spec.preflightOnly) || !self.spec.preflightOnly || (has(oldSelf.spec.preflightOnly) && oldSelf.spec.preflightOnly) || !has(oldSelf.status) || !has(oldSelf.status.startedAt)"
+    served: true
+    storage: true
+    subresources:
+      status: {}
