@@ -53,6 +53,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
         "Run it",
         &[
             ("docs/operations.md", "Operations"),
+            ("docs/upgrade.md", "Upgrades"),
             ("docs/metrics.md", "Metrics and alerts"),
             ("CHANGELOG.md", "Changes"),
         ],

@@ -25,11 +25,13 @@ mod pods;
 mod reasons;
 mod reboots;
 mod refusals;
+mod released;
 mod removal;
 mod restart;
 mod rights;
 mod rules;
 mod runs;
+mod spellings;
 mod storm;
 mod surge;
 mod together;
@@ -69,6 +71,7 @@ pub fn all() -> Vec<Case> {
         reasons::cases(),
         reboots::cases(),
         refusals::cases(),
+        released::cases(),
         removal::cases(),
         rights::cases(),
         pace::cases(),
@@ -83,6 +86,7 @@ pub fn all() -> Vec<Case> {
         metrics::cases(),
         operators::cases(),
         network::cases(),
+        spellings::cases(),
         storm::cases(),
         surge::cases(),
     ];

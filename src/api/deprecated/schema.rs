@@ -80,7 +80,7 @@ fn pointer(path: &str) -> String {
 }
 
 fn set(object: Option<&mut Value>, name: &str, value: Value) {
-    if let Some(Value::Object(object)) = object {
+    if let Some(object) = object.and_then(Value::as_object_mut) {
         object.insert(name.to_owned(), value);
     }
 }
