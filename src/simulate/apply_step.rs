@@ -85,10 +85,7 @@ pub(super) fn apply_step(world: &mut WorldState, step: ScenarioStep) {
             node.annotations.insert(names::RELEASE.into(), plan.into());
             node.annotated = true;
         }),
-        ScenarioStep::StripLabel(node) => by_hand(world, &node, "label removed by hand", |node| {
-            let others = node.labels.iter().filter(|(key, _)| ***key != *names::STATE);
-            node.labels = Labels::new(others.map(|(key, value)| (key.clone(), value.clone())));
-        }),
+        ScenarioStep::StripLabel(node) => by_hand(world, &node, "label removed by hand", strip_label),
         ScenarioStep::AddNode(setup) => {
             world.count_fault("node added");
             add_node(world, &setup);
@@ -216,6 +213,11 @@ fn by_hand(world: &mut WorldState, node: &str, what: &str, edit: impl FnOnce(&mu
         world.count_fault(what);
         world.store.edit_node(node, edit);
     }
+}
+
+fn strip_label(node: &mut Node) {
+    let others = node.labels.iter().filter(|(key, _)| ***key != *names::STATE);
+    node.labels = Labels::new(others.map(|(key, value)| (key.clone(), value.clone())));
 }
 
 fn attach(world: &mut WorldState, node: &str, volume: &str, lasts: Delay) {

@@ -70,7 +70,7 @@ fn a_plan_is_idle_while_another_one_fails_to_release_its_node() {
     world.run(None);
     assert!(!idles(&world, "p"), "the maintenance has a deadline");
     world.edit_plan("first", |plan| {
-        plan.metadata.deletion_timestamp = plan.metadata.creation_timestamp.clone()
+        plan.metadata.deletion_timestamp = plan.metadata.creation_timestamp.clone();
     });
     world.step();
     assert!(idles(&world, "p"));
