@@ -43,7 +43,7 @@ demo: testbed ## Drains the nodes of a real control plane while you watch. DEMO_
 steps: ## Lists the single steps, with their parameters.
 	@awk -F ':.* # ' '/^[a-z0-9-]+:.* # / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-.PHONY: fmt-check planted-check clippy deny unit crds-check monitoring-check
+.PHONY: fmt-check planted-check clippy deny unit crds-check scripts-check monitoring-check
 planted-check: # Checks that the source compiles with the deliberate errors of fuzz-planted and parity-errors.
 	@$(STAGE) "deliberate errors fit" e2e/planted/run cargo check --locked --quiet --lib --features planted
 
@@ -54,6 +54,9 @@ clippy: # Runs clippy on everything.
 	@$(STAGE) "lints" cargo clippy --locked --all-targets -- -D warnings
 	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
 	@$(STAGE) "lints of tests that need a control plane" cargo clippy --locked --test e2e --test parity --test cases --test fidelity -- -D warnings
+
+scripts-check: # Lints shell and JavaScript files, except those in e2e/lint/exempt. Needs shellcheck and Node.js.
+	@$(STAGE) "lints of scripts" e2e/lint/run
 
 deny: # Checks dependencies for duplicates, licenses and sources.
 	@$(STAGE) "cargo-deny" e2e/cargo-tool --install deny

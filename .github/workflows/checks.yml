@@ -25,4 +25,5 @@ jobs:
           ~/.cache/drainplan
           ~/.cache/go-build
         key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'e2e/cargo-tool') }}
+    - run: make scripts-check
     - run: make test
