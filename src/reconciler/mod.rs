@@ -312,6 +312,8 @@ impl Reconciler {
             self.write_status(&mut decision, now);
         }
         if !is_complete {
+            // Otherwise the plans could take turns in pausing.
+            self.status_writes.skip_all_pauses();
             return self.timer.soon(now.steady);
         }
         if !self.requests.is_empty() || self.in_progress > 0 {

@@ -14,7 +14,7 @@ const MIN_PAUSE: Duration = Duration::from_secs(1);
 /// How much longer the pause is for each waiting pod in the status. Hundreds of them make 200 kB, which is much work for the
 /// API server.
 const PAUSE_PER_POD: Duration = Duration::from_millis(10);
-/// How long a status is not built again that had nothing worth a write.
+/// How long at most a status is not built again that had nothing worth a write.
 const UNCHANGED_PAUSE: Duration = Duration::from_millis(250);
 
 /// The next report and the write in progress of each plan, by uid.
@@ -22,6 +22,9 @@ const UNCHANGED_PAUSE: Duration = Duration::from_millis(250);
 pub struct StatusWrites {
     /// From when on a status is written in which no phase has changed.
     next: HashMap<String, Duration>,
+    /// When the pause of all unchanged statuses ends. With ends of their own, the decision for one plan would always find
+    /// another one in its pause, and ask for the next decision.
+    unchanged_until: Duration,
     in_progress: HashMap<String, PendingStatus>,
     /// The last status that was sent, and the plan in the response, if the API server has stored something else.
     altered: HashMap<String, (DrainPlanStatus, Arc<DrainPlan>)>,
@@ -51,7 +54,10 @@ impl StatusWrites {
     pub fn when(&mut self, uid: &str, plan: &DrainPlan, status: &DrainPlanStatus, now: Duration) -> When {
         match (self.change(uid, plan, status), self.due(uid, now)) {
             (StatusChange::None, None) => {
-                self.next.insert(uid.to_owned(), now + UNCHANGED_PAUSE);
+                if self.unchanged_until <= now {
+                    self.unchanged_until = now + UNCHANGED_PAUSE;
+                }
+                self.next.insert(uid.to_owned(), self.unchanged_until);
                 When::Never
             }
             (StatusChange::None, Some(_)) => When::Never,

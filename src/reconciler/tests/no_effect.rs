@@ -157,3 +157,42 @@ fn another_patch_of_a_node_does_not_wait_after_patches_without_effect() {
     assert_eq!(taints, 7);
     assert!(is_sent(NodeChange::Uncordon, 10_000));
 }
+
+/// Returns a reconciler with two plans that have ended, whose statuses were last built 100 ms apart.
+fn with_two_ended_plans() -> Reconciler {
+    let mut reconciler = leading();
+    for (name, now) in [("p", 1000), ("q", 1100)] {
+        let mut ended = plan(9, false);
+        (ended.metadata.name, ended.metadata.uid) = (Some(name.to_owned()), Some(format!("uid-{name}")));
+        let status = json!({"observedGeneration": ended.metadata.generation, "phase": "Completed", "finishedAt": "2027-01-15T07:00:00Z"});
+        ended.status = serde_json::from_value(status).unwrap();
+        reconciler.observe_plan(PlanChange::Applied(ObservedPlan::Readable(Arc::new(ended))), at(now));
+        assert_eq!(turn(&mut reconciler, at(now)), []);
+    }
+    reconciler
+}
+
+#[test]
+fn two_plans_do_not_wake_each_other_for_ever() {
+    let mut reconciler = with_two_ended_plans();
+    let mut decisions = Vec::new();
+    while reconciler.decide_at() < Duration::from_secs(20) {
+        let now = u64::try_from(reconciler.decide_at().as_millis()).unwrap();
+        turn(&mut reconciler, at(now));
+        decisions.push(now);
+    }
+    assert_eq!(decisions, [1250]);
+}
+
+#[test]
+fn two_plans_do_not_delay_a_handover_by_taking_turns() {
+    let mut reconciler = with_two_ended_plans();
+    reconciler.status_writes.skip_pause("uid-p");
+    let hands_over = (1101..1110).any(|now| {
+        let mut decisions = reconciler.decide(true, at(now)).unwrap();
+        decisions.plans[0].requests.push(Request::HandOverLease { pod: "uid-own".into() });
+        reconciler.follow(decisions, Duration::ZERO, at(now));
+        matches!(reconciler.take_requests().as_slice(), [Request::HandOverLease { .. }])
+    });
+    assert!(hands_over);
+}
