@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase};
+use drainplan::api::{DrainPlanStatus, PlanPhase, names};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::events::v1::Event;
@@ -11,6 +11,7 @@ use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
+use super::drain_command::{run, text};
 use super::surge::{deployments, event, install, with_surge};
 use super::{TIMEOUT, over, report, shared, slow};
 use crate::harness::{CaseEnv, Check, Recorder, Template, is_ready, node_of, terminating};
@@ -23,6 +24,7 @@ pub fn cases() -> Vec<Case> {
         shared!(243, surges_once_when_nobody_owns_the_scale),
         shared!(244, takes_back_a_replica_without_a_field_manager),
         shared!(245, hands_over_only_without_the_pod_that_tolerates_the_cordon),
+        shared!(247, keeps_evicted_pods_off_drained_nodes_or_says_so),
         slow!(246, ends_although_replacements_are_always_young),
     ]
 }
@@ -180,5 +182,36 @@ async fn ends_although_replacements_are_always_young(env: CaseEnv) -> Result<()>
     let message = node.message.as_deref().unwrap_or_default();
     ensure!(node.reason.as_deref() == Some("AwaitingReplacements"), "{node:?}");
     ensure!(message.contains("Deployment app has 0 of 1 pods Ready"), "{message}");
+    Ok(())
+}
+
+/// Nodes that are drained and stay cordoned are the emptiest ones.
+async fn keeps_evicted_pods_off_drained_nodes_or_says_so(env: CaseEnv) -> Result<()> {
+    let [b] = env.nodes(["b"], 110).await?;
+    env.namespace.stateful_set("db", 1, &Template::new().tolerates(CORDON)).await?;
+    env.namespace.all_ready("db", 1).await?;
+    let [a, c] = env.nodes(["a", "c"], 110).await?;
+    for agent in ["logs", "metrics", "proxy"] {
+        env.namespace.daemon_set(agent, &Template::new().only_on(&[&c])).await?;
+        env.namespace.all_ready(agent, 1).await?;
+    }
+
+    let plan = env.plan("plan", over(&[a.clone(), b.clone()], "2m", "KeepCordoned")).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let pod = env.namespace.pods().get("db-0").await?;
+    ensure!(node_of(&pod) == c, "db-0 is on {:?}", node_of(&pod));
+    env.node_becomes(&a, true, &[format!("{}={}", names::KEPT_CORDONED, plan.name)]).await?;
+
+    // The command sets no taints. Those of an administrator leave the pod only node a.
+    env.installation.testbed.kubectl(&["taint", "node", &b, &c, "example.dev/away:NoSchedule"]).await?;
+    let output =
+        run(&env, &["drain", &a, &c, "--ignore-daemonsets", "--concurrency=1", "--timeout=1m"]).await?;
+    let said = text(&output);
+    ensure!(output.status.code() == Some(3), "{}: {said}", output.status);
+    for part in
+        ["db-0 tolerates the cordon and has moved here", &format!("node/{a} is cordoned and still has 1 pod")]
+    {
+        ensure!(said.contains(part), "\"{part}\" is missing: {said}");
+    }
     Ok(())
 }

@@ -82,7 +82,7 @@ pub mod names {
     pub const REBOOT_REQUIRED: &str = "drainplan.dev/reboot-required";
     /// Key of the taint on nodes that will be started next. Its effect is `PreferNoSchedule`.
     pub const PENDING_TAINT: &str = "drainplan.dev/pending";
-    /// Key of a second such taint. Nodes in progress have both while they lose pods that tolerate the cordon, so that the scheduler
+    /// Key of a second such taint. The cordoned nodes of a plan have both while it moves pods that tolerate the cordon, so that the scheduler
     /// prefers even the next nodes to them.
     pub const DRAINING_TAINT: &str = "drainplan.dev/draining";
     /// Reason of the node conditions that a plan sets, such as `DrainInProgress`.

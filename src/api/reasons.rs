@@ -181,7 +181,7 @@ reasons! {
         VolumesAttached,
         /// All pods have left the node, and the replacement of one may still be scheduled to it.
         PodsMayReturn,
-        /// The node is in maintenance, and pods have arrived on it since it was empty.
+        /// Pods have arrived on the cordoned node since it was empty.
         PodsArrived,
         /// The node has reached its deadline, and the pods that are left are being deleted.
         DeletingPods,

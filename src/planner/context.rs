@@ -31,8 +31,8 @@ pub struct Context<'a> {
     pub holders: BTreeMap<Text, Holder>,
     /// The uids of unreadable plans, and of commands. Nobody knows when these release their nodes.
     pub without_deadline: HashSet<String>,
-    /// Claimed nodes that their plan no longer works on. No deadline says when the API server accepts their release.
-    pub being_released: HashSet<Text>,
+    /// Claimed nodes that their plan should have released a minute ago. Nobody knows when the API server accepts that.
+    pub overdue_releases: HashSet<Text>,
     /// Nodes that are cordoned for a plan, will be, or were left cordoned by one.
     pub cordoned: HashSet<Text>,
     /// Which plans have drained a node, by the uid of the node.

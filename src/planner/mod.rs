@@ -84,7 +84,7 @@ pub fn decide(
         claimed: HashMap::default(),
         holders: BTreeMap::new(),
         without_deadline: HashSet::default(),
-        being_released: HashSet::default(),
+        overdue_releases: HashSet::default(),
         cordoned: HashSet::default(),
         drained: HashMap::default(),
         spent: HashMap::default(),

@@ -168,7 +168,7 @@ pub enum NodeChange {
     Release,
     /// Add the taint `drainplan.dev/pending`: pods prefer other nodes.
     AddPendingTaint,
-    /// Add that taint and `drainplan.dev/draining` to a claimed node: pods that tolerate its cordon prefer even the next nodes.
+    /// Add that taint and `drainplan.dev/draining` to a cordoned node: pods that tolerate its cordon prefer even the next nodes.
     AddDrainingTaints,
     /// Remove these taints.
     RemovePendingTaint,

@@ -149,9 +149,13 @@ impl Nodes {
             }
             NodeChange::AddDrainingTaints => {
                 let has_both = after.taints.iter().filter(|taint| is_ours(taint)).count() == 2;
-                hold(LEFT_BEHIND, has_both && Claim::on(after).is_some(), || {
-                    format!("{name} is to be avoided while it is claimed, and is {after:?}")
-                })
+                hold(
+                    LEFT_BEHIND,
+                    has_both
+                        && (Claim::on(after).is_some()
+                            || after.annotations.contains_key(names::KEPT_CORDONED)),
+                    || format!("{name} is to be avoided while a plan has it cordoned, and is {after:?}"),
+                )
             }
             NodeChange::RemovePendingTaint => {
                 hold(LEFT_BEHIND, !marked(after), || format!("{name} is not to be avoided, and is {after:?}"))
@@ -274,7 +278,12 @@ fn may_keep(plan: &DrainPlan, node: &Node) -> bool {
     let keeps = plan.spec.then() == Some(Then::KeepCordoned);
     record(plan, node).is_none_or(|record| match record.phase {
         NodePhase::Done => keeps,
-        NodePhase::Failed if because(record, NodeReason::MaintenanceTimedOut) => keeps,
+        NodePhase::Failed
+            if because(record, NodeReason::MaintenanceTimedOut)
+                || because(record, NodeReason::PodsArrived) =>
+        {
+            keeps
+        }
         NodePhase::Failed => {
             because(record, NodeReason::TimedOut)
                 && plan.spec.on_node_timeout() == OnNodeTimeout::KeepCordoned

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase, PodAction, PodRule};
+use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, PodAction, PodRule};
 use drainplan::cluster::{Pod, Text};
 use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
@@ -157,7 +157,12 @@ fn still_ended(before: &DrainPlanStatus, after: &DrainPlanStatus, name: &str) ->
     let now = phases(after);
     for (node, phase) in phases(before) {
         let ended = matches!(phase, NodePhase::Done | NodePhase::Failed | NodePhase::Skipped);
-        hold(FINAL, !ended || now.get(node) == Some(&phase), || {
+        // The one exception: an evicted pod has moved to a node that was drained.
+        let has_pods = |of: &NodeStatus| {
+            of.name == node && of.reason.as_deref() == Some("PodsArrived") && of.pods_left > 0
+        };
+        let is_refilled = phase == NodePhase::Done && after.nodes.iter().any(has_pods);
+        hold(FINAL, !ended || is_refilled || now.get(node) == Some(&phase), || {
             format!("{name}: {node} was {phase:?} and is {:?}", now.get(node))
         })?;
     }

@@ -4,7 +4,7 @@
 //! plan ended.
 //!
 //! A pod that tolerates the cordon would prefer the node that it was evicted from to those nodes. So while a plan moves such pods, its
-//! nodes in progress have two taints: this one and `drainplan.dev/draining`. The scheduler counts them.
+//! cordoned nodes have two taints: this one and `drainplan.dev/draining`. The scheduler counts them.
 
 use foldhash::HashSet;
 use jiff::SignedDuration;
@@ -20,6 +20,8 @@ use crate::planner::state::node_patch::{self, has_draining_taint, has_pending_ta
 const FIRST_NODES: usize = 5;
 /// How long evictions wait for that after the start of their node.
 const MAX_WAIT: SignedDuration = SignedDuration::from_secs(2);
+/// How much longer they wait at most, if many cordoned nodes need taints.
+const MAX_PATCHING: SignedDuration = SignedDuration::from_secs(30);
 
 /// The changes of taints.
 pub struct Taints {
@@ -79,12 +81,18 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
     Taints { patches, left_over }
 }
 
-/// Returns the nodes that a plan has claimed, if it moves pods that tolerate the cordon.
+/// Returns the nodes that a plan has cordoned, if it moves pods that tolerate the cordon. Those that it keeps cordoned also keep
+/// their taints until it ends, so that each is patched once.
 ///
 /// A plan with one node taints no other. It leaves the choice to the scheduler, unless the taints of another plan would repel the pods.
 fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a Node> {
-    if ctx.settings.is_command || draft.state.in_progress().all(|(_, state)| state.tolerating.is_empty()) {
+    if ctx.settings.is_command {
         return Vec::new();
+    }
+    let is_kept = |node: &&Node| node_patch::is_kept_by(node, draft.name()) && Claim::on(node).is_none();
+    let kept = ctx.cluster.marked_nodes().map(AsRef::as_ref).filter(is_kept);
+    if draft.state.in_progress().all(|(_, state)| state.tolerating.is_empty()) {
+        return kept.filter(|node| has_draining_taint(node)).collect();
     }
     let is_repelled = |placement: &Placement| {
         let mut tainted = ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node));
@@ -98,6 +106,7 @@ fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a Node> 
     let nodes = draft.state.in_progress().filter_map(|(name, _)| ctx.cluster.node(name)).map(AsRef::as_ref);
     nodes
         .filter(|node| Claim::on(node).is_some_and(|claim| claim.uid == draft.uid()) && is_avoided(node))
+        .chain(kept)
         .collect()
 }
 
@@ -121,13 +130,16 @@ fn patched_node(request: &Request) -> Option<&Text> {
 /// Holds back the evictions of a plan until the next nodes have the taint: the pods might land there, and would be moved twice.
 pub fn hold_back_evictions(ctx: &mut Context<'_>, draft: &mut PlanDraft<'_>) {
     let lacks_taint = |name: &Text| ctx.cluster.node(name).is_some_and(|node| !has_pending_taint(node));
+    let avoided = avoided_nodes(ctx, draft);
     if !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint)
-        && avoided_nodes(ctx, draft).into_iter().all(has_both_taints)
+        && avoided.iter().all(|node| has_both_taints(node))
     {
         return;
     }
+    let patching = SignedDuration::from_secs(i64::try_from(avoided.len() / FIRST_NODES).unwrap_or(0));
+    let wait = MAX_WAIT + patching.min(MAX_PATCHING);
     for node in &mut draft.draining {
-        let until = node.since.saturating_add(MAX_WAIT).unwrap_or(node.since);
+        let until = node.since.saturating_add(wait).unwrap_or(node.since);
         if until > ctx.now {
             node.is_prepared = false;
             ctx.wake(until);

@@ -339,6 +339,15 @@ pub fn may_return(owner: Option<&str>, until: Timestamp) -> String {
     )
 }
 
+/// The replacement of an evicted pod runs on a node that was drained.
+pub fn refilled(pod: &Pod, from: &str) -> String {
+    format!(
+        "the node was drained, but pod {}/{} tolerates the cordon and has moved here from {from}. Add or uncordon a node for it, \
+         or remove its toleration of node.kubernetes.io/unschedulable, and drain this node again",
+        pod.namespace, pod.name
+    )
+}
+
 // --- pods that are deleted at the deadline ---
 
 /// Adds to the message of a waiting pod that it will be deleted.

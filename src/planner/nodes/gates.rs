@@ -7,11 +7,12 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use super::moved_owners;
-use crate::api::{MovedOwner, NodePhase, NodeReason, names};
+use crate::api::{MovedOwner, NodePhase, NodeReason};
 use crate::cluster::{Node, Placement, Pod, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
+use crate::planner::state::node_patch;
 
 /// Gates that are the same for all nodes in one decision.
 #[derive(Debug, Default)]
@@ -75,7 +76,7 @@ pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> b
     let ctx = &*ctx;
     let replaced = LazyCell::new(|| ctx.now < overdue && replacements_start(draft, ctx));
     let has_deadline = |(node, holder): (&Text, &Holder)| {
-        !ctx.without_deadline.contains(&holder.uid) && !ctx.being_released.contains(node)
+        !ctx.without_deadline.contains(&holder.uid) && !ctx.overdue_releases.contains(node)
     };
     let is_control_plane = |node: &Text| ctx.cluster.is_control_plane(node);
     draft.obstacles().any(|(node, (reason, _))| match reason {
@@ -210,10 +211,7 @@ fn short_owners<'r>(
 fn cordoned_for(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
     let in_progress = draft.state.in_progress().map(|(name, _)| name);
     let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
-    let is_kept = |node: &&Arc<Node>| {
-        node.unschedulable
-            && node.annotations.get(names::KEPT_CORDONED).is_some_and(|plan| **plan == *draft.name())
-    };
+    let is_kept = |node: &&Arc<Node>| node_patch::is_kept_by(node, draft.name());
     let kept = ctx.cluster.marked_nodes().filter(is_kept).map(|node| &node.name);
     in_progress.chain(claimed).chain(kept).cloned().collect()
 }

@@ -58,6 +58,7 @@ fn step_draining(
     ctx.wake(deadline);
     let mut pods = judge::pods_of(&node, ctx, draft);
     draft.pods_awaiting_status.append(&mut returning_pods::update(ctx, since, state, &mut pods));
+    returning_pods::fail_refilled(draft, ctx, name, state);
     let mut awaiting_status = operators::update(draft, ctx, &node, state, &mut pods);
     draft.pods_awaiting_status.append(&mut awaiting_status);
     surge::hold_back_others(draft, ctx, &mut pods);

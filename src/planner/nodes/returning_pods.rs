@@ -4,17 +4,21 @@
 //! a restart does not lose the count. After two pods of one owner, the owner's pods on this node are no longer evicted.
 //!
 //! The status also lists the owners of pods that tolerate the cordon. A StatefulSet creates the new pod only when the old one is
-//! gone, so the node looks empty for a moment. It counts as empty only when the new pods are on other nodes.
+//! gone, so the node looks empty for a moment. It counts as empty only when the new pods are on other nodes. If that
+//! other node is one that the plan has drained and keeps cordoned, it is no longer drained, and fails.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::judge;
 use super::node_pods::NodePods;
-use crate::api::{Outlook, Reason, ReturnedPod};
+use crate::api::{NodePhase, NodeReason, Outlook, Reason, ReturnedPod, Then};
 use crate::cluster::{Cluster, Pod, Scale, Text};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 
@@ -94,6 +98,26 @@ pub fn awaited(ctx: &mut Context<'_>, state: &mut NodeState, deadline: Timestamp
     let until = since.saturating_add(PATIENCE).unwrap_or(deadline).min(deadline);
     ctx.wake(until);
     (ctx.now < until).then(|| messages::may_return(name_of(cluster, owner).as_deref(), until))
+}
+
+/// Fails the drained nodes to which the replacement of a pod of this node was scheduled.
+pub fn fail_refilled(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, from: &Text, state: &NodeState) {
+    if draft.plan.spec.then() != Some(Then::KeepCordoned) {
+        return;
+    }
+    let owners: BTreeSet<&str> = state.tolerating.iter().map(|listed| listed.owner.as_str()).collect();
+    for pod in owners.into_iter().flat_map(|owner| ctx.cluster.pods_of(owner)) {
+        let Some(node) = pod.node.as_ref().and_then(|name| ctx.cluster.node(name)) else { continue };
+        let done = draft.state.node(&node.name).filter(|done| done.phase == NodePhase::Done);
+        let Some(done) = done.filter(|_| node.unschedulable).map(Cow::into_owned) else { continue };
+        let pods = judge::pods_of(node, ctx, draft);
+        if pods.find(&pod.uid).is_some() {
+            let mut failed = NodeState { uid: node.uid.to_string(), drained_at: None, ..done };
+            failed.fail(NodeReason::PodsArrived, messages::refilled(pod, from), ctx.now);
+            draft.state.replace_done(&node.name, failed);
+            draft.pods.insert(node.name.clone(), NodePods::counted(pods.numbers(ctx.memory)));
+        }
+    }
 }
 
 /// Whether an owner is known to have all its pods on nodes.

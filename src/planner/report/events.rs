@@ -109,7 +109,10 @@ fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus) -> Vec<PlanEv
         let note = format!("node {}: {}", new.name, new.message.as_deref().unwrap_or_default());
         return on_plan_and_node(&new.name, &new.uid, (Severity::Warning, "DeletingPods", "Delete"), &note);
     }
-    let has_pods = |node: &NodeStatus| node.reason.as_deref() == Some(NodeReason::PodsArrived.as_str());
+    let has_pods = |node: &NodeStatus| {
+        node.phase == NodePhase::Maintenance
+            && node.reason.as_deref() == Some(NodeReason::PodsArrived.as_str())
+    };
     if has_pods(new) && !old.is_some_and(has_pods) {
         let note = format!("node {}: {}", new.name, new.message.as_deref().unwrap_or_default());
         return on_plan_and_node(&new.name, &new.uid, (Severity::Warning, "PodsArrived", "Wait"), &note);

@@ -3,17 +3,21 @@
 use std::sync::Arc;
 
 use foldhash::HashSet;
+use jiff::SignedDuration;
 use kube::ResourceExt as _;
 
 use super::claims::Claim;
 use super::node_patch;
-use super::plan_state::{KnownPlan, NodeState};
+use super::plan_state::KnownPlan;
 use crate::api::{NodePhase, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::decision::Decision;
 use crate::planner::input::{Plans, UnreadablePlan};
 use crate::planner::request::Request;
+
+/// How long the release of a node may take, with retries.
+const RELEASE_TIME: SignedDuration = SignedDuration::from_mins(1);
 
 /// Finds out which plan holds which node. Returns patches for nodes that no plan holds any more.
 ///
@@ -53,12 +57,9 @@ pub fn find_holders(
             cleanup.push(node_patch::patch(node, node_patch::uncordon(claim.plan, node)));
         }
     }
-    for KnownPlan { plan, state } in plans {
+    for known @ KnownPlan { plan, state } in plans {
         let Some(uid) = plan.uid() else { continue };
-        let is_deleted = plan.metadata.deletion_timestamp.is_some();
-        let is_over =
-            |node: &&Text| is_deleted || !state.nodes.get(*node).is_some_and(NodeState::is_in_progress);
-        ctx.being_released.extend(ctx.claimed.get(&uid).into_iter().flatten().filter(is_over).cloned());
+        find_overdue_releases(ctx, known, &uid);
         for (node, state) in &state.nodes {
             let holder =
                 || Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.settings.is_command };
@@ -81,6 +82,23 @@ pub fn find_holders(
         return Vec::new();
     }
     cleanup
+}
+
+/// Finds the nodes that a plan should have released long ago.
+fn find_overdue_releases(ctx: &mut Context<'_>, KnownPlan { plan, state }: &KnownPlan, uid: &str) {
+    let deleted = plan.metadata.deletion_timestamp.as_ref().map(|time| time.0);
+    let plan_ended = deleted.or(state.finished.map(|(at, _)| at));
+    let due = |node: &Text| {
+        let ended = state.nodes.get(node).and_then(|node| node.finished_at).or(plan_ended)?;
+        Some((node.clone(), ended.saturating_add(RELEASE_TIME).ok()?))
+    };
+    let due: Vec<_> = ctx.claimed.get(uid).into_iter().flatten().filter_map(due).collect();
+    for (node, at) in due {
+        ctx.wake(at);
+        if ctx.now >= at {
+            ctx.overdue_releases.insert(node);
+        }
+    }
 }
 
 /// Removes the finalizer from unreadable plans that are being deleted and hold no node.

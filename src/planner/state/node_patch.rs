@@ -18,7 +18,7 @@ const TAINTS: [&str; 2] = [names::PENDING_TAINT, names::DRAINING_TAINT];
 pub fn release(plan: &str, spec: &DrainPlanSpec, node: &Node, state: Option<&NodeState>) -> NodeChange {
     let keep = || NodeChange::KeepCordoned { plan: plan.to_owned() };
     let Some(state) = state else { return uncordon(plan, node) };
-    let done = state.phase == NodePhase::Done;
+    let done = state.phase == NodePhase::Done || state.ended_by(NodeReason::PodsArrived);
     let lost = state.ended_by(NodeReason::MaintenanceTimedOut);
     // A suspended plan keeps no node cordoned because of a timeout.
     let keeps_late_nodes = spec.on_node_timeout() == OnNodeTimeout::KeepCordoned && !spec.suspend;
@@ -105,6 +105,11 @@ pub fn drop_stale_label(node: &Node) -> Request {
 /// Whether an annotation says that a plan has left the node cordoned.
 pub fn is_left_cordoned(node: &Node) -> bool {
     [names::KEPT_CORDONED, names::LEFT_CORDONED].iter().any(|name| node.annotations.contains_key(*name))
+}
+
+/// Whether a plan keeps the node cordoned, as its spec says.
+pub fn is_kept_by(node: &Node, plan: &str) -> bool {
+    node.unschedulable && node.annotations.get(names::KEPT_CORDONED).is_some_and(|by| **by == *plan)
 }
 
 /// Whether the node has the label of nodes in maintenance.

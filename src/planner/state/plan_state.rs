@@ -180,6 +180,16 @@ impl PlanState {
         listed.or_else(|| Some(Cow::Owned(NodeState::new("", unlisted()?))))
     }
 
+    /// Gives another state to a node that is done, whether it is listed or not.
+    pub fn replace_done(&mut self, name: &Text, state: NodeState) {
+        if self.nodes.insert(name.clone(), state).is_none() {
+            let UnlistedNodes { done, failed, skipped, evicted } = &*self.unlisted;
+            let done = done.iter().filter(|other| *other != name).collect();
+            let (failed, skipped) = (failed.clone(), skipped.clone());
+            self.unlisted = Arc::new(UnlistedNodes { done, failed, skipped, evicted: *evicted });
+        }
+    }
+
     /// Returns how many nodes were started or have ended.
     #[must_use]
     pub fn node_count(&self) -> usize {

@@ -1,5 +1,7 @@
 //! When a plan idles, so that its clock runs, and when it only waits.
 
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+
 use super::*;
 
 fn idles(world: &World, plan: &str) -> bool {
@@ -69,11 +71,15 @@ fn a_plan_is_idle_while_another_one_fails_to_release_its_node() {
     world = world.plan("p", &over(&["a"], &json!({})));
     world.run(None);
     assert!(!idles(&world, "p"), "the maintenance has a deadline");
-    world.edit_plan("first", |plan| {
-        plan.metadata.deletion_timestamp = plan.metadata.creation_timestamp.clone();
-    });
-    world.step();
-    assert!(idles(&world, "p"));
+    world.edit_plan("first", |plan| plan.metadata.deletion_timestamp = Some(Time(START)));
+    let idles_then = |world: &World| {
+        let decision = world.decide().plans.into_iter().find(|decision| decision.plan == "p");
+        decision.unwrap().status.unwrap().idle_since.is_some()
+    };
+    world.wait(59);
+    assert!(!idles_then(&world));
+    world.wait(1);
+    assert!(idles_then(&world));
 }
 
 #[test]

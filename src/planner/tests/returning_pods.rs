@@ -124,3 +124,52 @@ fn a_node_with_a_new_pod_is_not_announced() {
         ((NodePhase::Maintenance, Some("PodsArrived"), 1), false)
     );
 }
+
+/// A plan that keeps its nodes cordoned has drained a and b, and has evicted the pod from c.
+fn kept_cordoned(listed_done: usize) -> World {
+    let mut world = World::new().node("a").node("b").node("c").node("spare");
+    world.settings.listed_done = listed_done;
+    world.cluster.apply_workload(Workload { kind: WorkloadKind::StatefulSet, ..workload("db", 1) });
+    world.cluster.apply_pod(tolerating("db-0", Some("c"), START - SignedDuration::from_hours(1)));
+    world = world.plan("p", &over(&["a", "b", "c"], &json!({"afterDrain": {"then": "KeepCordoned"}})));
+    while world.evicted.is_empty() {
+        let before = ["a", "b", "c"].map(|node| taints(&world, node).len());
+        let evicts = !evictions(&world.step()).is_empty();
+        assert!(!evicts || before == [2; 3], "{before:?}");
+        assert!(world.changes.len() < 50, "{:?}", world.changes);
+        // Each node ends in another second.
+        world.now += SignedDuration::from_millis(300);
+    }
+    world.run(None);
+    world
+}
+
+#[test]
+fn nodes_that_stay_cordoned_have_the_taints_until_the_plan_ends() {
+    let mut world = kept_cordoned(100);
+    world.cluster.apply_pod(tolerating("db-1", Some("spare"), world.now));
+    world.run(None);
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
+    assert_eq!(["a", "b", "c"].map(|node| taints(&world, node).len()), [0; 3]);
+}
+
+#[test]
+fn a_drained_node_fails_when_an_evicted_pod_moves_to_it() {
+    for listed_done in [100, 0] {
+        let mut world = kept_cordoned(listed_done);
+        assert_eq!(world.status("p").more_done.has("a"), listed_done == 0);
+        world.cluster.apply_pod(tolerating("db-1", Some("a"), world.now));
+        world.run(None);
+        assert_eq!(state(&world), (NodePhase::Failed, Some("PodsArrived"), 1));
+        let message = world.node_status("p", "a").message.clone().unwrap();
+        assert!(
+            message.contains("pod shop/db-1 tolerates the cordon and has moved here from c"),
+            "{message}"
+        );
+        assert_eq!(
+            (world.phase("p"), world.status("p").progress.as_deref()),
+            (PlanPhase::Failed, Some("2/3"))
+        );
+        assert!(world.cordoned("a"));
+    }
+}
