@@ -16,7 +16,7 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use super::drain_command::{ended, node, run, start, text};
-use super::{TIMEOUT, shared, slow};
+use super::{TIMEOUT, own, shared, slow};
 use crate::harness::{CaseEnv, Custom, Request, Template, command, cordoned, program};
 use crate::runner::Case;
 
@@ -24,7 +24,7 @@ pub fn cases() -> Vec<Case> {
     vec![
         shared!(250, drain_stays_with_its_cluster_after_a_401),
         shared!(251, running_drain_keeps_its_nodes),
-        shared!(252, odd_names_reach_no_other_object),
+        own!(252, odd_names_reach_no_other_object),
         // It needs user namespaces.
         slow!(253, pod_uses_its_service_account_only_without_a_kubeconfig),
     ]
@@ -193,10 +193,12 @@ async fn odd_names_reach_no_other_object(env: CaseEnv) -> Result<()> {
         ("cut", "name", "other?x"),
         ("version", "apiVersion", "odd.example.com/v1?x"),
     ];
+    // The garbage collector would remove references to owners that do not exist.
+    env.installation.testbed.component("pause", "kube-controller-manager").await?;
     for (app, field, value) in odd {
         let mut reference = owner.clone();
         (reference[field], reference["uid"]) = (json!(value), json!(app));
-        // The garbage collector would delete a pod without an existing owner.
+        // Later it would delete a pod without an existing owner.
         let mut existing = owner.clone();
         existing["controller"] = json!(false);
         let pod = json!({
@@ -212,13 +214,15 @@ async fn odd_names_reach_no_other_object(env: CaseEnv) -> Result<()> {
             && request.namespace == env.name
             && request.resource == "widgets"
     })?;
-    // Only one of these names can be escaped. Other cases may ask for it too.
+    // Only one of these names can be escaped.
     let is_escaped = |request: &Request| request.name == "other?x" && request.subresource == "scale";
     ensure!(
         !asked.is_empty() && asked.iter().all(is_escaped),
         "it has asked for {asked:#?}: {}",
         text(&output)
     );
+
+    env.installation.testbed.component("resume", "kube-controller-manager").await?;
 
     // The server accepts such a name for a budget. Its neighbour must stay as it is.
     let namespace = env.another_namespace("budgets").await?;

@@ -9,7 +9,7 @@ use kube::Api;
 use kube::api::{Patch, PatchParams};
 use serde_json::json;
 
-use super::{TIMEOUT, own, shared};
+use super::{TIMEOUT, own};
 use crate::harness::{CaseEnv, PlanRun, Template, describe_status, nodes, program};
 use crate::runner::Case;
 
@@ -19,7 +19,7 @@ const MEMORY_CAP: &str = "--data=536870912";
 pub fn cases() -> Vec<Case> {
     vec![
         own!(270, drains_beside_a_deployment_with_millions_of_replicas),
-        shared!(271, writes_no_status_that_changes_nothing),
+        own!(271, writes_no_status_that_changes_nothing),
     ]
 }
 
