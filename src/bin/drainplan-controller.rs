@@ -120,7 +120,7 @@ enum LogFormat {
 #[tokio::main]
 async fn main() -> ExitCode {
     // Not returned from `main`, which would print a backtrace with RUST_BACKTRACE=1.
-    match run(Arguments::parse()).await {
+    match Box::pin(run(Arguments::parse())).await {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("drainplan-controller: {}", sentence(&error));
