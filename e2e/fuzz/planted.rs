@@ -48,7 +48,7 @@ const ERRORS: &[(Planted, &str)] = &[
     (Planted::OwnPodFirst, "the controller's own pod is evicted first"),
     (Planted::NotHandedOver, "the controller evicts itself without handing over"),
     (Planted::SurgeReversed, "a replica is removed instead of added"),
-    (Planted::ReplicaLeft, "a replica is left behind while its pod is not Ready"),
+    (Planted::ReplicaLeft, "a replica is left behind"),
     (Planted::UnrecordedReplicaLeft, "a replica without a field manager is left behind"),
     (Planted::ReplicaUnrecognized, "a replica is added again, because nobody owns the scale"),
     (Planted::ReplacementsForEver, "young replacements are awaited forever"),

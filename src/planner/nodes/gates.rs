@@ -7,7 +7,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use super::moved_owners;
-use crate::api::{MovedOwner, NodePhase, NodeReason};
+use crate::api::{MovedOwner, NodeReason};
 use crate::cluster::{Node, Placement, Pod, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::PlanDraft;
@@ -154,13 +154,13 @@ pub fn is_in_other_domain(ctx: &Context<'_>, current: Option<&(&str, Text)>, nod
 
 // --- pace.soak ---
 
-/// A pause follows each node that is done. Failed nodes have no pause.
+/// A pause follows each node that is done, also if it fails later because a pod has moved to it. Other failed nodes have no pause.
 fn soak(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
     let soak = draft.plan.spec.soak();
     if soak.is_zero() {
         return None;
     }
-    let done = draft.state.nodes.iter().filter(|(_, state)| state.phase == NodePhase::Done);
+    let done = draft.state.nodes.iter().filter(|(_, state)| state.was_done());
     let (at, name) = done.filter_map(|(name, state)| Some((state.finished_at?, name))).max()?;
     let until = at.saturating_add(soak).unwrap_or(Timestamp::MAX);
     ctx.wake(until);

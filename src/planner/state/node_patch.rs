@@ -18,7 +18,7 @@ const TAINTS: [&str; 2] = [names::PENDING_TAINT, names::DRAINING_TAINT];
 pub fn release(plan: &str, spec: &DrainPlanSpec, node: &Node, state: Option<&NodeState>) -> NodeChange {
     let keep = || NodeChange::KeepCordoned { plan: plan.to_owned() };
     let Some(state) = state else { return uncordon(plan, node) };
-    let done = state.phase == NodePhase::Done || state.ended_by(NodeReason::PodsArrived);
+    let done = state.was_done();
     let lost = state.ended_by(NodeReason::MaintenanceTimedOut);
     // A suspended plan keeps no node cordoned because of a timeout.
     let keeps_late_nodes = spec.on_node_timeout() == OnNodeTimeout::KeepCordoned && !spec.suspend;

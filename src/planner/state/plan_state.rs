@@ -323,6 +323,12 @@ impl NodeState {
         self.phase.is_in_progress()
     }
 
+    /// Whether the node is done, or was done until an evicted pod moved to it.
+    pub fn was_done(&self) -> bool {
+        self.phase == NodePhase::Done
+            || (self.phase == NodePhase::Failed && self.ended_by(NodeReason::PodsArrived))
+    }
+
     /// Whether the node ended for this reason.
     pub fn ended_by(&self, reason: NodeReason) -> bool {
         self.reason.as_deref() == Some(reason.as_str())

@@ -173,3 +173,21 @@ fn a_drained_node_fails_when_an_evicted_pod_moves_to_it() {
         assert!(world.cordoned("a"));
     }
 }
+
+#[test]
+fn the_pause_after_a_drained_node_lasts_although_it_fails() {
+    let mut world = World::new().node("a").node("b").node("c");
+    world.cluster.apply_workload(Workload { kind: WorkloadKind::StatefulSet, ..workload("db", 2) });
+    world.cluster.apply_pod(tolerating("db-0", Some("b"), START - SignedDuration::from_hours(1)));
+    let changes =
+        json!({"afterDrain": {"then": "KeepCordoned"}, "pace": {"maxConcurrentNodes": 2, "soak": "1m"}});
+    world = world.plan("p", &over(&["a", "b", "c"], &changes));
+    world.run(None);
+    world.cluster.apply_pod(tolerating("db-1", Some("a"), world.now));
+    world.run(None);
+    assert_eq!(
+        (state(&world).0, world.node_status("p", "b").phase),
+        (NodePhase::Failed, NodePhase::Draining)
+    );
+    assert!(!world.cordoned("c"));
+}
