@@ -139,7 +139,7 @@ fn replacements<'w>(world: &'w World, pod: &'w Pod) -> Vec<&'w Pod> {
     let cluster = world.store().cluster();
     let plain = pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "ReplicaSet")
         && pod.empty_dirs.is_empty()
-        && pod.placement.is_none();
+        && pod.placement.as_ref().is_none_or(|of| of.tolerations.is_empty() && of.apart.is_empty());
     let mut budgets = cluster.budgets_of(pod);
     let (Some(budget), None) = (budgets.next(), budgets.next()) else { return Vec::new() };
     if !plain || !is_plain(world, budget, pod) || budget::verdict(cluster, pod).cause != Cause::Exhausted {
