@@ -130,8 +130,10 @@ fn drains(plan: &DrainPlan, node: &Node) -> bool {
         && spec.windows.is_empty()
         && spec.exclusions.is_empty()
         && spec.pod_policy().rules.is_empty()
+        // Pods that wait for a surge or an operator have their own timeouts.
+        && !spec.pod_policy().surges()
         && plan.metadata.deletion_timestamp.is_none()
-        && record.is_some_and(|record| record.phase == NodePhase::Draining)
+        && record.is_some_and(|record| record.phase == NodePhase::Draining && record.awaiting_operators.is_empty())
 }
 
 /// Returns the replacements without a node that a pod's eviction waits for, if there is no other reason.
