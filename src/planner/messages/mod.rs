@@ -170,12 +170,9 @@ pub fn awaiting_domain(key: &str, domain: &str, node: &str) -> String {
 }
 
 /// The pause after the last node is not over.
-pub fn awaiting_soak(node: &str, since: Timestamp, until: Timestamp) -> String {
-    format!(
-        "node {node} was done at {}; the next node starts at {} (pace.soak)",
-        instant(since),
-        instant(until)
-    )
+pub fn awaiting_soak(node: Option<&str>, since: Timestamp, until: Timestamp) -> String {
+    let what = node.map_or_else(|| "the last run".to_owned(), |node| format!("node {node}"));
+    format!("{what} was done at {}; the next node starts at {} (pace.soak)", instant(since), instant(until))
 }
 
 /// An owner has fewer Ready pods than before the plan moved them.

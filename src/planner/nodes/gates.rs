@@ -161,7 +161,10 @@ fn soak(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
         return None;
     }
     let done = draft.state.nodes.iter().filter(|(_, state)| state.was_done());
-    let (at, name) = done.filter_map(|(name, state)| Some((state.finished_at?, name))).max()?;
+    let last_node = done.filter_map(|(name, state)| Some((state.finished_at?, Some(&**name)))).max();
+    // The status no longer has the nodes of the last run. They were done by its end.
+    let last_run = draft.state.last.as_ref().filter(|last| last.node_counts.done > 0);
+    let (at, name) = last_node.or(last_run.map(|last| (last.finished_at.0, None)))?;
     let until = at.saturating_add(soak).unwrap_or(Timestamp::MAX);
     ctx.wake(until);
     (until > ctx.now).then(|| (NodeReason::AwaitingSoak, messages::awaiting_soak(name, at, until)))

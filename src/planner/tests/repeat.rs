@@ -259,3 +259,17 @@ fn a_run_without_nodes_stalls_or_completes() {
         assert_eq!(runs(&world), (Some(1), completed), "{when_none}");
     }
 }
+
+#[test]
+fn the_pause_after_the_last_node_lasts_into_the_next_run() {
+    let mut world = World::new().node("a").plan("p", &weekly(&["a"], &json!({"pace": {"soak": "12h1m"}})));
+    for seconds in [OPENS, SECOND] {
+        go_to(&mut world, seconds);
+        world.run(None);
+    }
+    assert_eq!(runs(&world), (Some(2), Some((1, PlanPhase::Completed))));
+    assert!(ready(&world).2.contains("the last run was done at"), "{:?}", ready(&world));
+    world.wait(60);
+    world.run(None);
+    assert_eq!(runs(&world), (Some(2), Some((2, PlanPhase::Completed))));
+}
