@@ -9,7 +9,7 @@ WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/src/target \
-    e2e/static-build /out
+    hack/static-build /out
 
 FROM scratch
 COPY --from=build /out/drainplan-controller /drainplan-controller

@@ -5,18 +5,21 @@ MAKEFLAGS += --no-print-directory --no-builtin-rules
 # Steps run one after the other, in the order in which they are listed: each may use the whole machine.
 .NOTPARALLEL:
 
-STAGE := e2e/stage
+STAGE := hack/stage
 DEBUG := $(or $(CARGO_TARGET_DIR),target)/debug
 # All tests in tests/. Steps build programs and tests with the same flags, because cargo compiles all dependencies
 # again when the set of features changes, and tests change it.
 TESTS := $(foreach test,$(basename $(notdir $(wildcard tests/*.rs))),--test $(test))
-BUILD := cargo build --locked --bins $(TESTS)
+BUILD := cargo build --locked --bins --examples
 FUZZ := cargo test --locked --test fuzz
 # Long runs are several times as fast with optimizations. They still notice overflows.
 LONG_FUZZ := $(FUZZ) --profile bench --config profile.bench.package.drainplan.overflow-checks=true
-PARITY := cargo test --locked --test parity
-# The parts of test-slow. `make evidence` runs the same ones, measurements first.
-SLOW := bench-budgets site-check monitoring-check testbed-check install-check demo-selfcheck fidelity fuzz-long fuzz-planted parity parity-errors e2e-slow
+# The one runner of all tests on control planes. Names of tests follow.
+E2E := cargo test --locked --test e2e --
+PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features planted --
+ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
+# The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
+SLOW := bench-budgets site-check monitoring-check testbed-check install-check demo-selfcheck fidelity unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
@@ -27,51 +30,57 @@ help:
 check: fmt-check planted-check clippy deny unit crds-check fuzz-quick ## Runs all checks that need no control plane.
 
 test: ## Runs all checks as CI does: those of make check, and the tests on a real control plane.
-	@start=$$(date +%s); $(MAKE) disk-space check download-check parity-quick demo e2e cases && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+	@start=$$(date +%s); $(MAKE) disk-space check download-check clusters && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
 test-slow: $(SLOW) ## Runs the tests that take too long for every change, about an hour.
 
 bench: bench-drain bench-decisions bench-budgets ## Measures drains, memory and commands; run nothing else meanwhile.
 
-demo: testbed ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
-	@$(STAGE) "build" cargo build --locked --bins --examples
+demo: testbed build ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
 	@$(STAGE) "demo" cargo run --quiet --locked --example demo
 
 # ── Steps: a comment after # is shown by `make steps`
 
-.PHONY: steps
+.PHONY: steps slow-parts
+slow-parts: # Lists the parts of test-slow.
+	@echo $(SLOW)
+
 steps: ## Lists the single steps, with their parameters.
 	@awk -F ':.* # ' '/^[a-z0-9-]+:.* # / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-.PHONY: fmt-check planted-check clippy deny unit crds-check scripts-check monitoring-check
+.PHONY: build fmt-check planted-check clippy deny unit unit-random crds-check scripts-check monitoring-check
+build: # Builds the programs and the demo into target/debug.
+	@$(STAGE) "build" $(BUILD)
+
 planted-check: # Checks that the source compiles with the deliberate errors of fuzz-planted and parity-errors.
-	@$(STAGE) "deliberate errors fit" e2e/planted/run cargo check --locked --quiet --lib --features planted
+	@$(STAGE) "deliberate errors fit" hack/planted/run cargo check --locked --quiet --lib --features planted
 
 fmt-check: # Checks the format. `cargo fmt` corrects it.
-	@$(STAGE) "format" cargo fmt --check
+	@$(STAGE) "format" cargo fmt --all --check
 
 clippy: # Runs clippy on everything.
-	@$(STAGE) "lints" cargo clippy --locked --all-targets -- -D warnings
+	@$(STAGE) "lints" cargo clippy --locked --all-targets --test e2e --test fidelity -- -D warnings
+	@$(STAGE) "lints of the programs as shipped" cargo clippy --locked --bins -- -D warnings
 	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
-	@$(STAGE) "lints of tests that need a control plane" cargo clippy --locked --test e2e --test parity --test cases --test fidelity -- -D warnings
 
-scripts-check: # Lints shell and JavaScript files, except those in e2e/lint/exempt. Needs shellcheck and Node.js.
-	@$(STAGE) "lints of scripts" e2e/lint/run
+scripts-check: # Lints shell and JavaScript files, except those in hack/lint/exempt. Needs shellcheck and Node.js.
+	@$(STAGE) "lints of scripts" hack/lint/run
 
 deny: # Checks dependencies for duplicates, licenses and sources.
-	@$(STAGE) "cargo-deny" e2e/cargo-tool --install deny
-	@$(STAGE) "dependencies" e2e/cargo-tool deny check bans licenses sources
+	@$(STAGE) "cargo-deny" hack/cargo-tool --install deny
+	@$(STAGE) "dependencies" hack/cargo-tool deny check bans licenses sources
 
 unit: # Runs the unit tests, and the tests of documents and manifests.
-	@$(STAGE) "unit tests" cargo test --locked --lib --bins $(TESTS)
+	@$(STAGE) "unit tests" env PROPTEST_RNG_SEED=1 cargo test --locked --lib --bins $(TESTS)
 
-crds-check: # Compares crds/drainplan.yaml with the output of the program.
-	@$(STAGE) "build" $(BUILD)
+unit-random: # Runs the unit tests with new seeds for those that draw their input.
+	@$(STAGE) "unit tests, new seeds" cargo test --locked --lib
+
+crds-check: build # Compares crds/drainplan.yaml with the output of the program.
 	@$(STAGE) "CRD" bash -c 'diff -u crds/drainplan.yaml <($(DEBUG)/kubectl-drainplan crd) || { echo "crds/drainplan.yaml is out of date: run make crds"; exit 1; }'
 
 .PHONY: crds docs
-crds: # Writes crds/drainplan.yaml.
-	@$(STAGE) "build" $(BUILD)
+crds: build # Writes crds/drainplan.yaml.
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml
 
 docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
@@ -87,23 +96,23 @@ outlooks: # Simulates random clusters and checks what the controller predicts fo
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@CLUSTERS=$(or $(CLUSTERS),5000) SEED=$(SEED) $(FUZZ)
 
-fuzz-quick: # Runs fuzz for 50,000 steps and outlooks for 500 clusters.
-	@$(STAGE) "fuzz: 50,000 steps, 500 clusters" env STEPS=50000 CLUSTERS=500 $(FUZZ)
+fuzz-quick: # Runs fuzz for 60,000 steps and outlooks for 600 clusters, from seed 1 on.
+	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ)
 
 fuzz-long: # Runs fuzz for 1,000,000 steps and outlooks for 20,000 clusters.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ)
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
-	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" e2e/planted/run $(LONG_FUZZ) --features planted
+	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" hack/planted/run $(LONG_FUZZ) --features planted
 
 monitoring-check: # Tests the alerts and the dashboard with promtool, which Go builds first: about 5 minutes, once.
-	@$(STAGE) "alerts and dashboard" e2e/monitoring/check
+	@$(STAGE) "alerts and dashboard" hack/monitoring/check
 
 # Everything below needs a control plane.
 .PHONY: disk-space testbed testbed-check download-check conformance
 disk-space: # Checks for enough free disk space: 8 GB to build (3 GB to build again), 2 GB for clusters.
-	@e2e/disk-space $(if $(wildcard $(DEBUG)),3,8) $(DEBUG)
-	@e2e/disk-space 2 $(or $(TMPDIR),/tmp)
+	@hack/disk-space $(if $(wildcard $(DEBUG)),3,8) $(DEBUG)
+	@hack/disk-space 2 $(or $(TMPDIR),/tmp)
 
 testbed: # Downloads or builds the control plane, once: a minute or 10 to 15. [TESTBED_BIN=directory of ready binaries]
 	@$(STAGE) "control plane" e2e/testbed build
@@ -118,35 +127,42 @@ download-check: # Tests how the testbed downloads and builds its binaries.
 conformance: export TESTBED_K8S = $(K8S)
 conformance: testbed # Tests with another version of Kubernetes: parity and 18 end-to-end cases. [K8S=1.33]
 	@$(if $(K8S),,echo "make conformance needs a version, such as K8S=1.33" >&2; exit 2)
-	@$(STAGE) "Kubernetes $(K8S): parity" env N=60 SEED=1 $(PARITY)
-	@$(STAGE) "Kubernetes $(K8S): cases" cargo test --locked --test e2e -- 1 3 5 6 8 9 10 11 23 28 29 60 91 97 134 181 230 240
+	@$(STAGE) "Kubernetes $(K8S): parity" env N=60 SEED=1 $(E2E) parity
+	@$(STAGE) "Kubernetes $(K8S): cases" $(E2E) 1 3 5 6 8 9 10 11 23 28 29 60 91 97 134 181 230 240
 
-.PHONY: e2e e2e-slow storm cases
-e2e: testbed # Runs the end-to-end cases of e2e/cases.md.
-	@$(STAGE) "end-to-end cases" cargo test --locked --test e2e
+.PHONY: clusters e2e e2e-slow storm situations cases durations
+clusters: testbed build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=8]
+	@$(STAGE) "tests on control planes" $(E2E) $(ONLY) $(ON_PLANES)
 
-e2e-slow: testbed # Runs the slow end-to-end cases.
-	@$(STAGE) "slow end-to-end cases" cargo test --locked --test e2e -- --slow
+e2e: testbed # Runs the end-to-end cases of e2e/cases/. [PLANES=8]
+	@$(STAGE) "end-to-end cases" $(E2E) cases $(ON_PLANES)
+
+e2e-slow: testbed # Runs the slow end-to-end cases. [PLANES=8]
+	@$(STAGE) "slow end-to-end cases" $(E2E) --slow $(ON_PLANES)
 
 storm: testbed # Runs the slow case in which networks, webhooks, controller and API server fail. [E2E_SEED=1]
-	@$(STAGE) "drain in a storm" cargo test --locked --test e2e -- --slow survives_a_storm_of_faults
+	@$(STAGE) "drain in a storm" $(E2E) --slow survives_a_storm_of_faults
 
-cases: testbed # Plays the situations from bug reports in e2e/cases/. [CASE="C01 C14" CASES=directory PLANES=6]
-	@$(STAGE) "build" $(BUILD)
-	@$(STAGE) "situations from bug reports" cargo test --locked --test cases -- $(CASE) $(if $(PLANES),--test-threads $(PLANES))
+situations: testbed # Plays the situations from bug reports in e2e/situations/. [ONLY="C01 C14" SITUATIONS=directory PLANES=8]
+	@$(STAGE) "situations from bug reports" $(if $(CASES),env SITUATIONS=$(CASES)) $(E2E) $(or $(ONLY),$(CASE),situations) $(ON_PLANES)
+
+# The earlier name of `situations`, with CASE for ONLY and CASES for SITUATIONS.
+cases: situations
+
+durations: # Keeps the durations of the last run in e2e/durations.txt, so that the longest tests start first.
+	@cp $(DEBUG)/../durations/e2e.txt e2e/durations.txt
 
 .PHONY: parity parity-quick parity-errors fidelity
 parity: testbed # Compares the model of budgets with the real control plane. [N=360 SEED=n MUTATE=1…12|all KEEP=1]
-	@N=$(N) SEED=$(SEED) MUTATE=$(MUTATE) $(if $(MUTATE),e2e/planted/run) $(PARITY) $(if $(MUTATE),--features planted)
+	@$(STAGE) "parity" env N=$(or $(N),360) SEED=$(or $(SEED),random) MUTATE=$(MUTATE) $(if $(MUTATE),$(PLANTED_E2E),$(E2E)) parity
 
 parity-quick: testbed # Runs parity on 30 namespaces.
-	@$(STAGE) "parity, 30 namespaces" env N=30 SEED=1 $(PARITY)
+	@$(STAGE) "parity, 30 namespaces" env N=30 SEED=1 $(E2E) parity
 
 parity-errors: testbed # Checks that parity notices each of 12 deliberate errors.
-	@$(STAGE) "deliberate errors" env MUTATE=all e2e/planted/run $(PARITY) --features planted
+	@$(STAGE) "deliberate errors" env N=360 SEED=random MUTATE=all $(PLANTED_E2E) parity
 
-fidelity: testbed # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
-	@$(STAGE) "build" $(BUILD)
+fidelity: testbed build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
 	@$(STAGE) "fidelity" cargo test --locked --test fidelity -- $(ONLY)
 
 .PHONY: bench-decisions bench-drain bench-scale bench-budgets demo-selfcheck evidence
@@ -154,11 +170,11 @@ bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 
 	@$(STAGE) "decisions" cargo bench --locked --bench decisions
 
 bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/benchmarks.md]
-	@$(STAGE) "release build" e2e/static-build target/bench
+	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "drains" cargo bench --locked --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
 
 bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes]
-	@$(STAGE) "release build" e2e/static-build target/bench
+	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "large clusters" cargo bench --locked --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(NODES)
 
 bench-budgets: testbed # Measures memory and updates at 150,000 pods, and `kubectl drainplan budgets -A`.
@@ -166,12 +182,11 @@ bench-budgets: testbed # Measures memory and updates at 150,000 pods, and `kubec
 	@$(STAGE) "memory after an hour" cargo bench --locked --bench cluster -- --hour
 	@$(STAGE) "budgets -A" cargo bench --locked --bench budgets
 
-demo-selfcheck: testbed # Checks that the demo notices a drain that ends differently.
-	@$(STAGE) "build" cargo build --locked --bins --examples
+demo-selfcheck: testbed build # Checks that the demo notices a drain that ends differently.
 	@$(STAGE) "self-check of the demo" cargo run --quiet --locked --example demo -- --selfcheck
 
-evidence: # Runs test-slow at full length and bench-drain, and writes docs/evidence.md. [PART="parity fuzz-long" ROUNDS=5]
-	@PART="$(PART)" e2e/evidence docs/evidence.md "bench-drain:ROUNDS=$(or $(ROUNDS),5) RECORD=docs/benchmarks.md" $(patsubst parity,parity:N=2000,$(SLOW))
+evidence: # Runs test-slow at full length and bench-drain, and writes target/evidence.md. [PART="parity fuzz-long" ROUNDS=5]
+	@PART="$(PART)" hack/evidence target/evidence.md "bench-drain:ROUNDS=$(or $(ROUNDS),5) RECORD=docs/benchmarks.md" $(patsubst parity,parity:N=2000,$(SLOW))
 
 .PHONY: site site-serve site-check site-images
 site: # Builds the documents and the lab into target/site, for any web server.
@@ -180,8 +195,7 @@ site: # Builds the documents and the lab into target/site, for any web server.
 site-serve: site # Shows the site on 127.0.0.1. [PORT=8000]
 	@$(DEBUG)/site target/site $(or $(PORT),8000)
 
-site-check: site # Drives the site in Chromium, and compares the lab with `kubectl drainplan forecast`. Needs Node.js. [ONLY=word]
-	@$(STAGE) "build" $(BUILD)
+site-check: site build # Drives the site in Chromium, and compares the lab with `kubectl drainplan forecast`. Needs Node.js. [ONLY=word]
 	@$(STAGE) "site in a browser" site/test/run $(if $(ONLY),--test-name-pattern='$(ONLY)') site/test/test.mjs
 
 site-images: site # Takes the pictures in docs/images.
@@ -192,7 +206,7 @@ dist: # Writes all files of a release into target/dist. [VERSION=0.1.0 PROGRAMS=
 	@$(STAGE) "packages" release/dist $(VERSION)
 
 workflows-check: # Checks .github/workflows.
-	@$(STAGE) "workflows" e2e/tool actionlint
+	@$(STAGE) "workflows" hack/tool actionlint
 
 install-check: testbed workflows-check # Follows docs/install.md with the files of make dist. [PROGRAMS=directory of ready programs]
 	@$(STAGE) "install, upgrade, remove" e2e/install-check

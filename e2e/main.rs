@@ -1,13 +1,41 @@
-//! The end-to-end cases on a real control plane; `cases.md` lists them.
+//! The tests on real control planes: cases, situations from bug reports, parity and the demo. `README.md` says how to run
+//! some of them.
 
-#![allow(clippy::indexing_slicing, reason = "a case fails when something is missing")]
+#![allow(clippy::indexing_slicing, reason = "a test fails when something is missing")]
 
-mod harness;
+mod cases;
+mod parity;
 mod runner;
-mod scenarios;
+mod situations;
 
-use std::process::ExitCode;
+use std::process::{Command, ExitCode};
 
-fn main() -> anyhow::Result<ExitCode> {
-    runner::run(scenarios::all())
+use anyhow::{Result, ensure};
+use harness::schedule::Need;
+
+use runner::Test;
+
+fn main() -> Result<ExitCode> {
+    let mut tests = cases::tests()?;
+    tests.extend(situations::tests()?);
+    // These two create their control planes themselves.
+    tests.push(Test::new("parity", Need::Own, |_| Box::pin(parity::run())));
+    tests.push(Test::new("demo", Need::Own, |_| Box::pin(demo())));
+    runner::run(tests)
+}
+
+/// Runs the demo, which compares its results with the expected ones.
+async fn demo() -> Result<()> {
+    let program = harness::program("examples/demo")?;
+    ensure!(program.exists(), "there is no {}: run make build", program.display());
+    let output =
+        tokio::task::spawn_blocking(move || Command::new(program).env_remove("DEMO_KEEP").output()).await??;
+    let printed = [output.stdout, output.stderr].concat();
+    ensure!(
+        output.status.success(),
+        "the demo ended with {}:\n{}",
+        output.status,
+        String::from_utf8_lossy(&printed)
+    );
+    Ok(())
 }

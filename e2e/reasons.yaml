@@ -8,7 +8,7 @@
 # message  the whole message without the remedy; the namespace is `shop`, nodes are `node-…`. Between ‹ and › stands an example
 #          of a part that differs from run to run; the same example twice means the same text twice
 # remedy   one line
-# case     the case of e2e/cases.md in which a real control plane shows it; or
+# case     the case of e2e/cases/README.md in which a real control plane shows it; or
 # unit     why a unit test (src/explain/tests/rows.rs) shows it instead
 # explain  same (default); verify: with --verify; otherwise: another text, because the command knows no plan, or no 30 s of
 #          history; unasked: the state is too short to ask

@@ -2,9 +2,6 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test says so by failing")]
 
-#[path = "../e2e/harness/gitops.rs"]
-mod gitops;
-
 use std::fs;
 use std::path::Path;
 use std::time::Duration;
@@ -13,6 +10,7 @@ use drainplan::api::DrainPlan;
 use drainplan::planner::Settings;
 use drainplan::simulate::{BudgetSetup, NodeSetup, ScenarioStep, Timing, TraceEvent, WorkloadSetup, World};
 use gitops::{Script, condition, judge, kstatus};
+use harness::gitops;
 use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 

@@ -197,14 +197,14 @@ fn alerts_and_dashboard_use_existing_metrics() {
         assert!(page.contains(&format!("| `drainplan_{name}` |")), "docs/metrics.md has no drainplan_{name}");
     }
     let alerts: Vec<&str> = rules.lines().filter_map(|line| line.trim().strip_prefix("- alert: ")).collect();
-    let tests =
-        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("e2e/monitoring/alerts.yaml")).unwrap();
+    let tests = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("hack/monitoring/alerts.yaml"))
+        .unwrap();
     assert!(alerts.len() > 5, "{alerts:?}");
     for alert in alerts {
         assert!(page.contains(&format!("| `{alert}` |")), "docs/metrics.md does not list the alert {alert}");
         assert!(
             tests.contains(&format!("alertname: {alert}")),
-            "e2e/monitoring/alerts.yaml does not test {alert}"
+            "hack/monitoring/alerts.yaml does not test {alert}"
         );
     }
 }

@@ -3,18 +3,16 @@
 
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test says so by failing")]
 
-#[path = "../e2e/harness/rows.rs"]
-mod rows;
-
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
 use drainplan::api::{NodeReason, Outlook, Reason};
+use harness::rows;
 use rows::{EXAMPLE, Explain, Row, Said};
 
 const PAGE: &str = include_str!("../docs/reasons.md");
-const CASES: &str = include_str!("../e2e/cases.md");
+const CASES: &str = include_str!("../e2e/cases/README.md");
 /// The generated part of the page is between these headings.
 const MADE: (&str, &str) = ("## What it looks like\n", "\n## What a node's start waits for\n");
 const OUTLOOKS: [Outlook; 3] = [Outlook::NeverClears, Outlook::MayClear, Outlook::WillClear];

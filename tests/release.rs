@@ -31,8 +31,8 @@ fn push_succeeds_only_with_both_digests() {
     let push = |crane: &str, helm: &str| {
         let script = format!(
             "mkdir -p e2e target/dist
-             cat >e2e/tool <<'TOOL'\n#!/bin/sh\ncase $1 in crane) {crane} ;; helm) {helm} ;; esac\nTOOL
-             chmod +x e2e/tool
+             cat >hack/tool <<'TOOL'\n#!/bin/sh\ncase $1 in crane) {crane} ;; helm) {helm} ;; esac\nTOOL
+             chmod +x hack/tool
              tar -czf target/dist/drainplan-controller-1.0.0-image.tar.gz Dockerfile
              touch target/dist/drainplan-1.0.0-chart.tgz
              REGISTRY=registry.example release/push 1.0.0"

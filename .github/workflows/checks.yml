@@ -24,6 +24,6 @@ jobs:
         path: |
           ~/.cache/drainplan
           ~/.cache/go-build
-        key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'e2e/cargo-tool') }}
+        key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
     - run: make scripts-check
     - run: make test

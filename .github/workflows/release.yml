@@ -21,7 +21,7 @@ jobs:
     timeout-minutes: 60
     steps:
     - uses: actions/checkout@v6
-    - run: e2e/static-build programs/${{ matrix.architecture }}
+    - run: hack/static-build programs/${{ matrix.architecture }}
     - uses: actions/upload-artifact@v5
       with:
         name: programs-${{ matrix.architecture }}
@@ -43,7 +43,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/tools/go.mod, cache: false}
+      with: {go-version-file: hack/tools/go.mod, cache: false}
     - uses: actions/download-artifact@v6
       with: {path: programs, pattern: programs-*, merge-multiple: true}
     # Artifacts lose the permission to execute.

@@ -10,13 +10,13 @@ use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase};
 use drainplan::reconciler::Random;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
+use harness::{CaseEnv, Installation, Template};
 use jiff::Timestamp;
 use serde::Deserialize;
 use serde_json::{Value, json};
 
 use super::course::{Times, seconds};
 use super::drains::{Drain, ROOMY};
-use super::harness::{CaseEnv, Installation, Template};
 use super::kinds::{Draw, KINDS};
 use super::real;
 
@@ -31,69 +31,6 @@ const MOST: f64 = 0.25;
 const NODES: usize = 40;
 const ETA_OFF: f64 = 0.20;
 const ETA_LIMIT: Duration = Duration::from_mins(15);
-
-/// What is compared of `kubectl drainplan forecast -o json`.
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct Forecast {
-    pub seconds: Option<f64>,
-    starts_at: Option<Timestamp>,
-    nodes: Vec<ForecastNode>,
-}
-
-#[derive(Debug, Deserialize)]
-#[serde(rename_all = "camelCase")]
-struct ForecastNode {
-    name: String,
-    blocked: bool,
-    starts_at: Option<Timestamp>,
-    ends_at: Option<Timestamp>,
-}
-
-impl Forecast {
-    /// Returns the nodes that will not be drained, without the prefix of their names.
-    pub fn blocked(&self, prefix: &str) -> BTreeSet<String> {
-        let blocked = self.nodes.iter().filter(|node| node.blocked);
-        blocked.map(|node| node.name.strip_prefix(prefix).unwrap_or(&node.name).to_owned()).collect()
-    }
-
-    /// Describes when each node starts and ends, and when it really did.
-    fn beside(&self, real: &BTreeMap<String, Times>, prefix: &str) -> String {
-        let show = |(start, end): Times| {
-            let show = |time: Option<i64>| time.map_or_else(|| "never".to_owned(), |time| time.to_string());
-            format!("{}-{}", show(start), show(end))
-        };
-        let nodes = self.nodes.iter().map(|node| {
-            let name = node.name.strip_prefix(prefix).unwrap_or(&node.name);
-            let here = show(seconds([node.starts_at, node.ends_at], self.starts_at));
-            let there = real.get(name).map_or_else(|| "unknown".to_owned(), |times| show(*times));
-            format!("{name} {there} s, forecast {here} s")
-        });
-        nodes.collect::<Vec<_>>().join("; ")
-    }
-}
-
-/// Asks for the forecast of a plan that does not exist yet, as a user would.
-pub async fn ask(env: &CaseEnv, spec: &Value) -> Result<Forecast> {
-    let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan",
-        "metadata": {"name": env.named("plan")}, "spec": spec});
-    let kubeconfig = env.installation.testbed.simulator();
-    let run = move || -> Result<Output> {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"))
-            .args(["forecast", "-f", "-", "-o", "json", "--kubeconfig"])
-            .arg(kubeconfig)
-            .stdin(Stdio::piped())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::piped())
-            .spawn()?;
-        command.stdin.take().context("no standard input")?.write_all(plan.to_string().as_bytes())?;
-        Ok(command.wait_with_output()?)
-    };
-    let output = tokio::task::spawn_blocking(run).await??;
-    let error = String::from_utf8_lossy(&output.stderr);
-    ensure!(matches!(output.status.code(), Some(0 | 3)), "the forecast fails: {error}");
-    serde_json::from_slice(&output.stdout).context("the forecast is not the expected JSON")
-}
 
 /// Compares drains of all kinds of clusters with their forecasts.
 pub async fn compare(installation: &Arc<Installation>) -> Result<bool> {

@@ -4,10 +4,7 @@
 //! waiting pods must have the same reasons. The median difference of the durations must be at most 15%. Exits 1
 //! otherwise.
 
-#[allow(dead_code, unused_imports, reason = "the end-to-end cases use the rest of it")]
-#[path = "../harness/mod.rs"]
-mod harness;
-
+mod ask;
 mod course;
 mod drains;
 mod forecasts;
@@ -20,9 +17,9 @@ use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
+use harness::{Installation, unless_interrupted};
 
 use course::Course;
-use harness::{Installation, unless_interrupted};
 
 /// Maximum median difference of the durations.
 const MAX_DIFFERENCE: f64 = 0.15;

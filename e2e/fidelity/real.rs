@@ -8,6 +8,7 @@ use anyhow::{Context as _, Result, bail};
 use drainplan::api::DrainPlanStatus;
 use drainplan::cluster::{Amount, UnhealthyPolicy};
 use drainplan::simulate::{BudgetSetup, Delay, OwnerKind, WorkloadSetup};
+use harness::{CaseEnv, Check, Installation, Record, Recorder, Template, is_ready, node_of, nodes};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
@@ -15,10 +16,9 @@ use kube::ResourceExt as _;
 use kube::api::DeleteParams;
 use serde_json::{Map, Value, json};
 
+use super::ask::{Forecast, ask};
 use super::course::{Course, reasons};
 use super::drains::{Drain, PROMPT, ROOMY};
-use super::forecasts::{self, Forecast};
-use super::harness::{CaseEnv, Check, Installation, Record, Recorder, Template, is_ready, node_of, nodes};
 
 /// Timeout for every drain.
 const LIMIT: Duration = Duration::from_mins(3);
@@ -95,7 +95,7 @@ pub async fn play(
     }
 
     let pods = Recorder::start(env.namespace.pods(), None).await?;
-    let forecast = forecasts::ask(&env, &drain.spec(&prefix)).await?;
+    let forecast = ask(&env, &drain.spec(&prefix)).await?;
     half_past().await;
     let began = Instant::now();
     let plan = env.plan("plan", drain.spec(&prefix)).await?;

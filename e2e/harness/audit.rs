@@ -6,7 +6,7 @@ use anyhow::{Context as _, Result};
 use jiff::Timestamp;
 use serde_json::Value;
 
-use super::Installation;
+use super::account;
 
 /// The log of one cluster.
 #[derive(Clone)]
@@ -34,7 +34,6 @@ pub struct Request {
     /// The request body, where the audit policy keeps it.
     pub body: Value,
     /// The response body, where the audit policy keeps it.
-    #[allow(dead_code, reason = "the benchmarks read it")]
     pub response: Value,
 }
 
@@ -106,7 +105,7 @@ impl Request {
 
     /// Whether the controller sent the request, with its service account.
     pub fn is_from_controller(&self) -> bool {
-        self.user == Installation::user() && self.agent.starts_with("drainplan-controller/")
+        self.user == account::user() && self.agent.starts_with("drainplan-controller/")
     }
 
     /// Whether the request is an eviction.
@@ -115,7 +114,6 @@ impl Request {
     }
 
     /// Returns how many disruptions a budget allows after this write of its status.
-    #[allow(dead_code, reason = "the benchmarks read it")]
     pub fn room_written(&self) -> Option<i32> {
         let written =
             self.resource == "poddisruptionbudgets" && self.subresource == "status" && self.code == 200;

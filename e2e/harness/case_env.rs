@@ -1,6 +1,7 @@
 //! The part of a cluster that belongs to one case: a namespace, nodes for its pods only, and plans under its name.
 
-use std::sync::Arc;
+use std::collections::BTreeSet;
+use std::sync::{Arc, Mutex};
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
@@ -10,7 +11,6 @@ use kube::api::{DeleteParams, Patch, PatchParams};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Map, Value, json};
 
-use super::messages::Compared;
 use super::{
     Audit, Check, Installation, PlanRun, Recorder, Request, TestNamespace, cordoned, drainplan_conditions,
     drainplan_keys, nodes,
@@ -30,6 +30,13 @@ pub struct CaseEnv {
     pub namespace: TestNamespace,
     /// The rows of `reasons.yaml` that were compared in this case.
     pub(super) compared: Arc<Compared>,
+}
+
+/// The rows that were compared in one case: with a plan's status, and with `explain`.
+#[derive(Default)]
+pub(super) struct Compared {
+    pub status: Mutex<BTreeSet<String>>,
+    pub explain: Mutex<BTreeSet<String>>,
 }
 
 impl CaseEnv {

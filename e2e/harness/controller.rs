@@ -174,7 +174,6 @@ impl Controller {
     }
 
     /// Returns the id of the process.
-    #[allow(dead_code, reason = "the benchmarks read it")]
     pub fn process(&self) -> Result<u32> {
         self.held().as_ref().map(Child::id).context("the controller does not run")
     }

@@ -1,7 +1,6 @@
 //! How GitOps tools read a plan: kstatus, which Flux, Helm and kpt use, and the health script for Argo CD.
 
 use std::fs;
-use std::path::Path;
 
 use anyhow::{Context as _, Result, anyhow};
 use mlua::{Lua, LuaOptions, LuaSerdeExt as _, StdLib, Table};
@@ -56,7 +55,7 @@ pub struct Script {
 impl Script {
     /// Reads the script from its manifest.
     pub fn load() -> Result<Self> {
-        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(MANIFEST);
+        let path = super::in_repository(MANIFEST);
         let manifest: Value = serde_saphyr::from_str(&fs::read_to_string(path)?)?;
         let data = manifest.get("data").and_then(|data| data.get(KEY)).and_then(Value::as_str);
         let code = data.with_context(|| format!("{MANIFEST} has no {KEY}"))?.to_owned();

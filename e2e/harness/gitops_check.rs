@@ -18,25 +18,31 @@ use super::{gitops, rows};
 /// Delay before a new watch. One case deletes the custom resource definition for a while.
 const RETRY_DELAY: Duration = Duration::from_millis(100);
 
-/// Records all plans until it is dropped.
+/// The states of the plans on any number of clusters.
+#[derive(Clone, Default)]
 pub struct GitOpsCheck {
     /// All states, by uid and resourceVersion.
     states: Arc<Mutex<BTreeMap<(String, String), Value>>>,
-    task: AbortHandle,
 }
 
-impl Drop for GitOpsCheck {
+/// Records the plans of one cluster until it is dropped.
+pub struct Recording(AbortHandle);
+
+impl Drop for Recording {
     fn drop(&mut self) {
-        self.task.abort();
+        self.0.abort();
     }
 }
 
 impl GitOpsCheck {
-    /// Starts to record.
-    pub fn start(client: Client) -> Self {
-        let states = Arc::default();
-        let task = tokio::spawn(follow(client, Arc::clone(&states))).abort_handle();
-        Self { states, task }
+    /// Starts to record a cluster.
+    pub fn record(&self, client: Client) -> Recording {
+        Recording(tokio::spawn(follow(client, Arc::clone(&self.states))).abort_handle())
+    }
+
+    /// Whether no plan was seen.
+    pub fn is_empty(&self) -> bool {
+        self.states.lock().unwrap_or_else(PoisonError::into_inner).is_empty()
     }
 
     /// Returns how often kstatus and Argo CD read which status. Fails when one is wrong, or when `reasons.yaml` lacks
@@ -45,7 +51,6 @@ impl GitOpsCheck {
         let states = self.states.lock().unwrap_or_else(PoisonError::into_inner);
         let (wrong, read) = judge_all(states.values())?;
         ensure!(wrong.is_empty(), "{} states are read wrongly:\n{}", wrong.len(), wrong.join("\n"));
-        ensure!(!states.is_empty(), "no plan was seen");
         let unknown = without_row(states.values())?;
         ensure!(unknown.is_empty(), "e2e/reasons.yaml has no row for what was said: {unknown:?}");
         Ok(format!("{} states of plans by kstatus / Argo CD: {read}", states.len()))

@@ -12,11 +12,8 @@ use kube::api::{Patch, PatchParams, PostParams};
 use kube::{Api, Client};
 use serde_json::{Value, json};
 
+use super::account::{NAME, NAMESPACE};
 use super::{Audit, Controller, Testbed, in_effect};
-
-/// Namespace and name of the controller in the manifests.
-const NAMESPACE: &str = "drainplan-system";
-const NAME: &str = "drainplan-controller";
 
 /// A cluster with drainplan installed.
 pub struct Installation {
@@ -33,7 +30,7 @@ impl Installation {
 
     /// Applies the manifests and starts the controller.
     pub async fn on(testbed: Testbed, program: PathBuf) -> Result<Self> {
-        let manifests = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests");
+        let manifests = super::in_repository("manifests");
         testbed.kubectl(&["apply", "--server-side", "-k", &manifests.display().to_string()]).await?;
         // Pods of the Deployment would only be simulated. A real process runs on this machine instead.
         let deployment = format!("deployment/{NAME}");
@@ -127,15 +124,10 @@ impl Installation {
     pub fn audit(&self) -> Audit {
         Audit::new(&self.testbed.audit_log())
     }
-
-    /// Returns the user name of the controller.
-    pub fn user() -> String {
-        format!("system:serviceaccount:{NAMESPACE}:{NAME}")
-    }
 }
 
 fn component(name: &str) -> String {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/components").join(name).display().to_string()
+    super::in_repository("manifests/components").join(name).display().to_string()
 }
 
 /// Returns the path of the controller's kubeconfig.

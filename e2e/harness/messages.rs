@@ -1,7 +1,6 @@
 //! Compares messages about waiting pods with the rows of `reasons.yaml`.
 
 use std::collections::BTreeSet;
-use std::path::PathBuf;
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
@@ -12,19 +11,12 @@ use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
 use super::rows::{self, Explain, Row, Said};
-use super::{CaseEnv, PlanRun};
+use super::{CaseEnv, PlanRun, program};
 
 /// Timeout until a status, or `explain`, shows the message of a row.
 const TIMEOUT: Duration = Duration::from_secs(100);
 /// Interval between two calls of `explain`.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
-
-/// The rows that were compared in one case: with a plan's status, and with `explain`.
-#[derive(Default)]
-pub struct Compared {
-    status: Mutex<BTreeSet<String>>,
-    explain: Mutex<BTreeSet<String>>,
-}
 
 fn add(to: &Mutex<BTreeSet<String>>, row: &str) {
     to.lock().unwrap_or_else(PoisonError::into_inner).insert(row.to_owned());
@@ -170,12 +162,4 @@ impl CaseEnv {
             remedy: Some(self.with_row_names(namespace, &text("remedy").unwrap_or_default())),
         })
     }
-}
-
-/// Returns the path of a program of this build.
-pub fn program(name: &str) -> Result<PathBuf> {
-    let here = std::env::current_exe()?;
-    // target/debug/deps/e2e-…
-    let of_build = here.parent().and_then(|deps| deps.parent()).context("no directory of programs")?;
-    Ok(of_build.join(name))
 }

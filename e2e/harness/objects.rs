@@ -19,6 +19,12 @@ pub struct Template {
     restart_policy: &'static str,
 }
 
+impl Default for Template {
+    fn default() -> Self {
+        Self::new()
+    }
+}
+
 impl Template {
     pub fn new() -> Self {
         Self {

@@ -28,7 +28,6 @@ pub enum Behavior {
     SwitchOver,
     /// Zalando's operator: the same with this role for the primary. A StatefulSet owns the pods, and nobody owns the
     /// budget.
-    #[allow(dead_code, reason = "the situations use it")]
     GiveRole(String),
     /// Longhorn: a budget without an owner selects the only pod on a node. When the node is cordoned and no pod there
     /// has a volume, the operator deletes the budget. It creates the pod again when the node is uncordoned.

@@ -136,7 +136,6 @@ impl PlanRun {
     }
 
     /// Waits until the plan has no finalizer, and so holds no node.
-    #[allow(dead_code, reason = "the cases use it")]
     pub async fn holds_nothing(&self, within: Duration) -> Result<()> {
         self.recorder
             .until(&format!("plan {} holds no node", self.name), within, |record| {

@@ -122,7 +122,6 @@ where
     }
 
     /// Returns a channel that changes with every event.
-    #[allow(dead_code, reason = "operators follow it")]
     pub fn changes(&self) -> watch::Receiver<()> {
         self.changed.clone()
     }

@@ -21,7 +21,6 @@ pub struct Row {
     #[serde(rename = "row")]
     pub name: String,
     /// The situation, in words for the reader, if the reason alone does not say it.
-    #[allow(dead_code, reason = "the page is made from it")]
     pub when: Option<String>,
     /// The budgets of the pod, by name.
     #[serde(default)]
@@ -35,7 +34,6 @@ pub struct Row {
     pub unit: Option<String>,
     /// What `kubectl drainplan explain` prints for this pod.
     #[serde(default)]
-    #[allow(dead_code, reason = "unit tests have no program to ask")]
     pub explain: Explain,
 }
 

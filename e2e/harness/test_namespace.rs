@@ -52,7 +52,6 @@ impl TestNamespace {
     }
 
     /// Uses an existing namespace.
-    #[allow(dead_code, reason = "the situations use it")]
     pub fn of(client: Client, name: &str) -> Self {
         Self { name: name.to_owned(), client, node_labels: Map::new() }
     }

@@ -59,13 +59,11 @@ impl Testbed {
     }
 
     /// Returns the path of a kubeconfig with all permissions whose requests are not in the audit log.
-    #[allow(dead_code, reason = "the cases use it")]
     pub fn simulator(&self) -> PathBuf {
         self.dir().join("simulator.kubeconfig")
     }
 
     /// Returns a client for that kubeconfig.
-    #[allow(dead_code, reason = "the cases use it")]
     pub async fn simulator_client(&self) -> Result<Client> {
         client(&self.simulator()).await
     }
@@ -149,7 +147,7 @@ impl Drop for Testbed {
 }
 
 fn script() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("e2e/testbed")
+    super::in_repository("e2e/testbed")
 }
 
 /// Returns a client for a kubeconfig, with the test's user agent and without retries.

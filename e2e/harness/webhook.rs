@@ -25,7 +25,7 @@ use tokio_rustls::rustls::pki_types::pem::PemObject as _;
 use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
 use tokio_rustls::server::TlsStream;
 
-use super::{Installation, Testbed, in_effect};
+use super::{Testbed, account, in_effect};
 
 /// A webhook that is served until this is dropped.
 pub struct Webhook {
@@ -152,7 +152,7 @@ impl Webhook {
         resources: &str,
         seconds: u32,
     ) -> Result<()> {
-        let ours = format!("request.userInfo.username == '{}'", Installation::user());
+        let ours = format!("request.userInfo.username == '{}'", account::user());
         let asked = json!({
             "failurePolicy": "Ignore",
             "timeoutSeconds": seconds,

@@ -150,7 +150,7 @@ cluster_up() {
     bin=$(bin_dir)
     lock_state
     remove_orphans
-    "$E2E/disk-space" 1 "$STATE" || die "not enough disk space for a cluster"
+    "$E2E/../hack/disk-space" 1 "$STATE" || die "not enough disk space for a cluster"
     [[ ! -e $STATE/$name ]] || die "cluster $name exists already; e2e/testbed down $name removes it"
     DIR=$STATE/$name
     mkdir "$DIR"

@@ -1,10 +1,8 @@
 //! The rows of e2e/reasons.yaml that no end-to-end case can show.
 
-#[path = "../../../e2e/harness/rows.rs"]
-mod table;
+use harness::rows::{self as table, Row, Said};
 
 use super::*;
-use table::{Row, Said};
 
 /// For each row a world and its waiting pod.
 fn worlds() -> Vec<(&'static str, World, &'static str)> {

@@ -1,0 +1,459 @@
+//! `kubectl drainplan drain` and `doctor`, which need no controller.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
+use std::process::{Child, Command, Output, Stdio};
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{PlanPhase, names};
+use futures::future::try_join_all;
+use harness::{CaseEnv, FaultyProxy, Request, Template, cordoned, drainplan_keys, nodes, program, uid};
+use k8s_openapi::api::core::v1::{Node, Pod, ServiceAccount};
+use k8s_openapi::api::rbac::v1::{ClusterRole, ClusterRoleBinding};
+use kube::api::{ListParams, PostParams};
+use kube::{Api, ResourceExt as _};
+use serde_json::{Value, json};
+
+use super::case::{Case, shared, slow};
+use super::support::{TIMEOUT, over};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        shared!(180, drains_as_kubectl_drain_does),
+        shared!(181, killed_drain_leaves_no_trace),
+        shared!(182, commands_and_a_plan_share_nodes),
+        shared!(183, drains_with_the_permissions_of_kubectl_drain),
+        shared!(184, interrupted_drain_says_what_is_left),
+        shared!(185, doctor_corrects_budgets),
+        shared!(186, forecast_refuses_what_the_server_refuses),
+        shared!(187, drain_ends_when_the_server_is_silent),
+        slow!(208, drains_300_nodes_by_selector),
+    ]
+}
+
+/// Flags that allow the eviction of all pods.
+const ALL: [&str; 3] = ["--ignore-daemonsets", "--force", "--delete-emptydir-data"];
+
+/// Starts `kubectl drainplan` for a user.
+pub(super) fn start(kubeconfig: &Path, user: &str, arguments: &[&str]) -> Result<Child> {
+    let mut command = Command::new(program("kubectl-drainplan")?);
+    command.args(arguments).env("KUBECONFIG", kubeconfig).env("USER", user);
+    command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    command.spawn().context("cannot start kubectl-drainplan")
+}
+
+pub(super) async fn ended(child: Child) -> Result<Output> {
+    Ok(tokio::task::spawn_blocking(move || child.wait_with_output()).await??)
+}
+
+/// Runs `kubectl drainplan` as the administrator.
+pub(super) async fn run(env: &CaseEnv, arguments: &[&str]) -> Result<Output> {
+    ended(start(env.installation.testbed.kubeconfig(), "alice", arguments)?).await
+}
+
+pub(super) fn text(output: &Output) -> String {
+    String::from_utf8_lossy(&[output.stdout.clone(), output.stderr.clone()].concat()).into_owned()
+}
+
+/// The accepted evictions in the case's namespace by `kubectl drainplan`. Fails when a pod was evicted twice by anybody.
+fn evictions(env: &CaseEnv) -> Result<Vec<Request>> {
+    let mut evictions = env.audit().evictions(&env.name)?;
+    evictions.retain(|eviction| eviction.code == 201);
+    let pods: BTreeSet<&str> = evictions.iter().filter_map(Request::precondition).collect();
+    ensure!(pods.len() == evictions.len(), "a pod was evicted twice: {evictions:#?}");
+    evictions.retain(|eviction| eviction.agent.starts_with("kubectl-drainplan/"));
+    Ok(evictions)
+}
+
+pub(super) async fn node(env: &CaseEnv, name: &str) -> Result<Node> {
+    Ok(Api::<Node>::all(env.client()).get(name).await?)
+}
+
+// --- the flags ---
+
+async fn drains_as_kubectl_drain_does(env: CaseEnv) -> Result<()> {
+    let with = |more: &[&'static str]| [ALL.as_slice(), more].concat();
+    // With a held pod, no eviction of the managed pod is allowed.
+    let rows = [
+        (vec![], false),
+        (vec!["--ignore-daemonsets"], false),
+        (vec!["--ignore-daemonsets", "--force"], false),
+        (with(&[]), false),
+        (vec!["--pod-selector=kind=managed"], false),
+        (with(&["--pod-selector=kind in (managed,lone),kind!=lone"]), false),
+        (with(&["--grace-period=1"]), false),
+        (with(&["--timeout=3s"]), true),
+        (with(&["--dry-run=client"]), false),
+        (with(&["--dry-run=server"]), false),
+    ];
+    env.namespace.daemon_set("agent", &Template::new().label("kind", "daemon")).await?;
+    let rows = rows.iter().enumerate().map(|(row, (flags, is_held))| compare(&env, row, flags, *is_held));
+    try_join_all(rows).await.map(drop)
+}
+
+/// Drains two nodes with the same pods, one with each command, and compares the results.
+async fn compare(env: &CaseEnv, row: usize, flags: &[&str], is_held: bool) -> Result<()> {
+    let suffixes = [format!("{row}-kubectl"), format!("{row}-drainplan")];
+    let [by_kubectl, by_drainplan] = &env.nodes([&*suffixes[0], &*suffixes[1]], 110).await?;
+    try_join_all([by_kubectl, by_drainplan].map(|node| fill(env, node, is_held))).await?;
+    let (theirs, ours) = (left(env, by_kubectl).await?, left(env, by_drainplan).await?);
+    ensure!(theirs == ours && ours.len() == 5, "{flags:?}: the nodes have {theirs:?} and {ours:?}");
+
+    let mut kubectl = Command::new(env.installation.testbed.dir().join("bin/kubectl"));
+    kubectl
+        .arg("--kubeconfig")
+        .arg(env.installation.testbed.kubeconfig())
+        .args(["drain", by_kubectl])
+        .args(flags);
+    let theirs = tokio::task::spawn_blocking(move || kubectl.output());
+    let arguments = [&["drain", by_drainplan], flags].concat();
+    let (theirs, ours) = tokio::try_join!(async { anyhow::Ok(theirs.await??) }, run(env, &arguments))?;
+    let both = || format!("{flags:?}: kubectl: {}\ndrainplan: {}", text(&theirs), text(&ours));
+    ensure!(theirs.status.success() == ours.status.success(), "one has failed: {}", both());
+
+    let (left_by_them, left_by_us) = (left(env, by_kubectl).await?, left(env, by_drainplan).await?);
+    ensure!(left_by_them == left_by_us, "left are {left_by_them:?} and {left_by_us:?}: {}", both());
+    let (their_node, our_node) = (node(env, by_kubectl).await?, node(env, by_drainplan).await?);
+    if ours.status.success() || is_held {
+        ensure!(cordoned(&their_node) == cordoned(&our_node), "only one is cordoned: {}", both());
+    } else {
+        ensure!(!cordoned(&our_node), "a node that is not drained is cordoned: {}", both());
+    }
+    ensure!(drainplan_keys(&our_node).is_empty(), "left on the node: {:?}", drainplan_keys(&our_node));
+    Ok(())
+}
+
+/// Creates one pod of each kind on a node.
+async fn fill(env: &CaseEnv, node: &str, is_held: bool) -> Result<()> {
+    let on = |kind: &str| Template::new().only_on(&[node]).label("kind", kind);
+    let name = |kind: &str| format!("{kind}-{node}");
+    if is_held {
+        env.namespace.budget(&name("managed"), &[&name("managed")], json!({"maxUnavailable": 0})).await?;
+    }
+    env.namespace.deployment(&name("managed"), 1, &on("managed")).await?;
+    env.namespace.pod(&name("lone"), &on("lone")).await?;
+    env.namespace.pod(&name("data"), &on("data").empty_dir("cache")).await?;
+    let finished = on("finished").never_restarted().sim("complete-after", "0s");
+    env.namespace.pod(&name("finished"), &finished).await?;
+    env.namespace.all_ready(&name("managed"), 1).await?;
+    env.namespace.all_ready(&name("lone"), 1).await?;
+    env.namespace.all_ready(&name("data"), 1).await?;
+    env.namespace
+        .pods_until(&name("finished"), "finished", |pods| {
+            let phase = |pod: &Pod| pod.status.as_ref().and_then(|status| status.phase.clone());
+            pods.iter().any(|pod| phase(pod).as_deref() == Some("Succeeded"))
+        })
+        .await?;
+    // Its DaemonSet has a pod there too.
+    env.namespace
+        .pods_until("agent", "a pod on the node", |pods| {
+            pods.iter().any(|pod| harness::node_of(pod) == node && harness::is_ready(pod))
+        })
+        .await?;
+    Ok(())
+}
+
+/// Returns the kinds of the pods on a node.
+async fn left(env: &CaseEnv, node: &str) -> Result<BTreeSet<String>> {
+    let on_node = ListParams::default().fields(&format!("spec.nodeName={node}"));
+    let pods = env.namespace.pods().list(&on_node).await?;
+    let staying = pods.items.iter().filter(|pod| pod.metadata.deletion_timestamp.is_none());
+    Ok(staying.filter_map(|pod| pod.labels().get("kind").cloned()).collect())
+}
+
+// --- crashes and others ---
+
+/// Creates pods that need a while to end, and a budget for them.
+async fn slow_service(env: &CaseEnv, replicas: u32) -> Result<Vec<Pod>> {
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    let template = Template::new().sim("ready-after", "1s").sim("terminate-after", "1s");
+    env.namespace.deployment("web", replicas, &template).await?;
+    let pods = env.namespace.all_ready("web", usize::try_from(replicas)?).await?;
+    env.namespace.budget_allows("web", i32::try_from(replicas)?, 1).await?;
+    Ok(pods)
+}
+
+async fn killed_drain_leaves_no_trace(env: CaseEnv) -> Result<()> {
+    let [a] = &env.nodes(["a"], 110).await?;
+    slow_service(&env, 6).await?;
+    env.nodes(["spare"], 110).await?;
+    let kubeconfig = env.installation.testbed.kubeconfig();
+
+    let kill = || async {
+        let mut drain = start(kubeconfig, "alice", &["drain", a])?;
+        env.node_is_cordoned(a).await?;
+        drain.kill()?;
+        drain.wait()?;
+        let claim = node(&env, a).await?.annotations().get(names::CLAIM).cloned();
+        claim.context("the killed command has left no claim")
+    };
+    // Nobody runs the command again. The claim is made to end now, instead of in three minutes.
+    let claim = kill().await?;
+    let (head, _) = claim.rsplit_once('/').context("a claim without an end")?;
+    env.annotate_node(a, names::CLAIM, Some(&format!("{head}/2026-01-01T00:00:00Z"))).await?;
+    env.node_becomes(a, false, &[]).await?;
+
+    // The next run takes over at once.
+    kill().await?;
+    let output = run(&env, &["drain", a]).await?;
+    ensure!(output.status.success(), "the next run has failed: {}", text(&output));
+    env.node_becomes(a, true, &[]).await?;
+    ensure!(evictions(&env)?.len() >= 6, "evictions: {:#?}", evictions(&env)?);
+    Ok(())
+}
+
+async fn commands_and_a_plan_share_nodes(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a", "b"], 110).await?;
+    let [a, b] = &nodes;
+    slow_service(&env, 6).await?;
+    env.nodes(["spare"], 110).await?;
+    let kubeconfig = env.installation.testbed.kubeconfig();
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let drains = ["alice", "alice", "bob"].map(|user| start(kubeconfig, user, &["drain", a, b]));
+    let drains = drains.into_iter().collect::<Result<Vec<Child>>>()?;
+    for output in try_join_all(drains.into_iter().map(ended)).await? {
+        ensure!(output.status.success(), "a drain has failed: {}", text(&output));
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    for node in &nodes {
+        env.node_becomes(node, true, &[]).await?;
+    }
+    evictions(&env).map(drop)
+}
+
+async fn drains_with_the_permissions_of_kubectl_drain(env: CaseEnv) -> Result<()> {
+    let [a] = &env.nodes(["a"], 110).await?;
+    env.namespace.daemon_set("agent", &Template::new()).await?;
+    slow_service(&env, 3).await?;
+    env.nodes(["spare"], 110).await?;
+    for (user, on_nodes) in [("operator", ["get", "patch"].as_slice()), ("guest", &["get"])] {
+        env.namespace.add::<ServiceAccount>(json!({"metadata": {"name": user}})).await?;
+        let name = format!("{}-{user}", env.name);
+        let role = json!({"metadata": {"name": name}, "rules": [
+            {"apiGroups": [""], "resources": ["nodes"], "verbs": on_nodes},
+            {"apiGroups": [""], "resources": ["pods"], "verbs": ["get", "list"]},
+            {"apiGroups": [""], "resources": ["pods/eviction"], "verbs": ["create"]},
+            {"apiGroups": ["apps"], "resources": ["daemonsets"], "verbs": ["get"]},
+        ]});
+        let binding = json!({
+            "metadata": {"name": name},
+            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": name},
+            "subjects": [{"kind": "ServiceAccount", "name": user, "namespace": env.name}],
+        });
+        let params = PostParams::default();
+        Api::<ClusterRole>::all(env.client()).create(&params, &serde_json::from_value(role)?).await?;
+        Api::<ClusterRoleBinding>::all(env.client())
+            .create(&params, &serde_json::from_value(binding)?)
+            .await?;
+    }
+    harness::in_effect::rules(env.client()).await?;
+
+    // Somebody who may not cordon the node is told so.
+    let guest = env.installation.kubeconfig_of(&env.name, "guest").await?;
+    let output = ended(start(&guest, "carol", &["drain", a, "--ignore-daemonsets", "--timeout=5s"])?).await?;
+    let said = text(&output);
+    let wanted = [format!("node/{a}: the node could not be cordoned: "), format!("node/{a} is in service")];
+    ensure!(
+        output.status.code() == Some(3) && wanted.iter().all(|line| said.contains(line)),
+        "{}: {said}",
+        output.status
+    );
+
+    let kubeconfig = env.installation.kubeconfig_of(&env.name, "operator").await?;
+
+    let output = ended(start(&kubeconfig, "carol", &["drain", a, "--ignore-daemonsets"])?).await?;
+    let said = text(&output);
+    ensure!(output.status.success(), "the drain has failed: {said}");
+    ensure!(said.contains("no permission to list"), "it does not say what it cannot see: {said}");
+    env.node_becomes(a, true, &[]).await?;
+    ensure!(evictions(&env)?.len() == 3, "evictions: {:#?}", evictions(&env)?);
+
+    // The command cannot read the budget that blocks it, and shows what the API server says.
+    let [b] = &env.nodes(["b"], 110).await?;
+    env.namespace.budget("db", &["db"], json!({"maxUnavailable": 0})).await?;
+    env.namespace.deployment("db", 1, &Template::new().only_on(&[b])).await?;
+    env.namespace.all_ready("db", 1).await?;
+    env.namespace.budget_allows("db", 1, 0).await?;
+    let arguments = ["drain", b, "--ignore-daemonsets", "--timeout=10s"];
+    let output = ended(start(&kubeconfig, "carol", &arguments)?).await?;
+    let said = text(&output);
+    ensure!(
+        output.status.code() == Some(3)
+            && said.contains("A PodDisruptionBudget does not allow this eviction (429)"),
+        "{}: {said}",
+        output.status
+    );
+    Ok(())
+}
+
+async fn interrupted_drain_says_what_is_left(env: CaseEnv) -> Result<()> {
+    let [a] = &env.nodes(["a"], 110).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 0})).await?;
+    env.namespace.deployment("web", 1, &Template::new()).await?;
+    env.namespace.all_ready("web", 1).await?;
+    let drain = start(env.installation.testbed.kubeconfig(), "alice", &["drain", a])?;
+    env.node_is_cordoned(a).await?;
+    let interrupted = Command::new("kill").args(["-INT", &drain.id().to_string()]).status()?;
+    ensure!(interrupted.success(), "the drain had ended already");
+    let output = ended(drain).await?;
+    let (said, wanted) =
+        (text(&output), format!("node/{a} is cordoned and still has 1 pod; kubectl uncordon {a}"));
+    ensure!(output.status.code() == Some(1) && said.contains(&wanted), "{}: {said}", output.status);
+    env.node_becomes(a, true, &[]).await?;
+    ensure!(evictions(&env)?.is_empty(), "evictions: {:#?}", evictions(&env)?);
+    Ok(())
+}
+
+async fn doctor_corrects_budgets(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 110).await?;
+    let budgets = [
+        ("ledger", "ledger", json!({"minAvailable": 2})),
+        ("sessions", "sessions", json!({"maxUnavailable": 0})),
+        // Kubernetes computes mostly the older one of them, and doctor keeps the other one.
+        ("team", "thumbs", json!({"minAvailable": 1})),
+        ("chart", "thumbs", json!({"maxUnavailable": 1})),
+    ];
+    for (name, app, fields) in budgets {
+        env.namespace.budget(name, &[app], fields).await?;
+    }
+    env.namespace.budget("reports", &["api", "export"], json!({"maxUnavailable": 1})).await?;
+    env.namespace.job("export", &Template::new().sim("complete-after", "0s")).await?;
+    for app in ["ledger", "sessions", "thumbs", "api"] {
+        env.namespace.deployment(app, 2, &Template::new()).await?;
+        env.namespace.all_ready(app, 2).await?;
+    }
+    env.nodes(["spare"], 110).await?;
+    let specs = || async {
+        let all = env.namespace.budgets().list(&ListParams::default()).await?;
+        anyhow::Ok(
+            all.items.into_iter().map(|budget| (budget.name_any(), budget.spec)).collect::<BTreeMap<_, _>>(),
+        )
+    };
+    let before = specs().await?;
+
+    // The backup is written to the working directory.
+    let directory = env.installation.testbed.dir().join(&env.name);
+    std::fs::create_dir_all(&directory)?;
+    let doctor = |arguments: Vec<String>| {
+        let (program, directory) = (program("kubectl-drainplan"), directory.clone());
+        let (kubeconfig, namespace) = (env.installation.testbed.kubeconfig().to_owned(), env.name.clone());
+        async move {
+            let mut command = Command::new(program?);
+            command.args(["doctor", "--namespace", &namespace]).args(arguments).current_dir(directory);
+            command.env("KUBECONFIG", kubeconfig);
+            anyhow::Ok(tokio::task::spawn_blocking(move || command.output()).await??)
+        }
+    };
+    let found = doctor(vec![]).await?;
+    ensure!(
+        found.status.code() == Some(3) && text(&found).contains("corrects 5 of them"),
+        "{}",
+        text(&found)
+    );
+    ensure!(specs().await? == before, "doctor has changed a budget without --fix");
+    let fixed = doctor(vec!["--fix".to_owned(), "--yes".to_owned()]).await?;
+    ensure!(
+        fixed.status.success() && text(&fixed).contains("none of 5 budgets blocks a drain"),
+        "{}",
+        text(&fixed)
+    );
+
+    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let backup = std::fs::read_dir(&directory)?.next().context("there is no backup")??.path();
+    let restored = doctor(vec!["--restore".to_owned(), backup.display().to_string()]).await?;
+    ensure!(restored.status.success(), "{}", text(&restored));
+    let after = specs().await?;
+    ensure!(after == before, "the budgets were {before:#?} and are {after:#?}");
+    Ok(())
+}
+
+async fn forecast_refuses_what_the_server_refuses(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 110).await?;
+    env.namespace.deployment("web", 2, &Template::new()).await?;
+    env.namespace.all_ready("web", 2).await?;
+    let directory = env.installation.testbed.dir().join(&env.name);
+    std::fs::create_dir_all(&directory)?;
+    let write = |name: &str, object: Value| {
+        let file = directory.join(name);
+        std::fs::write(&file, object.to_string())?;
+        anyhow::Ok(file.display().to_string())
+    };
+    let plan = |pace: Value| {
+        let mut spec = over(&nodes, "2m", "Uncordon");
+        spec["pace"] = pace;
+        json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "all"}, "spec": spec})
+    };
+    let good = write("plan.json", plan(json!({})))?;
+    let forecast = async |file: &str, with: Option<&str>| {
+        let with = with.into_iter().flat_map(|file| ["--with", file]);
+        let arguments = ["forecast", "--namespace", &env.name, "-f", file].into_iter().chain(with);
+        run(&env, &arguments.collect::<Vec<_>>()).await
+    };
+    let output = forecast(&write("pace.json", plan(json!({"maxConcurrentNodes": 0})))?, None).await?;
+    let wanted = "refuses DrainPlan all: ";
+    ensure!(output.status.code() == Some(1) && text(&output).contains(wanted), "{}", text(&output));
+
+    let deployment = |replicas: i32| json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {"replicas": replicas}});
+    let typo = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "web"}, "spec": {"maxUnavailble": 1}});
+    for (object, wanted) in
+        [(typo, "refuses PodDisruptionBudget web: "), (deployment(-3), "refuses Deployment web: ")]
+    {
+        let output = forecast(&good, Some(&write("with.json", object)?)).await?;
+        ensure!(output.status.code() == Some(1) && text(&output).contains(wanted), "{}", text(&output));
+    }
+    let output = forecast(&good, Some(&write("with.json", deployment(4))?)).await?;
+    ensure!(output.status.success(), "{}", text(&output));
+    Ok(())
+}
+
+async fn drain_ends_when_the_server_is_silent(env: CaseEnv) -> Result<()> {
+    let [a] = &env.nodes(["a"], 110).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 0})).await?;
+    env.namespace.deployment("web", 1, &Template::new()).await?;
+    env.namespace.all_ready("web", 1).await?;
+    let testbed = &env.installation.testbed;
+    let server = testbed.server()?;
+    let proxy = FaultyProxy::to(server).await?;
+    let original = std::fs::read_to_string(testbed.kubeconfig())?;
+    let kubeconfig = testbed.dir().join(format!("{}-kubeconfig", env.name));
+    std::fs::write(&kubeconfig, original.replace(&server.to_string(), &proxy.address().to_string()))?;
+    let drain = start(&kubeconfig, "alice", &["drain", a, "--timeout=20s"])?;
+    env.node_is_cordoned(a).await?;
+    proxy.hang();
+    proxy.silence();
+    let output = ended(drain).await?;
+    let said = text(&output);
+    let wanted = "the API server has not answered for";
+    ensure!(output.status.code() == Some(1) && said.contains(wanted), "{}: {said}", output.status);
+    Ok(())
+}
+
+async fn drains_300_nodes_by_selector(env: CaseEnv) -> Result<()> {
+    const NODES: u32 = 300;
+    let names: Vec<String> = (0..NODES).map(|number| env.named(&format!("{number:03}"))).collect();
+    let mut labels = env.namespace.node_labels().clone();
+    labels.insert("pool".to_owned(), json!(env.name));
+    nodes::create(env.client(), &names, &labels, 2).await?;
+    let mut originals = BTreeSet::new();
+    for service in 0..NODES / 10 {
+        let name = format!("web-{service}");
+        env.namespace.budget(&name, &[&name], json!({"maxUnavailable": "25%"})).await?;
+        env.namespace.deployment(&name, 20, &Template::new()).await?;
+        originals.extend(env.namespace.all_ready(&name, 20).await?.iter().map(uid));
+    }
+    for spare in 0..6 {
+        env.nodes([&*format!("spare-{spare}")], 110).await?;
+    }
+    let output = run(&env, &["drain", "--selector", &format!("pool={}", env.name)]).await?;
+    ensure!(output.status.success(), "the drain has failed: {}", text(&output));
+    let evicted: BTreeSet<String> =
+        evictions(&env)?.iter().filter_map(Request::precondition).map(str::to_owned).collect();
+    ensure!(evicted == originals, "{} pods were evicted, of {}", evicted.len(), originals.len());
+    let all = Api::<Node>::all(env.client())
+        .list(&ListParams::default().labels(&format!("pool={}", env.name)))
+        .await?;
+    let wrong = all.items.iter().find(|node| !cordoned(node) || !drainplan_keys(node).is_empty());
+    ensure!(wrong.is_none(), "a node is not cordoned, or has keys left: {wrong:#?}");
+    Ok(())
+}

@@ -1,0 +1,87 @@
+//! How nodes and plans end.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{NodePhase, NodeReason, PlanPhase, condition};
+use harness::{CaseEnv, Check, Template};
+use serde_json::json;
+
+use super::case::{Case, shared};
+use super::support::{TIMEOUT, over, report};
+
+pub fn cases() -> Vec<Case> {
+    vec![shared!(21, other_nodes_are_drained_beside_a_stuck_one), shared!(22, evicts_nothing_while_suspended)]
+}
+
+async fn other_nodes_are_drained_beside_a_stuck_one(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a", "b", "c", "d"], 110).await?;
+    let stuck = env.named("b");
+    for (index, node) in nodes.iter().enumerate() {
+        let mut template = Template::new().only_on(&[node, &env.named("spare")]);
+        if *node == stuck {
+            template = template.sim("terminate", "never");
+        }
+        env.namespace.deployment(&format!("app-{index}"), 2, &template).await?;
+    }
+    for index in 0..nodes.len() {
+        env.namespace.all_ready(&format!("app-{index}"), 2).await?;
+    }
+    env.nodes(["spare"], 110).await?;
+
+    let plan = env.plan("plan", over(&nodes, "5s", "Uncordon")).await?;
+    let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    for node in &nodes {
+        let report = report(&status, node)?;
+        let expected = if *node == stuck { NodePhase::Failed } else { NodePhase::Done };
+        ensure!(report.phase == expected, "node {node} is {:?}", report.phase);
+        env.node_becomes(node, false, &[]).await?;
+    }
+    let failed = report(&status, &stuck)?;
+    ensure!(failed.reason.as_deref() == Some(NodeReason::TimedOut.as_str()), "it is {:?}", failed.reason);
+    ensure!(status.progress.as_deref() == Some("3/4"), "progress {:?}", status.progress);
+    let list = status.conditions.iter().find(|it| it.type_ == condition::STALLED).context("not Stalled")?;
+    let named: BTreeSet<&String> = nodes.iter().filter(|node| list.message.contains(*node)).collect();
+    ensure!(list.reason == "Failed" && named.iter().eq([&&stuck]), "the list is: {}", list.message);
+    Ok(())
+}
+
+async fn evicts_nothing_while_suspended(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 3).await?;
+    let [node] = &nodes;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    env.namespace.deployment("web", 3, &Template::new().sim("ready-after", "1s")).await?;
+    env.namespace.all_ready("web", 3).await?;
+    env.namespace.budget_allows("web", 3, 1).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    plan.shows_waiting("its first pod evicted", TIMEOUT, |it, _| it.pods_evicted > 0).await?;
+    plan.change(json!({"suspend": true})).await?;
+    plan.until("is suspended", TIMEOUT, |status| match status.phase {
+        Some(PlanPhase::Suspended) => Check::Found(()),
+        phase => Check::NotYet(format!("{phase:?}")),
+    })
+    .await?;
+    let before = env.evictions()?.len();
+    ensure!(before < 3, "all pods were evicted before it was suspended");
+    // The budget allows an eviction again. A new status proves that a decision was made with it.
+    env.namespace.budget_allows("web", 3, 1).await?;
+    let generation = plan.change(json!({"timeouts": {"node": "3m"}})).await?.metadata.generation;
+    plan.until("has seen the change", TIMEOUT, |status| {
+        if status.observed_generation >= generation {
+            Check::Found(())
+        } else {
+            Check::NotYet(format!("generation {:?}", status.observed_generation))
+        }
+    })
+    .await?;
+    ensure!(env.evictions()?.len() == before, "evicted while suspended: {:#?}", env.evictions()?);
+    env.node_is_cordoned(node).await?;
+
+    plan.change(json!({"suspend": false})).await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(report(&status, node)?.phase == NodePhase::Done);
+    ensure!(env.accepted()?.len() == 3 && env.evictions()?.len() == 3, "evictions: {:#?}", env.evictions()?);
+    env.node_becomes(node, false, &[]).await
+}

@@ -1,0 +1,214 @@
+//! Conditions for the start of a node, and the owners of evicted pods.
+
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
+use harness::{CaseEnv, PlanRun, Request, Template, allowed, node_of, nodes, uid};
+use k8s_openapi::api::apps::v1::ReplicaSet;
+use k8s_openapi::api::core::v1::{Node, ResourceQuota};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
+use kube::{Api, ResourceExt as _};
+use serde_json::{Value, json};
+
+use super::case::{Case, alone, shared};
+use super::support::{TIMEOUT, over, report};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        shared!(110, does_not_trust_a_shrunk_budget),
+        shared!(111, stops_evicting_pods_that_return),
+        shared!(112, waits_for_replacements_before_the_next_node),
+        shared!(113, waits_between_nodes),
+        alone!(114, unhealthy_nodes_stop_a_plan),
+    ]
+}
+
+fn find<'s>(status: &'s DrainPlanStatus, type_: &str) -> Option<&'s Condition> {
+    status.conditions.iter().find(|condition| condition.type_ == type_)
+}
+
+/// Waits for a Ready condition whose message contains all `parts`.
+async fn says(plan: &PlanRun, parts: &[&str]) -> Result<()> {
+    let all = |status: &DrainPlanStatus| {
+        let message = find(status, condition::READY).map(|ready| ready.message.clone()).unwrap_or_default();
+        parts.iter().all(|part| message.contains(part))
+    };
+    plan.shows(&format!("{parts:?}"), TIMEOUT, all).await
+}
+
+/// Changes the ReplicaSet, so that its controller retries at once instead of after a growing delay.
+async fn wake_replica_set_controller(env: &CaseEnv) -> Result<()> {
+    let sets: Api<ReplicaSet> = Api::namespaced(env.client(), &env.name);
+    for set in sets.list(&ListParams::default()).await? {
+        let patch = Patch::Merge(json!({"metadata": {"annotations": {"e2e.drainplan.dev/nudge": "1"}}}));
+        sets.patch(&set.name_any(), &PatchParams::default(), &patch).await?;
+    }
+    Ok(())
+}
+
+async fn does_not_trust_a_shrunk_budget(env: CaseEnv) -> Result<()> {
+    const APPS: [&str; 3] = ["one", "three", "two"];
+    let [a] = env.nodes(["a"], 110).await?;
+    env.namespace.budget("all", &APPS, json!({"maxUnavailable": 1})).await?;
+    for app in APPS {
+        env.namespace.deployment(app, 1, &Template::new()).await?;
+        env.namespace.all_ready(app, 1).await?;
+    }
+    env.namespace.budget_allows("all", 3, 1).await?;
+    env.nodes(["spare"], 110).await?;
+    env.namespace.refuse_new_pods().await?;
+
+    let plan = env.plan("plan", over(&[a], "2m", "Uncordon")).await?;
+    env.shows("BudgetShrunk/MayClear", &plan, "").await?;
+    env.namespace.budget_until("all", "refilled", |budget| allowed(budget) == Some(1)).await?;
+    ensure!(env.accepted()?.len() == 1, "evicted although an owner is missing: {:#?}", env.evictions()?);
+    let remembers = |status: &DrainPlanStatus| {
+        status.moved.iter().any(|of| (of.evicted, of.ready_before, of.budget_expected) == (1, 1, Some(3)))
+    };
+    plan.shows("the owner that was moved", TIMEOUT, remembers).await?;
+
+    let quotas: Api<ResourceQuota> = Api::namespaced(env.client(), &env.name);
+    quotas.delete("full", &DeleteParams::default()).await?;
+    wake_replica_set_controller(&env).await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(env.accepted()?.len() == 3, "the server accepted {:?}", env.accepted()?);
+    let refused: Vec<String> =
+        env.evictions()?.iter().filter(|eviction| eviction.code != 201).map(Request::line).collect();
+    ensure!(refused.is_empty(), "refused: {refused:#?}");
+    ensure!(status.moved.len() <= 1, "still remembered although whole: {:?}", status.moved);
+    Ok(())
+}
+
+async fn stops_evicting_pods_that_return(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 110).await?;
+    let template = Template::new().drawn_to(&a);
+    env.namespace.deployment("web", 1, &template).await?;
+    env.namespace.all_ready("web", 1).await?;
+    // The node would be empty, and done, between two of these pods.
+    let stays =
+        Template::new().only_on(&[&a]).annotation("cluster-autoscaler.kubernetes.io/safe-to-evict", "false");
+    env.namespace.job("report", &stays).await?;
+    env.namespace.all_ready("report", 1).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let plan = env.plan("plan", over(std::slice::from_ref(&a), "20s", "Uncordon")).await?;
+    env.shows("ReturnsToNode/MayClear", &plan, "web-").await?;
+    let evicted = env.accepted()?.len();
+    // The exact number depends on the speed of the machine.
+    ensure!(evicted >= 2, "evicted {evicted} times");
+    let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    let node = report(&status, &a)?;
+    ensure!(node.reason.as_deref() == Some("TimedOut"), "{node:?}");
+    ensure!(env.accepted()?.len() == evicted, "evicted again: {:#?}", env.evictions()?);
+    env.node_becomes(&a, false, &[]).await
+}
+
+async fn waits_for_replacements_before_the_next_node(env: CaseEnv) -> Result<()> {
+    let [a, b] = env.nodes(["a", "b"], 2).await?;
+    env.namespace.deployment("web", 4, &Template::new().sim("ready-after", "500ms")).await?;
+    let pods = env.namespace.all_ready("web", 4).await?;
+    let record = env.record_nodes().await?;
+
+    let plan = env.plan("plan", over(&[a.clone(), b.clone()], "1m", "KeepCordoned")).await?;
+    let short = "Deployment web has 2 of 4 pods Ready: the scheduler finds no node for web-";
+    says(&plan, &[&format!("{b}: "), "pace.awaitReplacements", short]).await?;
+    plan.shows("that it idles", TIMEOUT, |status| status.idle_since.is_some()).await?;
+    let touched = record.with(|record| {
+        let of_b = record.events.iter().filter(|seen| seen.object.name_any() == b);
+        of_b.filter(|seen| harness::cordoned(&seen.object)).count()
+    });
+    ensure!(touched == 0, "{b} was cordoned while pods of {a} were not back");
+    let moved = |status: &DrainPlanStatus| {
+        status.moved.iter().any(|of| (of.name.as_str(), of.evicted, of.ready_before) == ("web", 2, 4))
+    };
+    plan.shows("the owner that was moved", TIMEOUT, moved).await?;
+
+    env.nodes(["spare"], 110).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let accepted = env.accepted()?;
+    let missed: Vec<String> = pods.iter().map(uid).filter(|uid| !accepted.contains(uid)).collect();
+    ensure!(missed.is_empty() && accepted.len() == 4, "accepted {accepted:?}, never evicted: {missed:?}");
+    let back = env.namespace.all_ready("web", 4).await?;
+    ensure!(back.iter().all(|pod| node_of(pod) == env.named("spare")), "not all on the spare node");
+    Ok(())
+}
+
+fn at(time: Option<&Time>) -> Result<jiff::Timestamp> {
+    time.map(|time| time.0).context("the time is missing")
+}
+
+async fn waits_between_nodes(env: CaseEnv) -> Result<()> {
+    let [a, b] = env.nodes(["a", "b"], 2).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    env.namespace.deployment("web", 4, &Template::new()).await?;
+    env.namespace.all_ready("web", 4).await?;
+    for node in [&a, &b] {
+        nodes::resize(env.client(), node, 110).await?;
+    }
+    let mut spec = over(&[a.clone(), b.clone()], "1m", "Uncordon");
+    spec["pace"] = json!({"soak": "5s"});
+    let plan = env.plan("plan", spec).await?;
+    says(&plan, &[&format!("{b}: node {a} was done at"), "pace.soak"]).await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let done = at(report(&status, &a)?.finished_at.as_ref())?;
+    let started = at(report(&status, &b)?.started_at.as_ref())?;
+    ensure!(started.duration_since(done).as_secs() >= 5, "{a} was done at {done}, {b} started at {started}");
+    let idled = plan.statuses().iter().any(|status| status.idle_since.is_some());
+    ensure!(!idled, "a pause is no standstill, and the idle clock ran");
+    Ok(())
+}
+
+/// Sets the condition DiskPressure of a node.
+async fn set_disk_pressure(env: &CaseEnv, node: &str, on: bool) -> Result<()> {
+    let nodes: Api<Node> = Api::all(env.client());
+    let pressure = json!({"type": "DiskPressure", "status": if on { "True" } else { "False" }});
+    let patch: Patch<Value> = Patch::Strategic(json!({"status": {"conditions": [pressure]}}));
+    nodes.patch_status(node, &PatchParams::default(), &patch).await?;
+    Ok(())
+}
+
+/// Returns the nodes that are not Ready or have a pressure condition.
+async fn unhealthy(env: &CaseEnv) -> Result<Vec<String>> {
+    let nodes = Api::<Node>::all(env.client()).list(&ListParams::default()).await?;
+    let ill = |node: &Node| {
+        let conditions = node.status.iter().filter_map(|status| status.conditions.as_ref()).flatten();
+        let pairs = conditions.map(|condition| (condition.type_.as_str(), condition.status.as_str()));
+        let (ready, pressed) = pairs.fold((false, false), |(ready, pressed), (type_, status)| {
+            let on = status == "True";
+            (ready || (on && type_ == "Ready"), pressed || (on && type_.ends_with("Pressure")))
+        });
+        !ready || pressed
+    };
+    Ok(nodes.items.iter().filter(|node| ill(node)).map(kube::ResourceExt::name_any).collect())
+}
+
+async fn unhealthy_nodes_stop_a_plan(env: CaseEnv) -> Result<()> {
+    let [a, full] = env.nodes(["a", "full"], 110).await?;
+    env.namespace.deployment("web", 2, &Template::new()).await?;
+    env.namespace.all_ready("web", 2).await?;
+    set_disk_pressure(&env, &full, true).await?;
+    let record = env.record_nodes().await?;
+    let mut spec = over(std::slice::from_ref(&a), "1m", "Uncordon");
+    // Other cases leave nodes behind.
+    let ill = unhealthy(&env).await?.len() - 1;
+    spec["pace"] = json!({"maxUnhealthyNodes": ill});
+    let plan = env.plan("plan", spec).await?;
+    let named = |status: &DrainPlanStatus| {
+        let healthy = find(status, condition::NODES_HEALTHY);
+        healthy.is_some_and(|found| {
+            let parts = [format!("{full} DiskPressure"), format!("pace.maxUnhealthyNodes allows {ill}")];
+            found.status == "False"
+                && found.reason == "TooManyUnhealthy"
+                && parts.iter().all(|part| found.message.contains(part))
+        })
+    };
+    plan.shows("that a node is unhealthy", TIMEOUT, named).await?;
+    plan.shows("that it idles", TIMEOUT, |status| status.idle_since.is_some()).await?;
+    env.ensure_untouched(&record, &a)?;
+    set_disk_pressure(&env, &full, false).await?;
+    let status = plan.ends(PlanPhase::Completed, Duration::from_secs(50)).await?;
+    ensure!(report(&status, &a)?.phase == NodePhase::Done, "{status:?}");
+    Ok(())
+}

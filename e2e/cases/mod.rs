@@ -1,0 +1,93 @@
+//! All end-to-end cases, with one file for each theme.
+
+mod answers;
+mod bounded;
+mod case;
+mod command_limits;
+mod dead_nodes;
+mod deletions;
+mod drain_command;
+mod endings;
+mod explained;
+mod forecasts;
+mod gates;
+mod gentle;
+mod gitops;
+mod lasting;
+mod maintenance;
+mod metrics;
+mod network;
+mod operators;
+mod own_pod;
+mod ownership;
+mod pace;
+mod pod_gc;
+mod pods;
+mod reasons;
+mod reboots;
+mod refusals;
+mod released;
+mod removal;
+mod restart;
+mod rights;
+mod rules;
+mod runs;
+mod spellings;
+mod storm;
+mod support;
+mod surge;
+mod together;
+mod versions;
+mod windows;
+
+use anyhow::Result;
+
+use crate::runner::Test;
+use case::{Case, compare_with_table};
+
+/// Returns all cases, by number.
+pub fn tests() -> Result<Vec<Test>> {
+    let themes = [
+        answers::cases(),
+        bounded::cases(),
+        gentle::cases(),
+        gitops::cases(),
+        explained::cases(),
+        forecasts::cases(),
+        pods::cases(),
+        lasting::cases(),
+        own_pod::cases(),
+        ownership::cases(),
+        dead_nodes::cases(),
+        deletions::cases(),
+        drain_command::cases(),
+        command_limits::cases(),
+        endings::cases(),
+        restart::cases(),
+        reasons::cases(),
+        reboots::cases(),
+        refusals::cases(),
+        released::cases(),
+        removal::cases(),
+        rights::cases(),
+        pace::cases(),
+        gates::cases(),
+        pod_gc::cases(),
+        rules::cases(),
+        runs::cases(),
+        together::cases(),
+        versions::cases(),
+        windows::cases(),
+        maintenance::cases(),
+        metrics::cases(),
+        operators::cases(),
+        network::cases(),
+        spellings::cases(),
+        storm::cases(),
+        surge::cases(),
+    ];
+    let mut all: Vec<Case> = themes.into_iter().flatten().collect();
+    all.sort_by_key(|case| case.number);
+    compare_with_table(&all)?;
+    Ok(all.into_iter().map(Case::into_test).collect())
+}

@@ -1,0 +1,349 @@
+//! Pods that are moved by their operators, and machines that fail.
+
+use anyhow::{Result, ensure};
+use drainplan::api::{NodePhase, PlanPhase, WaitingPod};
+use harness::operators::{Behavior, Operator, Pool, ROLE};
+use harness::{CaseEnv, Check, Custom, Recorder, Template, Webhook, is_ready, node_of, terminating};
+use k8s_openapi::api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
+use kube::{Api, ResourceExt as _};
+use serde_json::{Value, json};
+use tokio::sync::watch;
+
+use super::case::{Case, shared};
+use super::support::{TIMEOUT, over, report};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        shared!(150, database_operator_switches_the_primary),
+        shared!(151, storage_operator_releases_the_node),
+        shared!(152, virtual_machine_operator_migrates_the_pod),
+        shared!(153, broker_operator_replaces_pods_one_by_one),
+        shared!(154, waits_until_storage_is_clean),
+        shared!(155, uncordons_when_an_operator_never_reacts),
+        shared!(156, evict_others_empties_a_failing_machine),
+        shared!(157, budgets_never_block_finishing_pods_forever),
+    ]
+}
+
+const fn kind(group: &'static str, kind: &'static str, plural: &'static str) -> Custom {
+    Custom { group, kind, plural, scaled: false }
+}
+
+/// Defines a custom resource and starts an operator for its pods.
+async fn operate(
+    env: &CaseEnv,
+    custom: &Custom,
+    (name, pods): (&str, usize),
+    template: Template,
+    manner: Behavior,
+) -> Result<Operator> {
+    custom.define(env.client()).await?;
+    let owner = custom.create(env.client(), &env.name, name, json!({})).await?;
+    let namespace = env.namespace.clone();
+    let pool = Pool { namespace, name: name.to_owned(), pods, owner, template, manner };
+    let operator = Operator::start(env.client(), pool).await?;
+    if pods > 0 {
+        env.namespace.all_ready(name, pods).await?;
+    }
+    Ok(operator)
+}
+
+/// Returns the smallest number of Ready pods at any event of the record.
+fn min_ready(record: &Recorder<Pod>, counts: impl Fn(&Pod) -> bool) -> usize {
+    let mut fewest = usize::MAX;
+    record.with(|seen| {
+        seen.replay(record.listed(), |pods, _| {
+            let ready = pods.values().filter(|pod| counts(pod) && is_ready(pod) && !terminating(pod));
+            fewest = fewest.min(ready.count());
+        });
+    });
+    fewest
+}
+
+async fn record_pods(env: &CaseEnv) -> Result<Recorder<Pod>> {
+    Recorder::start(env.namespace.pods(), None).await
+}
+
+/// Fails unless `accepted` evictions were accepted, and at most `refused` were refused.
+fn ensure_evictions(env: &CaseEnv, accepted: usize, refused: usize) -> Result<()> {
+    let all = env.evictions()?;
+    let refusals = all.iter().filter(|eviction| eviction.code == 429).count();
+    ensure!(env.accepted()?.len() == accepted && refusals <= refused, "evictions: {all:#?}");
+    Ok(())
+}
+
+async fn database_operator_switches_the_primary(env: CaseEnv) -> Result<()> {
+    const CLUSTERS: Custom = kind("sql.example.dev", "Cluster", "clusters");
+    let nodes = env.nodes(["a", "b", "c"], 1).await?;
+    let template = Template::new().sim("ready-after", "1s");
+    let operator = operate(&env, &CLUSTERS, ("db", 3), template, Behavior::SwitchOver).await?;
+    env.namespace.budget_allows("db-primary", 1, 0).await?;
+    env.namespace.budget_allows("db", 2, 1).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let watched = record_pods(&env).await?;
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    // Each of three pods is evicted once. A primary refuses the first eviction.
+    ensure_evictions(&env, 3, 3)?;
+    let is = |role: &'static str| move |pod: &Pod| pod.labels().get(ROLE).is_some_and(|of| of == role);
+    ensure!(min_ready(&watched, is("primary")) == 1, "there was no primary for a moment");
+    ensure!(min_ready(&watched, |_| true) == 2, "fewer pods were Ready than the budgets want");
+    operator.stop().await?;
+    CLUSTERS.delete_definition(env.client()).await
+}
+
+/// Creates a claim with a volume that any node can mount.
+async fn claim(env: &CaseEnv, name: &str) -> Result<()> {
+    let volume = env.named(name);
+    let volumes: Api<PersistentVolume> = Api::all(env.client());
+    let common = json!({"accessModes": ["ReadWriteOnce"], "storageClassName": ""});
+    let with = |more: Value| {
+        let mut spec = common.clone();
+        if let (Some(spec), Value::Object(more)) = (spec.as_object_mut(), more) {
+            spec.extend(more);
+        }
+        spec
+    };
+    let spec = with(json!({
+        "capacity": {"storage": "1Gi"},
+        "hostPath": {"path": "/data"},
+        "claimRef": {"namespace": env.name, "name": name},
+    }));
+    let object = json!({"metadata": {"name": volume}, "spec": spec});
+    volumes.create(&PostParams::default(), &serde_json::from_value(object)?).await?;
+    let spec = with(json!({"volumeName": volume, "resources": {"requests": {"storage": "1Gi"}}}));
+    env.namespace.add::<PersistentVolumeClaim>(json!({"metadata": {"name": name}, "spec": spec})).await?;
+    Ok(())
+}
+
+/// The storage pod can be evicted only when no other pod on the node has a volume.
+async fn storage_operator_releases_the_node(env: CaseEnv) -> Result<()> {
+    const MANAGERS: Custom = kind("storage.example.dev", "Manager", "managers");
+    let nodes = env.nodes(["a"], 110).await?;
+    let [a] = &nodes;
+    claim(&env, "data").await?;
+    env.namespace.stateful_set("db", 1, &Template::new().claim("data")).await?;
+    env.namespace.deployment("web", 1, &Template::new()).await?;
+    for app in ["db", "web"] {
+        env.namespace.all_ready(app, 1).await?;
+    }
+    let template = Template::new().only_on(&[a]);
+    let operator =
+        operate(&env, &MANAGERS, ("engine", 1), template, Behavior::ReleaseNode(a.clone())).await?;
+    env.namespace.budget_allows("engine", 1, 0).await?;
+    env.explains("AwaitingOperator/MayClear/runs", &env.name, "engine-0").await?;
+    env.nodes(["spare"], 110).await?;
+
+    let watched = record_pods(&env).await?;
+    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    env.shows("AwaitingOperator/MayClear/runs", &plan, "engine-0").await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_evictions(&env, 3, 1)?;
+    let order = watched.with(|record| {
+        let gone = record.events.iter().filter(|seen| seen.deleted && node_of(&seen.object) == a);
+        gone.map(|seen| seen.object.labels().get("app").cloned().unwrap_or_default()).collect::<Vec<_>>()
+    });
+    ensure!(order.first().is_some_and(|app| app == "db"), "they went in this order: {order:?}");
+    operator.stop().await?;
+    MANAGERS.delete_definition(env.client()).await
+}
+
+/// Registers a webhook for evictions in this case's namespace.
+async fn denying(env: &CaseEnv, message: &'static str) -> Result<Webhook> {
+    let testbed = &env.installation.testbed;
+    let webhook = Webhook::denying(testbed, 429, message).await?;
+    webhook.register(testbed, &env.name, None).await?;
+    Ok(webhook)
+}
+
+async fn virtual_machine_operator_migrates_the_pod(env: CaseEnv) -> Result<()> {
+    const MACHINES: Custom = kind("vm.example.dev", "Machine", "machines");
+    const MIGRATES: &str = "the eviction has started a migration of the virtual machine";
+    let nodes = env.nodes(["a"], 110).await?;
+    let webhook = denying(&env, MIGRATES).await?;
+    let template = Template::new().empty_dir("run").never_restarted().sim("ready-after", "1s");
+    let operator = operate(&env, &MACHINES, ("vm", 1), template, Behavior::Migrate(webhook.denied())).await?;
+    env.namespace.budget_allows("vm", 1, 0).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let watched = record_pods(&env).await?;
+    let mut spec = over(&nodes, "2m", "Uncordon");
+    spec["pods"] = json!({"emptyDir": "Evict"});
+    let plan = env.plan("plan", spec).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_evictions(&env, 0, 1)?;
+    ensure!(min_ready(&watched, |_| true) == 1, "the machine did not run for a moment");
+    operator.stop().await?;
+    Webhook::unregister(env.client(), &env.name).await?;
+    MACHINES.delete_definition(env.client()).await
+}
+
+async fn broker_operator_replaces_pods_one_by_one(env: CaseEnv) -> Result<()> {
+    const BROKERS: Custom = kind("kafka.example.dev", "PodSet", "podsets");
+    const ROLLED: &str = "the pod will be rolled by its operator";
+    let nodes = env.nodes(["a", "b", "c"], 1).await?;
+    let webhook = denying(&env, ROLLED).await?;
+    let template = Template::new().sim("ready-after", "1s");
+    let manner = Behavior::RollOneByOne(webhook.denied());
+    let operator = operate(&env, &BROKERS, ("broker", 3), template, manner).await?;
+    env.namespace.budget_allows("broker", 3, 0).await?;
+    env.explains("AwaitingOperator/MayClear/answered", &env.name, "broker-0").await?;
+    env.nodes(["spare"], 110).await?;
+
+    let watched = record_pods(&env).await?;
+    let mut spec = over(&nodes, "2m", "Uncordon");
+    spec["pace"] = json!({"maxConcurrentNodes": 3});
+    let plan = env.plan("plan", spec).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.shows("AwaitingOperator/MayClear/answered", &plan, "broker-").await?;
+    ensure_evictions(&env, 0, 3)?;
+    ensure!(min_ready(&watched, |_| true) == 2, "they were not rolled one by one");
+    operator.stop().await?;
+    Webhook::unregister(env.client(), &env.name).await?;
+    BROKERS.delete_definition(env.client()).await
+}
+
+/// The operator's budget for a Deployment allows no eviction until the data are on all nodes.
+async fn waits_until_storage_is_clean(env: CaseEnv) -> Result<()> {
+    const CLUSTERS: Custom = kind("files.example.dev", "Cluster", "clusters");
+    let nodes = env.nodes(["a", "b"], 1).await?;
+    env.namespace.deployment("osd", 2, &Template::new()).await?;
+    env.namespace.all_ready("osd", 2).await?;
+    let (clean, is_clean) = watch::channel(false);
+    let operator =
+        operate(&env, &CLUSTERS, ("osd", 2), Template::new(), Behavior::WhenClean(is_clean)).await?;
+    env.namespace.budget_allows("osd", 2, 0).await?;
+
+    let watched = record_pods(&env).await?;
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let refused = |_: &_, pod: &WaitingPod| pod.reason == "AwaitingOperator";
+    plan.shows_waiting("its operator", TIMEOUT, refused).await?;
+    ensure!(env.accepted()?.is_empty(), "evictions: {:#?}", env.evictions()?);
+    clean.send_replace(true);
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_evictions(&env, 2, 2)?;
+    ensure!(min_ready(&watched, |_| true) == 1, "both were away for a moment");
+    operator.stop().await?;
+    CLUSTERS.delete_definition(env.client()).await
+}
+
+/// Two budgets never allow an eviction: one has a custom resource as its owner, one selects a role. No operator moves
+/// the pods, so the node is uncordoned with all its pods, and tried again after a change.
+async fn uncordons_when_an_operator_never_reacts(env: CaseEnv) -> Result<()> {
+    const CLUSTERS: Custom = kind("silent.example.dev", "Cluster", "clusters");
+    let nodes = env.nodes(["a"], 110).await?;
+    let [a] = &nodes;
+    CLUSTERS.define(env.client()).await?;
+    let owner = CLUSTERS.create(env.client(), &env.name, "db", json!({})).await?;
+    for (budget, labels, owners) in [
+        ("db", json!({"app": "db"}), json!([owner])),
+        ("sql", json!({"app": "sql", ROLE: "primary"}), json!([])),
+    ] {
+        let spec = json!({"minAvailable": 1, "selector": {"matchLabels": labels}});
+        let budget = json!({"metadata": {"name": budget, "ownerReferences": owners}, "spec": spec});
+        env.namespace.add::<PodDisruptionBudget>(budget).await?;
+    }
+    env.namespace.stateful_set("db", 1, &Template::new()).await?;
+    env.namespace.stateful_set("sql", 2, &Template::new()).await?;
+    env.namespace.deployment("web", 2, &Template::new()).await?;
+    for (app, pods) in [("db", 1), ("sql", 2), ("web", 2)] {
+        env.namespace.all_ready(app, pods).await?;
+    }
+    let primary = Patch::Merge(json!({"metadata": {"labels": {ROLE: "primary"}}}));
+    env.namespace.pods().patch("sql-0", &PatchParams::default(), &primary).await?;
+    for budget in ["db", "sql"] {
+        env.namespace.budget_allows(budget, 1, 0).await?;
+    }
+    env.nodes(["spare"], 110).await?;
+
+    let mut spec = over(&nodes, "3m", "Uncordon");
+    spec["timeouts"]["operator"] = json!("12s");
+    let plan = env.plan("plan", spec).await?;
+    env.shows_and_explains("AwaitingOperator/MayClear", &plan, "db-0").await?;
+    env.shows_and_explains("AwaitingOperator/MayClear/role", &plan, "sql-0").await?;
+    env.shows("AwaitingOrder/MayClear/operators", &plan, "web-").await?;
+    let uncordoned = plan.until("uncordons the node", TIMEOUT, |status| match report(status, a) {
+        Ok(node) if node.phase == NodePhase::Pending => Check::Found(node.clone()),
+        Ok(node) if node.phase == NodePhase::Draining => Check::NotYet("it is being drained".to_owned()),
+        other => Check::Never(format!("{other:?}")),
+    });
+    let node = uncordoned.await?;
+    let message = node.message.unwrap_or_default();
+    let says = "an operator did not move its pod within 12s (timeouts.operator)";
+    ensure!(
+        node.reason.as_deref() == Some("Blocked") && message.contains(says),
+        "{:?}: {message}",
+        node.reason
+    );
+    env.shows("AwaitingOperator/MayClear/timedOut", &plan, "db-0").await?;
+    env.node_becomes(a, false, &[]).await?;
+    ensure_evictions(&env, 0, 2)?;
+
+    for budget in ["db", "sql"] {
+        env.namespace.budgets().delete(budget, &DeleteParams::default()).await?;
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_evictions(&env, 5, 3)?;
+    CLUSTERS.delete_definition(env.client()).await
+}
+
+/// All pods are evicted that can be. Neither a budget nor a silent operator stops the others.
+async fn evict_others_empties_a_failing_machine(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 110).await?;
+    let [a] = &nodes;
+    env.namespace.budget("db", &["db"], json!({"maxUnavailable": 0})).await?;
+    for (app, pods) in [("db", 1), ("web", 3)] {
+        env.namespace.deployment(app, pods, &Template::new()).await?;
+        env.namespace.all_ready(app, usize::try_from(pods)?).await?;
+    }
+    env.namespace.budget_allows("db", 1, 0).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let mut spec = over(&nodes, "5s", "KeepCordoned");
+    spec["pods"] = json!({"whenBlocked": "EvictOthers"});
+    spec["onNodeTimeout"] = json!("KeepCordoned");
+    let plan = env.plan("plan", spec).await?;
+    let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    let node = report(&status, a)?;
+    ensure!(node.reason.as_deref() == Some("TimedOut") && node.pods_left == 1, "{node:?}");
+    let named: Vec<&str> = node.waiting.iter().map(|pod| pod.reason.as_str()).collect();
+    ensure!(named == ["BudgetNeverAllows"], "it waits for {named:?}");
+    ensure_evictions(&env, 3, 0)?;
+    env.namespace.all_ready("web", 3).await?;
+    let stays = env.namespace.all_ready("db", 1).await?;
+    ensure!(stays.iter().all(|pod| node_of(pod) == a), "the pod under the budget has moved");
+    Ok(())
+}
+
+/// A pod that may finish is never reported as NeverClears.
+async fn budgets_never_block_finishing_pods_forever(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 110).await?;
+    for budget in ["import", "again"] {
+        env.namespace.budget(budget, &["import"], json!({"minAvailable": 0})).await?;
+    }
+    env.namespace.budget("report", &["report"], json!({"minAvailable": 1})).await?;
+    env.namespace.budget("task", &["task"], json!({"maxUnavailable": 1})).await?;
+    env.namespace.job("import", &Template::new()).await?;
+    env.namespace.job("report", &Template::new()).await?;
+    env.namespace.pod("task", &Template::new().never_restarted()).await?;
+    for app in ["import", "report", "task"] {
+        env.namespace.all_ready(app, 1).await?;
+    }
+    env.namespace.budget_allows("report", 1, 0).await?;
+
+    let spec = json!({"preflightOnly": true, "pods": {"unmanaged": "Evict"}});
+    let mut plan = over(&nodes, "2m", "Uncordon");
+    if let (Some(plan), Value::Object(spec)) = (plan.as_object_mut(), spec) {
+        plan.extend(spec);
+    }
+    let plan = env.plan("plan", plan).await?;
+    env.shows_and_explains("MultipleBudgets/MayClear", &plan, "import-").await?;
+    env.shows_and_explains("BudgetNeverAllows/MayClear", &plan, "report-").await?;
+    env.shows("BudgetCountsNone/MayClear", &plan, "task").await?;
+    ensure!(env.evictions()?.is_empty(), "evictions: {:#?}", env.evictions()?);
+    plan.delete().await?;
+    plan.gone(TIMEOUT).await
+}

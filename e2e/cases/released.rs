@@ -1,0 +1,275 @@
+//! Upgrades: today's programs carry to its end what a release has stored (`e2e/released/`).
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
+use harness::{CaseEnv, Check, PlanRun, Recorder, command, is_ready, nodes, program};
+use jiff::{SignedDuration, Timestamp};
+use k8s_openapi::api::apps::v1::Deployment;
+use k8s_openapi::api::core::v1::Pod;
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use kube::api::{ApiResource, DynamicObject, Patch, PatchParams, PostParams};
+use kube::{Api, Client, ResourceExt as _};
+use serde_json::{Value, json};
+
+use super::case::{Case, own};
+use super::spellings::{apply_until, plan};
+use super::support::{TIMEOUT, report};
+use super::surge;
+
+pub fn cases() -> Vec<Case> {
+    vec![own!(260, finishes_what_3cfe0d1_stored), own!(261, finishes_what_4b890a5_stored)]
+}
+
+/// Pods with this annotation are not Ready.
+const NOT_READY: &str = "sim.drainplan.dev/ready";
+
+async fn finishes_what_3cfe0d1_stored(env: CaseEnv) -> Result<()> {
+    let stored = upgrade_from(&env, "3cfe0d1").await?;
+    finish_plans(&env, &stored).await
+}
+
+async fn finishes_what_4b890a5_stored(env: CaseEnv) -> Result<()> {
+    surge::install(&env, "surge").await?;
+    let stored = upgrade_from(&env, "4b890a5").await?;
+    finish_plans(&env, &stored).await?;
+
+    ends(&env, "surge", PlanPhase::Completed).await?;
+    env.node_becomes("surge", false, &[]).await?;
+    let single = Api::<Deployment>::namespaced(env.client(), "default").get("single").await?;
+    ensure!(single.spec.replicas == Some(1), "the extra replica stays: {:?}", single.spec.replicas);
+
+    let budgets: Api<PodDisruptionBudget> = Api::namespaced(env.client(), "shop");
+    let allows_none = async || {
+        let spec = serde_json::to_value(budgets.get("cart").await?.spec)?;
+        anyhow::Ok(spec == json!({"maxUnavailable": 0, "selector": {"matchLabels": {"app": "cart"}}}))
+    };
+    ensure!(!allows_none().await?, "doctor --fix had not changed the budget");
+    let mut restore = Command::new(program("kubectl-drainplan")?);
+    restore.args(["doctor", "--restore"]).arg(folder("4b890a5").join("doctor-backup.yaml"));
+    restore.arg("--kubeconfig").arg(env.installation.testbed.kubeconfig());
+    command(restore).await?;
+    ensure!(allows_none().await?, "the budget is not as it was before doctor --fix");
+    Ok(())
+}
+
+/// Returns the folder of a release.
+pub fn folder(release: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("e2e/released").join(release)
+}
+
+/// Puts the objects of a release on the cluster under its CRD, and upgrades. Returns its plans by name, as they were stored.
+async fn upgrade_from(env: &CaseEnv, release: &str) -> Result<BTreeMap<String, Value>> {
+    let testbed = &env.installation.testbed;
+    env.installation.kill_controller().await?;
+    testbed.kubectl(&["delete", "crd", "drainplans.drainplan.dev"]).await?;
+    testbed
+        .kubectl(&["apply", "--server-side", "-f", &folder(release).join("crd.yaml").display().to_string()])
+        .await?;
+    testbed.kubectl(&["create", "namespace", "shop"]).await?;
+    let cluster: Value =
+        serde_saphyr::from_str(&std::fs::read_to_string(folder(release).join("cluster.yaml"))?)?;
+    let objects = cluster["items"].as_array().context("cluster.yaml has no items")?;
+    let first = objects.iter().find(|object| object["kind"] == "DrainPlan").context("no plan")?;
+    apply_until(env, &plan("probe", &first["spec"]), "the old CRD is served", |answer| answer.is_accepted)
+        .await?;
+
+    // Otherwise owners create pods of their own before the recorded ones are there.
+    testbed.component("pause", "kube-controller-manager").await?;
+    let stored = restore(&env.client(), objects).await?;
+    testbed.component("resume", "kube-controller-manager").await?;
+    let pods = Recorder::<Pod>::start(Api::all(env.client()), None).await?;
+    pods.until("the pods are as they were", TIMEOUT, |record| {
+        match record.now.values().find(|pod| is_ready(pod) == pod.annotations().contains_key(NOT_READY)) {
+            Some(pod) => Check::NotYet(pod.name_any()),
+            None => Check::Found(()),
+        }
+    })
+    .await?;
+
+    // Only the stored boot ID tells of a reboot that no controller has seen.
+    nodes::tells(env.client(), "reboot", json!({"bootID": "second-boot"})).await?;
+    let crd = concat!(env!("CARGO_MANIFEST_DIR"), "/crds/drainplan.yaml");
+    testbed.kubectl(&["apply", "--server-side", "-f", crd]).await?;
+    let mixed = json!({"nodes": {"names": ["a"]}, "handOff": {"until": "Rebooted"}, "timeouts": {"maintenance": "1h"}});
+    apply_until(env, &plan("probe", &mixed), "today's CRD is served", |answer| answer.is_accepted).await?;
+    for (name, before) in &stored {
+        let now = api(&env.client(), before)?.get(name).await?;
+        ensure!(
+            now.data["status"] == before["status"],
+            "the upgrade has changed the status of {name}: {now:?}"
+        );
+    }
+    env.installation.controller.start().await?;
+    Ok(stored)
+}
+
+/// Creates recorded objects, owners first. They get new UIDs. Each plan starts now, because it ignores younger nodes.
+async fn restore(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, Value>> {
+    let mut uids = BTreeMap::new();
+    for object in objects {
+        let mut object: DynamicObject = serde_json::from_value(moved(object, &uids, SignedDuration::ZERO))?;
+        let uid = object.metadata.uid.take().context("an object without a UID")?;
+        (object.metadata.resource_version, object.metadata.managed_fields) = (None, None);
+        let created =
+            api(client, &serde_json::to_value(&object)?)?.create(&PostParams::default(), &object).await;
+        let created = created.with_context(|| format!("creating {}", object.name_any()))?;
+        uids.insert(uid, created.uid().unwrap_or_default());
+    }
+    // A plan and its first node have the same name.
+    let now = Timestamp::now().as_second();
+    let since_start = |object: &Value| {
+        let name = &object["metadata"]["name"];
+        let plan =
+            objects.iter().find(|plan| plan["kind"] == "DrainPlan" && plan["metadata"]["name"] == *name)?;
+        let started: Timestamp = plan["status"]["startedAt"].as_str()?.parse().ok()?;
+        Some(SignedDuration::from_secs(now - started.as_second()))
+    };
+
+    let (params, mut plans) = (PatchParams::default(), BTreeMap::new());
+    for object in objects.iter().map(|object| moved(object, &uids, since_start(object).unwrap_or_default())) {
+        let (api, metadata) = (api(client, &object)?, &object["metadata"]);
+        let name = metadata["name"].as_str().context("an object without a name")?;
+        if object["kind"] == "DrainPlan" {
+            api.patch_status(name, &params, &Patch::Merge(json!({"status": object["status"]}))).await?;
+            plans.insert(name.to_owned(), object.clone());
+        }
+        // Field managers come last, because each other write changes them. They say who has cordoned a node or added a replica.
+        for field in ["annotations", "managedFields"] {
+            api.patch(name, &params, &Patch::Merge(json!({"metadata": {field: metadata[field]}}))).await?;
+        }
+    }
+    Ok(plans)
+}
+
+/// Replaces UIDs and moves times, also between the slashes of a claim.
+fn moved(value: &Value, uids: &BTreeMap<String, String>, by: SignedDuration) -> Value {
+    let part = |part: &str| match part.parse::<Timestamp>() {
+        Ok(time) => (time + by).to_string(),
+        Err(_) => uids.get(part).map_or(part, String::as_str).to_owned(),
+    };
+    match value {
+        Value::String(text) => text.split('/').map(part).collect::<Vec<_>>().join("/").into(),
+        Value::Array(items) => items.iter().map(|item| moved(item, uids, by)).collect(),
+        Value::Object(fields) => {
+            fields.iter().map(|(name, field)| (name.clone(), moved(field, uids, by))).collect()
+        }
+        other => other.clone(),
+    }
+}
+
+/// Returns the API of an object, without types: they would change its spelling.
+fn api(client: &Client, object: &Value) -> Result<Api<DynamicObject>> {
+    let object: DynamicObject = serde_json::from_value(object.clone())?;
+    let resource =
+        ApiResource::from_gvk(&object.types.as_ref().context("an object without a kind")?.try_into()?);
+    Ok(match object.namespace() {
+        Some(namespace) => Api::namespaced_with(client.clone(), &namespace, &resource),
+        None => Api::all_with(client.clone(), &resource),
+    })
+}
+
+async fn ends(env: &CaseEnv, plan: &str, phase: PlanPhase) -> Result<DrainPlanStatus> {
+    PlanRun::watch(env.client(), plan).await?.ends(phase, TIMEOUT).await
+}
+
+/// Carries the plans that all releases have to their ends.
+async fn finish_plans(env: &CaseEnv, stored: &BTreeMap<String, Value>) -> Result<()> {
+    finish_maintenance(env, stored).await?;
+    finish_drain(env).await?;
+    for (name, reason) in
+        [("late-drain", "TimedOut"), ("late-reboot", "MaintenanceTimedOut"), ("lost", "MaintenanceTimedOut")]
+    {
+        let status = ends(env, name, PlanPhase::Failed).await?;
+        ensure!(report(&status, name)?.reason.as_deref() == Some(reason), "plan {name}: {status:?}");
+    }
+    let yearly = PlanRun::watch(env.client(), "yearly").await?;
+    yearly.change(json!({"suspend": true})).await?;
+    let has_last_run = |status: &DrainPlanStatus| {
+        let done = status.last_run.as_ref().map(|last| last.node_counts.done);
+        status.phase == Some(PlanPhase::Suspended) && done == Some(1)
+    };
+    yearly.shows("the last run in a new status", TIMEOUT, has_last_run).await?;
+    PlanRun::watch(env.client(), "preflight").await?.change(json!({"preflightOnly": false})).await?;
+    ends(env, "preflight", PlanPhase::Completed).await?;
+
+    for (name, before) in stored.iter().filter(|(name, _)| !["yearly", "preflight"].contains(&name.as_str()))
+    {
+        let now = api(&env.client(), before)?.get(name).await?;
+        let is_same = now.data["spec"] == before["spec"] && now.metadata.generation == Some(1);
+        ensure!(is_same, "the spec of plan {name} was written: {now:?}");
+    }
+    for node in ["mid-drain", "next", "reboot", "late-reboot", "yearly", "preflight"] {
+        env.node_becomes(node, false, &[]).await?;
+    }
+    env.node_becomes("release", true, &[]).await?;
+    for (node, mark) in [
+        ("upgrade", names::KEPT_CORDONED),
+        ("late-drain", names::KEPT_CORDONED),
+        ("kept", names::KEPT_CORDONED),
+        ("lost", names::LEFT_CORDONED),
+    ] {
+        env.node_becomes(node, true, &[format!("{mark}={node}")]).await?;
+    }
+    for name in stored.keys() {
+        PlanRun::watch(env.client(), name).await?.holds_nothing(TIMEOUT).await?;
+    }
+    Ok(())
+}
+
+async fn finish_maintenance(env: &CaseEnv, stored: &BTreeMap<String, Value>) -> Result<()> {
+    ends(env, "reboot", PlanPhase::Completed).await?;
+    // The controller has decided for all plans by now, and these still wait.
+    for name in ["upgrade", "release", "deletion"] {
+        let before = stored.get(name).with_context(|| format!("no plan {name}"))?;
+        let now = api(&env.client(), before)?.get(name).await?;
+        for field in ["startedAt", "drainedAt", "deadline", "bootID", "kubeletVersion"] {
+            let path = format!("/status/nodes/0/{field}");
+            let (before, now) = (before.pointer(&path), now.data.pointer(&path));
+            ensure!(
+                before.is_some() && before == now,
+                "{field} of plan {name} was {before:?} and is {now:?}"
+            );
+        }
+        PlanRun::watch(env.client(), name).await?.starts_maintenance(name, TIMEOUT).await?;
+        env.node_in_maintenance(name).await?;
+    }
+    nodes::tells(env.client(), "upgrade", json!({"kubeletVersion": "v9.9.9"})).await?;
+    env.annotate_node("release", names::RELEASE, Some("release")).await?;
+    env.delete_node("deletion").await?;
+    for name in ["reboot", "upgrade", "release", "deletion"] {
+        let status = ends(env, name, PlanPhase::Completed).await?;
+        ensure!(report(&status, name)?.phase == NodePhase::Done, "plan {name}: {status:?}");
+    }
+    Ok(())
+}
+
+async fn finish_drain(env: &CaseEnv) -> Result<()> {
+    let pods: Api<Pod> = Api::namespaced(env.client(), "default");
+    let record = Recorder::start(pods.clone(), None).await?;
+    let mut helped: Vec<String> = Vec::new();
+    // First the stored replacements become Ready, then that of the second eviction.
+    for _ in 0..2 {
+        let new = record.until("a new pod is not Ready", TIMEOUT, |record| {
+            let waits = record.now.values().filter(|pod| pod.annotations().contains_key(NOT_READY));
+            let new: Vec<String> =
+                waits.map(|pod| pod.name_any()).filter(|name| !helped.contains(name)).collect();
+            if new.is_empty() { Check::NotYet("there is none".to_owned()) } else { Check::Found(new) }
+        });
+        for name in new.await? {
+            let ready = json!({"metadata": {"annotations": {NOT_READY: null}}});
+            pods.patch(&name, &PatchParams::default(), &Patch::Merge(ready)).await?;
+            helped.push(name);
+        }
+    }
+    let status = ends(env, "mid-drain", PlanPhase::Completed).await?;
+    let counts = (status.progress.as_deref(), report(&status, "mid-drain")?.pods_evicted);
+    ensure!(
+        counts == (Some("2/2"), 2),
+        "one pod was evicted before the upgrade and one after it: {status:?}"
+    );
+    Ok(())
+}

@@ -1,0 +1,187 @@
+//! Crashes and restarts of the controller.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{NodePhase, PlanPhase};
+use harness::{CaseEnv, Check, PlanRun, Template, uid};
+use k8s_openapi::api::coordination::v1::LeaseSpec;
+use serde_json::json;
+use tokio::time::sleep;
+
+use super::case::{Case, alone, shared, slow};
+use super::support::{TIMEOUT, over, random_seed};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        alone!(5, continues_after_a_crash),
+        alone!(16, continues_after_many_crashes),
+        slow!(209, continues_after_crashes_at_random_moments),
+        alone!(242, counts_evictions_before_a_shutdown),
+        shared!(24, second_controller_with_same_name_exits),
+    ]
+}
+
+/// Fails when a deadline or start time of a node ever changed.
+fn ensure_times_unchanged(plan: &PlanRun) -> Result<()> {
+    let mut clocks: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    for status in plan.statuses() {
+        for node in status.nodes.iter().filter(|node| node.phase == NodePhase::Draining) {
+            let clock = format!("started {:?}, deadline {:?}", node.started_at, node.deadline);
+            clocks.entry(node.name.clone()).or_default().insert(clock);
+        }
+    }
+    ensure!(!clocks.is_empty(), "no node was ever Draining");
+    for (node, clocks) in &clocks {
+        ensure!(clocks.len() == 1, "node {node} had more than one clock: {clocks:#?}");
+    }
+    let starts: BTreeSet<String> = plan
+        .statuses()
+        .iter()
+        .filter_map(|status| status.started_at.as_ref().map(|at| format!("{at:?}")))
+        .collect();
+    ensure!(starts.len() == 1, "the plan started more than once: {starts:?}");
+    Ok(())
+}
+
+async fn continues_after_a_crash(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 3).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    // A pod that is still terminating when the new controller starts could be evicted twice.
+    let slow = Template::new().sim("ready-after", "1s").sim("terminate-after", "2s");
+    env.namespace.deployment("web", 3, &slow).await?;
+    let pods = env.namespace.all_ready("web", 3).await?;
+    env.namespace.budget_allows("web", 3, 1).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let originals: BTreeSet<String> = pods.iter().map(uid).collect();
+    env.namespace
+        .pods_until("web", "the first of the three is evicted", |now| {
+            let left = now
+                .iter()
+                .filter(|pod| originals.contains(&uid(*pod)) && pod.metadata.deletion_timestamp.is_none());
+            left.count() < 3
+        })
+        .await?;
+    env.installation.controller.kill()?;
+    let before =
+        plan.until("is Draining when the controller is killed", TIMEOUT, |status| match status.phase {
+            Some(PlanPhase::Running) => Check::Found(status.clone()),
+            phase => Check::Never(format!("it is {phase:?}")),
+        });
+    let before = before.await?;
+    ensure!(before.nodes.iter().any(|node| node.phase == NodePhase::Draining && node.deadline.is_some()));
+    ensure!(env.accepted()?.len() < 3, "all evictions were accepted before the controller was killed");
+    env.installation.controller.start().await?;
+
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_times_unchanged(&plan)?;
+    let accepted: BTreeSet<String> = env.accepted()?.into_iter().collect();
+    ensure!(accepted == originals, "the server accepted {accepted:?}, and the pods were {originals:?}");
+    for node in &nodes {
+        env.node_becomes(node, false, &[]).await?;
+    }
+    Ok(())
+}
+
+async fn counts_evictions_before_a_shutdown(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 6).await?;
+    // The node does not become empty, so no status is urgent.
+    env.namespace.deployment("web", 6, &Template::new().sim("terminate-after", "20s")).await?;
+    env.namespace.all_ready("web", 6).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    env.namespace
+        .pods_until("web", "one is evicted", |now| {
+            now.iter().any(|pod| pod.metadata.deletion_timestamp.is_some())
+        })
+        .await?;
+    env.installation.controller.terminate()?;
+    env.installation.controller.ends(TIMEOUT).await?;
+    // Forgets the process that has ended.
+    env.installation.controller.kill()?;
+    env.installation.controller.start().await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let evicted = status.pod_counts.map_or(0, |counts| counts.evicted);
+    ensure!(evicted == 6, "the status counts {evicted} of 6 evictions");
+    Ok(())
+}
+
+async fn continues_after_many_crashes(env: CaseEnv) -> Result<()> {
+    crash_often(env, 1).await
+}
+
+async fn continues_after_crashes_at_random_moments(env: CaseEnv) -> Result<()> {
+    crash_often(env, random_seed()?).await
+}
+
+/// Kills the controller at moments that are drawn from the seed.
+async fn crash_often(env: CaseEnv, seed: u64) -> Result<()> {
+    /// A kill may interrupt an eviction after the server has reduced the budget and before it deletes the pod. The
+    /// disruption controller then counts the pod as evicted for 2 minutes, and the budget allows nothing else.
+    const INTERRUPTED_EVICTION: Duration = Duration::from_mins(2);
+    const KILLS: u32 = 20;
+    const LONGEST_LIFE: u64 = 1500;
+    let again = || format!("E2E_SEED={seed} has the same moments");
+
+    let nodes = env.nodes(["a", "b"], 8).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    // 16 pods of 2 s each take longer than 20 processes of 0.75 s on average.
+    env.namespace
+        .deployment("web", 16, &Template::new().sim("ready-after", "2s").sim("terminate-after", "1s"))
+        .await?;
+    let pods = env.namespace.all_ready("web", 16).await?;
+    env.namespace.budget_allows("web", 16, 1).await?;
+    env.nodes(["spare"], 110).await?;
+
+    let plan = env.plan("plan", over(&nodes, "10m", "Uncordon")).await?;
+    let mut random = seed;
+    for kill in 1..=KILLS {
+        random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
+        sleep(Duration::from_millis((random >> 33) % LONGEST_LIFE)).await;
+        env.installation.kill_controller().await?;
+        let ended = plan.statuses().last().is_some_and(|status| status.finished_at.is_some());
+        ensure!(!ended, "the plan had ended before the {kill}th of {KILLS} kills; {}", again());
+        env.installation.controller.spawn()?;
+    }
+    env.installation.controller.ready().await?;
+
+    plan.ends(PlanPhase::Completed, INTERRUPTED_EVICTION + TIMEOUT).await.with_context(again)?;
+    ensure_times_unchanged(&plan).with_context(again)?;
+    let originals: BTreeSet<String> = pods.iter().map(uid).collect();
+    let accepted: BTreeSet<String> = env.accepted().with_context(again)?.into_iter().collect();
+    ensure!(
+        accepted == originals,
+        "the server accepted {accepted:?}, and the pods were {originals:?}; {}",
+        again()
+    );
+    for node in &nodes {
+        env.node_becomes(node, false, &[]).await.with_context(again)?;
+    }
+    Ok(())
+}
+
+/// Of two processes with the same name only one may be the leader. The second one reports the problem.
+async fn second_controller_with_same_name_exits(env: CaseEnv) -> Result<()> {
+    let first = &env.installation.controller;
+    first.says("/metrics", "\ndrainplan_leader 1\n", Duration::from_secs(30)).await?;
+    let before = env.installation.lease().await?;
+    let second = first.another()?;
+    second.spawn()?;
+    let ended = second.ends(Duration::from_secs(30)).await?;
+    ensure!(ended.code() == Some(1), "the second ended with {ended}");
+    let log = second.log_tail(1);
+    for part in ["another process uses the identity e2e", "give each replica its own --identity"] {
+        ensure!(log.contains(part), "\"{part}\" is missing at the end of its log: {log}");
+    }
+    let after = env.installation.lease().await?;
+    let who = |lease: &LeaseSpec| (lease.holder_identity.clone(), lease.lease_transitions);
+    ensure!(who(&before) == who(&after), "the lease was {:?} and is {:?}", who(&before), who(&after));
+    ensure!(after.renew_time > before.renew_time, "the first has not renewed its lease meanwhile");
+    let metrics = first.get("/metrics").await?;
+    ensure!(metrics.contains("\ndrainplan_leader 1\n"), "the first is no longer the leader: {metrics}");
+    Ok(())
+}

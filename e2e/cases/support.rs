@@ -1,0 +1,35 @@
+//! Small things that most cases use.
+
+use std::hash::{BuildHasher as _, RandomState};
+use std::time::Duration;
+
+use anyhow::{Context as _, Result};
+use drainplan::api::{DrainPlanStatus, NodeStatus, WaitingPod};
+use serde_json::{Value, json};
+
+/// Timeout for everything that a case waits for.
+pub const TIMEOUT: Duration = Duration::from_mins(2);
+
+/// Returns the spec of a plan over these nodes.
+pub fn over(nodes: &[String], node_timeout: &str, then: &str) -> Value {
+    json!({"nodes": {"names": nodes}, "timeouts": {"node": node_timeout}, "afterDrain": {"then": then}})
+}
+
+/// Returns the status of a node.
+pub fn report<'a>(status: &'a DrainPlanStatus, node: &str) -> Result<&'a NodeStatus> {
+    status.nodes.iter().find(|it| it.name == node).with_context(|| format!("node {node} is not reported"))
+}
+
+/// Returns the status of a waiting pod.
+pub fn waiting<'a>(node: &'a NodeStatus, pod: &str) -> Result<&'a WaitingPod> {
+    let found = node.waiting().find(|it| it.pod == pod);
+    found.with_context(|| format!("pod {pod} is not reported on {}: {:?}", node.name, node.waiting))
+}
+
+/// Returns a new seed for a slow case, unless E2E_SEED repeats that of an earlier run.
+pub fn random_seed() -> Result<u64> {
+    match std::env::var("E2E_SEED") {
+        Ok(seed) => seed.parse().context("E2E_SEED is no number"),
+        Err(_) => Ok(RandomState::new().hash_one("seed")),
+    }
+}

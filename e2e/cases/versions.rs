@@ -1,0 +1,139 @@
+//! Plans and resource definitions of other versions, and manual changes.
+
+use std::time::Duration;
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase};
+use harness::{CaseEnv, Check, Installation, Recorder, Template, cordoned, drainplan_keys};
+use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::api::events::v1::Event;
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
+use kube::core::PartialObjectMeta;
+use kube::{Api, Client};
+use serde_json::json;
+
+use super::case::{Case, alone};
+use super::support::{TIMEOUT, over, report};
+
+pub fn cases() -> Vec<Case> {
+    vec![alone!(27, unreadable_plan_keeps_its_nodes), alone!(26, recovers_when_the_crd_is_deleted)]
+}
+
+/// Changes the CRD to that of another version.
+const NEWER: &str = r#"[{"op": "add", "path": "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/nodes/items/properties/phase/enum/-", "value": "Cooling"}]"#;
+
+async fn unreadable_plan_keeps_its_nodes(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 3).await?;
+    let slow = Template::new().sim("terminate-after", "200s");
+    env.namespace.deployment("web", 1, &slow).await?;
+    env.namespace.all_ready("web", 1).await?;
+    env.nodes(["spare"], 110).await?;
+    // No pod fits on this node, so it is drained at once.
+    let others = env.nodes(["b"], 0).await?;
+    let plan = env.plan("plan", over(&nodes, "10m", "KeepCordoned")).await?;
+    let draining = |status: &DrainPlanStatus| match report(status, &nodes[0]) {
+        Ok(node) if node.phase == NodePhase::Draining && node.started_at.is_some() => Check::Found(()),
+        _ => Check::NotYet(format!("{:?}", status.nodes)),
+    };
+    plan.until("is draining", TIMEOUT, draining).await?;
+    env.node_is_cordoned(&nodes[0]).await?;
+
+    // The schema allows this time, but it cannot be parsed. The node gets a new deadline.
+    write_status(
+        &env,
+        &plan.name,
+        json!({"op": "replace", "path": "/status/nodes/0/startedAt", "value": "9999-12-31T23:59:59Z"}),
+    )
+    .await?;
+    let lost = |status: &DrainPlanStatus| {
+        status.nodes.iter().any(|node| node.phase == NodePhase::Draining && node.started_at.is_none())
+    };
+    plan.shows("no clock of the node", TIMEOUT, lost).await?;
+    plan.until("has a clock again", TIMEOUT, draining).await?;
+
+    // This version does not know the phase. It changes nothing and reports the problem.
+    let events: Api<Event> = Api::all(env.client());
+    let events = Recorder::start(events, None).await?;
+    env.installation.testbed.kubectl(&["patch", "crd", CRD, "--type=json", "-p", NEWER]).await?;
+    write_status(
+        &env,
+        &plan.name,
+        json!({"op": "replace", "path": "/status/nodes/0/phase", "value": "Cooling"}),
+    )
+    .await?;
+    let name = plan.name.clone();
+    drop(plan);
+    let note = events.until("has an event about the plan", TIMEOUT, |record| {
+        let ours = record.now.values().find(|event| {
+            event.reason.as_deref() == Some("Unreadable")
+                && event.regarding.as_ref().and_then(|object| object.name.as_ref()) == Some(&name)
+        });
+        match ours {
+            Some(event) => Check::Found((event.type_.clone(), event.note.clone().unwrap_or_default())),
+            None => Check::NotYet(format!("{} events", record.now.len())),
+        }
+    });
+    let (kind, note) = note.await?;
+    ensure!(kind.as_deref() == Some("Warning"), "the event is {kind:?}");
+    for part in [format!("cannot read plan {name}"), "Cooling".to_owned(), "delete the plan".to_owned()] {
+        ensure!(note.contains(&part), "\"{part}\" is missing in: {note}");
+    }
+    env.plan("other", over(&others, "2m", "Uncordon")).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let node = Api::<Node>::all(env.client()).get(&nodes[0]).await?;
+    ensure!(cordoned(&node) && !drainplan_keys(&node).is_empty(), "node {} was uncordoned", nodes[0]);
+
+    // When the plan is deleted, its node is uncordoned.
+    let gone = Recorder::start(plans(env.client()), Some(&format!("metadata.name={name}"))).await?;
+    plans(env.client()).delete(&name, &DeleteParams::default()).await?;
+    env.node_becomes(&nodes[0], false, &[]).await?;
+    gone.until("the plan is gone", TIMEOUT, |record| {
+        if record.now.is_empty() { Check::Found(()) } else { Check::NotYet("it is still there".to_owned()) }
+    })
+    .await?;
+    apply_crd(&env.installation).await
+}
+
+const CRD: &str = "drainplans.drainplan.dev";
+
+fn plans(client: Client) -> Api<PartialObjectMeta<DrainPlan>> {
+    Api::all(client)
+}
+
+/// Writes a status that the controller did not write.
+async fn write_status(env: &CaseEnv, name: &str, change: serde_json::Value) -> Result<()> {
+    let patch: json_patch::Patch = serde_json::from_value(json!([change]))?;
+    let written = plans(env.client())
+        .patch_subresource("status", name, &PatchParams::default(), &Patch::Json::<()>(patch))
+        .await;
+    written.with_context(|| format!("forging the status of plan {name}")).map(drop)
+}
+
+async fn apply_crd(installation: &Installation) -> Result<()> {
+    let crd = concat!(env!("CARGO_MANIFEST_DIR"), "/crds/drainplan.yaml");
+    let testbed = &installation.testbed;
+    testbed.kubectl(&["apply", "--server-side", "--force-conflicts", "-f", crd]).await?;
+    testbed
+        .kubectl(&[
+            "wait",
+            "--for=jsonpath={.status.conditions[?(@.type==\"Established\")].status}=True",
+            &format!("crd/{CRD}"),
+        ])
+        .await
+        .map(drop)
+}
+
+/// The CRD is deleted with all plans, and applied again. The watch recovers without a restart, and /readyz reports the
+/// state.
+async fn recovers_when_the_crd_is_deleted(env: CaseEnv) -> Result<()> {
+    let controller = &env.installation.controller;
+    let nodes = env.nodes(["a"], 10).await?;
+    for plan in plans(env.client()).list(&ListParams::default()).await? {
+        plans(env.client()).delete(&plan.metadata.name.unwrap_or_default(), &DeleteParams::default()).await?;
+    }
+    env.installation.testbed.kubectl(&["delete", "crd", CRD]).await?;
+    controller.says("/readyz", "not in sync: DrainPlan for ", Duration::from_secs(30)).await?;
+    apply_crd(&env.installation).await?;
+    controller.says("/readyz", "HTTP/1.1 200", Duration::from_secs(15)).await?;
+    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}

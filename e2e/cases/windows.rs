@@ -1,0 +1,130 @@
+//! Windows and exclusions, with the real clock.
+
+use anyhow::{Result, ensure};
+use drainplan::api::{DrainPlanStatus, PlanPhase, condition};
+use harness::{CaseEnv, Check, Request, Template, describe_status, uid};
+use jiff::tz::TimeZone;
+use jiff::{SignedDuration, Timestamp};
+use serde_json::{Value, json};
+
+use super::case::{Case, shared};
+use super::support::{TIMEOUT, over};
+
+pub fn cases() -> Vec<Case> {
+    vec![shared!(70, exclusion_uncordons_a_node), shared!(71, starts_when_the_window_opens)]
+}
+
+/// The server may receive a request this long after it was sent.
+const REQUEST_TIME: SignedDuration = SignedDuration::from_millis(500);
+
+/// Returns the spec of a plan over these nodes with more fields.
+fn timed(nodes: &[String], timeout: &str, more: Value) -> Value {
+    let mut spec = over(nodes, timeout, "Uncordon");
+    if let (Some(spec), Value::Object(more)) = (spec.as_object_mut(), more) {
+        spec.extend(more);
+    }
+    spec
+}
+
+/// Creates a service of four pods on one node that are replaced slowly, one at a time, and room elsewhere.
+async fn four_slow_ones(env: &CaseEnv) -> Result<[String; 1]> {
+    let nodes = env.nodes(["a"], 4).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
+    env.namespace.deployment("web", 4, &Template::new().sim("ready-after", "3s")).await?;
+    env.namespace.all_ready("web", 4).await?;
+    env.namespace.budget_allows("web", 4, 1).await?;
+    env.nodes(["spare"], 110).await?;
+    Ok(nodes)
+}
+
+/// Returns the time in so many seconds, without fractions, as schedules and exclusions need it.
+pub fn from_now(seconds: i64) -> Timestamp {
+    let now = Timestamp::now().as_second();
+    Timestamp::from_second(now.saturating_add(seconds)).unwrap_or(Timestamp::MAX)
+}
+
+/// Waits until the plan waits for this opening.
+async fn waits_for(plan: &harness::PlanRun, opens: Timestamp) -> Result<DrainPlanStatus> {
+    plan.until("waits for its window", TIMEOUT, |status| {
+        let next = status.next_window.as_ref().map(|time| time.0);
+        if status.phase == Some(PlanPhase::Scheduled) && next == Some(opens) {
+            Check::Found(status.clone())
+        } else {
+            Check::NotYet(describe_status(status))
+        }
+    })
+    .await
+}
+
+fn condition_of(status: &DrainPlanStatus, type_: &str) -> (String, String, String) {
+    let found = status.conditions.iter().find(|condition| condition.type_ == type_);
+    found.map_or_else(Default::default, |it| (it.status.clone(), it.reason.clone(), it.message.clone()))
+}
+
+async fn exclusion_uncordons_a_node(env: CaseEnv) -> Result<()> {
+    let nodes = four_slow_ones(&env).await?;
+    let pods: Vec<String> = env.namespace.all_ready("web", 4).await?.iter().map(uid).collect();
+    let plan = env.plan("plan", timed(&nodes, "2m", json!({}))).await?;
+    plan.drains(&nodes[0], TIMEOUT).await?;
+    env.node_is_cordoned(&nodes[0]).await?;
+    // If the exclusion had existed from the start, the node's timeout would not have fitted before it.
+    let (start, end) = (from_now(2), from_now(9));
+    plan.change(timed(&nodes, "2m", json!({"exclusions": [{"start": start, "end": end}]}))).await?;
+
+    let status = waits_for(&plan, end).await?;
+    let ready = condition_of(&status, condition::READY);
+    ensure!((ready.0.as_str(), ready.1.as_str()) == ("False", "AwaitingWindow"), "Ready is {ready:?}");
+    let open = condition_of(&status, condition::WINDOW_OPEN);
+    ensure!(open.0 == "False" && open.2.contains(&end.to_string()), "WindowOpen is {open:?}");
+    env.node_becomes(&nodes[0], false, &[]).await?;
+    // The budget allows an eviction again, but the controller sends none.
+    env.namespace.budget_allows("web", 4, 1).await?;
+
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_becomes(&nodes[0], false, &[]).await?;
+    let evictions = env.evictions()?;
+    let refused = |eviction: &&Request| eviction.code != 201;
+    ensure!(evictions.iter().find(refused).is_none(), "some were refused: {evictions:#?}");
+    let excluded = |at: Timestamp| start + REQUEST_TIME <= at && at < end;
+    let meanwhile: Vec<String> =
+        evictions.iter().filter(|eviction| excluded(eviction.received)).map(Request::line).collect();
+    ensure!(meanwhile.is_empty(), "evicted between {start} and {end}: {meanwhile:#?}");
+    let (before, after): (Vec<&Request>, Vec<&Request>) =
+        evictions.iter().partition(|eviction| eviction.received < start + REQUEST_TIME);
+    ensure!(
+        !before.is_empty() && !after.is_empty(),
+        "{} were evicted before the exclusion, {} after",
+        before.len(),
+        after.len()
+    );
+    let accepted = env.accepted()?;
+    ensure!(pods.iter().all(|pod| accepted.contains(pod)), "of {pods:?} the server evicted {accepted:?}");
+    Ok(())
+}
+
+async fn starts_when_the_window_opens(env: CaseEnv) -> Result<()> {
+    let nodes = four_slow_ones(&env).await?;
+    // The next full minute, or the one after if that is too soon to see the plan wait.
+    let near = from_now(10).as_second();
+    let opens = Timestamp::from_second(near - near.rem_euclid(60) + 60)?;
+    let face = TimeZone::UTC.to_datetime(opens);
+    let schedule = format!("{} {} {} {} *", face.minute(), face.hour(), face.day(), face.month());
+    let window = json!({"schedule": schedule, "duration": "2m", "timeZone": "Etc/UTC"});
+    let watched = env.record_nodes().await?;
+    let plan = env.plan("plan", timed(&nodes, "1m", json!({"windows": [window]}))).await?;
+    let status = waits_for(&plan, opens).await?;
+    ensure!(status.started_at.is_none(), "it has started before its window");
+    env.ensure_untouched(&watched, &nodes[0])?;
+
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let started = status.started_at.map(|time| time.0);
+    ensure!(
+        started.is_some_and(|at| at >= opens),
+        "it started at {started:?}, and the window opened at {opens}"
+    );
+    let evictions = env.evictions()?;
+    let early: Vec<String> =
+        evictions.iter().filter(|eviction| eviction.received < opens).map(Request::line).collect();
+    ensure!(evictions.len() == 4 && early.is_empty(), "before {opens}: {early:#?}; all: {evictions:#?}");
+    Ok(())
+}

@@ -1,0 +1,4 @@
+//! Large clusters, for the benchmarks.
+
+pub mod load;
+pub mod objects;

@@ -1,0 +1,83 @@
+//! The second act: a plan with `pods.surge: WhenBlocked` moves the services that blocked their nodes, without downtime.
+
+use std::time::Duration;
+
+use anyhow::Result;
+use drainplan::api::PlanPhase;
+use harness::{Installation, PlanRun, Recorder, ready_pods};
+use k8s_openapi::api::core::v1::Pod;
+use kube::Api;
+use serde_json::json;
+
+use super::held::{HELD, Held};
+use super::screen::{Colour, paint, say, tell};
+use super::verdict::{DIFFERS, INSTEAD};
+
+const PLAN: &str = "without-downtime";
+/// Timeout for the plan.
+const LIMIT: Duration = Duration::from_mins(3);
+const EXPECTED: &str =
+    "all pods of these services moved, without an eviction and always with all replicas Ready";
+
+/// Moves the pods whose budgets can never allow an eviction. Returns whether all of them were Ready all the time.
+pub async fn run(installation: &Installation) -> Result<bool> {
+    installation.add_component("surge").await?;
+    say!("{}", paint(Colour::Faint, "$ kubectl apply --server-side -k manifests/components/surge"));
+    let all: &[Held] = &HELD;
+    // This budget may allow evictions as soon as it can be computed.
+    let (left, moved): (Vec<&Held>, Vec<&Held>) =
+        all.iter().partition(|held| held.reason == "BudgetSyncFailed");
+    let mut watched: Vec<(&Held, Recorder<Pod>)> = Vec::new();
+    for held in moved.iter().copied() {
+        let pods = Api::namespaced(installation.client(), held.namespace);
+        watched.push((held, Recorder::start(pods, None).await?));
+    }
+    let nodes: Vec<&str> = moved.iter().map(|held| held.node).collect();
+    let evictions = || installation.audit().requests(|request| request.is_eviction() && !request.dry_run);
+    let before = evictions()?.len();
+    let spec = json!({
+        "nodes": {"names": nodes},
+        "pace": {"maxConcurrentNodes": nodes.len()},
+        "pods": {"surge": "WhenBlocked"},
+        "timeouts": {"node": "1m"},
+        "afterDrain": {"then": "Uncordon"},
+    });
+    let plan = PlanRun::create(installation.client(), PLAN, spec).await?;
+    let ended = plan.ends(PlanPhase::Completed, LIMIT).await;
+    let evicted = evictions()?.len() - before;
+    let mut wrong = Vec::new();
+    for (held, pods) in &watched {
+        let fewest = fewest_ready(pods, held.app);
+        let of = held.replicas;
+        tell(&held.name(), held.node, &format!("moved; never fewer than {fewest} of {of} pods Ready"));
+        if u32::try_from(fewest).is_ok_and(|fewest| fewest < of) {
+            wrong.push(format!("{} had {fewest} of {of} Ready pods", held.name()));
+        }
+    }
+    for held in left {
+        tell(
+            &held.name(),
+            held.node,
+            "not in this plan: its budget works again when the finished Job is deleted",
+        );
+    }
+    wrong.extend(ended.err().map(|error| format!("{error:#}")));
+    wrong.extend((evicted > 0).then(|| format!("{evicted} evictions were sent")));
+    if wrong.is_empty() {
+        say!("  {} {EXPECTED}", paint(Colour::Green, "✓"));
+    } else {
+        say!("  {} {EXPECTED}{INSTEAD}{}", paint(Colour::Red, DIFFERS), wrong.join(", "));
+    }
+    Ok(wrong.is_empty())
+}
+
+/// Returns the lowest number of Ready pods at any time.
+fn fewest_ready(pods: &Recorder<Pod>, app: &str) -> usize {
+    let mut fewest = usize::MAX;
+    pods.with(|record| {
+        record.replay(pods.listed(), |pods, _| {
+            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), app));
+        });
+    });
+    fewest
+}

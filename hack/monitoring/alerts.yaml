@@ -1,0 +1,177 @@
+# When each alert of manifests/monitoring/prometheus-rule.yaml fires, and when it does not: hack/monitoring/check runs this.
+rule_files: [rules.yaml]
+evaluation_interval: 30s
+tests:
+- name: a blocked drain, also after another replica has become the leader
+  interval: 1m
+  input_series:
+  # The first leader reports for 8 minutes, the second one after that. The time that the budget blocks goes on.
+  - series: drainplan_budget_blocking_seconds{namespace="shop", budget="web", pod="a"}
+    values: 0+60x7 stale
+  - series: drainplan_budget_blocking_seconds{namespace="shop", budget="web", pod="b"}
+    values: _x8 480+60x10
+  - series: drainplan_budget_blocking_seconds{namespace="shop", budget="quick", pod="b"}
+    values: 0+60x9 stale
+  - series: drainplan_oldest_waiting_pod_seconds{reason="BudgetNeverAllows", outlook="NeverClears", pod="b"}
+    values: 0+60x18
+  - series: drainplan_oldest_waiting_pod_seconds{reason="BudgetExhausted", outlook="WillClear", pod="b"}
+    values: 0+60x18
+  alert_rule_test:
+  - alertname: DrainplanBudgetBlocksDrain
+    eval_time: 9m
+  - alertname: DrainplanBudgetBlocksDrain
+    eval_time: 12m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: shop, budget: web}
+      exp_annotations:
+        summary: PodDisruptionBudget shop/web has blocked a drain for 12m 0s
+        description: >-
+          `kubectl drainplan doctor -n shop` says what is wrong with the budget, and corrects it with --fix. The node stays
+          cordoned until its deadline.
+  - alertname: DrainplanPodCannotBeEvicted
+    eval_time: 10m
+  - alertname: DrainplanPodCannotBeEvicted
+    eval_time: 11m
+    exp_alerts:
+    - exp_labels: {severity: warning, reason: BudgetNeverAllows}
+      exp_annotations:
+        summary: A pod has waited for 11m 0s, and waiting does not help (BudgetNeverAllows)
+        description: "Somebody has to change something: `kubectl drainplan status PLAN` names the pods and says what."
+
+- name: plans that failed or cannot start
+  interval: 1m
+  input_series:
+  - series: drainplan_plans{phase="Failed", pod="a"}
+    values: 0x4 1x10
+  - series: drainplan_plans{phase="Failed", pod="b"}
+    values: 0x20
+  - series: drainplan_plans{phase="NoNodes", pod="a"}
+    values: 0x4 2x20
+  - series: drainplan_nodes{plan="kernel", phase="Failed", pod="a"}
+    values: 0x4 3x10
+  - series: drainplan_nodes{plan="kernel", phase="Done", pod="a"}
+    values: 9x20
+  alert_rule_test:
+  - alertname: DrainplanPlanFailed
+    eval_time: 4m
+  - alertname: DrainplanPlanFailed
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {severity: warning, phase: Failed}
+      exp_annotations:
+        summary: "Failed DrainPlans: 1"
+        description: "`kubectl get drainplans -o wide` shows them with the reason. Delete them when you have read it."
+  - alertname: DrainplanNodesFailed
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {severity: warning, plan: kernel}
+      exp_annotations:
+        summary: "Failed nodes of plan kernel: 3"
+        description: >-
+          They were not drained or maintained in time. `kubectl drainplan status kernel` says why. This alert ends with the
+          next run of the plan, or when the plan is deleted.
+  - alertname: DrainplanPlanCannotStart
+    eval_time: 19m
+  - alertname: DrainplanPlanCannotStart
+    eval_time: 20m
+    exp_alerts:
+    - exp_labels: {severity: warning, phase: NoNodes}
+      exp_annotations:
+        summary: "DrainPlans that cannot start (phase NoNodes): 2"
+        description: >-
+          `kubectl get drainplans -o wide` says what to correct. If a plan may have no node at times, set nodes.whenNone:
+          Complete.
+
+- name: evictions that are denied for longer than an operator needs
+  interval: 1m
+  input_series:
+  - series: drainplan_eviction_requests_total{code="403", cause="Forbidden", pod="a"}
+    values: 0x5 1+1x30
+  - series: drainplan_eviction_requests_total{code="429", cause="AwaitingOperator", pod="a"}
+    values: 0+1x35
+  alert_rule_test:
+  - alertname: DrainplanEvictionsDenied
+    eval_time: 14m
+  - alertname: DrainplanEvictionsDenied
+    eval_time: 17m
+    exp_alerts:
+    - exp_labels: {severity: warning, cause: Forbidden}
+      exp_annotations:
+        summary: Evictions are denied (Forbidden)
+        description: >-
+          A webhook, a policy or a missing permission denies them. `kubectl drainplan status PLAN` quotes the answers.
+
+- name: a change of the leader
+  interval: 10s
+  input_series:
+  - series: drainplan_leader{pod="a"}
+    values: 1x30 0x30
+  - series: drainplan_leader{pod="b"}
+    values: 0x32 1x28
+  - series: drainplan_decide_duration_seconds_count{pod="a"}
+    values: 0+1x30 30x30
+  - series: drainplan_decide_duration_seconds_count{pod="b"}
+    values: 0x32 1+1x28
+  alert_rule_test:
+  - {alertname: DrainplanNoLeader, eval_time: 6m}
+  - {alertname: DrainplanNoDecisions, eval_time: 10m}
+
+- name: no replica is the leader
+  interval: 1m
+  input_series:
+  - series: drainplan_leader{pod="a"}
+    values: 1x4 0x10
+  alert_rule_test:
+  - {alertname: DrainplanNoLeader, eval_time: 6m}
+  - alertname: DrainplanNoLeader
+    eval_time: 7m
+    exp_alerts:
+    - &no-leader
+      exp_labels: {severity: critical}
+      exp_annotations:
+        summary: No drainplan controller is working
+        description: >-
+          No node is drained, and nodes in progress stay cordoned. Look at `kubectl -n drainplan-system get pods,lease`.
+
+- name: no replica exists
+  interval: 1m
+  input_series: []
+  alert_rule_test:
+  - alertname: DrainplanNoLeader
+    eval_time: 3m
+    exp_alerts: [*no-leader]
+  - {alertname: DrainplanNoDecisions, eval_time: 30m}
+
+- name: a leader that does not decide
+  interval: 1m
+  input_series:
+  - series: drainplan_leader{pod="a"}
+    values: 1x30
+  - series: drainplan_decide_duration_seconds_count{pod="a"}
+    values: 0+2x5 10x25
+  alert_rule_test:
+  - {alertname: DrainplanNoDecisions, eval_time: 10m}
+  - alertname: DrainplanNoDecisions
+    eval_time: 16m
+    exp_alerts:
+    - exp_labels: {severity: critical}
+      exp_annotations:
+        summary: The drainplan controller does not decide, because its view of the cluster is too old
+        description: The log of the leader and its /readyz say which watch has failed.
+
+- name: a budget that will block the next drain
+  interval: 5m
+  input_series:
+  - series: drainplan_budget_problems{namespace="shop", budget="web", finding="NeverAllows", pod="a"}
+    values: 1x3 stale
+  - series: drainplan_budget_problems{namespace="shop", budget="web", finding="NeverAllows", pod="b"}
+    values: _x3 1x20
+  alert_rule_test:
+  - {alertname: DrainplanBudgetWouldBlock, eval_time: 55m}
+  - alertname: DrainplanBudgetWouldBlock
+    eval_time: 65m
+    exp_alerts:
+    - exp_labels: {severity: info, namespace: shop, budget: web, finding: NeverAllows}
+      exp_annotations:
+        summary: PodDisruptionBudget shop/web will block the next drain (NeverAllows)
+        description: "`kubectl drainplan doctor -n shop` says what is wrong with the budget, and corrects it with --fix."

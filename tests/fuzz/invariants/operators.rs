@@ -1,0 +1,155 @@
+//! Pods that operators move: the other pods of the node wait for a reaction, but not forever, and requests are not
+//! repeated too often. All judged by what the process knew.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, condition};
+use drainplan::budget::{self, Cause};
+use drainplan::cluster::{BudgetKey, Cluster, Pod, PodKey, Text};
+use drainplan::memory::{Evictions, Memory};
+use drainplan::planner::{Claim, Decision, Evict};
+use drainplan::simulate::{TraceEvent, World};
+use jiff::{SignedDuration, Timestamp};
+
+use super::verdict::{Verdict, hold};
+
+const FIRST: &str = "the other pods of a node stay until its operators have reacted";
+const BOUNDED: &str = "a node is uncordoned when its operators have not reacted in time";
+const RARELY: &str = "requests for an operator are at least 30 s apart";
+const ONLY: &str = "only pods of operators are evicted against their budget";
+
+/// Minimum time between two requests for an operator.
+const PAUSE: SignedDuration = SignedDuration::from_secs(30);
+
+/// Pods whose budget never allows an eviction, and the state of that budget.
+type Stuck = BTreeMap<PodKey, (Text, BudgetKey, i64)>;
+
+#[derive(Default)]
+pub struct Operators {
+    /// Pods whose eviction an operator has denied.
+    reacted: BTreeSet<Text>,
+    /// Pods whose operators have not reacted since their node was started, by the uids of plan and node.
+    silent: BTreeMap<(String, String), Stuck>,
+}
+
+impl Operators {
+    pub fn judge(&mut self, world: &World, fact: &TraceEvent) -> Verdict {
+        match fact {
+            TraceEvent::OperatorReacted { pod } => {
+                self.reacted.insert(pod.clone());
+                Ok(())
+            }
+            TraceEvent::EvictionSent { process, eviction } if eviction.signals_operator => {
+                let Some(sender) = world.processes().get(*process) else { return Ok(()) };
+                asked(sender.reconciler().cluster(), sender.reconciler().memory(), eviction, world.now())
+            }
+            TraceEvent::Decided { process, moment, decisions } => {
+                let Some(decider) = world.processes().get(*process) else { return Ok(()) };
+                let (cluster, memory) = (decider.reconciler().cluster(), decider.reconciler().memory());
+                for plan in decider.reconciler().plans().view().readable {
+                    let mut of = decisions.plans.iter();
+                    let of = of.find(|decision| Some(&decision.uid) == plan.metadata.uid.as_ref());
+                    if let Some(decision) = of {
+                        self.decided((cluster, memory), &plan, decision, moment.wall)?;
+                    }
+                }
+                Ok(())
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn decided(
+        &mut self,
+        (cluster, memory): (&Cluster, &Memory),
+        plan: &DrainPlan,
+        decision: &Decision,
+        now: Timestamp,
+    ) -> Verdict {
+        let Some(status) = &decision.status else { return Ok(()) };
+        for node in status.nodes.iter().filter(|node| node.phase == NodePhase::Draining) {
+            let here = stuck(cluster, &node.name, now);
+            let of = (decision.uid.clone(), node.uid.clone());
+            if drains(plan.status.as_ref(), node) {
+                if let Some(silent) = self.silent.get_mut(&of) {
+                    silent.retain(|pod, as_then| {
+                        here.get(pod) == Some(as_then) && !self.reacted.contains(&as_then.0)
+                    });
+                }
+            } else if !plan.spec.pod_policy().evicts_others() {
+                self.silent.insert(of, here);
+            }
+            in_time((cluster, memory), plan, status, node, now)?;
+        }
+        for eviction in decision.requests.iter().filter_map(|action| action.evicts()) {
+            self.evicts(cluster, plan, eviction)?;
+        }
+        Ok(())
+    }
+
+    /// Checks an ordinary eviction while an operator has not reacted.
+    fn evicts(&self, cluster: &Cluster, plan: &DrainPlan, eviction: &Evict) -> Verdict {
+        let uid = plan.metadata.uid.clone().unwrap_or_default();
+        let node = cluster.node(&eviction.node).map(|node| node.uid.to_string()).unwrap_or_default();
+        let silent = self.silent.get(&(uid, node)).into_iter().flatten();
+        let mut silent = silent.filter(|(pod, _)| **pod != eviction.pod);
+        // A storage operator waits until no other pod has a volume.
+        let claims = |key: &PodKey| cluster.pod(key).is_some_and(|pod| !pod.claims.is_empty());
+        let volumes_go = claims(&eviction.pod);
+        let first = silent.find(|(pod, _)| !volumes_go || claims(pod));
+        hold(FIRST, eviction.signals_operator || first.is_none(), || {
+            format!("{} is evicted from {}, and {first:?} is as it was", eviction.uid, eviction.node)
+        })
+    }
+}
+
+fn asked(cluster: &Cluster, memory: &Memory, eviction: &Evict, now: Timestamp) -> Verdict {
+    let pod = cluster.pod(&eviction.pod);
+    let managed =
+        pod.is_none_or(|pod| cluster.budgets_of(pod).any(|of| budget::operator(cluster, of, pod).is_some()));
+    hold(ONLY, managed, || format!("{} is asked to go, and no operator moves it", eviction.uid))?;
+    let refusal = memory.evictions.refusal(&eviction.uid).filter(|refusal| refusal.signals_operator);
+    let rested = refusal.is_none_or(|refusal| now.duration_since(refusal.at) >= PAUSE);
+    hold(RARELY, rested, || format!("{} is asked to go again after {refusal:?}", eviction.uid))
+}
+
+/// Checks that a status does not keep a node Draining after `timeouts.operator`.
+fn in_time(
+    (cluster, memory): (&Cluster, &Memory),
+    plan: &DrainPlan,
+    status: &DrainPlanStatus,
+    node: &NodeStatus,
+    now: Timestamp,
+) -> Verdict {
+    let Some(since) = node.awaiting_operators_since.as_ref() else { return Ok(()) };
+    let claimed = cluster.node(&node.name).is_some_and(|node| {
+        let claim = Claim::on(node);
+        node.unschedulable && claim.is_some_and(|claim| Some(claim.uid) == plan.metadata.uid.as_deref())
+    });
+    let stalled = status.conditions.iter().any(|found| found.type_ == condition::STALLED);
+    let late = now.duration_since(since.0) >= plan.spec.operator_timeout().value();
+    let answered = |uid: &String| memory.evictions.refusal(uid).is_some_and(|of| of.signals_operator);
+    let known = node.awaiting_operators.iter().any(answered);
+    hold(BOUNDED, !(claimed && late && known) || stalled || plan.spec.suspend, || {
+        format!("{} waits for the operators of {:?} since {}", node.name, node.awaiting_operators, since.0)
+    })
+}
+
+/// Whether the node was Draining in the previous status.
+fn drains(before: Option<&DrainPlanStatus>, node: &NodeStatus) -> bool {
+    let mut nodes = before.into_iter().flat_map(|status| &status.nodes);
+    nodes.any(|old| old.uid == node.uid && old.phase == NodePhase::Draining)
+}
+
+/// Returns the pods of a node whose budget belongs to an operator and never allows an eviction.
+fn stuck(cluster: &Cluster, node: &str, now: Timestamp) -> Stuck {
+    let of = |pod: &Pod| {
+        let mut budgets = cluster.budgets_of(pod);
+        let (Some(budget), None) = (budgets.next(), budgets.next()) else { return None };
+        let state = || budget::state(cluster, &Evictions::default(), budget, &[], now);
+        let never = budget.operator.is_some() && state().best_case.never_allows;
+        let held = never && budget::verdict(cluster, pod).cause == Cause::Exhausted;
+        held.then(|| (pod.key(), (pod.uid.clone(), budget.key(), budget.generation)))
+    };
+    cluster.pods_on(node).filter(|pod| !pod.terminating()).filter_map(|pod| of(pod)).collect()
+}
