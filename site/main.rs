@@ -23,7 +23,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
         &[
             ("docs/tutorial.md", "Tutorial"),
             ("docs/install.md", "Install"),
-            ("docs/kubectl-drain.md", "Coming from kubectl drain"),
+            ("docs/drain.md", "kubectl drainplan drain"),
             ("docs/kured.md", "Coming from kured"),
         ],
     ),
@@ -41,7 +41,6 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
     (
         "Plans",
         &[
-            ("docs/drain.md", "kubectl drainplan drain"),
             ("docs/forecast.md", "Forecast"),
             ("docs/maintenance.md", "Reboot, upgrade, replace"),
             ("docs/windows.md", "Windows"),
