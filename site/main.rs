@@ -30,8 +30,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
     (
         "A drain is stuck",
         &[
-            ("docs/pdb-blocks-drain.md", "A PDB blocks the drain"),
-            ("docs/node-upgrade-stuck.md", "A node upgrade is stuck"),
+            ("docs/drain-stuck.md", "A PDB blocks a drain or upgrade"),
             ("docs/find-blocking-budgets.md", "Find blocking budgets"),
             ("docs/blocked-pods.md", "Blocked pods"),
             ("docs/pod-gc.md", "Pods stuck in Terminating"),

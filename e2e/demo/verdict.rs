@@ -55,7 +55,7 @@ pub const EXPECTATIONS: [(Expectation, &str, Lax); 12] = [
     (E::Blocked, "worker-2, -3, -5, -6 and -7 failed as Blocked", Lax::Differs),
     (E::Untouched, "these five nodes were never cordoned or written to (audit log)", Lax::Differs),
     (E::Explained, "each of their pods has its reason, NeverClears, its budgets and a remedy", Lax::Differs),
-    (E::Shown, "README.md shows the same message for each of these services", Lax::Differs),
+    (E::Shown, "docs/drain-stuck.md shows the same message for each of these services", Lax::Differs),
     (
         E::Refused,
         "the server refuses to evict each of these pods, with 500 for two budgets (dry run)",
@@ -181,15 +181,15 @@ fn says(held: &Held, said: &WaitingPod) -> bool {
         && held.parts.iter().all(|part| said.message.contains(part))
 }
 
-/// The README must show the output of this version.
+/// The manual must show the output of this version.
 fn shown(story: &Story, status: &DrainPlanStatus) -> Finding {
-    let readme = comparable(include_str!("../../README.md"));
+    let page = comparable(include_str!("../../docs/drain-stuck.md"));
     let mut otherwise = Vec::new();
     for (held, _) in &story.held {
         let of_node = status.nodes.iter().filter(|node| node.name == held.node);
         match of_node.flat_map(|node| &node.waiting).next() {
-            Some(said) if readme.contains(&comparable(&said.message)) => {}
-            Some(said) => otherwise.push(format!("the README lacks “{}”", said.message)),
+            Some(said) if page.contains(&comparable(&said.message)) => {}
+            Some(said) => otherwise.push(format!("the page lacks “{}”", said.message)),
             None => otherwise.push(format!("no message for {}", held.name())),
         }
     }
