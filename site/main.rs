@@ -14,8 +14,8 @@ use pulldown_cmark::{CowStr, Event, Options, Parser, Tag, TagEnd, html};
 
 /// Where the files are that are not part of the site.
 const REPOSITORY: &str = "https://github.com/drainplan/drainplan/blob/main";
-/// Where the site is published. The documents link to the lab there, and the site to its own copy.
-const PUBLISHED: &str = "https://drainplan.github.io/drainplan/";
+/// Where `make site-serve` shows the site. The documents link to the lab there, and the site to its own copy.
+const SERVED: &str = "http://127.0.0.1:8000/";
 /// The menu: headings, and the pages below them.
 const MENU: &[(&str, &[(&str, &str)])] = &[
     (
@@ -197,7 +197,7 @@ impl Page {
 /// Returns where a link of a document leads in the site. Files that are not part of it are in the repository.
 fn link(source: &Path, to: &str, sources: &BTreeSet<PathBuf>) -> String {
     let up = if source.components().count() > 1 { "../" } else { "" };
-    if let Some(path) = to.strip_prefix(PUBLISHED) {
+    if let Some(path) = to.strip_prefix(SERVED) {
         return format!("{up}{path}");
     }
     if to.contains("://") || to.starts_with('#') {

@@ -12,4 +12,4 @@ spec:
 const files = [{ name: 'cluster.json', text: slim(readFileSync(0, 'utf8')) }];
 // Without this move of a slider the node surge is blocked.
 const budgets = [{ namespace: 'default', name: 'single', unavailable: 1 }];
-console.log(`https://drainplan.github.io/drainplan/lab/#cluster=${await pack({ files, budgets, plan: { manifest } })}`);
+console.log(`http://127.0.0.1:8000/lab/#cluster=${await pack({ files, budgets, plan: { manifest } })}`);
