@@ -53,6 +53,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/operations.md", "Operations"),
             ("docs/upgrade.md", "Upgrades"),
             ("docs/metrics.md", "Metrics and alerts"),
+            ("docs/benchmarks.md", "Benchmarks"),
             ("CHANGELOG.md", "Changes"),
         ],
     ),

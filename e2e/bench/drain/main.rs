@@ -2,7 +2,7 @@
 //! plane.
 //!
 //! `--controller FILE [--rounds N] [--workload A|B] [--only WORDS] [--record FILE]`: `--only` selects by name,
-//! `--record` writes the results to a page. Exits 0 when all bounds hold, 1 when one does not, and 2 after an error.
+//! `--record` writes the table to a page. Exits 0 when all bounds hold, 1 when one does not, and 2 after an error.
 
 #[allow(dead_code, unused_imports, reason = "the end-to-end cases use the rest of it")]
 #[path = "../../harness/mod.rs"]
@@ -101,7 +101,7 @@ fn say_conditions(journal: &mut Journal) -> Result<()> {
     };
     let changed = !git(&["status", "--porcelain"])?.is_empty();
     let cores = std::thread::available_parallelism()?;
-    journal.say(&format!(
+    journal.condition(format!(
         "commit {}{}, {}, {cores} cores",
         git(&["rev-parse", "--short", "HEAD"])?,
         if changed { " with changes" } else { "" },
@@ -112,7 +112,7 @@ fn say_conditions(journal: &mut Journal) -> Result<()> {
     let after = cpu_time()?;
     let busy = 1.0 - (after.idle - before.idle) / (after.all - before.all);
     if busy > BUSY {
-        journal.say(&format!(
+        journal.condition(format!(
             "PROVISIONAL: the machine has other things to do, {:.0} % of it before anything begins",
             busy * 100.0
         ));
@@ -142,11 +142,11 @@ async fn run(arguments: &Arguments) -> Result<bool> {
     say_conditions(&mut journal)?;
     let mut good = true;
     for workload in &arguments.workloads {
-        journal.say(&workload.describe());
+        println!("{}", workload.describe());
         let mut all: Vec<Rounds> = Vec::new();
         for contender in ALL.into_iter().filter(|it| it.name().contains(&arguments.only)) {
             match contender.missing() {
-                Some(why) => journal.say(&format!("{} does not take part: {why}", contender.name())),
+                Some(why) => journal.condition(format!("{} does not take part: {why}", contender.name())),
                 None => all.push(Rounds { contender, measured: Vec::new(), cycles: Vec::new() }),
             }
         }
@@ -156,14 +156,14 @@ async fn run(arguments: &Arguments) -> Result<bool> {
             for at in (0..len).map(|place| (place + round) % len) {
                 let Some(rounds) = all.get_mut(at) else { continue };
                 let (cycle, measured) = once(rounds.contender, workload, &arguments.controller).await?;
-                journal.say(&format!(
+                println!(
                     "round {}, {}: {:.1} s, {} accepted, {} refused, cycle {cycle:.2} s",
                     round + 1,
                     rounds.contender.name(),
                     measured.wall,
                     measured.accepted,
                     measured.refused
-                ));
+                );
                 rounds.cycles.push(cycle);
                 rounds.measured.push(measured);
             }

@@ -21,81 +21,80 @@ struct Bound {
     most: f64,
 }
 
-/// Prints the table and the bounds. Returns whether all hold.
+/// Prints the table, details and bounds, and adds the table to the journal. Returns whether all bounds hold.
 pub fn print(journal: &mut Journal, workload: &str, turns: u32, all: &[Rounds]) -> bool {
     let reference = all.iter().find(|rounds| rounds.contender == Contender::KubectlAll).map(Rounds::wall);
-    journal.say("");
-    journal.say(&format!(
+    println!();
+    println!(
         "{:<31} {:>7} {:>9} {:>8} {:>9} {:>8} {:>8} {:>17}  requests",
         "", "wall", "× kubectl", "× bound", "accepted", "refused", "per pod", "reaction p50/p95"
-    ));
+    );
     for rounds in all {
         let times = reference.map_or_else(|| "-".to_owned(), |wall| format!("{:.2}", rounds.wall() / wall));
         let reaction = match (rounds.reaction(50, took), rounds.reaction(95, took)) {
             (Some(half), Some(most)) => format!("{half:.1}/{most:.1} ms"),
             _ => "-".to_owned(),
         };
-        journal.say(&format!(
-            "{:<31} {:>5.1} s {times:>9} {:>8.2} {:>9.0} {:>8.0} {:>8.2} {reaction:>17}  {}",
-            rounds.contender.name(),
-            rounds.wall(),
-            rounds.wall() / rounds.bound(turns),
-            rounds.median(|it| count(it.accepted)),
-            rounds.median(|it| count(it.refused)),
-            rounds.median(|it| it.per_pod),
-            rounds.requests(),
-        ));
+        let name = rounds.contender.name();
+        let wall = format!("{:.1} s", rounds.wall());
+        let bound = format!("{:.2}", rounds.wall() / rounds.bound(turns));
+        let accepted = rounds.median(|it| count(it.accepted));
+        let refused = format!("{:.0}", rounds.median(|it| count(it.refused)));
+        let per_pod = format!("{:.2}", rounds.median(|it| it.per_pod));
+        let requests = rounds.requests();
+        println!(
+            "{name:<31} {wall:>7} {times:>9} {bound:>8} {accepted:>9.0} {refused:>8} {per_pod:>8} {reaction:>17}  {requests}"
+        );
+        journal.row([workload, name, &wall, &times, &bound, &refused, &per_pod, &reaction, &requests]);
     }
-    journal.say("");
+    println!();
     let cycles: Vec<f64> = all.iter().flat_map(|rounds| rounds.cycles.iter().copied()).collect();
-    journal.say(&format!(
+    println!(
         "bound: {turns} turns of the slowest budget × a cycle of {:.2} s, the median on the idle cluster (from {:.2} to {:.2} s)",
         median(&cycles),
         cycles.iter().copied().fold(f64::INFINITY, f64::min),
         cycles.iter().copied().fold(0.0, f64::max),
-    ));
+    );
     for rounds in all {
         let all = rounds.measured.iter().flat_map(|it| &it.reactions);
         if let Some(slowest) = all.max_by(|one, other| one.took.total_cmp(&other.took)) {
             let (name, Reaction { took, budget, at, .. }) = (rounds.contender.name(), slowest);
-            journal.say(&format!(
-                "slowest reaction of {name}: {took:.0} ms, budget {budget}, {at:.1} s after the start"
-            ));
+            println!("slowest reaction of {name}: {took:.0} ms, budget {budget}, {at:.1} s after the start");
         }
     }
-    journal.say(
+    println!(
         "reactions from the server's answer to the write of the budget's room; p50 and p95 from its request:",
     );
     for rounds in all {
         let asked = |percent| rounds.reaction(percent, |reaction| reaction.since_asked);
         if let (Some(half), Some(most)) = (asked(50), asked(95)) {
-            journal.say(&format!("  {:<31} {half:.1}/{most:.1} ms", rounds.contender.name()));
+            println!("  {:<31} {half:.1}/{most:.1} ms", rounds.contender.name());
         }
     }
-    journal.say("wall, of each round:");
+    println!("wall, of each round:");
     for rounds in all {
         let walls: Vec<String> = rounds.measured.iter().map(|it| format!("{:.1}", it.wall)).collect();
         let refused: Vec<String> = rounds.measured.iter().map(|it| it.refused.to_string()).collect();
-        journal.say(&format!(
-            "  {:<31} {} s; refused {}",
-            rounds.contender.name(),
-            walls.join(" "),
-            refused.join(" ")
-        ));
+        println!("  {:<31} {} s; refused {}", rounds.contender.name(), walls.join(" "), refused.join(" "));
     }
-    journal.say("");
+    println!();
     let mut good = true;
     for bound in bounds(workload, turns, all, reference) {
         let holds = bound.value <= bound.most;
-        journal.say(&format!(
+        println!(
             "{}: {:.3}, at most {}: {}",
             bound.what,
             bound.value,
             bound.most,
             if holds { "holds" } else { "DOES NOT HOLD" }
-        ));
+        );
         good &= holds;
     }
+    journal.note(&format!(
+        "Workload {workload}: the bound is {turns} turns of {:.2} s. {}",
+        median(&cycles),
+        if good { "All limits hold." } else { "A LIMIT DOES NOT HOLD." }
+    ));
     good
 }
 
