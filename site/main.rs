@@ -14,8 +14,8 @@ use pulldown_cmark::{CowStr, Event, Options, Parser, Tag, TagEnd, html};
 
 /// Where the files are that are not part of the site.
 const REPOSITORY: &str = "https://github.com/drainplan/drainplan/blob/main";
-/// Where the site is published. The documents link to the lab there, and the site to its own copy.
-const PUBLISHED: &str = "https://drainplan.github.io/drainplan/";
+/// Where `make site-serve` shows the site. The documents link to the lab there, and the site to its own copy.
+const SERVED: &str = "http://127.0.0.1:8000/";
 /// The menu: headings, and the pages below them.
 const MENU: &[(&str, &[(&str, &str)])] = &[
     (
@@ -23,15 +23,14 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
         &[
             ("docs/tutorial.md", "Tutorial"),
             ("docs/install.md", "Install"),
-            ("docs/kubectl-drain.md", "Coming from kubectl drain"),
+            ("docs/drain.md", "kubectl drainplan drain"),
             ("docs/kured.md", "Coming from kured"),
         ],
     ),
     (
         "A drain is stuck",
         &[
-            ("docs/pdb-blocks-drain.md", "A PDB blocks the drain"),
-            ("docs/node-upgrade-stuck.md", "A node upgrade is stuck"),
+            ("docs/drain-stuck.md", "A PDB blocks a drain or upgrade"),
             ("docs/find-blocking-budgets.md", "Find blocking budgets"),
             ("docs/blocked-pods.md", "Blocked pods"),
             ("docs/pod-gc.md", "Pods stuck in Terminating"),
@@ -41,7 +40,6 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
     (
         "Plans",
         &[
-            ("docs/drain.md", "kubectl drainplan drain"),
             ("docs/forecast.md", "Forecast"),
             ("docs/maintenance.md", "Reboot, upgrade, replace"),
             ("docs/windows.md", "Windows"),
@@ -55,6 +53,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/operations.md", "Operations"),
             ("docs/upgrade.md", "Upgrades"),
             ("docs/metrics.md", "Metrics and alerts"),
+            ("docs/benchmarks.md", "Benchmarks"),
             ("CHANGELOG.md", "Changes"),
         ],
     ),
@@ -199,7 +198,7 @@ impl Page {
 /// Returns where a link of a document leads in the site. Files that are not part of it are in the repository.
 fn link(source: &Path, to: &str, sources: &BTreeSet<PathBuf>) -> String {
     let up = if source.components().count() > 1 { "../" } else { "" };
-    if let Some(path) = to.strip_prefix(PUBLISHED) {
+    if let Some(path) = to.strip_prefix(SERVED) {
         return format!("{up}{path}");
     }
     if to.contains("://") || to.starts_with('#') {
