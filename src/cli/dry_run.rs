@@ -10,7 +10,7 @@ use serde::Deserialize as _;
 use super::doctor::manifests::Manifest;
 use super::live::Live;
 use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::controller::connection::url_path::{is_api_version, segment};
+use crate::controller::transport::connection::url_path::{is_api_version, segment};
 
 /// The name of the objects in question, so that existing ones do not matter.
 const NAME: &str = "drainplan-dry-run";

@@ -1,6 +1,6 @@
 //! Error messages of requests that failed.
 
-pub(super) use crate::controller::error_text::sentence;
+pub(super) use crate::controller::process::error_text::sentence;
 
 /// Explains why objects could not be listed.
 pub(super) fn listing(plural: &str, server: &str, error: kube::Error) -> anyhow::Error {

@@ -17,9 +17,9 @@ use super::args::Scope;
 use super::failure;
 use super::output::warn;
 use crate::cluster::{Cluster, Kind, ObjectEvent, Watched};
-use crate::controller::connection::url_path::segment;
-use crate::controller::health::Health;
-use crate::controller::watch::{self, WATCH_SECONDS};
+use crate::controller::process::health::Health;
+use crate::controller::transport::connection::url_path::segment;
+use crate::controller::transport::watch::{self, WATCH_SECONDS};
 
 /// The longest silence in a list that is read in one piece. After it the list is read page by page, which takes longer.
 const MAX_SILENCE: Duration = Duration::from_secs(15);

@@ -15,8 +15,8 @@ use super::lists::Lists;
 use super::output::warn;
 use crate::budget;
 use crate::cluster::{Cluster, kinds};
-use crate::controller::connection::{Access, NoConfiguration, Pings, Target};
-use crate::controller::scales;
+use crate::controller::transport::connection::{Access, NoConfiguration, Pings, Target};
+use crate::controller::transport::scales;
 
 /// The user agent, which the audit log shows.
 pub(super) const USER_AGENT: &str = concat!("kubectl-drainplan/", env!("CARGO_PKG_VERSION"));

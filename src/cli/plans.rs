@@ -13,7 +13,7 @@ use super::status::missing;
 use super::table::{self, Table};
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{DrainPlan, PlanPhase};
-use crate::controller::connection::url_path::segment;
+use crate::controller::transport::connection::url_path::segment;
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]

@@ -17,7 +17,7 @@ use super::live::Live;
 use super::output::{Exit, Outcome, warn};
 use super::table::{self, Table, instant};
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod, condition};
-use crate::controller::connection::url_path::segment;
+use crate::controller::transport::connection::url_path::segment;
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
 const MAX_NODES: usize = 20;

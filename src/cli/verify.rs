@@ -17,7 +17,7 @@ use serde::Serialize;
 
 use super::live::Live;
 use crate::cluster::{Pod, PodKey, Text};
-use crate::controller::permissions;
+use crate::controller::transport::permissions;
 use crate::memory::Right;
 use crate::memory::{Memory, Refusal};
 

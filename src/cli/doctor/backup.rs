@@ -16,7 +16,7 @@ use crate::api::visible_line;
 use crate::cli::live::Live;
 use crate::cli::output::{Outcome, warn};
 use crate::cluster::BudgetKey;
-use crate::controller::connection::url_path::segment;
+use crate::controller::transport::connection::url_path::segment;
 
 /// The annotation of a kept budget that has the merge patch of `doctor --fix`.
 const CHANGE: &str = "drainplan.dev/change";

@@ -25,7 +25,7 @@ use super::source;
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{Finding, visible};
 use crate::cluster::BudgetKey;
-use crate::controller::connection::url_path::segment;
+use crate::controller::transport::connection::url_path::segment;
 use manifests::{Budgets, key};
 use repairs::Diagnosis;
 use report::DoctorReport;

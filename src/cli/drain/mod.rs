@@ -26,7 +26,7 @@ use super::{explain_table, table, verify};
 use crate::api::{DrainPlanStatus, PodPolicy, names};
 use crate::cluster::{ObjectKind, Pod};
 use crate::controller::command::{Command, News, on_interrupt};
-use crate::controller::connection::url_path::segment;
+use crate::controller::transport::connection::url_path::segment;
 use crate::memory::Memory;
 use crate::planner::Claim;
 use progress::Progress;

@@ -178,7 +178,7 @@ impl Health {
     }
 
     /// Whether this replica could work as the leader. An error says why not.
-    pub(super) fn readiness(&self, shutdown: &CancellationToken) -> Result<(), String> {
+    pub(in crate::controller) fn readiness(&self, shutdown: &CancellationToken) -> Result<(), String> {
         if shutdown.is_cancelled() {
             return Err("shutting down".to_owned());
         }
@@ -210,7 +210,7 @@ impl Health {
     }
 
     /// Whether the process works. An error says what hangs. An unreachable API server is no reason to restart.
-    pub(super) fn liveness(&self) -> Result<(), String> {
+    pub(in crate::controller) fn liveness(&self) -> Result<(), String> {
         let limit = self.0.max_silence;
         let (silence, hanging) = self.with_state(|state| {
             let hangs = |watch: &WatchState| state.waiting_for.is_none() && watch.active_at.elapsed() > limit;

@@ -1,7 +1,9 @@
-//! Runs the plan of one person, without a controller in the cluster: `kubectl drainplan drain`.
+//! How does `kubectl drainplan drain` run the plan of one person, without a controller in the cluster?
 //!
 //! The main loop, the planner and the requests are those of the controller. Only the plan is in this process instead of the API
 //! server, and its claims on nodes expire when this process no longer renews them.
+
+mod command_lock;
 
 use std::collections::BTreeSet;
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
@@ -15,24 +17,24 @@ use serde_json::json;
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
-use super::api_worker::ApiWorker;
-use super::command_lock::{self, CommandLock};
-use super::command_plan::CommandPlan;
-use super::connection::{Access, Pings, Target};
-use super::events::Publisher;
-use super::health::Health;
-use super::lease::Leadership;
-use super::main_loop::MainLoop;
-use super::metrics::Metrics;
-use super::observation::Observation;
-use super::rate_limit::RateLimit;
-use super::shutdown::{self, BackgroundTasks};
-use super::watch as watches;
 use crate::api::{DrainPlan, syntax};
 use crate::cluster::{Cluster, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds};
+use crate::controller::process::health::Health;
+use crate::controller::process::metrics::Metrics;
+use crate::controller::process::shutdown::{self, BackgroundTasks};
+use crate::controller::runtime::api_worker::ApiWorker;
+use crate::controller::runtime::command_plan::CommandPlan;
+use crate::controller::runtime::events::Publisher;
+use crate::controller::runtime::leadership::Leadership;
+use crate::controller::runtime::main_loop::MainLoop;
+use crate::controller::transport::connection::{Access, Pings, Target};
+use crate::controller::transport::observation::Observation;
+use crate::controller::transport::rate_limit::RateLimit;
+use crate::controller::transport::watch as watches;
 use crate::planner::{Claim, Settings};
+use command_lock::CommandLock;
 
-pub use super::command_plan::News;
+pub use crate::controller::runtime::command_plan::News;
 
 /// After this time without a sign of life a watch hangs.
 const MAX_SILENCE: Duration = Duration::from_mins(2);

@@ -23,16 +23,16 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, MissedTickBehavior, interval};
 use tracing::{info, warn};
 
-use super::call::{CallError, REQUEST_TIMEOUT, with_timeout, write_result};
-use super::health::Health;
-use super::metrics::Metrics;
 use crate::cluster::is_older_version;
+use crate::controller::process::health::Health;
+use crate::controller::process::metrics::Metrics;
+use crate::controller::runtime::leadership;
+use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout, write_result};
 
 mod identity;
-mod leadership;
 
+pub use crate::controller::runtime::leadership::{Leadership, ReleaseHandle};
 pub use identity::{DuplicateIdentity, Identity};
-pub use leadership::Leadership;
 
 /// After this time without a change another replica may take the lease.
 const LEASE_DURATION: Duration = Duration::from_secs(15);
@@ -82,22 +82,6 @@ struct ObservedLease {
     unchanged_since: Instant,
     /// How often the holder has renewed it since the first read.
     renewals: u32,
-}
-
-/// Lets another task release the lease. Clones are the same.
-#[derive(Debug, Clone)]
-pub struct ReleaseHandle(mpsc::Sender<oneshot::Sender<()>>);
-
-impl ReleaseHandle {
-    /// Releases the lease and leaves it to the other replicas for 15 s. Then this replica may take it again. Returns when the
-    /// lease is released, or when that has failed and the lease will expire.
-    pub async fn release(&self) {
-        let (done, is_done) = oneshot::channel();
-        // An elector that has ended has released the lease already.
-        if self.0.send(done).await.is_ok() {
-            let _ = is_done.await;
-        }
-    }
 }
 
 impl Elector {

@@ -17,13 +17,13 @@ use super::api_worker::ApiWorker;
 use super::budget_review::BudgetReview;
 use super::events::Publisher;
 use super::forecasts::Forecaster;
-use super::health::Health;
-use super::lease::Leadership;
-use super::metrics::Metrics;
+use super::leadership::Leadership;
 use super::node_conditions::NodeConditions;
-use super::observation::Observation;
 use super::plan_events::{self, EventCooldown};
 use crate::cluster::{Cluster, Scale};
+use crate::controller::process::health::Health;
+use crate::controller::process::metrics::Metrics;
+use crate::controller::transport::observation::Observation;
 use crate::memory::{Permission, Right};
 use crate::planner::{Decisions, Request, Settings, SurgeChange, UnreadablePlan};
 use crate::reconciler::{EventBatch, EvictionAnswer, Failure, Now, Outcome, PlanStore, Reconciler};
@@ -427,9 +427,9 @@ mod tests {
 
     use super::*;
     use crate::cluster::{ObjectEvent, ObjectKind, WireObject};
-    use crate::controller::fake::{FakeApi, Mode};
-    use crate::controller::lease::{Elector, Identity};
-    use crate::controller::rate_limit::RateLimit;
+    use crate::controller::operator::lease::{Elector, Identity};
+    use crate::controller::transport::fake::{FakeApi, Mode};
+    use crate::controller::transport::rate_limit::RateLimit;
 
     /// The leader has listed a node and a plan. Its first request panics.
     #[tokio::test]

@@ -4,7 +4,7 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 
 use super::*;
-use crate::controller::fake::{Connection, FakeApi, Mode};
+use crate::controller::transport::fake::{Connection, FakeApi, Mode};
 
 const PATH: &str = "/apis/coordination.k8s.io/v1/namespaces/ns/leases/drainplan";
 const HOUR: Duration = Duration::from_hours(1);

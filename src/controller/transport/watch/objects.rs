@@ -8,7 +8,7 @@ use kube::Api;
 use kube::runtime::watcher::{self, Config, Event};
 
 use crate::cluster::{Kind, ObjectEvent, ObjectKind, Watched, WireObject};
-use crate::controller::protobuf;
+use crate::controller::transport::protobuf;
 
 /// The events of a watch. It begins with a list.
 pub type Events<T> = BoxStream<'static, watcher::Result<Event<T>>>;

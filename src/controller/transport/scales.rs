@@ -6,8 +6,8 @@ use kube::{Api, Client, discovery};
 use serde_json::Value;
 
 use super::connection::url_path;
-use super::error_text::with_causes;
 use crate::cluster::{OwnerRef, Scale, Text};
+use crate::controller::process::error_text::with_causes;
 
 /// Reads the `scale` subresource of an owner (see `getScaleController` in `disruption.go`).
 pub async fn read(client: &Client, namespace: &str, owner: &OwnerRef) -> Scale {

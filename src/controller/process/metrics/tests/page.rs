@@ -51,7 +51,7 @@ fn registered() -> Described {
 }
 
 fn documented() -> Described {
-    let page = include_str!("../../../../docs/metrics.md");
+    let page = include_str!("../../../../../docs/metrics.md");
     let rows = page.lines().filter(|line| line.starts_with("| `drainplan_"));
     let quoted =
         |text: &str| -> Vec<String> { text.split('`').skip(1).step_by(2).map(str::to_owned).collect() };
@@ -80,7 +80,7 @@ fn the_page_documents_every_metric() {
 
 #[test]
 fn the_page_says_how_many_series_there_are() {
-    let page = include_str!("../../../../docs/metrics.md");
+    let page = include_str!("../../../../../docs/metrics.md");
     let series =
         |metrics: &Metrics| metrics.encode().unwrap().lines().filter(|line| !line.starts_with('#')).count();
     let metrics = Metrics::new();

@@ -2,8 +2,8 @@
 
 use std::time::Duration;
 
-use super::error_text::with_causes;
-use super::metrics::WriteResult;
+use crate::controller::process::error_text::with_causes;
+use crate::controller::process::metrics::WriteResult;
 
 /// Timeout of a request. The API server ends each request after 60 s, admission webhooks included. A broken connection
 /// is noticed long before, by pings.
@@ -71,7 +71,7 @@ mod tests {
     use kube::{Api, Client, Config};
 
     use super::*;
-    use crate::controller::fake::{FakeApi, Mode};
+    use crate::controller::transport::fake::{FakeApi, Mode};
 
     const TIMEOUT: Duration = Duration::from_secs(30);
 

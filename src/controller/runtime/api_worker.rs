@@ -15,16 +15,17 @@ use kube::{Api, Client, Resource as _, ResourceExt as _};
 use serde_json::json;
 use tokio::sync::watch;
 
-use super::call::{CallError, REQUEST_TIMEOUT, with_timeout, write_result};
 use super::command_plan::CommandPlan;
-use super::lease::{Leadership, ReleaseHandle};
-use super::metrics::{Metrics, drain_durations};
-use super::observation::observed_plan;
-use super::rate_limit::RateLimit;
-use super::{eviction_cause, permissions, scales, surge};
+use super::leadership::{Leadership, ReleaseHandle};
+use super::{eviction_cause, surge};
 use crate::api::DrainPlan;
 use crate::api::names::{self, FIELD_MANAGER};
 use crate::cluster::{OwnerRef, PodKey, Scale, Text, Watched, kinds};
+use crate::controller::process::metrics::{Metrics, drain_durations};
+use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout, write_result};
+use crate::controller::transport::observation::observed_plan;
+use crate::controller::transport::rate_limit::RateLimit;
+use crate::controller::transport::{permissions, scales};
 use crate::memory::Right;
 use crate::planner::{Evict, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 use crate::reconciler::{EvictionAnswer, Failure, Outcome, causes};
@@ -347,9 +348,9 @@ mod tests {
     use tokio::time::Instant;
 
     use super::*;
-    use crate::controller::fake::FakeApi;
-    use crate::controller::health::Health;
-    use crate::controller::lease::{Elector, Identity};
+    use crate::controller::operator::lease::{Elector, Identity};
+    use crate::controller::process::health::Health;
+    use crate::controller::transport::fake::FakeApi;
     use crate::planner::{PlanEvent, Severity, Subject};
 
     impl ApiWorker {

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::cluster::{Labels, ObjectEvent, ObjectKind, Taint, WireObject};
-use crate::controller::fake::{Connection, FakeApi, Mode};
+use crate::controller::transport::fake::{Connection, FakeApi, Mode};
 use crate::reconciler::{ObservedPlan, PlanChange};
 
 const NOW: Timestamp = Timestamp::constant(1_800_000_000, 0);

@@ -2,11 +2,11 @@
 
 use std::time::Duration;
 
-use tokio::sync::watch;
+use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, sleep_until};
 use tracing::warn;
 
-use crate::controller::metrics::Metrics;
+use crate::controller::process::metrics::Metrics;
 
 /// The holder of the lease as far as this replica knows, and whether this replica is the leader.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
@@ -14,7 +14,7 @@ pub struct Leadership {
     /// The holder's signature. `None` until the lease has been read, and after it was lost or released.
     pub holder: Option<String>,
     /// This replica is the leader until then.
-    pub(super) until: Option<Instant>,
+    pub(in crate::controller) until: Option<Instant>,
 }
 
 impl Leadership {
@@ -59,7 +59,11 @@ impl Leadership {
 }
 
 /// Ends the leadership when the last renewal is too old, also while the next one still waits for its response.
-pub(super) async fn expire(leadership: watch::Sender<Leadership>, metrics: Metrics, lease: String) {
+pub(in crate::controller) async fn expire(
+    leadership: watch::Sender<Leadership>,
+    metrics: Metrics,
+    lease: String,
+) {
     let mut changes = leadership.subscribe();
     loop {
         let until = changes.borrow_and_update().until;
@@ -87,6 +91,22 @@ pub(super) async fn expire(leadership: watch::Sender<Leadership>, metrics: Metri
                     );
                 }
             }
+        }
+    }
+}
+
+/// Lets another task release the lease. Clones are the same.
+#[derive(Debug, Clone)]
+pub struct ReleaseHandle(pub(in crate::controller) mpsc::Sender<oneshot::Sender<()>>);
+
+impl ReleaseHandle {
+    /// Releases the lease and leaves it to the other replicas for 15 s. Then this replica may take it again. Returns when the
+    /// lease is released, or when that has failed and the lease will expire.
+    pub async fn release(&self) {
+        let (done, is_done) = oneshot::channel();
+        // An elector that has ended has released the lease already.
+        if self.0.send(done).await.is_ok() {
+            let _ = is_done.await;
         }
     }
 }

@@ -4,6 +4,7 @@
 //! an admission webhook. This client speaks HTTP/2 and sends pings. So it notices in seconds when a machine has lost power
 //! or a load balancer has dropped the connection, and can still wait for a slow response.
 
+mod batched_reads;
 mod credential_errors;
 mod kubeconfig;
 pub(crate) mod url_path;
@@ -27,10 +28,10 @@ use tokio::task::spawn_blocking;
 use tokio::time::Instant;
 use tower::{BoxError, ServiceBuilder, service_fn};
 
-use super::batched_reads::{BatchedReads, IsIdle};
-use super::error_text::sentence;
-use super::metrics::Metrics;
 use crate::api::visible_line;
+use crate::controller::process::error_text::sentence;
+use crate::controller::process::metrics::Metrics;
+use batched_reads::{BatchedReads, IsIdle};
 use credential_errors::Plugin;
 use kubeconfig::Selection;
 
@@ -140,7 +141,7 @@ impl Target {
     }
 
     /// Returns such a client for the watches of the controller. It reads in batches while no plan is in progress.
-    pub(super) async fn connect_watches(
+    pub(in crate::controller) async fn connect_watches(
         &self,
         agent: &'static str,
         is_idle: IsIdle,

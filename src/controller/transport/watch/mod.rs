@@ -17,12 +17,12 @@ use kube::runtime::watcher;
 use kube::{Api, Client, Resource};
 use tokio::sync::{mpsc, watch};
 
-use super::health::Health;
-use super::metrics::{Metrics, PLAN_KIND};
 use super::observation::Observation;
-use super::shutdown::BackgroundTasks;
 use crate::api::DrainPlan;
 use crate::cluster::{Kind, kinds};
+use crate::controller::process::health::Health;
+use crate::controller::process::metrics::{Metrics, PLAN_KIND};
+use crate::controller::process::shutdown::BackgroundTasks;
 use forwarder::Forwarder;
 use objects::Events;
 pub use objects::{object_event, watch};

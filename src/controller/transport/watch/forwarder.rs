@@ -11,10 +11,10 @@ use super::backoff::Backoff;
 use super::objects::Events;
 use super::requests::{WATCH_SECONDS, received};
 use crate::cluster::ObjectKind;
-use crate::controller::error_text::with_causes;
-use crate::controller::health::Health;
-use crate::controller::metrics::Metrics;
-use crate::controller::observation::Observation;
+use crate::controller::process::error_text::with_causes;
+use crate::controller::process::health::Health;
+use crate::controller::process::metrics::Metrics;
+use crate::controller::transport::observation::Observation;
 
 /// How often a command lists objects that its user may list but not watch.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
@@ -229,7 +229,7 @@ mod tests {
 
     use super::*;
     use crate::api::DrainPlan;
-    use crate::controller::metrics::PLAN_KIND;
+    use crate::controller::process::metrics::PLAN_KIND;
 
     type Item = watcher::Result<watcher::Event<DeserializeGuard<DrainPlan>>>;
 

@@ -1,4 +1,6 @@
-//! Marks the node it runs on when the machine needs a reboot, and has it rebooted when a plan has drained the node.
+//! When does the machine of a node reboot?
+//!
+//! The agent marks its node when the machine needs a reboot, and has it rebooted when a plan has drained the node.
 //!
 //! The agent has no rights on the machine. A second container next to it has them, and no access to the API server. The two
 //! exchange files in a shared directory: `required` exists while the machine needs a reboot, and `reboot` asks for it.
@@ -13,11 +15,11 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::json;
 use tokio::time::{Instant, sleep};
 
-use super::call::{CallError, REQUEST_TIMEOUT, with_timeout};
-use super::connection::{Access, Pings};
-use super::shutdown;
 use crate::api::names::{CLAIM, DRAINED, FIELD_MANAGER, REBOOT_REQUIRED, STATE};
 use crate::api::{DrainPlan, WaitFor, syntax};
+use crate::controller::process::shutdown;
+use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::connection::{Access, Pings};
 use crate::planner::Claim;
 
 /// The file that exists while the machine needs a reboot.
@@ -182,7 +184,7 @@ mod tests {
     use serde_json::Value;
 
     use super::*;
-    use crate::controller::fake::FakeApi;
+    use crate::controller::transport::fake::FakeApi;
 
     fn node(labels: &Value, claimed: bool) -> Node {
         let annotations =

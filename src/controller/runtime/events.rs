@@ -19,10 +19,10 @@ use tokio::sync::mpsc;
 use tokio::time::timeout;
 use tracing::warn;
 
-use super::call::{REQUEST_TIMEOUT, with_timeout};
-use super::metrics::{EventResult, Metrics};
-use super::rate_limit::RateLimit;
 use crate::api::visible_line;
+use crate::controller::process::metrics::{EventResult, Metrics};
+use crate::controller::transport::call::{REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::rate_limit::RateLimit;
 use crate::planner::{PlanEvent, Severity};
 
 /// `reportingController` of every event.
@@ -197,7 +197,7 @@ fn log_line((regarding, event): &Queued) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::controller::fake::{FakeApi, Mode};
+    use crate::controller::transport::fake::{FakeApi, Mode};
     use crate::planner::Subject;
 
     fn queued(note: &str) -> Queued {

@@ -22,8 +22,8 @@ use tokio::task::JoinHandle;
 use tokio::time::timeout;
 use tokio_util::sync::CancellationToken;
 
-use super::health::Health;
-use super::metrics::Metrics;
+use crate::controller::process::health::Health;
+use crate::controller::process::metrics::Metrics;
 
 /// How long open requests may take during the shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(2);

@@ -4,9 +4,9 @@ use std::borrow::Cow;
 
 use kube::core::Status;
 
-use super::call::CallError;
-use super::metrics::EvictionCause;
 use crate::api::Reason;
+use crate::controller::process::metrics::EvictionCause;
+use crate::controller::transport::call::CallError;
 use crate::explain::reason_of_answer;
 use crate::reconciler::EvictionAnswer;
 

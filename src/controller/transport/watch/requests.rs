@@ -11,8 +11,8 @@ use tokio::time::{Instant, timeout};
 use tower::service_fn;
 
 use super::backoff::Backoff;
-use crate::controller::call::REQUEST_TIMEOUT;
-use crate::controller::health::Health;
+use crate::controller::process::health::Health;
+use crate::controller::transport::call::REQUEST_TIMEOUT;
 
 /// The server ends each watch after this time.
 pub const WATCH_SECONDS: u32 = 15;
@@ -130,7 +130,7 @@ mod tests {
 
     use super::*;
     use crate::api::DrainPlan;
-    use crate::controller::metrics::PLAN_KIND;
+    use crate::controller::process::metrics::PLAN_KIND;
 
     /// Three pages: the second one gets a 429 first, then a broken connection.
     #[tokio::test(start_paused = true)]

@@ -6,9 +6,9 @@ use kube::ResourceExt as _;
 use kube::core::DeserializeGuard;
 use kube::runtime::watcher::Event;
 
-use super::metrics::{Metrics, PLAN_KIND};
 use crate::api::DrainPlan;
 use crate::cluster::{ObjectEvent, ObjectKind};
+use crate::controller::process::metrics::{Metrics, PLAN_KIND};
 use crate::planner::UnreadablePlan;
 use crate::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
 

@@ -1,0 +1,194 @@
+//! How does `drainplan-controller` run in a cluster?
+//!
+//! [`run`] starts the watches and the main loop, and ends them in order. [`lease`] elects the replica that acts. [`serve`]
+//! answers probes and scrapes.
+
+pub mod lease;
+mod serve;
+
+use std::net::SocketAddr;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use kube::api::ListParams;
+use kube::{Api, Client};
+use tokio_util::sync::CancellationToken;
+
+use crate::controller::process::health::Health;
+use crate::controller::process::metrics::{Metrics, watched_kinds};
+use crate::controller::process::shutdown::{self, BackgroundTasks};
+use crate::controller::runtime::api_worker::ApiWorker;
+use crate::controller::runtime::events::Publisher;
+use crate::controller::runtime::main_loop::MainLoop;
+use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::connection::{Access, Pings};
+use crate::controller::transport::rate_limit::RateLimit;
+use lease::{Elector, Identity};
+use serve::Server;
+
+use crate::api::{DrainPlan, IntOrPercent};
+use crate::cluster::PodKey;
+use crate::controller::process::error_text;
+use crate::controller::transport::watch;
+use crate::planner::Settings;
+
+/// After this time without a sign of life the main loop or a watch hangs. The loop runs at least every 30 s.
+const MAX_SILENCE: Duration = Duration::from_mins(2);
+/// How often the controller tries to list plans at the start.
+const START_RETRY: Duration = Duration::from_secs(1);
+/// The user agent, for audit logs and for the server's request priorities.
+const USER_AGENT: &str = concat!("drainplan-controller/", env!("CARGO_PKG_VERSION"));
+
+// The names of the tasks that the shutdown waits for.
+const SERVER: &str = "the server for health and metrics";
+const MAIN_LOOP: &str = "the main loop";
+const EVENTS: &str = "the publisher of events";
+const LEASE: &str = "the leader election";
+
+/// The pod that the controller runs in.
+pub struct OwnPod {
+    pub namespace: String,
+    pub name: String,
+}
+
+/// The flags of the controller.
+pub struct Options {
+    pub access: Access,
+    /// The address for health and metrics.
+    pub listen: SocketAddr,
+    pub lease_namespace: String,
+    pub lease_name: String,
+    pub identity: Identity,
+    pub own_pod: Option<OwnPod>,
+    pub max_cordoned_nodes: IntOrPercent,
+    /// Time between two events on a budget that would block the next drain; zero for none.
+    pub budget_events: Duration,
+    /// Requests per second, without watches and the lease; 0 means unlimited.
+    pub kube_api_qps: u32,
+}
+
+/// Runs the controller until SIGTERM or SIGINT. Waits for an API server that cannot be used yet.
+///
+/// # Errors
+/// When the kubeconfig cannot be used, the port is taken, another process has the same identity, or a task has ended
+/// unexpectedly.
+pub async fn run(options: Options) -> anyhow::Result<()> {
+    let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
+    let target = options.access.target().await?;
+    tracing::info!("{}", target.describe());
+    let server = target.server();
+    let metrics = Metrics::new();
+    // Three connections: watches and the lease do not wait behind evictions, and a dead connection affects only one of them.
+    let client = target.connect(USER_AGENT, Pings::default(), Some(&metrics)).await?;
+    let (report_idle, is_idle) = tokio::sync::watch::channel(false);
+    let watch_client = target.connect_watches(USER_AGENT, is_idle, &metrics).await?;
+    let lease_client = target.connect(USER_AGENT, Pings::FAST, Some(&metrics)).await?;
+    let health = Health::new(MAX_SILENCE, watched_kinds());
+    let listener =
+        Server::bind(options.listen).await.with_context(|| format!("cannot listen on {}", options.listen))?;
+    tracing::info!(address = %listener.address(), server, identity = options.identity.signature(), "starting");
+
+    let mut tasks = BackgroundTasks::default();
+    let serving = listener.run(health.clone(), metrics.clone(), shutdown.clone());
+    tasks.spawn(SERVER, async {
+        serving.await;
+        Ok(())
+    });
+    tokio::select! {
+        biased;
+        () = shutdown.cancelled() => return tasks.finish(SERVER).await,
+        () = wait_for_plans(&client, &server, &health) => {}
+        error = tasks.unexpected_end() => return Err(error),
+    }
+
+    let rate_limit = RateLimit::per_second(options.kube_api_qps);
+    let (publisher, events) =
+        Publisher::new(client.clone(), options.identity.signature(), rate_limit.clone(), metrics.clone());
+    let (elector, leadership) = Elector::new(
+        lease_client,
+        &options.lease_namespace,
+        &options.lease_name,
+        options.identity,
+        health.clone(),
+        metrics.clone(),
+    );
+    let observations = watch::start(&watch_client, &metrics, &health, elector.etcd_restores(), &mut tasks);
+    let own_pod =
+        options.own_pod.map(|pod| PodKey { namespace: pod.namespace.into(), name: pod.name.into() });
+    let main_loop = MainLoop::new(
+        Settings { max_cordoned_nodes: options.max_cordoned_nodes, own_pod, ..Settings::default() },
+        observations,
+        leadership.clone(),
+        ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone()),
+        publisher,
+        metrics,
+        health,
+    )
+    .report_idle(report_idle)
+    .review_budgets(options.budget_events);
+
+    // The order of the shutdown: first the main loop ends, then the lease is released and the last events are sent. If a
+    // request has no response yet, the server may still carry it out. Then the lease is not released, but expires.
+    let (loop_ended, all_answered) = (CancellationToken::new(), CancellationToken::new());
+    let release_lease = all_answered.clone().cancelled_owned();
+    tasks.spawn(LEASE, async { Ok(elector.run(release_lease).await?) });
+    let stop_events = loop_ended.clone().cancelled_owned();
+    tasks.spawn(EVENTS, async {
+        events.run(stop_events).await;
+        Ok(())
+    });
+    let (stop_loop, is_answered) = (shutdown.clone().cancelled_owned(), all_answered.clone());
+    tasks.spawn(MAIN_LOOP, async move {
+        let _ended = loop_ended.drop_guard();
+        if main_loop.run(stop_loop).await? {
+            is_answered.cancel();
+        }
+        Ok(())
+    });
+
+    let mut result = tokio::select! {
+        biased;
+        () = shutdown.cancelled() => Ok(()),
+        error = tasks.unexpected_end() => Err(error),
+    };
+    if let Err(error) = &result {
+        tracing::error!("shutting down: {}", error_text::sentence(error));
+    }
+    shutdown.cancel();
+    result = result.and(tasks.finish(MAIN_LOOP).await);
+    if all_answered.is_cancelled() {
+        result = result.and(tasks.finish(LEASE).await);
+    }
+    result = result.and(tasks.finish(EVENTS).await);
+    result.and(tasks.finish(SERVER).await)
+}
+
+/// Waits until the server lists DrainPlans. Meanwhile `/readyz` and the log say what is missing.
+async fn wait_for_plans(client: &Client, server: &str, health: &Health) {
+    let plans: Api<DrainPlan> = Api::all(client.clone());
+    let mut last_reason = None;
+    loop {
+        let reason = match with_timeout(REQUEST_TIMEOUT, plans.list(&ListParams::default().limit(1))).await {
+            Ok(_) => break,
+            // A plan that cannot be read does not affect the others. Its watch reports the error.
+            Err(CallError::Kube(error)) if matches!(*error, kube::Error::SerdeError(_)) => break,
+            Err(error) if error.code() == Some(404) => format!(
+                "waiting for the DrainPlan resource: {server} does not serve it; \
+                 install it with `kubectl drainplan crd | kubectl apply --server-side -f -`"
+            ),
+            Err(error) if error.code() == Some(403) => {
+                format!(
+                    "waiting for the permission to list DrainPlans on {server}; apply manifests/: {error}"
+                )
+            }
+            Err(error) => format!("waiting for the API server {server}: {error}"),
+        };
+        if last_reason.as_ref() != Some(&reason) {
+            tracing::warn!("{reason}");
+        }
+        health.set_waiting_for(Some(reason.clone()));
+        last_reason = Some(reason);
+        tokio::time::sleep(START_RETRY).await;
+    }
+    health.set_waiting_for(None);
+}

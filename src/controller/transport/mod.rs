@@ -1,0 +1,15 @@
+//! How do requests reach the API server, and how do its objects come back?
+//!
+//! [`connection`] creates the clients. [`watch`] turns the objects into [`observation`]s, and reads pods as [`protobuf`].
+//! A [`call`] has a timeout, and waits for the [`rate_limit`]. [`permissions`] and [`scales`] read what no watch shows.
+
+pub(super) mod call;
+pub mod connection;
+#[cfg(test)]
+pub(super) mod fake;
+pub(super) mod observation;
+pub mod permissions;
+pub mod protobuf;
+pub(super) mod rate_limit;
+pub mod scales;
+pub mod watch;
