@@ -1,5 +1,5 @@
 //! Objects as the API server sends them. Only the fields that drainplan reads are decoded. Most objects are JSON. Pods are
-//! also read from protobuf, which `controller/protobuf` does through the same structs.
+//! also read from protobuf, which `controller/transport/protobuf` does through the same structs.
 //!
 //! The types of `k8s-openapi` decode every field, also `managedFields`, which is 40 % of a pod. With 150,000 pods of
 //! 8 KB in pages of 500 they need four times as much CPU time and 1.2 times as much memory:
