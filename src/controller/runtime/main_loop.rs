@@ -14,19 +14,18 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use super::api_worker::ApiWorker;
-use super::budget_review::BudgetReview;
 use super::events::Publisher;
 use super::forecasts::Forecaster;
 use super::leadership::Leadership;
 use super::node_conditions::NodeConditions;
-use super::plan_events::{self, EventCooldown};
-use crate::cluster::{Cluster, Scale};
+use super::reporter::Reporter;
+use super::request_log::{log_outcome, log_request};
+use crate::cluster::Cluster;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::transport::observation::Observation;
-use crate::memory::{Permission, Right};
-use crate::planner::{Decisions, Request, Settings, SurgeChange, UnreadablePlan};
-use crate::reconciler::{EventBatch, EvictionAnswer, Failure, Now, Outcome, PlanStore, Reconciler};
+use crate::planner::Settings;
+use crate::reconciler::{Now, Outcome, Reconciler};
 
 /// How long the loop waits for outcomes during the shutdown.
 const SHUTDOWN_TIMEOUT: Duration = Duration::from_secs(5);
@@ -40,15 +39,10 @@ pub struct MainLoop {
     leadership: watch::Receiver<Leadership>,
     worker: ApiWorker,
     in_progress: JoinSet<Outcome>,
-    publisher: Publisher,
-    event_cooldown: EventCooldown,
+    reporter: Reporter,
     forecaster: Forecaster,
-    /// The uid and the error of each unreadable plan that already has its event.
-    reported: HashSet<(String, String)>,
     /// `None` in a command, whose user may not patch the status of nodes.
     node_conditions: Option<NodeConditions>,
-    /// `None` when it is switched off.
-    budget_review: Option<BudgetReview>,
     metrics: Metrics,
     health: Health,
     /// Whether this replica is the leader and its view of the cluster is too old for decisions.
@@ -80,10 +74,7 @@ impl MainLoop {
             leadership,
             worker,
             in_progress: JoinSet::new(),
-            publisher,
-            event_cooldown: EventCooldown::default(),
-            reported: HashSet::default(),
-            budget_review: None,
+            reporter: Reporter::new(publisher, metrics.clone()),
             metrics,
             health,
             is_view_stale: false,
@@ -100,7 +91,7 @@ impl MainLoop {
 
     /// Reports budgets that would block the next drain, with one event on each in `interval`. Zero means never.
     pub fn review_budgets(mut self, interval: Duration) -> Self {
-        self.budget_review = BudgetReview::every(interval);
+        self.reporter.review_budgets(interval);
         self
     }
 
@@ -245,9 +236,7 @@ impl MainLoop {
             );
         }
         let took = started.elapsed();
-        self.metrics.decision(took);
-        self.update_plan_metrics(&decisions);
-        self.report_unreadable_plans();
+        self.reporter.decided(&self.reconciler, &decisions, took);
         self.reconciler.follow(decisions, took, now);
         true
     }
@@ -258,42 +247,8 @@ impl MainLoop {
         if let Some(conditions) = &mut self.node_conditions {
             conditions.update(self.reconciler.cluster(), self.reconciler.plans(), &self.worker);
         }
-        self.step_budget_review(self.now());
-    }
-
-    /// Checks some more budgets for problems that would block the next drain.
-    fn step_budget_review(&mut self, now: Now) {
-        let Some(review) = &mut self.budget_review else { return };
-        let reviewed = review.step(self.reconciler.cluster(), now);
-        if review.is_in_progress() {
-            self.reconciler.decide_soon(now);
-        }
-        self.reconciler.read_scales(reviewed.scales, now);
-        if let Some(result) = reviewed.result {
-            self.metrics.set_budget_problems(result.problems);
-            let events = EventBatch { plan: None, events: result.events };
-            plan_events::publish(
-                &self.publisher,
-                self.reconciler.cluster(),
-                &mut self.event_cooldown,
-                events,
-            );
-        }
-    }
-
-    fn update_plan_metrics(&self, decisions: &Decisions) {
-        let waits = decisions.plans.iter();
-        let waits = waits.filter_map(|decision| Some((decision.uid.as_str(), decision.waits.as_ref()?)));
-        self.metrics.set_plans(self.reconciler.plans().view().readable, &waits.collect());
-    }
-
-    /// Publishes an event on each plan that cannot be read, once for each error.
-    fn report_unreadable_plans(&mut self) {
-        let key = |plan: &UnreadablePlan| (plan.uid().to_owned(), plan.message());
-        for plan in self.reconciler.plans().unreadable().filter(|plan| !self.reported.contains(&key(plan))) {
-            plan_events::publish_unreadable(&self.publisher, plan);
-        }
-        self.reported = self.reconciler.plans().unreadable().map(|plan| key(plan)).collect();
+        let now = self.now();
+        self.reporter.step_budget_review(&mut self.reconciler, now);
     }
 
     /// Starts the requests that the reconciler wants now. Returns whether there are any.
@@ -301,19 +256,7 @@ impl MainLoop {
         let requests = self.reconciler.take_requests();
         let has_requests = !requests.is_empty();
         for request in requests {
-            match &request {
-                Request::PatchNode { node, change, .. } => tracing::info!(%node, ?change, "patching node"),
-                Request::Evict(eviction) => {
-                    tracing::info!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace,
-                        node = %eviction.node, uid = %eviction.uid, "evicting");
-                }
-                Request::HandOverLease { .. } => {
-                    tracing::info!(
-                        "handing over to another replica: a node is empty except for this replica's pod"
-                    );
-                }
-                _ => {}
-            }
+            log_request(&request);
             self.in_progress.spawn(self.worker.clone().carry_out(request));
         }
         has_requests
@@ -321,102 +264,11 @@ impl MainLoop {
 
     /// Passes the outcome of a request to the reconciler, and publishes the events that follow from it.
     fn conclude(&mut self, outcome: Outcome) {
-        if !self.is_known(&outcome) {
-            log(&outcome, self.reconciler.plans());
-        }
+        log_outcome(&outcome, &self.reconciler);
         let now = self.now();
         if let Some(events) = self.reconciler.conclude(outcome, now) {
-            plan_events::publish(
-                &self.publisher,
-                self.reconciler.cluster(),
-                &mut self.event_cooldown,
-                events,
-            );
+            self.reporter.publish(self.reconciler.cluster(), events);
         }
-    }
-
-    /// Whether the outcome says the same as the one before. Scales are read again and again.
-    fn is_known(&self, outcome: &Outcome) -> bool {
-        let Outcome::Scale { owner, scale } = outcome else { return false };
-        self.reconciler.cluster().scale(owner) == Some(scale)
-    }
-}
-
-/// Logs an outcome if the request has failed.
-fn log(outcome: &Outcome, plans: &PlanStore) {
-    let plan = |uid: &str| plans.name_of(uid).unwrap_or("(deleted)").to_owned();
-    match outcome {
-        Outcome::Status { uid, result: Err(failure), .. } => {
-            log_failure("writing the status of a plan", &plan(uid), failure);
-        }
-        Outcome::Finalizer { uid, result: Err(failure) } => {
-            log_failure("changing the finalizers of a plan", &plan(uid), failure);
-        }
-        Outcome::Node { name, result: Err(failure), .. } => log_failure("patching a node", name, failure),
-        Outcome::Listed { node, pods: Err(failure), .. } => {
-            log_failure("listing the pods of a node", node, failure);
-        }
-        Outcome::Plans(Err(failure)) => log_failure("listing the plans", "all", failure),
-        Outcome::Scale { owner, scale: Scale::Unreadable(why) } => {
-            tracing::warn!(%owner, %why, "cannot read the scale of an owner; using what the budget reports");
-        }
-        Outcome::Permission { right, namespace, answer: Ok(Permission::Denied { user, .. }) } => {
-            let namespace = namespace.as_deref();
-            match right {
-                Right::Evict => tracing::warn!(%user, namespace, "no permission to create pods/eviction"),
-                Right::Delete => tracing::warn!(%user, namespace, "no permission to delete pods"),
-                Right::Surge => {
-                    tracing::warn!(%user, namespace, "no permission to patch deployments/scale and pods");
-                }
-            }
-        }
-        Outcome::Permission { namespace, answer: Err(failure), .. } => {
-            let namespace = namespace.as_deref().unwrap_or("all namespaces");
-            log_failure("checking a permission", namespace, failure);
-        }
-        Outcome::Surge { change: SurgeChange::Scale { namespace, name, from, to, .. }, result } => {
-            match result {
-                Ok(()) => {
-                    tracing::info!(%namespace, deployment = %name, from, to, "scale changed (pods.surge)");
-                }
-                Err(failure) => log_failure("changing the scale of a Deployment", name, failure),
-            }
-        }
-        Outcome::Deletion { deletion, result } => match result {
-            Ok(()) => tracing::warn!(pod = %deletion.pod.name, namespace = %deletion.pod.namespace,
-                "pod deleted at the deadline of its node (onNodeTimeout: DeletePods)"),
-            Err(failure) => log_failure("deleting a pod", &deletion.pod.name, failure),
-        },
-        Outcome::Surge { change: SurgeChange::Mark { pod, .. }, result: Err(failure) } => {
-            log_failure("changing the deletion cost of a pod", &pod.name, failure);
-        }
-        Outcome::Eviction { eviction, answer: EvictionAnswer::Refused(status) }
-            if eviction.signals_operator =>
-        {
-            tracing::info!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace, code = status.code,
-                "eviction refused as expected; the pod's operator sees the request and moves the pod");
-        }
-        Outcome::Eviction { eviction, answer: EvictionAnswer::Refused(status) } => {
-            tracing::warn!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace, code = status.code,
-                message = status.message, "eviction refused");
-        }
-        Outcome::Eviction { eviction, answer: EvictionAnswer::Unanswered(failure) } => {
-            tracing::warn!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace,
-                message = failure.message, "eviction without a response");
-        }
-        _ => {}
-    }
-}
-
-fn log_failure(action: &str, object: &str, failure: &Failure) {
-    if failure.has_changed() {
-        tracing::debug!(
-            object,
-            message = failure.message,
-            "{action}: it has changed meanwhile; deciding again"
-        );
-    } else {
-        tracing::warn!(object, message = failure.message, "{action} failed; retrying");
     }
 }
 

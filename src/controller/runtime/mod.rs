@@ -14,4 +14,6 @@ pub(super) mod leadership;
 pub(super) mod main_loop;
 mod node_conditions;
 mod plan_events;
+mod reporter;
+mod request_log;
 mod surge;

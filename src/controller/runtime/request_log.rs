@@ -1,0 +1,112 @@
+//! The log lines about requests and their outcomes.
+
+use crate::cluster::{Cluster, Scale};
+use crate::memory::{Permission, Right};
+use crate::planner::{Request, SurgeChange};
+use crate::reconciler::{EvictionAnswer, Failure, Outcome, PlanStore, Reconciler};
+
+/// Logs a request that patches a node, evicts a pod or hands over the lease.
+pub fn log_request(request: &Request) {
+    match request {
+        Request::PatchNode { node, change, .. } => tracing::info!(%node, ?change, "patching node"),
+        Request::Evict(eviction) => {
+            tracing::info!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace,
+                        node = %eviction.node, uid = %eviction.uid, "evicting");
+        }
+        Request::HandOverLease { .. } => {
+            tracing::info!("handing over to another replica: a node is empty except for this replica's pod");
+        }
+        _ => {}
+    }
+}
+
+/// Logs an outcome, before the reconciler has recorded it.
+pub fn log_outcome(outcome: &Outcome, reconciler: &Reconciler) {
+    if !is_known(outcome, reconciler.cluster()) {
+        log(outcome, reconciler.plans());
+    }
+}
+
+/// Whether the outcome says the same as the one before. Scales are read again and again.
+fn is_known(outcome: &Outcome, cluster: &Cluster) -> bool {
+    let Outcome::Scale { owner, scale } = outcome else { return false };
+    cluster.scale(owner) == Some(scale)
+}
+
+/// Logs an outcome if the request has failed.
+fn log(outcome: &Outcome, plans: &PlanStore) {
+    let plan = |uid: &str| plans.name_of(uid).unwrap_or("(deleted)").to_owned();
+    match outcome {
+        Outcome::Status { uid, result: Err(failure), .. } => {
+            log_failure("writing the status of a plan", &plan(uid), failure);
+        }
+        Outcome::Finalizer { uid, result: Err(failure) } => {
+            log_failure("changing the finalizers of a plan", &plan(uid), failure);
+        }
+        Outcome::Node { name, result: Err(failure), .. } => log_failure("patching a node", name, failure),
+        Outcome::Listed { node, pods: Err(failure), .. } => {
+            log_failure("listing the pods of a node", node, failure);
+        }
+        Outcome::Plans(Err(failure)) => log_failure("listing the plans", "all", failure),
+        Outcome::Scale { owner, scale: Scale::Unreadable(why) } => {
+            tracing::warn!(%owner, %why, "cannot read the scale of an owner; using what the budget reports");
+        }
+        Outcome::Permission { right, namespace, answer: Ok(Permission::Denied { user, .. }) } => {
+            let namespace = namespace.as_deref();
+            match right {
+                Right::Evict => tracing::warn!(%user, namespace, "no permission to create pods/eviction"),
+                Right::Delete => tracing::warn!(%user, namespace, "no permission to delete pods"),
+                Right::Surge => {
+                    tracing::warn!(%user, namespace, "no permission to patch deployments/scale and pods");
+                }
+            }
+        }
+        Outcome::Permission { namespace, answer: Err(failure), .. } => {
+            let namespace = namespace.as_deref().unwrap_or("all namespaces");
+            log_failure("checking a permission", namespace, failure);
+        }
+        Outcome::Surge { change: SurgeChange::Scale { namespace, name, from, to, .. }, result } => {
+            match result {
+                Ok(()) => {
+                    tracing::info!(%namespace, deployment = %name, from, to, "scale changed (pods.surge)");
+                }
+                Err(failure) => log_failure("changing the scale of a Deployment", name, failure),
+            }
+        }
+        Outcome::Deletion { deletion, result } => match result {
+            Ok(()) => tracing::warn!(pod = %deletion.pod.name, namespace = %deletion.pod.namespace,
+                "pod deleted at the deadline of its node (onNodeTimeout: DeletePods)"),
+            Err(failure) => log_failure("deleting a pod", &deletion.pod.name, failure),
+        },
+        Outcome::Surge { change: SurgeChange::Mark { pod, .. }, result: Err(failure) } => {
+            log_failure("changing the deletion cost of a pod", &pod.name, failure);
+        }
+        Outcome::Eviction { eviction, answer: EvictionAnswer::Refused(status) }
+            if eviction.signals_operator =>
+        {
+            tracing::info!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace, code = status.code,
+                "eviction refused as expected; the pod's operator sees the request and moves the pod");
+        }
+        Outcome::Eviction { eviction, answer: EvictionAnswer::Refused(status) } => {
+            tracing::warn!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace, code = status.code,
+                message = status.message, "eviction refused");
+        }
+        Outcome::Eviction { eviction, answer: EvictionAnswer::Unanswered(failure) } => {
+            tracing::warn!(pod = %eviction.pod.name, namespace = %eviction.pod.namespace,
+                message = failure.message, "eviction without a response");
+        }
+        _ => {}
+    }
+}
+
+fn log_failure(action: &str, object: &str, failure: &Failure) {
+    if failure.has_changed() {
+        tracing::debug!(
+            object,
+            message = failure.message,
+            "{action}: it has changed meanwhile; deciding again"
+        );
+    } else {
+        tracing::warn!(object, message = failure.message, "{action} failed; retrying");
+    }
+}
