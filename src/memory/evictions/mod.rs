@@ -1,0 +1,10 @@
+//! Evictions that the controller has sent, and refusals that it has received.
+
+mod empty_nodes;
+mod expiry;
+mod history;
+mod in_flight;
+mod state;
+mod unreported;
+
+pub use state::{Evictions, InFlight, Refusal, UnreportedEviction};
