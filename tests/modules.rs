@@ -1,4 +1,4 @@
-//! The structure of `src/`: folders import only what the table in `docs/architecture.md` allows, pure folders use no
+//! The structure of `src/`: folders import only what the tables in `docs/architecture.md` allow, pure folders use no
 //! client, clock, async or log, and no files import each other in a circle.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
@@ -20,10 +20,12 @@ use source::{Source, paths};
 /// simulation.
 const PURE: [&str; 10] =
     ["api", "cluster", "memory", "budget", "explain", "planner", "reconciler", "simulate", "forecast", "lab"];
+/// The directories that have a table, each with the name of its own module file.
+const DIRECTORIES: [(&str, &str); 2] = [("src", "lib"), ("src/controller", "mod")];
 /// Maximum length of a source file, in lines.
 const MAX_LINES: usize = 600;
 
-/// A row of the table in the architecture page.
+/// A row of a table in the architecture page.
 #[derive(Debug)]
 struct Folder {
     may_import: BTreeSet<String>,
@@ -33,12 +35,14 @@ fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR"))
 }
 
-fn table() -> BTreeMap<String, Folder> {
+/// Returns the table of the folders in a directory, such as `src`.
+fn table(directory: &str) -> BTreeMap<String, Folder> {
     let page = fs::read_to_string(root().join("docs/architecture.md")).unwrap();
     let quoted = |cell: &str| -> Vec<String> {
         cell.split('`').skip(1).step_by(2).map(|name| name.trim_end_matches('/').to_owned()).collect()
     };
-    let rows = page.lines().filter(|line| line.starts_with("| `") && line.contains("/` |"));
+    let table = page.split(&format!("| folder in `{directory}/` |")).nth(1).unwrap();
+    let rows = table.lines().skip(2).take_while(|line| line.starts_with('|'));
     rows.map(|row| {
         let cells: Vec<&str> = row.split('|').map(str::trim).collect();
         (quoted(cells[1]).remove(0), Folder { may_import: quoted(cells[3]).into_iter().collect() })
@@ -60,26 +64,90 @@ fn sources(under: &Path) -> Vec<PathBuf> {
     found
 }
 
+/// Returns the files of the library.
+fn library() -> Imports {
+    let src = root().join("src");
+    let files = sources(&src).into_iter().filter_map(|path| {
+        Source::read(path.strip_prefix(&src).unwrap(), &fs::read_to_string(&path).unwrap())
+    });
+    Imports::of(files.collect())
+}
+
 #[test]
 fn every_folder_is_in_the_table() {
-    let there: BTreeSet<String> = fs::read_dir(root().join("src"))
-        .unwrap()
-        .map(|entry| entry.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned())
-        .filter(|name| name != "lib")
-        .collect();
-    let table = table();
-    let listed: BTreeSet<String> = table.keys().cloned().collect();
-    assert_eq!(there, listed, "folders in src/ (left), folders in docs/architecture.md (right)");
-    for (name, folder) in &table {
-        for import in &folder.may_import {
-            assert!(table.contains_key(import), "{name} may import {import}, which is not in the table");
+    for (directory, own_file) in DIRECTORIES {
+        let there: BTreeSet<String> = fs::read_dir(root().join(directory))
+            .unwrap()
+            .map(|entry| entry.unwrap().path().file_stem().unwrap().to_string_lossy().into_owned())
+            .filter(|name| name != own_file)
+            .collect();
+        let table = table(directory);
+        let listed: BTreeSet<String> = table.keys().cloned().collect();
+        assert_eq!(there, listed, "folders in {directory}/ (left), folders in docs/architecture.md (right)");
+        for (name, folder) in &table {
+            for import in &folder.may_import {
+                assert!(table.contains_key(import), "{name} may import {import}, which is not in the table");
+            }
         }
     }
 }
 
 #[test]
+fn the_tables_allow_no_circle_of_folders() {
+    for (directory, _) in DIRECTORIES {
+        let mut left = table(directory);
+        while let Some(lowest) = lowest_folder(&left) {
+            left.remove(&lowest);
+        }
+        assert!(left.is_empty(), "some of these folders in {directory}/ may import each other: {left:?}");
+    }
+}
+
+/// Returns a folder that may import no folder of a table.
+fn lowest_folder(table: &BTreeMap<String, Folder>) -> Option<String> {
+    let is_lowest = |folder: &Folder| !folder.may_import.iter().any(|import| table.contains_key(import));
+    table.iter().find(|(_, folder)| is_lowest(folder)).map(|(name, _)| name.clone())
+}
+
+#[test]
+fn folders_of_the_controller_import_what_their_table_allows() {
+    let (table, imports) = (table("src/controller"), library().between_folders_of("controller"));
+    assert!(!imports.is_empty(), "no import was found");
+    let wrong = imports.iter().filter(|import| !table[&import.from].may_import.contains(&import.to));
+    let wrong: Vec<String> = wrong.map(|import| format!("{} imports {}", import.file, import.to)).collect();
+    assert!(wrong.is_empty(), "see the table in docs/architecture.md:\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn imports_between_inner_folders_are_found_in_every_notation() {
+    let file = |path: &str, text: &str| Source::read(Path::new(path), text).unwrap();
+    let with = |text| {
+        let files = vec![
+            file("lib.rs", "pub mod a; pub mod b;"),
+            file("a/mod.rs", "mod high; mod low; pub use high::{inner, run};"),
+            file("a/high/mod.rs", "pub mod inner; pub fn run() {}"),
+            file("a/high/inner.rs", "pub struct Thing;"),
+            file("a/low/mod.rs", "mod user; pub struct Base;"),
+            file("a/low/user.rs", text),
+            file("b.rs", "pub struct Other;"),
+        ];
+        let imports = Imports::of(files).between_folders_of("a");
+        imports.iter().map(|import| format!("{} → {}", import.from, import.to)).collect::<Vec<_>>()
+    };
+    for text in [
+        "use crate::a::high::inner::Thing;",
+        "use super::super::high::run;",
+        "use crate::a::{inner::Thing};",
+        "fn f() { crate::a::run() }",
+    ] {
+        assert_eq!(with(text), ["low → high"], "{text}");
+    }
+    assert_eq!(with("use super::Base; use crate::b::Other;"), [""; 0]);
+}
+
+#[test]
 fn folders_import_what_the_table_allows() {
-    let table = table();
+    let table = table("src");
     let mut wrong = Vec::new();
     for (name, folder) in &table {
         for file in sources(&root().join("src").join(name)) {
@@ -120,11 +188,7 @@ fn the_core_depends_on_no_client_and_no_runtime() {
 
 #[test]
 fn files_do_not_import_each_other_in_a_circle() {
-    let src = root().join("src");
-    let files = sources(&src).into_iter().filter_map(|path| {
-        Source::read(path.strip_prefix(&src).unwrap(), &fs::read_to_string(&path).unwrap())
-    });
-    let circles = Imports::of(files.collect()).circles();
+    let circles = library().circles();
     assert!(circles.is_empty(), "move what both need to a file of its own:\n{}", circles.join("\n"));
 }
 

@@ -10,6 +10,15 @@ pub struct Imports {
     modules: BTreeMap<Vec<String>, usize>,
 }
 
+/// An import from one folder into another.
+pub struct FolderImport {
+    /// The importing file, and its folder.
+    pub file: String,
+    pub from: String,
+    /// The folder that defines the imported item.
+    pub to: String,
+}
+
 impl Imports {
     /// Takes the files of a crate.
     pub fn of(files: Vec<Source>) -> Self {
@@ -32,6 +41,21 @@ impl Imports {
             }
         }
         circles.into_iter().collect()
+    }
+
+    /// Returns the imports between the folders in a top folder. Follows re-exports.
+    pub fn between_folders_of(&self, top: &str) -> Vec<FolderImport> {
+        let folder = |file: usize| match self.files[file].module.as_slice() {
+            [first, folder, ..] if first == top => Some(folder.clone()),
+            _ => None,
+        };
+        let mut found = Vec::new();
+        for (number, file) in self.files.iter().enumerate() {
+            let Some(from) = folder(number) else { continue };
+            let others = self.imported_by(number).into_iter().filter_map(folder).filter(|to| *to != from);
+            found.extend(others.map(|to| FolderImport { file: file.path.clone(), from: from.clone(), to }));
+        }
+        found
     }
 
     /// Returns the files that define what a file uses.
