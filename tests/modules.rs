@@ -205,6 +205,12 @@ fn circles_through_re_exports_are_found() {
     };
     let with = |text| Imports::of(files().into_iter().chain([file("b.rs", text)]).collect()).circles();
     assert_eq!(with("use crate::a::Base; pub struct Other;"), Vec::<String>::new());
+    let visible = vec![
+        file("lib.rs", "mod c;"),
+        file("c/mod.rs", "mod child;"),
+        file("c/child.rs", "pub(in crate::c) fn f() {}"),
+    ];
+    assert_eq!(Imports::of(visible).circles(), Vec::<String>::new());
     let parent = file("c/mod.rs", "mod child; use child::f; pub struct Parent; fn g() { f() }");
     let child = file("c/child.rs", "use super::Parent; pub(super) fn f() {}");
     assert_eq!(Imports::of(vec![parent, child]).circles(), ["c/mod.rs → c/child.rs → c/mod.rs"]);

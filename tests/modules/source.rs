@@ -131,7 +131,10 @@ fn flatten(stream: TokenStream, in_module: bool, found: &mut Vec<String>) {
                     Delimiter::Bracket => ("[", "]"),
                     Delimiter::Brace | Delimiter::None => ("{", "}"),
                 };
-                if !found.ends_with(&["mod".to_owned(), "tests".to_owned()]) {
+                // `pub(in crate::a)` imports nothing.
+                let is_visibility = found.last().is_some_and(|last| last == "pub")
+                    && group.stream().into_iter().next().is_some_and(|first| first.to_string() == "in");
+                if !is_visibility && !found.ends_with(&["mod".to_owned(), "tests".to_owned()]) {
                     let is_module = found.len() > 1 && found[found.len() - 2] == "mod";
                     found.push(open.to_owned());
                     flatten(group.stream(), in_module || is_module, found);
