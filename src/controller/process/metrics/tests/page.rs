@@ -1,0 +1,94 @@
+//! docs/metrics.md and the program describe the same metrics.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::*;
+
+/// The type and the labels of each metric. Labels have their values, except for those in [`FREE`].
+type Described = BTreeMap<String, (String, BTreeMap<String, BTreeSet<String>>)>;
+
+/// Labels without a fixed set of values.
+const FREE: [&str; 9] =
+    ["version", "reason", "outlook", "method", "code", "plan", "namespace", "budget", "finding"];
+
+fn registered() -> Described {
+    let metrics = Metrics::new();
+    metrics.set_leader(true);
+    let waits = Waits::from([(EXHAUSTED, 1)]);
+    let plan = running("a", &[("web", "BudgetExhausted", ago(60))]);
+    metrics.set_plans(vec![plan], &HashMap::from_iter([("uid-a", &waits)]));
+    let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
+    metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
+    metrics.api_request(&Method::OPTIONS, None, Duration::ZERO);
+    let text = metrics.encode().unwrap();
+    let mut types = BTreeMap::new();
+    let mut described = Described::new();
+    for line in text.lines() {
+        if let Some(line) = line.strip_prefix("# TYPE ") {
+            let (family, kind) = line.split_once(' ').unwrap();
+            types.insert(family, kind);
+        }
+        let Some((series, _)) = line.rsplit_once(' ').filter(|_| !line.starts_with('#')) else {
+            continue;
+        };
+        let (sample, labels) = series.split_once('{').unwrap_or((series, ""));
+        let family = |suffix: &str| sample.strip_suffix(suffix).filter(|family| types.contains_key(family));
+        // The samples of a histogram are documented as one metric.
+        let histogram = ["_bucket", "_sum", "_count"].iter().find_map(|suffix| family(suffix));
+        let counter = ["_total", "_info"].iter().find_map(|suffix| family(suffix));
+        let kind = types[histogram.or(counter).unwrap_or(sample)].to_owned();
+        let entry =
+            described.entry(histogram.unwrap_or(sample).to_owned()).or_insert((kind, BTreeMap::new()));
+        let labels = labels.trim_end_matches('}').split(',').filter_map(|label| label.split_once('='));
+        for (label, value) in labels.filter(|(label, _)| *label != "le") {
+            let values = entry.1.entry(label.to_owned()).or_default();
+            if !FREE.contains(&label) {
+                values.insert(value.trim_matches('"').to_owned());
+            }
+        }
+    }
+    described
+}
+
+fn documented() -> Described {
+    let page = include_str!("../../../../../docs/metrics.md");
+    let rows = page.lines().filter(|line| line.starts_with("| `drainplan_"));
+    let quoted =
+        |text: &str| -> Vec<String> { text.split('`').skip(1).step_by(2).map(str::to_owned).collect() };
+    rows.map(|row| {
+        let cells: Vec<&str> = row.split('|').map(str::trim).collect();
+        let labels = cells[3].split(';').filter(|label| !label.is_empty()).map(|label| {
+            let mut words = quoted(label).into_iter();
+            (words.next().unwrap(), words.collect())
+        });
+        (cells[1].trim_matches('`').to_owned(), (cells[2].to_owned(), labels.collect()))
+    })
+    .collect()
+}
+
+#[test]
+fn the_page_documents_every_metric() {
+    let (registered, documented) = (registered(), documented());
+    assert!(registered.len() > 10, "{registered:?}");
+    for (name, what) in &registered {
+        assert_eq!(documented.get(name), Some(what), "{name}: docs/metrics.md (left), the program (right)");
+    }
+    for name in documented.keys() {
+        assert!(registered.contains_key(name), "docs/metrics.md describes {name}, which does not exist");
+    }
+}
+
+#[test]
+fn the_page_says_how_many_series_there_are() {
+    let page = include_str!("../../../../../docs/metrics.md");
+    let series =
+        |metrics: &Metrics| metrics.encode().unwrap().lines().filter(|line| !line.starts_with('#')).count();
+    let metrics = Metrics::new();
+    let at_the_start = series(&metrics);
+    metrics.api_request(&Method::GET, Some(200), Duration::ZERO);
+    // One series is of the counter by code, the others are of the histogram.
+    let of_method = series(&metrics) - at_the_start - 1;
+    let sentence =
+        format!("{at_the_start} series at the start in any cluster, and {of_method} more for each method");
+    assert!(page.contains(&sentence), "{sentence}");
+}

@@ -1,0 +1,333 @@
+//! Publishes Kubernetes Events, which `kubectl describe` and `kubectl get events` show.
+//!
+//! Each event is an object of its own. kube's `Recorder` is not used: it merges events with the same reason within six
+//! minutes into a series and keeps only the first note. Here the notes differ: they name the budget and the numbers.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use futures::future::BoxFuture;
+use futures::stream::FuturesUnordered;
+use futures::{FutureExt as _, StreamExt as _};
+use jiff::Timestamp;
+use k8s_openapi::api::core::v1::ObjectReference;
+use k8s_openapi::api::events::v1::Event;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
+use kube::api::PostParams;
+use kube::{Api, Client};
+use tokio::sync::mpsc;
+use tokio::time::timeout;
+use tracing::warn;
+
+use crate::api::visible_line;
+use crate::controller::process::metrics::{EventResult, Metrics};
+use crate::controller::transport::call::{REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::rate_limit::RateLimit;
+use crate::planner::{PlanEvent, Severity};
+
+/// `reportingController` of every event.
+const REPORTER: &str = "drainplan.dev/controller";
+/// Namespace for events on cluster-scoped objects.
+const CLUSTER_NAMESPACE: &str = "default";
+/// Maximum length of a note, in bytes.
+const NOTE_LIMIT: usize = 1024;
+/// Maximum length of `generateName` without its dash: the server keeps 58 bytes.
+const PREFIX_LIMIT: usize = 57;
+/// Maximum length of `reportingInstance`, in bytes.
+const INSTANCE_LIMIT: usize = 128;
+/// Length of the queue: every node of a large plan may change its phase at once.
+const QUEUE: usize = 1024;
+/// How many events are sent at once. With slow admission webhooks each takes seconds.
+const PARALLEL: usize = 10;
+/// How long the process still sends queued events when it shuts down.
+const FLUSH_TIMEOUT: Duration = Duration::from_secs(3);
+
+/// An event and the object that it is about. With the object's uid, `kubectl describe` finds the event.
+type Queued = (ObjectReference, PlanEvent);
+
+/// Queue of events to publish. Publishing never waits and never fails: events are only for people, the status has
+/// everything that counts.
+#[derive(Clone)]
+pub struct Publisher {
+    queue: mpsc::Sender<Queued>,
+    metrics: Metrics,
+}
+
+/// Sends the queued events to the API server.
+pub struct Worker {
+    queue: mpsc::Receiver<Queued>,
+    sender: Sender,
+}
+
+#[derive(Clone)]
+struct Sender {
+    client: Client,
+    instance: Arc<str>,
+    metrics: Metrics,
+    rate_limit: RateLimit,
+}
+
+impl Publisher {
+    /// Returns a publisher and its worker. `instance` is the name of this replica.
+    #[must_use]
+    pub fn new(client: Client, instance: &str, rate_limit: RateLimit, metrics: Metrics) -> (Self, Worker) {
+        let (sender, queue) = mpsc::channel(QUEUE);
+        let instance = Arc::from(cut(instance, INSTANCE_LIMIT));
+        let worker =
+            Worker { queue, sender: Sender { client, instance, metrics: metrics.clone(), rate_limit } };
+        (Self { queue: sender, metrics }, worker)
+    }
+
+    /// Queues an event about an object. When the queue is full, the event is dropped, logged and counted.
+    pub fn publish(&self, regarding: ObjectReference, event: PlanEvent) {
+        if let Err(error) = self.queue.try_send((regarding, event)) {
+            self.metrics.event(EventResult::Dropped);
+            let (mpsc::error::TrySendError::Full(event) | mpsc::error::TrySendError::Closed(event)) = error;
+            warn!("dropped an event, the queue is full or closed: {}", log_line(&event));
+        }
+    }
+}
+
+impl Worker {
+    /// Sends events until `stop`, and then the queued ones, for 3 s at most.
+    pub async fn run(mut self, stop: impl Future<Output = ()>) {
+        let mut sending = FuturesUnordered::new();
+        tokio::select! {
+            biased;
+            () = stop => self.queue.close(),
+            () = async { while self.step(&mut sending).await {} } => return,
+        }
+        let flush = async { while self.step(&mut sending).await {} };
+        if timeout(FLUSH_TIMEOUT, flush).await.is_err() {
+            let lost = sending.len() + self.queue.len();
+            (0..lost).for_each(|_| self.sender.metrics.event(EventResult::Dropped));
+            warn!(
+                "dropped {lost} events at shutdown: the API server did not accept them within {FLUSH_TIMEOUT:?}"
+            );
+        }
+    }
+
+    /// Waits until an event has been sent, or starts to send the next one. Returns false when the queue is closed and empty.
+    async fn step(&mut self, sending: &mut FuturesUnordered<BoxFuture<'static, ()>>) -> bool {
+        tokio::select! {
+            biased;
+            Some(()) = sending.next() => true,
+            event = self.queue.recv(), if sending.len() < PARALLEL => match event {
+                Some(event) => {
+                    sending.push(self.sender.clone().send(event).boxed());
+                    true
+                }
+                None => sending.next().await.is_some(),
+            },
+        }
+    }
+}
+
+impl Sender {
+    async fn send(self, queued: Queued) {
+        let namespace = queued.0.namespace.as_deref().unwrap_or(CLUSTER_NAMESPACE);
+        let api = Api::<Event>::namespaced(self.client.clone(), namespace);
+        let event = event(&queued, namespace, &self.instance, Timestamp::now());
+        let params = PostParams::default();
+        let create = async {
+            // The rate limit and the request have one timeout together.
+            if !self.rate_limit.wait(1, REQUEST_TIMEOUT).await {
+                std::future::pending::<()>().await;
+            }
+            api.create(&params, &event).await
+        };
+        match with_timeout(REQUEST_TIMEOUT, create).await {
+            Ok(_) => self.metrics.event(EventResult::Published),
+            Err(error) => {
+                self.metrics.event(EventResult::Failed);
+                warn!("cannot publish an event: {error}: {}", log_line(&queued));
+            }
+        }
+    }
+}
+
+fn event((regarding, event): &Queued, namespace: &str, instance: &str, now: Timestamp) -> Event {
+    Event {
+        metadata: ObjectMeta {
+            generate_name: Some(generate_name(regarding.name.as_deref().unwrap_or("drainplan"))),
+            namespace: Some(namespace.to_owned()),
+            ..ObjectMeta::default()
+        },
+        event_time: Some(MicroTime(now)),
+        reporting_controller: Some(REPORTER.to_owned()),
+        reporting_instance: Some(instance.to_owned()),
+        regarding: Some(regarding.clone()),
+        type_: Some(event_type(event.severity).to_owned()),
+        reason: Some(event.reason.to_owned()),
+        action: Some(event.action.to_owned()),
+        note: Some(cut(&visible_line(&event.note), NOTE_LIMIT)),
+        ..Event::default()
+    }
+}
+
+const fn event_type(severity: Severity) -> &'static str {
+    match severity {
+        Severity::Normal => "Normal",
+        Severity::Warning => "Warning",
+    }
+}
+
+/// Returns a `generateName` for an object's name. The server accepts only a valid name with a dash at its end.
+fn generate_name(name: &str) -> String {
+    let start = name.get(..name.floor_char_boundary(PREFIX_LIMIT)).unwrap_or_default();
+    format!("{}-", start.trim_end_matches(['.', '-']))
+}
+
+/// Shortens a text to `limit` bytes, between two characters, with `…` at the end.
+fn cut(text: &str, limit: usize) -> String {
+    const MORE: &str = "…";
+    if text.len() <= limit {
+        return text.to_owned();
+    }
+    let end = text.floor_char_boundary(limit.saturating_sub(MORE.len()));
+    format!("{}{MORE}", text.get(..end).unwrap_or_default())
+}
+
+fn log_line((regarding, event): &Queued) -> String {
+    let (kind, name) = (regarding.kind.as_deref(), regarding.name.as_deref());
+    let (kind, name) = (kind.unwrap_or("object"), name.unwrap_or("without a name"));
+    format!("{} of {kind} {name}: {}", event.reason, event.note)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::controller::transport::fake::{FakeApi, Mode};
+    use crate::planner::Subject;
+
+    fn queued(note: &str) -> Queued {
+        let regarding = ObjectReference {
+            api_version: Some("drainplan.dev/v1alpha1".to_owned()),
+            kind: Some("DrainPlan".to_owned()),
+            name: Some("kernel".to_owned()),
+            uid: Some("u1".to_owned()),
+            ..ObjectReference::default()
+        };
+        let (reason, action, note) = ("TimedOut", "Uncordon", note.to_owned());
+        (regarding, PlanEvent { subject: Subject::Plan, severity: Severity::Warning, reason, action, note })
+    }
+
+    fn publish(publisher: &Publisher, note: &str) {
+        let (regarding, event) = queued(note);
+        publisher.publish(regarding, event);
+    }
+
+    fn publisher(client: Client, metrics: &Metrics) -> (Publisher, Worker) {
+        Publisher::new(client, "pod-1", RateLimit::default(), metrics.clone())
+    }
+
+    fn counted(metrics: &Metrics, result: &str) -> Option<u64> {
+        let series = format!("drainplan_events_total{{result=\"{result}\"}}");
+        metrics.encode().unwrap().lines().find_map(|line| line.strip_prefix(&series)?.trim().parse().ok())
+    }
+
+    #[tokio::test]
+    async fn events_on_cluster_scoped_objects_are_in_namespace_default() {
+        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let (publisher, worker) = publisher(api.client().0, &metrics);
+        publish(&publisher, "node-a was uncordoned after 15 min: shop/web allows 0 disruptions");
+        publish(&publisher, "node-a was uncordoned after 15 min: shop/db allows 0 disruptions");
+        drop(publisher);
+        worker.run(std::future::pending()).await;
+        let events = api.list("/apis/events.k8s.io/v1/namespaces/default/events/");
+        assert_eq!(events.len(), 2, "{events:?}");
+        let event = &events[0];
+        assert!(event["metadata"]["name"].as_str().unwrap().starts_with("kernel-"));
+        assert_eq!(event["metadata"]["namespace"], "default");
+        assert_eq!((&event["type"], &event["reason"]), (&"Warning".into(), &"TimedOut".into()));
+        assert_eq!((&event["action"], &event["regarding"]["uid"]), (&"Uncordon".into(), &"u1".into()));
+        assert_eq!(event["reportingController"], REPORTER);
+        assert_eq!(event["reportingInstance"], "pod-1");
+        assert!(event["note"].as_str().unwrap().contains("shop/web"));
+        assert!(events[1]["note"].as_str().unwrap().contains("shop/db"));
+        assert_eq!(counted(&metrics, "published"), Some(2));
+    }
+
+    #[tokio::test]
+    async fn events_on_namespaced_objects_are_in_their_namespace() {
+        let api = FakeApi::default();
+        let (publisher, worker) = publisher(api.client().0, &Metrics::new());
+        let (mut budget, event) = queued("allows 0 disruptions");
+        budget.namespace = Some("shop".to_owned());
+        publisher.publish(budget, event);
+        drop(publisher);
+        worker.run(std::future::pending()).await;
+        assert_eq!(api.list("/apis/events.k8s.io/v1/namespaces/shop/events/").len(), 1);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn counts_a_failure_and_sends_the_next_event() {
+        for fault in [Mode::Refusing(403), Mode::Silent] {
+            let (api, metrics) = (FakeApi::default(), Metrics::new());
+            let (client, connection) = api.client();
+            let (publisher, worker) = publisher(client, &metrics);
+            connection.set(fault);
+            publish(&publisher, "first");
+            let task = tokio::spawn(worker.run(std::future::pending()));
+            while counted(&metrics, "failed") == Some(0) {
+                tokio::time::advance(Duration::from_millis(100)).await;
+            }
+            connection.set(Mode::Serving);
+            publish(&publisher, "second");
+            drop(publisher);
+            task.await.unwrap();
+            assert_eq!(counted(&metrics, "published"), Some(1), "{fault:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn drops_events_when_the_queue_is_full() {
+        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let (publisher, worker) = publisher(api.client().0, &metrics);
+        (0..QUEUE + 3).for_each(|_| publish(&publisher, "again"));
+        assert_eq!(counted(&metrics, "dropped"), Some(3));
+        drop(publisher);
+        worker.run(std::future::pending()).await;
+        assert_eq!(counted(&metrics, "published"), Some(QUEUE as u64));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn sends_queued_events_at_shutdown() {
+        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let (publisher, worker) = publisher(api.client().0, &metrics);
+        publish(&publisher, "last words");
+        worker.run(std::future::ready(())).await;
+        assert_eq!(counted(&metrics, "published"), Some(1));
+        publish(&publisher, "too late");
+        assert_eq!(counted(&metrics, "dropped"), Some(1));
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn a_silent_server_does_not_delay_the_shutdown() {
+        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let (client, connection) = api.client();
+        connection.set(Mode::Silent);
+        let (publisher, worker) = publisher(client, &metrics);
+        (0..20).for_each(|_| publish(&publisher, "again"));
+        let start = tokio::time::Instant::now();
+        worker.run(std::future::ready(())).await;
+        assert!(start.elapsed() <= FLUSH_TIMEOUT, "{:?}", start.elapsed());
+        assert_eq!((counted(&metrics, "failed"), counted(&metrics, "dropped")), (Some(0), Some(20)));
+    }
+
+    #[test]
+    fn generate_name_is_valid_for_any_object() {
+        assert_eq!(generate_name("node-a.example.com"), "node-a.example.com-");
+        let long = format!("{}.example.com", "a".repeat(56));
+        assert_eq!(generate_name(&long), format!("{}-", "a".repeat(56)));
+    }
+
+    #[test]
+    fn cuts_a_long_note_between_characters() {
+        let note = "é".repeat(600);
+        let short = cut(&note, NOTE_LIMIT);
+        assert!(short.len() <= NOTE_LIMIT && short.ends_with("é…"), "{}", short.len());
+        assert_eq!(cut("short", NOTE_LIMIT), "short");
+        assert_eq!(cut(&"x".repeat(NOTE_LIMIT), NOTE_LIMIT).len(), NOTE_LIMIT);
+    }
+}
