@@ -76,7 +76,7 @@ pub enum ScenarioStep {
     // --- the controller's processes, by number ---
     /// A process is killed and starts again after a while.
     Crash(usize, Duration),
-    /// The leader dies permission after so many more of its calls were carried out, and before it learns that.
+    /// The leader dies right after so many more of its calls were carried out, and before it learns that.
     CrashAfterCalls(u32, Duration),
     /// A process has no connection to the API server for a while.
     Partition(usize, Duration),
@@ -147,7 +147,7 @@ pub enum CallKind {
     Surge,
     /// The deletion of a pod.
     Delete,
-    /// The look at a pod permission before its eviction.
+    /// The look at a pod right before its eviction.
     Look,
     Evict,
 }

@@ -34,7 +34,7 @@ pub enum TraceEvent {
         healthy: bool,
         /// Another pod had the name by then.
         reborn: bool,
-        /// The pod was looked at permission before.
+        /// The pod was looked at right before.
         looked: bool,
     },
     /// An operator has denied the eviction of a pod, by uid, and moves the pod itself.
