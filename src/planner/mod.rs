@@ -103,9 +103,10 @@ pub fn decide(
     let judged = drafts.iter().flat_map(|draft| draft.pods.values()).flat_map(|pods| &pods.pods);
     let mut follow_up = ctx.explainer.follow_up(judged.map(|judged| (&*judged.pod, &*judged.judgement)));
     follow_up.permissions.extend(deletions::permissions(&drafts, &ctx));
-    let taints = pending_taint::compare(&ctx, &drafts, &cleanup);
-    for draft in &mut drafts {
-        pending_taint::hold_back_evictions(&mut ctx, draft);
+    let avoided: Vec<_> = drafts.iter().map(|draft| pending_taint::avoided_nodes(&ctx, draft)).collect();
+    let taints = pending_taint::compare(&ctx, &drafts, &avoided, &cleanup);
+    for (draft, avoided) in drafts.iter_mut().zip(&avoided) {
+        pending_taint::hold_back_evictions(&mut ctx, draft, avoided);
     }
     choose::evict_pods(&mut ctx, &mut drafts);
     deadlock::resolve(&mut ctx, &mut drafts);

@@ -31,8 +31,13 @@ pub struct Taints {
     pub left_over: bool,
 }
 
-/// Compares the taints of the nodes with those that the plans want.
-pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request]) -> Taints {
+/// Compares the taints of the nodes with those that the plans want. `avoided` has the [`avoided_nodes`] of each plan.
+pub fn compare(
+    ctx: &Context<'_>,
+    drafts: &[PlanDraft<'_>],
+    avoided: &[Vec<&Node>],
+    cleanup: &[Request],
+) -> Taints {
     if ctx.settings.is_command {
         // The taints belong to the plans of the controller.
         return Taints { patches: Vec::new(), left_over: false };
@@ -42,8 +47,8 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
     let mut wanted: HashSet<&Text> = HashSet::default();
     let mut added = Vec::new();
     let mut draining: HashSet<&Text> = HashSet::default();
-    for draft in drafts.iter().filter(|draft| may_add_taints(draft)) {
-        for node in avoided_nodes(ctx, draft) {
+    for (draft, avoided) in drafts.iter().zip(avoided).filter(|(draft, _)| may_add_taints(draft)) {
+        for node in avoided {
             draining.insert(&node.name);
             if !has_both_taints(node) && !patched.contains(&node.name) {
                 added.push(node_patch::patch(node, NodeChange::AddDrainingTaints));
@@ -85,8 +90,10 @@ pub fn compare(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], cleanup: &[Request])
 /// their taints until it ends, so that each is patched once.
 ///
 /// A plan with one node taints no other. It leaves the choice to the scheduler, unless the taints of another plan would repel the pods.
-fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a Node> {
-    if ctx.settings.is_command {
+pub fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a Node> {
+    // The nodes are needed only to add taints, and to hold back evictions.
+    let is_needed = may_add_taints(draft) || !draft.draining.is_empty();
+    if ctx.settings.is_command || !is_needed {
         return Vec::new();
     }
     let is_kept = |node: &&Node| node_patch::is_kept_by(node, draft.name()) && Claim::on(node).is_none();
@@ -128,9 +135,8 @@ fn patched_node(request: &Request) -> Option<&Text> {
 }
 
 /// Holds back the evictions of a plan until the next nodes have the taint: the pods might land there, and would be moved twice.
-pub fn hold_back_evictions(ctx: &mut Context<'_>, draft: &mut PlanDraft<'_>) {
+pub fn hold_back_evictions(ctx: &mut Context<'_>, draft: &mut PlanDraft<'_>, avoided: &[&Node]) {
     let lacks_taint = |name: &Text| ctx.cluster.node(name).is_some_and(|node| !has_pending_taint(node));
-    let avoided = avoided_nodes(ctx, draft);
     if !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint)
         && avoided.iter().all(|node| has_both_taints(node))
     {
