@@ -43,14 +43,35 @@ struct ManagedFields {
 pub(super) struct Writer {
     pub(super) manager: SmolStr,
     pub(super) operation: SmolStr,
-    #[serde(rename = "fieldsV1")]
-    fields: serde_json::Value,
+    #[serde(rename = "fieldsV1", deserialize_with = "or_default")]
+    fields: Fields,
 }
 
-/// Returns who has written a field, such as `/f:spec/f:replicas`.
-pub(super) fn writers(json: &str, field: &str) -> Vec<Writer> {
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+struct Fields {
+    #[serde(rename = "f:spec", deserialize_with = "or_default")]
+    spec: SpecFields,
+}
+
+/// The fields of the spec that a program has written. Those that drainplan does not read are skipped without a copy.
+#[derive(Debug, Default, Deserialize)]
+#[serde(default)]
+pub(super) struct SpecFields {
+    #[serde(rename = "f:replicas", deserialize_with = "is_present")]
+    pub(super) replicas: bool,
+    #[serde(rename = "f:unschedulable", deserialize_with = "is_present")]
+    pub(super) unschedulable: bool,
+}
+
+fn is_present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<bool, D::Error> {
+    IgnoredAny::deserialize(deserializer).map(|_| true)
+}
+
+/// Returns who has written a field of the spec.
+pub(super) fn writers(json: &str, field: fn(&SpecFields) -> bool) -> Vec<Writer> {
     let writers = serde_json::from_str::<Managed>(json).unwrap_or_default().metadata.managed_fields;
-    writers.into_iter().filter(|writer| writer.fields.pointer(field).is_some()).collect()
+    writers.into_iter().filter(|writer| field(&writer.fields.spec)).collect()
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]

@@ -69,7 +69,7 @@ impl WireNode {
         if !node.spec.unschedulable {
             return Ok(node);
         }
-        let writers = writers(json, "/f:spec/f:unschedulable");
+        let writers = writers(json, |spec| spec.unschedulable);
         let applied = writers.iter().any(|writer| writer.operation == "Apply");
         let ours = writers.iter().any(|writer| writer.manager == names::FIELD_MANAGER);
         Ok(Self { cordon: Cordon { applied, ours }, ..node })

@@ -96,7 +96,7 @@ impl WireWorkload {
             return Ok(workload);
         }
         let scaled_by =
-            writers(json, "/f:spec/f:replicas").into_iter().map(|writer| writer.manager).collect();
+            writers(json, |spec| spec.replicas).into_iter().map(|writer| writer.manager).collect();
         Ok(Self { scaled_by, ..workload })
     }
     pub(super) fn into_workload(self, kind: WorkloadKind, interner: &mut Interner) -> Workload {
