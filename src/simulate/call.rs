@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use super::scenario::{CallFault, CallKind};
 use super::server::Refused;
 use crate::api::DrainPlan;
 use crate::cluster::{Scale, WireObject};
@@ -20,13 +19,49 @@ pub struct Call {
     pub(super) request: Request,
     /// The number of the HTTP request. An eviction may read the pod first (0) and then evict it (1).
     pub(super) stage: u32,
-    pub(super) fault: Option<CallFault>,
     /// When the process decided to send it.
     pub(super) sent: Timestamp,
-    /// The API server has received it.
-    pub(super) arrived: bool,
+    /// It has not arrived at the API server yet, but it will.
+    pub(super) in_transit: bool,
     /// It has timed out, so its response is ignored.
     pub(super) abandoned: bool,
+}
+
+/// A kind of request.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum CallKind {
+    Status,
+    Finalizer,
+    Node,
+    List,
+    Plans,
+    Scale,
+    /// A check of a permission.
+    Permission,
+    /// A step of a move with an extra replica.
+    Surge,
+    /// The deletion of a pod.
+    Delete,
+    /// The look at a pod right before its eviction.
+    Look,
+    Evict,
+}
+
+impl CallKind {
+    /// All values.
+    pub const ALL: [Self; 11] = [
+        Self::Status,
+        Self::Finalizer,
+        Self::Node,
+        Self::List,
+        Self::Plans,
+        Self::Scale,
+        Self::Permission,
+        Self::Surge,
+        Self::Delete,
+        Self::Look,
+        Self::Evict,
+    ];
 }
 
 /// The response of the API server.

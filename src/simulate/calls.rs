@@ -1,17 +1,16 @@
-//! The requests that processes send to the API server. They take time, and can be lost, delayed or refused.
+//! The requests that processes send to the API server. They take time, and can time out.
 
 use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
-use kube::core::{ObjectMeta, Status};
+use kube::core::ObjectMeta;
 use serde_json::Value;
 
-use super::call::{Call, Response};
+use super::call::{Call, CallKind, Response};
 use super::operators::operator_denies;
-use super::process_stop::{crash, release_lease, stop_if_answered};
-use super::scenario::{CallFault, CallKind};
-use super::server::{self, Refused};
+use super::process_stop::{release_lease, stop_if_answered};
+use super::server::{self, Refused, unrelated_refusal};
 use super::state::{Event, Origin, WorldState};
 use super::surges;
 use super::trace::TraceEvent;
@@ -44,9 +43,8 @@ pub(super) fn begin(world: &mut WorldState, process: usize, request: Request) {
         life,
         stage: u32::from(matches!(&request, Request::Evict(evict) if !evict.check_first)),
         request,
-        fault: None,
         sent: world.now,
-        arrived: false,
+        in_transit: false,
         abandoned: false,
     };
     let id = world.next_call;
@@ -70,68 +68,30 @@ fn send_request(world: &mut WorldState, id: u64) {
     };
     let limit = if kind == CallKind::Evict { EVICTION_LIMIT } else { CALL_LIMIT };
     world.after(left.min(limit), Event::TimeOut(id, stage));
-    let fault = if world.is_cut_off(process) { Some(CallFault::Lost) } else { take_fault(world, kind) };
-    let mut travels = world.random_delay("request", world.timing.request);
-    if let Some(CallFault::Slow(wait)) = fault {
-        travels += wait;
-    }
+    let travels = world.random_delay("request", world.timing.request);
+    #[cfg(feature = "faults")]
+    let Some(travels) = super::faults::disturb_request(world, id, travels) else { return };
     if let Some(call) = world.calls.get_mut(&id) {
-        call.fault = fault;
-        call.arrived = false;
+        call.in_transit = true;
     }
-    if fault != Some(CallFault::Lost) {
-        world.after(travels, Event::Arrive(id));
-    }
-}
-
-fn take_fault(world: &mut WorldState, kind: CallKind) -> Option<CallFault> {
-    let at = world.call_faults.iter().position(|(of, _)| *of == kind)?;
-    let (_, fault) = world.call_faults.remove(at);
-    let what = match fault {
-        CallFault::Lost => "lost",
-        CallFault::ResponseLost => "response lost",
-        CallFault::Slow(_) => "slow",
-        CallFault::Refused(_) => "refused",
-        CallFault::Misreported(_) => "done and reported as failed",
-    };
-    world.count_fault(&format!("call {kind:?} {what}"));
-    Some(fault)
+    world.after(travels, Event::Arrive(id));
 }
 
 /// Lets a request arrive at the API server.
 pub(super) fn arrive(world: &mut WorldState, id: u64) {
     let Some(call) = world.calls.get_mut(&id) else { return };
-    call.arrived = true;
-    let (fault, process, life) = (call.fault, call.process, call.life);
+    call.in_transit = false;
+    let (process, life) = (call.process, call.life);
     world.count_step();
-    let response = match fault {
-        Some(CallFault::Refused(code)) => Response::Refused(unrelated_refusal(code)),
-        _ => serve(world, id),
-    };
-    let response = match fault {
-        Some(CallFault::Misreported(code)) => Response::Refused(unrelated_refusal(code)),
-        _ => response,
-    };
-    crash_if_due(world, process);
+    #[cfg(feature = "faults")]
+    let response = super::faults::disturb_response(world, id, process, serve);
+    #[cfg(not(feature = "faults"))]
+    let response = Some(serve(world, id));
     if !world.is_running(process, life) || world.calls.get(&id).is_none_or(|call| call.abandoned) {
         world.calls.remove(&id);
-    } else if fault != Some(CallFault::ResponseLost) && !world.is_cut_off(process) {
+    } else if let Some(response) = response {
         let travels = world.random_delay("answer", world.timing.request);
         world.after(travels, Event::Response(id, Box::new(response)));
-    }
-}
-
-/// Kills the leader after a number of requests.
-fn crash_if_due(world: &mut WorldState, process: usize) {
-    let Some((left, back)) = world.crash_after else { return };
-    if world.leader() != Some(process) {
-        return;
-    }
-    if left > 1 {
-        world.crash_after = Some((left - 1, back));
-    } else {
-        world.crash_after = None;
-        crash(world, process, back);
     }
 }
 
@@ -263,7 +223,7 @@ pub(super) fn time_out(world: &mut WorldState, id: u64, stage: u32) {
     }
     call.abandoned = true;
     let (process, life, request) = (call.process, call.life, call.request.clone());
-    if call.arrived || call.fault == Some(CallFault::Lost) {
+    if !call.in_transit {
         world.calls.remove(&id);
     }
     let failure = Failure { code: None, message: "no response from the API server in time".to_owned() };
@@ -431,19 +391,4 @@ fn target(request: &Request) -> Option<String> {
 
 fn finalizer(written: Result<Option<Arc<DrainPlan>>, Refused>) -> Response {
     written.map_or_else(Response::Refused, Response::Plan)
-}
-
-/// Returns a refusal that the request has not caused.
-fn unrelated_refusal(code: u16) -> Refused {
-    let (reason, message) = match code {
-        403 => {
-            ("Forbidden", "pods is forbidden: User \"drainplan\" cannot create resource \"pods/eviction\"")
-        }
-        409 => ("Conflict", "the object has been modified"),
-        422 => ("Invalid", "ValidatingAdmissionPolicy 'keep' with binding 'keep' denied request: not now"),
-        429 => ("TooManyRequests", "too many requests, please try again later"),
-        500 => ("InternalError", "failed calling webhook \"keep.example.com\": connection refused"),
-        _ => ("ServiceUnavailable", "the server is currently unable to handle the request"),
-    };
-    Box::new(Status { code, reason: reason.to_owned(), message: message.to_owned(), ..Status::default() })
 }

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::setup::{Delay, Template, WorkloadSetup};
+use super::setup::{Delay, NodeSetup, Template, WorkloadSetup};
 use crate::cluster::{OwnerRef, Pod, PodKey, Text};
 
 /// A workload and its controller.
@@ -67,6 +68,8 @@ pub enum PodStep {
     Start,
     Ready,
     Complete,
+    /// A crash loop ends.
+    #[cfg(feature = "faults")]
     Recover,
     End,
     /// Somebody removes the finalizer.
@@ -85,4 +88,25 @@ pub enum WorkStep {
     },
     Well,
     Release(String),
+}
+
+/// Something that a maintenance does to a node.
+#[derive(Debug, Clone)]
+pub enum NodeStep {
+    Add(NodeSetup),
+    Delete(String),
+    /// The machine is down for `away`, and Ready `well` later.
+    Reboot {
+        node: String,
+        away: Duration,
+        well: Delay,
+    },
+    /// The same, with another version of the kubelet.
+    Upgrade {
+        node: String,
+        away: Duration,
+        well: Delay,
+    },
+    /// Ends the maintenance of a node for a plan, by the annotation.
+    Release(String, String),
 }

@@ -8,7 +8,7 @@ use jiff::Timestamp;
 use super::components::{Kubelet, PodStep, WorkStep};
 use super::setup::Delay;
 use super::state::{Event, WorldState};
-use crate::cluster::{ContainerTrouble, Node, Pod, PodKey, PodPhase, Taint, Text};
+use crate::cluster::{Node, Pod, PodKey, PodPhase, Taint, Text};
 
 /// The taint of a node whose kubelet does not report.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
@@ -95,19 +95,8 @@ pub(super) fn step_pod(world: &mut WorldState, key: &PodKey, uid: &Text, step: P
             pod.phase = PodPhase::Succeeded;
             pod.ready = false;
         }),
-        PodStep::Recover => {
-            if let Some(state) = world.pods.get_mut(uid) {
-                state.failing = false;
-            }
-            world.store.edit_pod(key, |pod| {
-                pod.trouble = Some(Box::new(ContainerTrouble {
-                    restarts: 3,
-                    waiting: None,
-                    ..ContainerTrouble::default()
-                }));
-                pod.ready |= lives;
-            });
-        }
+        #[cfg(feature = "faults")]
+        PodStep::Recover => super::faults::recover_pod(world, key, uid, lives),
         PodStep::End => {
             let now = world.now;
             world.store.end_pod(key, now);
@@ -124,26 +113,6 @@ pub(super) fn step_pod(world: &mut WorldState, key: &PodKey, uid: &Text, step: P
         }
         PodStep::Start | PodStep::Ready | PodStep::Complete => {}
     }
-}
-
-/// Puts a pod into a crash loop for a while.
-pub(super) fn fail_pod(world: &mut WorldState, key: &PodKey, uid: &Text, wait: Duration) {
-    let Some(state) = world.pods.get_mut(uid) else { return };
-    if state.failing || !world.store.pod_of(key, uid).is_some_and(|pod| pod.ready && !pod.terminating()) {
-        return;
-    }
-    state.failing = true;
-    let looping = ContainerTrouble {
-        restarts: 3,
-        waiting: Some("CrashLoopBackOff".into()),
-        ..ContainerTrouble::default()
-    };
-    world.store.edit_pod(key, |pod| {
-        pod.ready = false;
-        pod.trouble = Some(Box::new(looping));
-    });
-    world.count_fault("pod crashes");
-    world.after(wait, Event::Pod { key: key.clone(), uid: uid.clone(), step: PodStep::Recover });
 }
 
 /// Adds the kubelet of a new node. It runs the pods that are bound to this name already.
@@ -182,17 +151,6 @@ pub(super) fn silence(world: &mut WorldState, node: &str) {
     }
     world.count_fault("kubelet dies");
     world.after(wait, Event::Unreachable { node, since: now, evict: false });
-}
-
-pub(super) fn revive(world: &mut WorldState, node: &str) {
-    let Some((node, _)) = world.kubelets.get_key_value(node) else { return };
-    let node = node.clone();
-    let Some(kubelet) = world.kubelets.get_mut(&node) else { return };
-    if kubelet.silent_since.is_none() {
-        return;
-    }
-    world.count_fault("kubelet returns");
-    revive_as(world, &node, |_| {});
 }
 
 /// Lets a kubelet report that its node is Ready, with other changes in the same write.

@@ -4,10 +4,9 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::apply_step::apply_step;
-use super::components::WorkStep;
+use super::components::{NodeStep, WorkStep};
 use super::kubelet::{comes_back, work_later};
-use super::scenario::ScenarioStep;
+use super::nodes::apply_node_step;
 use super::setup::{Delay, NodeSetup, Work};
 use super::state::{Event, WorldState};
 use crate::api::names;
@@ -41,7 +40,7 @@ pub(super) fn work(world: &mut WorldState, name: &Text, uid: &Text, step: WorkSt
         WorkStep::Begin(plan) => begin_work(world, &node, &plan, Duration::ZERO),
         WorkStep::Back { upgraded, well } => comes_back(world, &node, upgraded, well),
         WorkStep::Well => world.store.edit_node(name, |node| node.ready = "True".into()),
-        WorkStep::Release(plan) => apply_step(world, ScenarioStep::Release(name.to_string(), plan)),
+        WorkStep::Release(plan) => apply_node_step(world, NodeStep::Release(name.to_string(), plan)),
     }
 }
 
@@ -61,16 +60,16 @@ fn begin_work(world: &mut WorldState, node: &Node, plan: &str, done: Duration) {
     let name = node.name.to_string();
     match setup.work {
         Work::Reboot => {
-            apply_step(world, ScenarioStep::Reboot { node: name, away: setup.takes, well: setup.well });
+            apply_node_step(world, NodeStep::Reboot { node: name, away: setup.takes, well: setup.well });
         }
         Work::Upgrade => {
-            apply_step(world, ScenarioStep::Upgrade { node: name, away: setup.takes, well: setup.well });
+            apply_node_step(world, NodeStep::Upgrade { node: name, away: setup.takes, well: setup.well });
         }
         Work::Delete => {
             let back = as_new(node);
-            apply_step(world, ScenarioStep::DeleteNode(name));
+            apply_node_step(world, NodeStep::Delete(name));
             if let Delay::After(wait) = setup.well {
-                world.after(wait, Event::ScenarioStep(ScenarioStep::AddNode(back)));
+                world.after(wait, Event::Node(NodeStep::Add(back)));
             }
         }
         Work::Release => {

@@ -2,36 +2,38 @@
 //!
 //! The controller runs the same [`crate::planner::decide`] and [`crate::reconciler::Reconciler`] as in production. Around it
 //! are simple models of the API server, the disruption controller, the controllers that create pods, the scheduler and the
-//! kubelets. A seed and a list of [`ScenarioStep`]s determine all events, so every simulation can be repeated.
+//! kubelets. A seed and a list of `ScenarioStep`s determine all events, so every simulation can be repeated.
 //!
 //! The way through the files:
 //!
 //! | file | content |
 //! | --- | --- |
-//! | `setup.rs` `scenario.rs` `trace.rs` | what goes in (objects, steps) and what comes out, as data |
+//! | `setup.rs` `trace.rs` | what goes in (objects) and what comes out, as data |
 //! | `load.rs` | a copy of a real cluster instead of new objects |
 //! | `store.rs` `server.rs` | the API server: its objects and its responses |
 //! | `state.rs` `components.rs` `process.rs` `call.rs` | the state of everything else, and the events to come |
 //! | `disruption.rs` `surges.rs` `workloads.rs` `operators.rs` `scheduler.rs` `room.rs` `kubelet.rs` | the components of the cluster |
 //! | `process_start.rs` `process_stop.rs` `calls.rs` `watches.rs` | the controller's processes, their requests and watches |
-//! | `apply_step.rs` `maintenance.rs` | what people, machines and networks do |
+//! | `maintenance.rs` `nodes.rs` | the maintenance of drained nodes |
+//! | `faults/` | scenarios: what people, machines and networks do. Only with the feature `faults`, which tests turn on |
 //! | `world.rs` | [`World`]: handles one event after the other |
 
-mod apply_step;
 mod call;
 mod calls;
 mod components;
 mod disruption;
+#[cfg(feature = "faults")]
+mod faults;
 mod kubelet;
 mod load;
 mod maintenance;
+mod nodes;
 mod operators;
 mod owners;
 mod process;
 mod process_start;
 mod process_stop;
 mod room;
-mod scenario;
 mod scheduler;
 mod server;
 mod setup;
@@ -45,9 +47,11 @@ mod watches;
 mod workloads;
 mod world;
 
+pub use call::CallKind;
+#[cfg(feature = "faults")]
+pub use faults::{CallFault, PlanEdit, ScenarioStep};
 pub use load::PodTimes;
-pub use process::Process;
-pub use scenario::{CallFault, CallKind, PlanEdit, ScenarioStep, Stream};
+pub use process::{Process, Stream};
 pub use setup::{
     BudgetSetup, Delay, MaintenanceSetup, MoveStrategy, NodeSetup, OperatorSetup, OwnerKind, ScaleManagers,
     Span, Template, Timing, Work, WorkloadSetup,

@@ -5,9 +5,8 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::scenario::Stream;
 use super::store::StoredChange;
-use crate::cluster::{PodKey, Text};
+use crate::cluster::{ObjectKind, PodKey, Text};
 use crate::memory::ExpectedCourse;
 use crate::reconciler::{Now, Random, Reconciler};
 
@@ -92,6 +91,20 @@ pub struct Lease {
     pub(super) left_until: Option<Timestamp>,
 }
 
+/// The objects of a watch.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Stream {
+    Plans,
+    Objects(ObjectKind),
+}
+
+impl Stream {
+    /// All values.
+    pub fn all() -> impl Iterator<Item = Self> {
+        ObjectKind::ALL.into_iter().map(Self::Objects).chain([Self::Plans])
+    }
+}
+
 /// One watch of one process.
 #[derive(Debug)]
 pub struct Watch {
@@ -115,25 +128,6 @@ pub(super) enum Message {
     Changed(StoredChange),
 }
 
-impl Message {
-    /// Returns the uid of its object.
-    pub(super) fn uid(&self) -> Option<Text> {
-        let (Self::Listed(change) | Self::Changed(change)) = self else { return None };
-        match change {
-            StoredChange::Applied(object) | StoredChange::Deleted(object) => Some(object.uid()),
-            StoredChange::PlanApplied(plan) | StoredChange::PlanDeleted(plan) => {
-                plan.metadata.uid.as_deref().map(Text::from)
-            }
-        }
-    }
-
-    /// Returns the uid of its object if that was deleted.
-    pub(super) fn ended(&self) -> Option<Text> {
-        let ends = matches!(self, Self::Changed(StoredChange::Deleted(_) | StoredChange::PlanDeleted(_)));
-        self.uid().filter(|_| ends)
-    }
-}
-
 impl Watch {
     pub(super) fn new(now: Timestamp, random: Random) -> Self {
         Self {
@@ -144,11 +138,6 @@ impl Watch {
             delivered: VecDeque::new(),
             random,
         }
-    }
-
-    /// Delays all events until a time.
-    pub(super) fn stall(&mut self, until: Timestamp) {
-        self.stalled_until = self.stalled_until.max(until);
     }
 
     /// Returns since when this watch is behind; `now` when it is not.

@@ -5,9 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use super::calls::send_requests;
-use super::process::{Process, Watch};
+use super::process::{Process, Stream, Watch};
 use super::process_stop::{LEASE_CHECK_INTERVAL, crash, end_process};
-use super::scenario::Stream;
 use super::setup::Span;
 use super::state::{Event, Origin, Reuse, WorldState};
 use super::trace::TraceEvent;
@@ -215,39 +214,5 @@ pub(super) fn lease_inherited(world: &mut WorldState, process: usize, life: u32,
     if world.lease.epoch == epoch && world.is_running(process, life) && !world.is_cut_off(process) {
         world.count_fault("a process takes its predecessor's lease");
         take_lease(world, process);
-    }
-}
-
-/// Stops the leader gracefully, so that it releases the lease.
-pub(super) fn stop_leader(world: &mut WorldState, back: Duration) {
-    let Some(process) = world.leader() else { return };
-    if world.is_cut_off(process) {
-        // It cannot release the lease without a connection.
-        crash(world, process, back);
-        return;
-    }
-    if end_process(world, process, back) {
-        world.count_fault("leader ended gracefully");
-    }
-}
-
-/// Ends a partition. A leader whose lease is still free renews it.
-pub(super) fn heal(world: &mut WorldState, process: usize, life: u32) {
-    if !world.is_running(process, life) {
-        return;
-    }
-    if let Some(healed) = world.processes.get_mut(process) {
-        healed.cut_off_until = None;
-    }
-    if world.holds_lease(process) && world.lease.act_until.is_some() {
-        // It renews the lease before another process has taken it.
-        world.lease.act_until = None;
-        world.lease.since = Some(world.now);
-        world.lease.epoch += 1;
-        let moment = world.clocks(process);
-        if let Some(leader) = world.processes.get_mut(process) {
-            leader.reconciler.decide_soon(moment);
-        }
-        send_requests(world, process);
     }
 }

@@ -1,9 +1,8 @@
-//! Stops processes of the controller: crashes, partitions and graceful stops, with their effect on the lease.
+//! Stops processes of the controller: crashes and graceful stops, with their effect on the lease.
 
 use std::time::Duration;
 
 use super::process::Process;
-use super::scenario::Stream;
 use super::setup::Span;
 use super::state::{Event, WorldState};
 
@@ -13,7 +12,7 @@ const MAX_RESPONSE_WAIT: Duration = Duration::from_secs(5);
 pub(super) const LEASE_CHECK_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Lets the lease expire, because its holder does not renew it any more.
-fn let_lease_expire(world: &mut WorldState) {
+pub(super) fn let_lease_expire(world: &mut WorldState) {
     world.lease.act_until = Some(world.later(world.timing.lease_act));
     let free = world.random_delay("lease", Span { least: Duration::ZERO, most: LEASE_CHECK_INTERVAL });
     world.after(world.timing.lease + free, Event::LeaseFree(world.lease.epoch));
@@ -87,26 +86,6 @@ pub(super) fn leave(world: &mut WorldState, process: usize, life: u32) {
     leaving.end();
     world.after(back, Event::Start(process));
     if held {
-        let_lease_expire(world);
-    }
-}
-
-pub(super) fn partition(world: &mut WorldState, process: usize, wait: Duration) {
-    let until = world.later(wait);
-    let Some(cut) = world.processes.get_mut(process).filter(|process| process.alive) else { return };
-    if cut.cut_off_until.is_some() {
-        return;
-    }
-    cut.cut_off_until = Some(until);
-    let life = cut.life;
-    for stream in Stream::all() {
-        if let Some(watch) = world.processes.get_mut(process).and_then(|cut| cut.watches.get_mut(&stream)) {
-            watch.stall(until);
-        }
-    }
-    world.count_fault("process cut off");
-    world.at(until, Event::Heal { process, life });
-    if world.holds_lease(process) && world.lease.act_until.is_none() {
         let_lease_expire(world);
     }
 }

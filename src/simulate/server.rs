@@ -287,3 +287,18 @@ fn details(cause: StatusCause, retry_after_seconds: u32) -> StatusDetails {
         retry_after_seconds,
     }
 }
+
+/// Returns a refusal that the request has not caused.
+pub(super) fn unrelated_refusal(code: u16) -> Refused {
+    let (reason, message) = match code {
+        403 => {
+            ("Forbidden", "pods is forbidden: User \"drainplan\" cannot create resource \"pods/eviction\"")
+        }
+        409 => ("Conflict", "the object has been modified"),
+        422 => ("Invalid", "ValidatingAdmissionPolicy 'keep' with binding 'keep' denied request: not now"),
+        429 => ("TooManyRequests", "too many requests, please try again later"),
+        500 => ("InternalError", "failed calling webhook \"keep.example.com\": connection refused"),
+        _ => ("ServiceUnavailable", "the server is currently unable to handle the request"),
+    };
+    Box::new(Status { code, reason: reason.to_owned(), message: message.to_owned(), ..Status::default() })
+}

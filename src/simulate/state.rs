@@ -7,10 +7,9 @@ use std::time::Duration;
 use jiff::{SignedDuration, Timestamp};
 
 use super::call::{Call, Response};
-use super::components::{Kubelet, Operator, Owner, PodState, PodStep, WorkStep};
-use super::process::{Lease, Process};
+use super::components::{Kubelet, NodeStep, Operator, Owner, PodState, PodStep, WorkStep};
+use super::process::{Lease, Process, Stream};
 use super::room::Room;
-use super::scenario::{CallFault, CallKind, ScenarioStep, Stream};
 use super::setup::{MaintenanceSetup, OperatorSetup, Span, Timing};
 use super::store::Store;
 use super::trace::TraceEvent;
@@ -22,7 +21,10 @@ use crate::reconciler::{Now, Random};
 /// An event to come.
 #[derive(Debug)]
 pub(super) enum Event {
-    ScenarioStep(ScenarioStep),
+    #[cfg(feature = "faults")]
+    Fault(super::faults::FaultEvent),
+    /// A maintenance changes a node.
+    Node(NodeStep),
     /// The next event of a watch arrives at a process.
     Deliver {
         process: usize,
@@ -52,11 +54,6 @@ pub(super) enum Event {
     Start(usize),
     /// A process that is stopping does not wait for responses any longer.
     StopWaiting {
-        process: usize,
-        life: u32,
-    },
-    /// A partition ends.
-    Heal {
         process: usize,
         life: u32,
     },
@@ -95,8 +92,6 @@ pub(super) enum Event {
     },
     /// The pods of a deleted node are deleted.
     Garbage(Text),
-    /// A volume is detached.
-    Detach(Text),
     /// The maintenance of a node continues.
     Work {
         node: Text,
@@ -161,8 +156,8 @@ pub(super) struct WorldState {
     pub(super) lease: Lease,
     pub(super) calls: BTreeMap<u64, Call>,
     pub(super) next_call: u64,
-    pub(super) call_faults: Vec<(CallKind, CallFault)>,
-    pub(super) crash_after: Option<(u32, Duration)>,
+    #[cfg(feature = "faults")]
+    pub(super) faults: super::faults::PendingFaults,
     /// How drained nodes are maintained, by the name of the plan.
     pub(super) maintenance: BTreeMap<String, MaintenanceSetup>,
     /// Uids of the nodes whose maintenance has started.
@@ -210,8 +205,8 @@ impl WorldState {
             lease: Lease::default(),
             calls: BTreeMap::new(),
             next_call: 0,
-            call_faults: Vec::new(),
-            crash_after: None,
+            #[cfg(feature = "faults")]
+            faults: super::faults::PendingFaults::default(),
             maintenance: BTreeMap::new(),
             maintained: BTreeSet::new(),
             boots: 0,
@@ -387,14 +382,6 @@ impl WorldState {
             self.pods.get(&pod.uid).is_some_and(|state| state.owner.as_deref() == Some(workload))
         };
         cluster.pods_in(&owner.setup.namespace).filter(of).cloned().collect()
-    }
-
-    /// Returns the n-th pod of a workload that is not terminating.
-    pub(super) fn nth_pod(&self, workload: &str, number: usize) -> Option<(PodKey, Text)> {
-        let pods: Vec<Arc<Pod>> =
-            self.pods_of(workload).into_iter().filter(|pod| !pod.terminating()).collect();
-        let pod = pods.get(number.checked_rem(pods.len())?)?;
-        Some((pod.key(), pod.uid.clone()))
     }
 }
 

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use super::scenario::ScenarioStep;
 use crate::api::DrainPlan;
 use crate::cluster::{BudgetKey, Node, Pod, Text};
 use crate::planner::{Decisions, Evict, NodeChange, SurgeChange};
@@ -14,7 +13,8 @@ use crate::reconciler::Now;
 #[derive(Debug, Clone)]
 pub enum TraceEvent {
     /// A step of the scenario was applied.
-    StepApplied(ScenarioStep),
+    #[cfg(feature = "faults")]
+    StepApplied(super::faults::ScenarioStep),
     /// A process has decided. Its state is still the one that the decision is based on.
     Decided { process: usize, moment: Now, decisions: Arc<Decisions> },
     /// A process has sent a request, such as `node a at version 7`.

@@ -1,4 +1,4 @@
-//! Watches: one ordered stream of events for each kind and process, with delays, gaps and repetitions.
+//! Watches: one ordered stream of events for each kind and process, with delays.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -7,11 +7,10 @@ use jiff::Timestamp;
 
 use super::calls::send_requests;
 use super::owners::owner_objects;
-use super::process::{Message, Watch};
-use super::scenario::Stream;
+use super::process::{Message, Stream, Watch};
 use super::state::{Event, WorldState, within};
 use super::store::StoredChange;
-use crate::cluster::{Object, ObjectEvent, ObjectKind, Text};
+use crate::cluster::{Object, ObjectEvent, ObjectKind};
 use crate::reconciler::{ObservedPlan, PlanChange};
 
 /// How many delivered events can be repeated.
@@ -28,7 +27,7 @@ pub(super) fn broadcast(world: &mut WorldState, change: &StoredChange) {
     }
 }
 
-fn watch(world: &mut WorldState, process: usize, stream: Stream) -> Option<&mut Watch> {
+pub(super) fn watch(world: &mut WorldState, process: usize, stream: Stream) -> Option<&mut Watch> {
     world.processes.get_mut(process)?.watches.get_mut(&stream)
 }
 
@@ -128,49 +127,6 @@ fn listed(world: &WorldState, stream: Stream) -> Vec<StoredChange> {
             world.store.attachments().into_iter().map(|of| object(Object::VolumeAttachment(of))).collect()
         }
         _ => owner_objects(world).into_iter().filter(|owner| owner.kind() == kind).map(object).collect(),
-    }
-}
-
-pub(super) fn stall_watch(world: &mut WorldState, process: usize, stream: Stream, wait: Duration) {
-    let until = world.later(wait);
-    if let Some(watch) = watch(world, process, stream) {
-        watch.stall(until);
-        world.count_fault("watch events late");
-    }
-}
-
-pub(super) fn break_watch(world: &mut WorldState, process: usize, stream: Stream, wait: Duration) {
-    let now = world.now;
-    let Some(life) = world.processes.get(process).map(|process| process.life) else { return };
-    let Some(watch) = watch(world, process, stream) else { return };
-    if watch.broken_since.is_some() {
-        return;
-    }
-    watch.broken_since = Some(watch.behind_since(now));
-    watch.pending.clear();
-    world.count_fault("watch broken, events missed");
-    world.after(wait, Event::Relist { process, life, stream });
-}
-
-pub(super) fn repeat_watch(world: &mut WorldState, process: usize, stream: Stream, events: usize) {
-    let now = world.now;
-    let Some(life) = world.processes.get(process).map(|process| process.life) else { return };
-    let Some(watch) = watch(world, process, stream) else { return };
-    if watch.broken_since.is_some() {
-        return;
-    }
-    let skip = watch.delivered.len().saturating_sub(events);
-    // A watch does not repeat events of objects that it has reported as deleted.
-    let gone: Vec<Text> = watch.delivered.iter().filter_map(|(_, message)| message.ended()).collect();
-    let lasts = |(_, message): &&(Timestamp, Message)| message.uid().is_some_and(|uid| !gone.contains(&uid));
-    let again: Vec<(Timestamp, Message)> = watch.delivered.iter().skip(skip).filter(lasts).cloned().collect();
-    // They arrive before the events that are still pending.
-    for message in again.iter().rev() {
-        watch.pending.push_front(message.clone());
-    }
-    for _ in &again {
-        world.at(now, Event::Deliver { process, life, stream });
-        world.count_fault("watch events repeated");
     }
 }
 

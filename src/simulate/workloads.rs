@@ -111,13 +111,6 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
     }
 }
 
-/// Sets a workload's scale, as people and autoscalers do.
-pub(super) fn scale(world: &mut WorldState, workload: &str, replicas: i32) {
-    if world.owners.get(workload).is_some_and(|owner| owner.setup.replicas != replicas) {
-        set_scale(world, workload, replicas, None);
-    }
-}
-
 /// Sets a workload's scale, for a step of the controller or for somebody else.
 pub(super) fn set_scale(world: &mut WorldState, workload: &str, replicas: i32, step: Option<&SurgeChange>) {
     let Some(owner) = world.owners.get_mut(workload) else { return };

@@ -5,14 +5,15 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+#[cfg(feature = "faults")]
+use super::faults::{self, FaultEvent, ScenarioStep};
 use super::process::Process;
-use super::scenario::ScenarioStep;
 use super::setup::{BudgetSetup, MaintenanceSetup, NodeSetup, Timing, WorkloadSetup};
 use super::state::{Event, Reuse, WorldState};
 use super::store::{Store, StoredChange};
 use super::trace::TraceEvent;
 use super::{
-    apply_step, calls, disruption, kubelet, maintenance, operators, owners, process_start, process_stop,
+    calls, disruption, kubelet, maintenance, nodes, operators, owners, process_start, process_stop,
     scheduler, watches, workloads,
 };
 use crate::cluster::{Object, Pod};
@@ -35,7 +36,7 @@ impl World {
 
     /// Creates a node with its kubelet.
     pub fn add_node(&mut self, setup: &NodeSetup) {
-        apply_step::add_node(&mut self.state, setup);
+        nodes::add_node(&mut self.state, setup);
         react(&mut self.state);
     }
     /// Creates a budget.
@@ -70,13 +71,15 @@ impl World {
     // --- time ---
 
     /// Lets something happen to the cluster now.
+    #[cfg(feature = "faults")]
     pub fn apply(&mut self, step: ScenarioStep) {
-        apply_step::apply_step(&mut self.state, step);
+        faults::apply_step(&mut self.state, step);
         react(&mut self.state);
     }
     /// Lets something happen to the cluster at a later time.
+    #[cfg(feature = "faults")]
     pub fn schedule(&mut self, at: Timestamp, step: ScenarioStep) {
-        self.state.at(at, Event::ScenarioStep(step));
+        self.state.at(at, Event::Fault(FaultEvent::Step(step)));
     }
     /// Handles the next event. Returns false when there is none before `until`.
     pub fn step(&mut self, until: Timestamp) -> bool {
@@ -157,7 +160,9 @@ impl World {
 
 fn handle(world: &mut WorldState, event: Event) {
     match event {
-        Event::ScenarioStep(step) => apply_step::apply_step(world, step),
+        #[cfg(feature = "faults")]
+        Event::Fault(event) => faults::handle(world, event),
+        Event::Node(step) => nodes::apply_node_step(world, step),
         Event::Deliver { process, life, stream } => watches::deliver(world, process, life, stream),
         Event::Relist { process, life, stream } => watches::relist(world, process, life, stream),
         Event::Decide { process, life } => process_start::decide(world, process, life),
@@ -167,7 +172,6 @@ fn handle(world: &mut WorldState, event: Event) {
         Event::NotSent(id) => calls::not_sent(world, id),
         Event::Start(process) => process_start::start_process(world, process),
         Event::StopWaiting { process, life } => process_stop::leave(world, process, life),
-        Event::Heal { process, life } => process_start::heal(world, process, life),
         Event::LeaseFree(epoch) => process_start::lease_free(world, epoch),
         Event::LeaseInherited { process, life, epoch } => {
             process_start::lease_inherited(world, process, life, epoch);
@@ -181,10 +185,6 @@ fn handle(world: &mut WorldState, event: Event) {
         Event::Pod { key, uid, step } => kubelet::step_pod(world, &key, &uid, step),
         Event::Unreachable { node, since, evict } => kubelet::unreachable(world, &node, since, evict),
         Event::Garbage(node) => kubelet::collect_garbage(world, &node),
-        Event::Detach(volume) => {
-            world.count_step();
-            world.store.detach(&volume);
-        }
         Event::Work { node, uid, step } => maintenance::work(world, &node, &uid, step),
     }
 }

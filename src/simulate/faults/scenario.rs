@@ -2,9 +2,11 @@
 
 use std::time::Duration;
 
-use super::setup::{BudgetSetup, Delay, NodeSetup, WorkloadSetup};
 use crate::api::{DrainPlan, OnNodeTimeout};
-use crate::cluster::ObjectKind;
+use crate::simulate::call::CallKind;
+use crate::simulate::components::NodeStep;
+use crate::simulate::process::Stream;
+use crate::simulate::setup::{BudgetSetup, Delay, NodeSetup, WorkloadSetup};
 
 /// Something that people, machines or networks do to the cluster.
 #[derive(Debug, Clone, PartialEq)]
@@ -99,6 +101,19 @@ pub enum ScenarioStep {
     Call(CallKind, CallFault),
 }
 
+impl NodeStep {
+    /// Returns the same step as a scenario names it, for the trace.
+    pub fn to_scenario_step(&self) -> ScenarioStep {
+        match self.clone() {
+            Self::Add(setup) => ScenarioStep::AddNode(setup),
+            Self::Delete(node) => ScenarioStep::DeleteNode(node),
+            Self::Reboot { node, away, well } => ScenarioStep::Reboot { node, away, well },
+            Self::Upgrade { node, away, well } => ScenarioStep::Upgrade { node, away, well },
+            Self::Release(node, plan) => ScenarioStep::Release(node, plan),
+        }
+    }
+}
+
 /// A change of a plan's spec.
 #[derive(Debug, Clone, PartialEq)]
 pub enum PlanEdit {
@@ -116,57 +131,6 @@ pub enum PlanEdit {
     Repeat(bool),
     /// Ends `preflightOnly`.
     PreflightIsOver,
-}
-
-/// The objects of a watch.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Stream {
-    Plans,
-    Objects(ObjectKind),
-}
-
-impl Stream {
-    /// All values.
-    pub fn all() -> impl Iterator<Item = Self> {
-        ObjectKind::ALL.into_iter().map(Self::Objects).chain([Self::Plans])
-    }
-}
-
-/// A kind of request.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum CallKind {
-    Status,
-    Finalizer,
-    Node,
-    List,
-    Plans,
-    Scale,
-    /// A check of a permission.
-    Permission,
-    /// A step of a move with an extra replica.
-    Surge,
-    /// The deletion of a pod.
-    Delete,
-    /// The look at a pod right before its eviction.
-    Look,
-    Evict,
-}
-
-impl CallKind {
-    /// All values.
-    pub const ALL: [Self; 11] = [
-        Self::Status,
-        Self::Finalizer,
-        Self::Node,
-        Self::List,
-        Self::Plans,
-        Self::Scale,
-        Self::Permission,
-        Self::Surge,
-        Self::Delete,
-        Self::Look,
-        Self::Evict,
-    ];
 }
 
 /// A fault of a request.

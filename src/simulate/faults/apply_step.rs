@@ -1,63 +1,49 @@
 //! Applies what people, machines and networks do to the cluster.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use super::components::WorkStep;
-use super::disruption::{put_budget, wake_all_budgets};
-use super::kubelet::{add_kubelet, fail_pod, go_down, revive, silence};
-use super::operators::operator_denies;
-use super::owners::{remove_pod, wake_all_owners, wake_owner};
-use super::process_start::stop_leader;
-use super::process_stop::{crash, partition};
+use super::crash_loop::fail_pod;
+use super::pending::FaultEvent;
+use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
-use super::scheduler::wake_scheduler;
-use super::server;
-use super::setup::{Delay, NodeSetup, WorkloadSetup, labels};
-use super::state::{Event, WorldState};
-use super::store::whole_second;
-use super::trace::TraceEvent;
 use super::watches::{break_watch, repeat_watch, stall_watch};
-use super::workloads::{add_workload, scale};
 use crate::api::{
     DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
 };
-use crate::cluster::{BudgetKey, Labels, Node, Taint, Text, VolumeAttachment};
+use crate::cluster::{BudgetKey, Labels, Node, Pod, PodKey, Taint, Text, VolumeAttachment};
 use crate::memory::Permission;
 use crate::planner::Evict;
+use crate::simulate::components::NodeStep;
+use crate::simulate::disruption::{put_budget, wake_all_budgets};
+use crate::simulate::kubelet::{revive_as, silence};
+use crate::simulate::nodes::{by_hand, change_node};
+use crate::simulate::operators::operator_denies;
+use crate::simulate::owners::{remove_pod, wake_all_owners, wake_owner};
+use crate::simulate::process_stop::crash;
+use crate::simulate::scheduler::wake_scheduler;
+use crate::simulate::server;
+use crate::simulate::setup::{Delay, WorkloadSetup};
+use crate::simulate::state::{Event, WorldState};
+use crate::simulate::store::whole_second;
+use crate::simulate::trace::TraceEvent;
+use crate::simulate::workloads::{add_workload, set_scale};
 
-/// Creates a node with its kubelet.
-pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
-    let name: Text = setup.name.as_str().into();
-    if world.store.cluster().node(&name).is_some() {
-        return;
+/// Handles an event of a scenario.
+pub fn handle(world: &mut WorldState, event: FaultEvent) {
+    match event {
+        FaultEvent::Step(step) => apply_step(world, step),
+        FaultEvent::Heal { process, life } => heal(world, process, life),
+        FaultEvent::Detach(volume) => {
+            world.count_step();
+            world.store.detach(&volume);
+        }
     }
-    let node = Node {
-        name: name.clone(),
-        uid: world.store.new_uid(&setup.name),
-        resource_version: Text::default(),
-        created: Some(whole_second(world.now)),
-        labels: labels(&setup.labels),
-        annotations: BTreeMap::new(),
-        annotated: false,
-        unschedulable: setup.cordoned,
-        taints: Vec::new(),
-        allocatable: setup.allocatable.clone(),
-        ready: "True".into(),
-        pressure: Box::default(),
-        maintenance: BTreeMap::new(),
-        boot_id: "boot-1".into(),
-        kubelet_version: "v1.37.2".into(),
-        cordon: crate::cluster::Cordon::default(),
-    };
-    world.store.put_node(node);
-    add_kubelet(world, &name);
 }
 
 /// Applies one step now.
-pub(super) fn apply_step(world: &mut WorldState, step: ScenarioStep) {
+pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
     world.count_step();
     world.record(TraceEvent::StepApplied(step.clone()));
     match step {
@@ -81,19 +67,10 @@ pub(super) fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::StripAnnotations(node) => {
             by_hand(world, &node, "annotations removed by hand", |node| node.annotations.clear());
         }
-        ScenarioStep::Release(node, plan) => by_hand(world, &node, "node released", |node| {
-            node.annotations.insert(names::RELEASE.into(), plan.into());
-            node.annotated = true;
-        }),
+        ScenarioStep::Release(node, plan) => change_node(world, NodeStep::Release(node, plan)),
         ScenarioStep::StripLabel(node) => by_hand(world, &node, "label removed by hand", strip_label),
-        ScenarioStep::AddNode(setup) => {
-            world.count_fault("node added");
-            add_node(world, &setup);
-        }
-        ScenarioStep::DeleteNode(node) => {
-            world.count_fault("node deleted");
-            world.store.delete_node(&node);
-        }
+        ScenarioStep::AddNode(setup) => change_node(world, NodeStep::Add(setup)),
+        ScenarioStep::DeleteNode(node) => change_node(world, NodeStep::Delete(node)),
         ScenarioStep::AddWorkload(setup) => add_workload_later(world, *setup),
         ScenarioStep::Scale(workload, replicas) => {
             world.count_fault("workload scaled");
@@ -118,12 +95,10 @@ pub(super) fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::KubeletReturns(node) => revive(world, &node),
         ScenarioStep::Attach(node, volume, lasts) => attach(world, &node, &volume, lasts),
         ScenarioStep::Reboot { node, away, well } => {
-            world.count_fault("machine rebooted");
-            go_down(world, &node, away, WorkStep::Back { upgraded: false, well });
+            change_node(world, NodeStep::Reboot { node, away, well });
         }
         ScenarioStep::Upgrade { node, away, well } => {
-            world.count_fault("kubelet upgraded");
-            go_down(world, &node, away, WorkStep::Back { upgraded: true, well });
+            change_node(world, NodeStep::Upgrade { node, away, well });
         }
         ScenarioStep::NodePressed(node) => {
             by_hand(world, &node, "node lacks disk", |node| {
@@ -134,7 +109,7 @@ pub(super) fn apply_step(world: &mut WorldState, step: ScenarioStep) {
             world.store.edit_node(&node, |node| node.pressure = Box::default());
         }
         ScenarioStep::PodFails(workload, number, wait) => {
-            if let Some((key, uid)) = world.nth_pod(&workload, number) {
+            if let Some((key, uid)) = nth_pod(world, &workload, number) {
                 fail_pod(world, &key, &uid, wait);
             }
         }
@@ -147,14 +122,14 @@ pub(super) fn apply_step(world: &mut WorldState, step: ScenarioStep) {
             switch(world, &step);
         }
         ScenarioStep::Crash(process, back) => crash(world, process, back),
-        ScenarioStep::CrashAfterCalls(calls, back) => world.crash_after = Some((calls, back)),
+        ScenarioStep::CrashAfterCalls(calls, back) => world.faults.crash_after = Some((calls, back)),
         ScenarioStep::Partition(process, wait) => partition(world, process, wait),
         ScenarioStep::HandOver(back) => stop_leader(world, back),
         ScenarioStep::WatchStalls(process, stream, wait) => stall_watch(world, process, stream, wait),
         ScenarioStep::WatchBreaks(process, stream, wait) => break_watch(world, process, stream, wait),
         ScenarioStep::WatchRepeats(process, stream, events) => repeat_watch(world, process, stream, events),
         ScenarioStep::FaultsStop => stop_faults(world),
-        ScenarioStep::Call(kind, fault) => world.call_faults.push((kind, fault)),
+        ScenarioStep::Call(kind, fault) => world.faults.calls.push((kind, fault)),
     }
 }
 
@@ -194,8 +169,8 @@ fn switch(world: &mut WorldState, step: &ScenarioStep) {
 }
 
 fn stop_faults(world: &mut WorldState) {
-    world.call_faults.clear();
-    world.crash_after = None;
+    world.faults.calls.clear();
+    world.faults.crash_after = None;
     switch(world, &ScenarioStep::ManagerStarts);
     switch(world, &ScenarioStep::SchedulerStarts);
     switch(world, &ScenarioStep::GrantPermission);
@@ -205,13 +180,6 @@ fn stop_faults(world: &mut WorldState) {
         if world.store.cluster().node(&node).is_some_and(|node| !node.pressure.is_empty()) {
             world.store.edit_node(&node, |node| node.pressure = Box::default());
         }
-    }
-}
-
-fn by_hand(world: &mut WorldState, node: &str, what: &str, edit: impl FnOnce(&mut Node)) {
-    if world.store.cluster().node(node).is_some() {
-        world.count_fault(what);
-        world.store.edit_node(node, edit);
     }
 }
 
@@ -236,12 +204,37 @@ fn attach(world: &mut WorldState, node: &str, volume: &str, lasts: Delay) {
     };
     world.store.attach(attachment);
     if let Delay::After(wait) = lasts {
-        world.after(wait, Event::Detach(volume.into()));
+        world.after(wait, Event::Fault(FaultEvent::Detach(volume.into())));
     }
 }
 
+fn revive(world: &mut WorldState, node: &str) {
+    let Some((node, _)) = world.kubelets.get_key_value(node) else { return };
+    let node = node.clone();
+    let Some(kubelet) = world.kubelets.get_mut(&node) else { return };
+    if kubelet.silent_since.is_none() {
+        return;
+    }
+    world.count_fault("kubelet returns");
+    revive_as(world, &node, |_| {});
+}
+
+/// Sets a workload's scale, as people and autoscalers do.
+fn scale(world: &mut WorldState, workload: &str, replicas: i32) {
+    if world.owners.get(workload).is_some_and(|owner| owner.setup.replicas != replicas) {
+        set_scale(world, workload, replicas, None);
+    }
+}
+
+/// Returns the n-th pod of a workload that is not terminating.
+fn nth_pod(world: &WorldState, workload: &str, number: usize) -> Option<(PodKey, Text)> {
+    let pods: Vec<Arc<Pod>> = world.pods_of(workload).into_iter().filter(|pod| !pod.terminating()).collect();
+    let pod = pods.get(number.checked_rem(pods.len())?)?;
+    Some((pod.key(), pod.uid.clone()))
+}
+
 fn delete_pod_by_hand(world: &mut WorldState, workload: &str, number: usize) {
-    let Some((key, uid)) = world.nth_pod(workload, number) else { return };
+    let Some((key, uid)) = nth_pod(world, workload, number) else { return };
     world.count_fault("pod deleted by hand");
     let grace = world.pods.get(&uid).map_or(30, |state| state.template.grace_seconds);
     let now = world.now;
@@ -263,7 +256,7 @@ fn break_new_pods(world: &mut WorldState, workload: &str) {
 }
 
 fn evict_pod_by_hand(world: &mut WorldState, workload: &str, number: usize) {
-    let Some((pod, uid)) = world.nth_pod(workload, number) else { return };
+    let Some((pod, uid)) = nth_pod(world, workload, number) else { return };
     world.count_fault("pod evicted by hand");
     let grace = world.pods.get(&uid).map_or(30, |state| state.template.grace_seconds);
     let node = world.pod(&pod, &uid).and_then(|pod| pod.node.clone()).unwrap_or_default();

@@ -1,0 +1,39 @@
+//! Pods whose container is in a crash loop for a while.
+
+use std::time::Duration;
+
+use crate::cluster::{ContainerTrouble, PodKey, Text};
+use crate::simulate::components::PodStep;
+use crate::simulate::state::{Event, WorldState};
+
+/// Puts a pod into a crash loop for a while.
+pub(super) fn fail_pod(world: &mut WorldState, key: &PodKey, uid: &Text, wait: Duration) {
+    let Some(state) = world.pods.get_mut(uid) else { return };
+    if state.failing || !world.store.pod_of(key, uid).is_some_and(|pod| pod.ready && !pod.terminating()) {
+        return;
+    }
+    state.failing = true;
+    let looping = ContainerTrouble {
+        restarts: 3,
+        waiting: Some("CrashLoopBackOff".into()),
+        ..ContainerTrouble::default()
+    };
+    world.store.edit_pod(key, |pod| {
+        pod.ready = false;
+        pod.trouble = Some(Box::new(looping));
+    });
+    world.count_fault("pod crashes");
+    world.after(wait, Event::Pod { key: key.clone(), uid: uid.clone(), step: PodStep::Recover });
+}
+
+/// Ends the crash loop of a pod. It is Ready again if it still `lives`.
+pub fn recover_pod(world: &mut WorldState, key: &PodKey, uid: &Text, lives: bool) {
+    if let Some(state) = world.pods.get_mut(uid) {
+        state.failing = false;
+    }
+    world.store.edit_pod(key, |pod| {
+        pod.trouble =
+            Some(Box::new(ContainerTrouble { restarts: 3, waiting: None, ..ContainerTrouble::default() }));
+        pod.ready |= lives;
+    });
+}

@@ -1,0 +1,18 @@
+//! Scenarios and their faults. Only tests need them, so they come with the feature `faults`.
+//!
+//! This folder causes the faults. The components outside it only react: for example, no budget is computed while the controller
+//! manager is stopped.
+
+mod apply_step;
+mod calls;
+mod crash_loop;
+mod pending;
+mod processes;
+mod scenario;
+mod watches;
+
+pub(super) use apply_step::{apply_step, handle};
+pub(super) use calls::{disturb_request, disturb_response};
+pub(super) use crash_loop::recover_pod;
+pub(super) use pending::{FaultEvent, PendingFaults};
+pub use scenario::{CallFault, PlanEdit, ScenarioStep};
