@@ -131,19 +131,19 @@ conformance: testbed # Tests with another version of Kubernetes: parity and 18 e
 	@$(STAGE) "Kubernetes $(K8S): cases" $(E2E) 1 3 5 6 8 9 10 11 23 28 29 60 91 97 134 181 230 240
 
 .PHONY: clusters e2e e2e-slow storm situations cases durations
-clusters: testbed build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=8]
+clusters: testbed build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=5]
 	@$(STAGE) "tests on control planes" $(E2E) $(ONLY) $(ON_PLANES)
 
-e2e: testbed # Runs the end-to-end cases of e2e/cases/. [PLANES=8]
+e2e: testbed # Runs the end-to-end cases of e2e/cases/. [PLANES=5]
 	@$(STAGE) "end-to-end cases" $(E2E) cases $(ON_PLANES)
 
-e2e-slow: testbed # Runs the slow end-to-end cases. [PLANES=8]
+e2e-slow: testbed # Runs the slow end-to-end cases. [PLANES=5]
 	@$(STAGE) "slow end-to-end cases" $(E2E) --slow $(ON_PLANES)
 
 storm: testbed # Runs the slow case in which networks, webhooks, controller and API server fail. [E2E_SEED=1]
 	@$(STAGE) "drain in a storm" $(E2E) --slow survives_a_storm_of_faults
 
-situations: testbed # Plays the situations from bug reports in e2e/situations/. [ONLY="C01 C14" SITUATIONS=directory PLANES=8]
+situations: testbed # Plays the situations from bug reports in e2e/situations/. [ONLY="C01 C14" SITUATIONS=directory PLANES=5]
 	@$(STAGE) "situations from bug reports" $(if $(CASES),env SITUATIONS=$(CASES)) $(E2E) $(or $(ONLY),$(CASE),situations) $(ON_PLANES)
 
 # The earlier name of `situations`, with CASE for ONLY and CASES for SITUATIONS.

@@ -193,6 +193,41 @@ fn files_do_not_import_each_other_in_a_circle() {
 }
 
 #[test]
+fn files_of_tests_do_not_import_each_other_in_a_circle() {
+    // The crates with more than a few files. Those in a folder of another one come first.
+    let crates = [
+        "e2e/harness",
+        "e2e/fidelity",
+        "e2e",
+        "tests/fuzz",
+        "benches/drain",
+        "benches/scale",
+        "examples/demo",
+    ];
+    let mut taken = BTreeSet::new();
+    for name in crates {
+        let directory = root().join(name);
+        let own = sources(&directory).into_iter().filter(|path| taken.insert(path.clone()));
+        let mut files: Vec<Source> = own
+            .filter_map(|path| {
+                Source::read(path.strip_prefix(&directory).unwrap(), &fs::read_to_string(&path).unwrap())
+            })
+            .collect();
+        assert!(files.len() > 3, "{name} has {} files", files.len());
+        for file in &mut files {
+            // Here the library is another crate.
+            file.paths.retain(|path| path.first().is_some_and(|first| first != "drainplan"));
+        }
+        let circles = Imports::of(files).circles();
+        assert!(
+            circles.is_empty(),
+            "{name}: move what both need to a file of its own:\n{}",
+            circles.join("\n")
+        );
+    }
+}
+
+#[test]
 fn circles_through_re_exports_are_found() {
     let file = |path: &str, text: &str| Source::read(Path::new(path), text).unwrap();
     let files = || {
@@ -227,8 +262,9 @@ fn circles_through_re_exports_are_found() {
 
 #[test]
 fn source_files_have_at_most_600_lines() {
-    let files =
-        ["src", "tests", "examples", "e2e"].iter().flat_map(|directory| sources(&root().join(directory)));
+    let files = ["src", "tests", "benches", "examples", "e2e"]
+        .iter()
+        .flat_map(|directory| sources(&root().join(directory)));
     let lengths = files.map(|file| (fs::read_to_string(&file).unwrap().lines().count(), file));
     let long: Vec<_> = lengths.filter(|(lines, _)| *lines > MAX_LINES).collect();
     assert!(long.is_empty(), "over {MAX_LINES} lines, split by the question answered: {long:?}");

@@ -28,6 +28,16 @@ fn four_tests_share_a_control_plane_and_one_that_runs_alone_waits_for_all() {
 }
 
 #[test]
+fn only_one_control_plane_is_shared() {
+    let mut tests = schedule(3, &[Shared, Shared, Shared, Shared, Shared, Empty]);
+    assert_eq!(tests.start(), [(0, 1), (1, 1), (2, 1), (3, 1), (5, 2)]);
+    tests.finish(2, true);
+    assert_eq!(tests.start(), []);
+    tests.finish(1, true);
+    assert_eq!(tests.start(), [(4, 1)]);
+}
+
+#[test]
 fn a_control_plane_passes_on_only_to_tests_that_can_bear_its_past() {
     let reused =
         [(Empty, Empty), (Empty, Shared), (Empty, Alone), (Shared, Shared), (Shared, Alone), (Alone, Alone)];

@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlan, PlanPhase};
 use drainplan::reconciler::Random;
 use harness::{CaseEnv, FaultyProxy, PlanRun, Request, Template, Webhook, describe_status};

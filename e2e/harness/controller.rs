@@ -89,8 +89,10 @@ impl Controller {
     /// Starts the process.
     pub fn spawn(&self) -> Result<()> {
         let log = File::options().create(true).append(true).open(&self.log)?;
-        let mut command = Command::new(&self.program);
-        command.args(&self.arguments).args(["--listen", &self.address.to_string()]);
+        // Linux may divide the CPU among sessions. Each component of a control plane has its own, so on a busy machine all
+        // controllers in this one would starve. setsid keeps the process ID.
+        let mut command = Command::new("setsid");
+        command.arg(&self.program).args(&self.arguments).args(["--listen", &self.address.to_string()]);
         command.envs(self.environment.iter().map(|(name, value)| (name, value)));
         command.stdin(Stdio::null()).stdout(log.try_clone()?).stderr(log);
         let child = command.spawn().with_context(|| format!("cannot start {}", self.program.display()))?;

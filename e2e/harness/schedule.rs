@@ -5,7 +5,8 @@
 
 use std::collections::BTreeMap;
 
-/// Tests that run at the same time on a shared control plane. Mostly they wait.
+/// Tests that run at the same time on the shared control plane. There is only one: these tests need the most CPU time, and
+/// miss their short deadlines on a machine that is too busy.
 const SHARED_SEATS: usize = 4;
 
 /// What a test needs from its control plane. A control plane passes on to a later need, but never back: each leaves more
@@ -74,9 +75,16 @@ impl<T> Schedule<T> {
 
     fn on_running_plane(&self) -> Option<(usize, PlaneId)> {
         let seats = |need| if need == Need::Shared { SHARED_SEATS } else { 1 };
-        self.first(|need, plane| plane.need == need && plane.running < seats(need)).or_else(|| {
-            self.first(|need, plane| plane.need < need && need != Need::Own && plane.running == 0)
-        })
+        let passes_on = |need, plane: &Plane| {
+            plane.need < need && need != Need::Own && plane.running == 0 && self.may_have_another(need)
+        };
+        self.first(|need, plane| plane.need == need && plane.running < seats(need))
+            .or_else(|| self.first(passes_on))
+    }
+
+    /// Whether one more control plane may serve this need.
+    fn may_have_another(&self, need: Need) -> bool {
+        need != Need::Shared || !self.planes.values().any(|plane| plane.need == need && plane.is_reusable)
     }
 
     /// Returns the first waiting test that fits a control plane.
@@ -89,10 +97,11 @@ impl<T> Schedule<T> {
 
     fn on_new_plane(&mut self) -> Option<(usize, PlaneId)> {
         self.planes.retain(|_, plane| plane.running > 0);
-        if self.waiting.is_empty() || self.planes.len() >= self.max_planes {
+        if self.planes.len() >= self.max_planes {
             return None;
         }
+        let test = self.waiting.iter().position(|(need, _)| self.may_have_another(*need))?;
         self.created += 1;
-        Some((0, self.created))
+        Some((test, self.created))
     }
 }

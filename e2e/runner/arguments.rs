@@ -6,8 +6,8 @@ use libtest_mimic::{Arguments, Trial};
 
 use super::test::Test;
 
-/// Control planes that run at the same time, unless --test-threads says otherwise. Each needs 600 MB of memory.
-const PLANES: usize = 8;
+/// Control planes that run at the same time, unless --test-threads says otherwise. More would overload two cores.
+const PLANES: usize = 5;
 
 /// The command line.
 pub struct CommandLine {

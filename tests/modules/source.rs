@@ -28,7 +28,7 @@ impl Source {
         if module.iter().any(|part| part == "tests" || part == "bin") {
             return None;
         }
-        module.pop_if(|last| last == "mod" || last == "lib");
+        module.pop_if(|last| ["mod", "lib", "main"].contains(&last.as_str()));
         let tokens = tokens(text);
         let mut source = Self {
             path: path.to_string_lossy().into_owned(),
