@@ -57,7 +57,7 @@ async fn finishes_what_4b890a5_stored(env: CaseEnv) -> Result<()> {
 }
 
 /// Returns the folder of a release.
-pub fn folder(release: &str) -> PathBuf {
+fn folder(release: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("e2e/released").join(release)
 }
 

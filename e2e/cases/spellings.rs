@@ -4,12 +4,11 @@ use std::time::Duration;
 
 use anyhow::{Result, bail, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase};
-use harness::{CaseEnv, PlanRun, nodes};
+use harness::{CaseEnv, PlanRun, in_repository, nodes};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use super::case::{Case, shared};
-use super::released;
 use super::support::TIMEOUT;
 
 pub fn cases() -> Vec<Case> {
@@ -111,7 +110,7 @@ async fn warns_about_deprecated_spellings(env: CaseEnv) -> Result<()> {
     }
 
     let mut samples = 0;
-    for release in std::fs::read_dir(released::folder(""))? {
+    for release in std::fs::read_dir(in_repository("e2e/released"))? {
         for file in std::fs::read_dir(release?.path().join("samples")).into_iter().flatten() {
             let documents: Vec<Value> = serde_saphyr::from_multiple(&std::fs::read_to_string(file?.path())?)?;
             for sample in documents.iter().filter(|document| document["kind"] == "DrainPlan") {

@@ -3,9 +3,8 @@
 use anyhow::Result;
 use serde_json::{Value, json};
 
-use super::load::path;
 use super::objects::{self, GROUP};
-use super::server::Server;
+use super::server::{Server, path};
 use super::world::{App, Churn, Health, Owner};
 
 /// Creates an app: its owner, and the pods that no controller creates.

@@ -8,9 +8,9 @@ use serde_json::{Value, json};
 use drainplan::cluster::Pod;
 
 use super::live::Live;
-use super::load::{BUDGETS, for_each, path};
+use super::load::{BUDGETS, for_each};
 use super::objects;
-use super::server::Server;
+use super::server::{Server, path};
 use super::world::{App, Churn, Health, Owner, Space};
 
 /// Starts rollouts, scales workloads, deletes and breaks pods, and changes budgets.

@@ -10,18 +10,13 @@ use serde_json::{Value, json};
 use super::apps;
 use super::live::Live;
 use super::objects::{self, GROUP};
-use super::server::Server;
+use super::server::{Server, path};
 use super::world::Space;
 
 /// Number of namespaces that are created at the same time.
 pub const CONCURRENCY: usize = 12;
 
 pub const BUDGETS: &str = "apis/policy/v1";
-
-/// Returns a path inside a namespace.
-pub fn path(root: &str, space: &str, resource: &str) -> String {
-    format!("/{root}/namespaces/{space}/{resource}")
-}
 
 /// Creates the custom resource definitions, and waits until they are served.
 pub async fn define(server: &Server) -> Result<()> {

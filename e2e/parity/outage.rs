@@ -8,9 +8,9 @@ use drainplan::cluster::{Cluster, PodPhase};
 
 use super::compare::{self, Asked, Mismatches};
 use super::live::Live;
-use super::load::{BUDGETS, path};
+use super::load::BUDGETS;
 use super::objects;
-use super::server::Server;
+use super::server::{Server, path};
 use super::world::{Amount, Budget, Space};
 use drainplan::cluster::PodKey;
 

@@ -129,3 +129,8 @@ pub fn class(cause: Cause, minor: u32) -> String {
     let cause = if cause == Cause::SyncFailed && minor < 35 { Cause::Exhausted } else { cause };
     if cause.evicts() { "evicted".to_owned() } else { format!("{cause:?}") }
 }
+
+/// Returns a path inside a namespace.
+pub fn path(root: &str, space: &str, resource: &str) -> String {
+    format!("/{root}/namespaces/{space}/{resource}")
+}
