@@ -59,7 +59,8 @@ fmt-check: # Checks the format. `cargo fmt` corrects it.
 	@$(STAGE) "format" cargo fmt --all --check
 
 clippy: # Runs clippy on everything.
-	@$(STAGE) "lints" cargo clippy --locked --all-targets --test e2e --test fidelity -- -D warnings
+	@$(STAGE) "lints" cargo clippy --locked --all-targets -- -D warnings
+	@$(STAGE) "lints of tests that need a control plane" cargo clippy --locked --test e2e --test fidelity -- -D warnings
 	@$(STAGE) "lints of the programs as shipped" cargo clippy --locked --bins -- -D warnings
 	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
 

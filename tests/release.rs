@@ -30,7 +30,7 @@ fn push_succeeds_only_with_both_digests() {
         format!("echo 'Pushed: registry.example/charts/drainplan:1.0.0' >&2; echo 'Digest: {chart}' >&2");
     let push = |crane: &str, helm: &str| {
         let script = format!(
-            "mkdir -p e2e target/dist
+            "mkdir -p hack target/dist
              cat >hack/tool <<'TOOL'\n#!/bin/sh\ncase $1 in crane) {crane} ;; helm) {helm} ;; esac\nTOOL
              chmod +x hack/tool
              tar -czf target/dist/drainplan-controller-1.0.0-image.tar.gz Dockerfile

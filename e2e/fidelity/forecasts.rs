@@ -1,21 +1,16 @@
 //! Compares forecasts with the drains that follow them.
 
-use std::collections::{BTreeMap, BTreeSet};
-use std::io::Write as _;
-use std::process::{Command, Output, Stdio};
 use std::sync::Arc;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result};
 use drainplan::api::{DrainPlanStatus, PlanPhase};
 use drainplan::reconciler::Random;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use harness::{CaseEnv, Installation, Template};
 use jiff::Timestamp;
-use serde::Deserialize;
-use serde_json::{Value, json};
+use serde_json::json;
 
-use super::course::{Times, seconds};
 use super::drains::{Drain, ROOMY};
 use super::kinds::{Draw, KINDS};
 use super::real;
