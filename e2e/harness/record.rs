@@ -14,6 +14,10 @@ use tokio::sync::watch;
 use tokio::task::AbortHandle;
 use tokio::time::{Instant, timeout_at};
 
+/// For how long, and how often, a list is repeated while the server says that it is not ready for it.
+const LIST_TIMEOUT: Duration = Duration::from_secs(30);
+const LIST_RETRY: Duration = Duration::from_millis(200);
+
 /// Result of a check of a record.
 pub enum Check<T> {
     /// The condition is met.
@@ -97,7 +101,16 @@ where
     pub async fn start(api: Api<K>, fields: Option<&str>) -> Result<Self> {
         let list_params =
             ListParams { field_selector: fields.map(ToOwned::to_owned), ..ListParams::default() };
-        let list = api.list(&list_params).await.with_context(|| format!("cannot list {}", kind::<K>()))?;
+        // After a change of a CRD the server answers 429 until it has filled its cache again.
+        let deadline = Instant::now() + LIST_TIMEOUT;
+        let list = loop {
+            match api.list(&list_params).await {
+                Err(kube::Error::Api(status)) if status.code == 429 && Instant::now() < deadline => {
+                    tokio::time::sleep(LIST_RETRY).await;
+                }
+                list => break list.with_context(|| format!("cannot list {}", kind::<K>()))?,
+            }
+        };
         let version = list.metadata.resource_version.clone().unwrap_or_default();
         let mut record = Record { events: Vec::new(), now: BTreeMap::new(), broken: None };
         for object in list.items {
