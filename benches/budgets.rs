@@ -106,7 +106,7 @@ impl Drop for Testbed {
 }
 
 fn run(arguments: &[&str]) -> Result<String> {
-    let output = Command::new(Path::new(env!("CARGO_MANIFEST_DIR")).join("e2e/testbed"))
+    let output = Command::new(harness::in_repository("e2e/testbed"))
         .args(arguments)
         .env("TESTBED_OWNER", std::process::id().to_string())
         .stderr(Stdio::inherit())

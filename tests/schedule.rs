@@ -59,8 +59,8 @@ fn a_control_plane_is_given_up_after_a_failure_and_at_the_end() {
     assert_eq!(tests.start(), [(0, 1)]);
     tests.finish(1, false);
     assert_eq!(tests.start(), [(1, 2)]);
-    assert!(!tests.has(1) && tests.has(2));
+    assert_eq!((tests.need_of(1), tests.need_of(2)), (None, Some(Alone)));
     tests.finish(2, true);
     assert_eq!(tests.start(), []);
-    assert!(!tests.has(2));
+    assert_eq!(tests.need_of(2), None);
 }

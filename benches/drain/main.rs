@@ -92,7 +92,7 @@ const BUSY: f64 = 0.1;
 /// Prints versions, machine and load.
 fn say_conditions(journal: &mut Journal) -> Result<()> {
     let git = |arguments: &[&str]| -> Result<String> {
-        let output = Command::new("git").args(arguments).current_dir(env!("CARGO_MANIFEST_DIR")).output()?;
+        let output = Command::new("git").args(arguments).current_dir(harness::in_repository("")).output()?;
         Ok(String::from_utf8_lossy(&output.stdout).trim().to_owned())
     };
     let changed = !git(&["status", "--porcelain"])?.is_empty();

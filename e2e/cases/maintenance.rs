@@ -1,7 +1,5 @@
 //! Nodes in maintenance.
 
-use std::path::Path;
-
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition, names};
 use harness::{CaseEnv, Check, PlanRun, Recorder, Template, cordoned, drainplan_keys, node_of, nodes};
@@ -264,7 +262,7 @@ async fn sample_script_releases_nodes(env: CaseEnv) -> Result<()> {
         "kubectl get nodes --selector drainplan.dev/state=drained --output name | grep -qx node/$1 && echo $1 >> {}",
         done.display()
     );
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/samples/maintenance.sh");
+    let script = harness::in_repository("manifests/samples/maintenance.sh");
     let said = env.installation.testbed.run(&script, &[&plan.name, "sh", "-c", &work, "work"]).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.progress.as_deref() == Some("2/2"), "{status:?}");
@@ -286,8 +284,7 @@ async fn sample_script_releases_nodes(env: CaseEnv) -> Result<()> {
 async fn sample_daemon_set_runs_on_nodes_in_maintenance(env: CaseEnv) -> Result<()> {
     let nodes = with_pods(&env, ["a"]).await?;
     let [a] = &nodes;
-    let sample =
-        std::fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/samples/reboot.yaml"))?;
+    let sample = std::fs::read_to_string(harness::in_repository("manifests/samples/reboot.yaml"))?;
     let set = sample.split("\n---\n").nth(1).context("no DaemonSet in the sample")?;
     let file = env.installation.testbed.dir().join(format!("{}.yaml", env.name));
     std::fs::write(&file, set)?;

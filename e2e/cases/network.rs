@@ -328,7 +328,7 @@ async fn waits_for_the_server_at_start(env: CaseEnv) -> Result<()> {
 }
 
 fn manifest(file: &str) -> String {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(file).display().to_string()
+    harness::in_repository(file).display().to_string()
 }
 
 /// A name, the cluster in the kubeconfig, environment variables, and whether the proxy must be used.

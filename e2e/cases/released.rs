@@ -1,7 +1,7 @@
 //! Upgrades: today's programs carry to its end what a release has stored (`e2e/released/`).
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
@@ -58,7 +58,7 @@ async fn finishes_what_4b890a5_stored(env: CaseEnv) -> Result<()> {
 
 /// Returns the folder of a release.
 fn folder(release: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("e2e/released").join(release)
+    harness::in_repository("e2e/released").join(release)
 }
 
 /// Puts the objects of a release on the cluster under its CRD, and upgrades. Returns its plans by name, as they were stored.
@@ -92,8 +92,8 @@ async fn upgrade_from(env: &CaseEnv, release: &str) -> Result<BTreeMap<String, V
 
     // Only the stored boot ID tells of a reboot that no controller has seen.
     nodes::tells(env.client(), "reboot", json!({"bootID": "second-boot"})).await?;
-    let crd = concat!(env!("CARGO_MANIFEST_DIR"), "/crds/drainplan.yaml");
-    testbed.kubectl(&["apply", "--server-side", "-f", crd]).await?;
+    let crd = harness::in_repository("crds/drainplan.yaml").display().to_string();
+    testbed.kubectl(&["apply", "--server-side", "-f", &crd]).await?;
     let mixed = json!({"nodes": {"names": ["a"]}, "handOff": {"until": "Rebooted"}, "timeouts": {"maintenance": "1h"}});
     apply_until(env, &plan("probe", &mixed), "today's CRD is served", |answer| answer.is_accepted).await?;
     for (name, before) in &stored {

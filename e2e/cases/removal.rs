@@ -1,6 +1,5 @@
 //! Removal of a plan, or of drainplan, while nodes are drained.
 
-use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Result, ensure};
@@ -79,7 +78,7 @@ async fn uncordons_nodes_when_everything_is_deleted(env: CaseEnv) -> Result<()> 
     let _slow = delay_conditions(&env).await?;
 
     let testbed = &env.installation.testbed;
-    let manifests = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests").display().to_string();
+    let manifests = harness::in_repository("manifests").display().to_string();
     let delete = ["delete", "--ignore-not-found", "-k", &manifests];
     // With the plans the reason for the refusals goes, so this only asks.
     let ask = ["delete", "--dry-run=server", "--ignore-not-found", "-k", &manifests];

@@ -109,17 +109,10 @@ async fn write_status(env: &CaseEnv, name: &str, change: serde_json::Value) -> R
 }
 
 async fn apply_crd(installation: &Installation) -> Result<()> {
-    let crd = concat!(env!("CARGO_MANIFEST_DIR"), "/crds/drainplan.yaml");
+    let crd = harness::in_repository("crds/drainplan.yaml").display().to_string();
     let testbed = &installation.testbed;
-    testbed.kubectl(&["apply", "--server-side", "--force-conflicts", "-f", crd]).await?;
-    testbed
-        .kubectl(&[
-            "wait",
-            "--for=jsonpath={.status.conditions[?(@.type==\"Established\")].status}=True",
-            &format!("crd/{CRD}"),
-        ])
-        .await
-        .map(drop)
+    testbed.kubectl(&["apply", "--server-side", "--force-conflicts", "-f", &crd]).await?;
+    testbed.crds_established().await
 }
 
 /// The CRD is deleted with all plans, and applied again. The watch recovers without a restart, and /readyz reports the

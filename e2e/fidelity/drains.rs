@@ -1,6 +1,5 @@
 //! The compared drains: those of some end-to-end cases, and that of the demo.
 
-use std::path::Path;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
@@ -223,7 +222,7 @@ fn cases() -> Vec<Drain> {
 
 /// Returns the workloads and the plan of the demo.
 fn demo() -> Result<Drain> {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/samples/rehearsal.yaml");
+    let path = harness::in_repository("manifests/samples/rehearsal.yaml");
     let text = std::fs::read_to_string(&path).with_context(|| format!("cannot read {}", path.display()))?;
     let sample: Value = serde_saphyr::from_str(&text)?;
     let mut rest = sample.get("spec").cloned().context("the sample has no spec")?;

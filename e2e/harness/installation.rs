@@ -35,13 +35,7 @@ impl Installation {
         // Pods of the Deployment would only be simulated. A real process runs on this machine instead.
         let deployment = format!("deployment/{NAME}");
         testbed.kubectl(&["scale", "--namespace", NAMESPACE, &deployment, "--replicas=0"]).await?;
-        testbed
-            .kubectl(&[
-                "wait",
-                "--for=jsonpath={.status.conditions[?(@.type==\"Established\")].status}=True",
-                "crd/drainplans.drainplan.dev",
-            ])
-            .await?;
+        testbed.crds_established().await?;
         in_effect::rules(testbed.client()).await?;
 
         let kubeconfig = kubeconfig(&testbed);

@@ -68,9 +68,9 @@ impl<T> Schedule<T> {
         }
     }
 
-    /// Whether a control plane is still needed.
-    pub fn has(&self, id: PlaneId) -> bool {
-        self.planes.contains_key(&id)
+    /// Returns the need that a control plane serves, or `None` if it was given up.
+    pub fn need_of(&self, id: PlaneId) -> Option<Need> {
+        self.planes.get(&id).map(|plane| plane.need)
     }
 
     fn on_running_plane(&self) -> Option<(usize, PlaneId)> {

@@ -132,6 +132,13 @@ impl Testbed {
         kubectl.arg("--kubeconfig").arg(&self.kubeconfig).args(arguments);
         command(kubectl).await
     }
+
+    /// Waits until the server has established all CustomResourceDefinitions.
+    pub async fn crds_established(&self) -> Result<()> {
+        // `--for=condition` fails at once while a definition has no conditions.
+        let established = "--for=jsonpath={.status.conditions[?(@.type==\"Established\")].status}=True";
+        self.kubectl(&["wait", established, "customresourcedefinitions", "--all"]).await.map(drop)
+    }
 }
 
 impl Drop for Testbed {

@@ -14,7 +14,7 @@ use std::time::Instant;
 use anyhow::{Result, anyhow, ensure};
 use futures::FutureExt as _;
 use harness::schedule::Need;
-use harness::{GitOpsCheck, unless_interrupted};
+use harness::unless_interrupted;
 use libtest_mimic::Trial;
 use tokio::sync::{oneshot, watch};
 
@@ -34,9 +34,8 @@ pub fn run(mut tests: Vec<Test>) -> Result<ExitCode> {
 
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let needs: Vec<Need> = tests.iter().map(|test| test.need).collect();
-    let gitops = GitOpsCheck::default();
-    let (pool, seats) = Pool::new(command_line.planes(), &needs, gitops.clone());
-    let suite = Arc::new(Suite { pool, durations, gitops, left: watch::Sender::new(tests.len()) });
+    let (pool, seats) = Pool::new(command_line.planes(), &needs);
+    let suite = Arc::new(Suite { pool, durations, left: watch::Sender::new(tests.len()) });
 
     let trial = |(test, seat): (Test, _)| {
         let (suite, runtime) = (Arc::clone(&suite), runtime.handle().clone());
@@ -64,7 +63,6 @@ fn failed(error: anyhow::Error) -> libtest_mimic::Failed {
 struct Suite {
     pool: Pool,
     durations: Durations,
-    gitops: GitOpsCheck,
     /// Number of tests that have not ended.
     left: watch::Sender<usize>,
 }
@@ -100,8 +98,8 @@ impl Suite {
     /// Checks that kstatus and Argo CD agree on every status of every recorded plan. A few selected tests may have none.
     async fn check_gitops(&self, expects_plans: bool) -> Result<()> {
         self.left.subscribe().wait_for(|left| *left == 0).await?;
-        ensure!(!(expects_plans && self.gitops.is_empty()), "no plan was seen");
-        println!("{}", self.gitops.judge()?);
+        ensure!(!(expects_plans && self.pool.gitops.is_empty()), "no plan was seen");
+        println!("{}", self.pool.gitops.judge()?);
         Ok(())
     }
 }

@@ -41,28 +41,25 @@ impl Seat {
 /// The control planes, and the tests that wait for one.
 pub struct Pool {
     state: Mutex<State>,
-    gitops: GitOpsCheck,
+    /// Has the plans of all control planes that tests share.
+    pub gitops: GitOpsCheck,
 }
 
 struct State {
-    schedule: Schedule<(Need, oneshot::Sender<Seat>)>,
+    schedule: Schedule<oneshot::Sender<Seat>>,
     planes: BTreeMap<PlaneId, Arc<Plane>>,
 }
 
 impl Pool {
     /// Takes the needs of the tests, longest first. Returns for each test where its seat arrives.
-    pub fn new(
-        max_planes: usize,
-        needs: &[Need],
-        gitops: GitOpsCheck,
-    ) -> (Self, Vec<oneshot::Receiver<Seat>>) {
+    pub fn new(max_planes: usize, needs: &[Need]) -> (Self, Vec<oneshot::Receiver<Seat>>) {
         let waiting = needs.iter().map(|need| {
             let (sender, receiver) = oneshot::channel();
-            ((*need, (*need, sender)), receiver)
+            ((*need, sender), receiver)
         });
         let (waiting, receivers) = waiting.unzip();
         let state = State { schedule: Schedule::new(max_planes, waiting), planes: BTreeMap::new() };
-        let pool = Self { state: Mutex::new(state), gitops };
+        let pool = Self { state: Mutex::new(state), gitops: GitOpsCheck::default() };
         pool.hand_out(|_| {});
         (pool, receivers)
     }
@@ -79,16 +76,16 @@ impl Pool {
     }
 
     /// Changes the schedule, then starts the tests that can start.
-    fn hand_out(&self, change: impl FnOnce(&mut Schedule<(Need, oneshot::Sender<Seat>)>)) {
+    fn hand_out(&self, change: impl FnOnce(&mut Schedule<oneshot::Sender<Seat>>)) {
         let mut state = self.state.lock().unwrap_or_else(PoisonError::into_inner);
         let State { schedule, planes } = &mut *state;
         change(schedule);
-        for ((need, test), id) in schedule.start() {
+        for (test, id) in schedule.start() {
             let plane = Arc::clone(planes.entry(id).or_default());
-            let gitops = (need != Need::Own).then(|| self.gitops.clone());
+            let gitops = (schedule.need_of(id) != Some(Need::Own)).then(|| self.gitops.clone());
             // Nobody waits for it after an interruption.
             let _ = test.send(Seat { id, plane, gitops });
         }
-        planes.retain(|id, _| schedule.has(*id));
+        planes.retain(|id, _| schedule.need_of(*id).is_some());
     }
 }

@@ -113,8 +113,7 @@ pub async fn wave(world: &mut World<'_>, number: u32) -> anyhow::Result<()> {
 /// Lets the controller manager discover the new kinds. It looks for them when it starts, and then only every 30 s.
 async fn learn_kinds(world: &World<'_>) -> anyhow::Result<()> {
     let testbed = world.plane.testbed();
-    let established = "--for=jsonpath={.status.conditions[?(@.type==\"Established\")].status}=True";
-    testbed.kubectl(&["wait", established, "customresourcedefinitions", "--all"]).await?;
+    testbed.crds_established().await?;
     if world.controlled {
         testbed.component("stop", MANAGER).await?;
         testbed.component("start", MANAGER).await?;

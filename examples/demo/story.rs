@@ -1,7 +1,5 @@
 //! The nodes and workloads of the demo.
 
-use std::path::Path;
-
 use anyhow::{Result, ensure};
 use harness::{Installation, PlanRun, Recorder, Request, Template, TestNamespace, node_of, nodes, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};
@@ -66,7 +64,7 @@ impl Story {
 
     /// Applies the sample, as a user would.
     pub async fn apply(installation: &Installation) -> Result<()> {
-        let sample = Path::new(env!("CARGO_MANIFEST_DIR")).join(SAMPLE);
+        let sample = harness::in_repository(SAMPLE);
         installation
             .testbed
             .kubectl(&["apply", "--server-side", "-f", &sample.display().to_string()])
