@@ -214,7 +214,9 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
     let near = json!({"requiredDuringSchedulingIgnoredDuringExecution": [
         {"labelSelector": selector, "namespaces": ["a", "b"], "topologyKey": "zone"}]});
     let container = |name: &str| json!({"name": name, "image": "any", "env": [{"name": "A", "value": "b"}], "resources": {"requests": {"cpu": "1500m", "memory": "1Gi"}}});
-    let sidecar = json!({"name": "sidecar", "image": "any", "restartPolicy": "Always"});
+    let sidecar = json!({"name": "sidecar", "image": "any", "restartPolicy": "Always",
+        "readinessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7, "periodSeconds": 3},
+        "lifecycle": {"preStop": {"exec": {"command": ["sleep", "4"]}}}});
     let pod = json!({
         "metadata": {
             "generateName": "web-", "labels": {"app": "web", "revision": "7", "empty": ""}, "finalizers": ["example.com/wait", "example.com/too"],
@@ -281,9 +283,18 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
     }
     ensure!(listed[0].contains("CrashLoopBackOff"), "not the pod: {listed:#?}");
     ensure!(listed.iter().all(|pod| *pod == listed[0]), "{listed:#?}");
+
+    // The times of its start are read only when it is Ready.
+    let at = |second: u8| format!("2026-12-01T10:01:{second:02}Z");
+    let is_true =
+        |kind: &str, second| json!({"type": kind, "status": "True", "lastTransitionTime": at(second)});
+    let running = json!({"name": "web", "image": "any", "imageID": "", "ready": true, "restartCount": 7, "state": {"running": {"startedAt": at(10)}}});
+    let ready = json!({"status": {"containerStatuses": [running], "conditions": [is_true("PodScheduled", 0), is_true("Ready", 30)]}});
+    pods.patch_status(&name, &PatchParams::default(), &Patch::Merge(ready)).await?;
     let without_finalizers = json!({"metadata": {"finalizers": null}});
     pods.patch(&name, &PatchParams::default(), &Patch::Merge(without_finalizers)).await?;
     let deleted = [next_pod(&mut json).await?, next_pod(&mut protobuf).await?];
+    ensure!(deleted[0].contains("startup_seconds: Some(20)"), "not the Ready pod: {deleted:#?}");
     ensure!(deleted[0] == deleted[1], "{deleted:#?}");
 
     // Failures are also messages of protobuf.

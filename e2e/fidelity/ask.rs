@@ -53,8 +53,8 @@ impl Forecast {
     }
 }
 
-/// Asks for the forecast of a plan that does not exist yet, as a user would.
-pub async fn ask(env: &CaseEnv, spec: &Value) -> Result<Forecast> {
+/// Asks for the forecast of a plan that does not exist yet, as a user would, with more flags.
+pub async fn ask(env: &CaseEnv, spec: &Value, flags: &'static [&str]) -> Result<Forecast> {
     let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan",
         "metadata": {"name": env.named("plan")}, "spec": spec});
     let kubeconfig = env.installation.testbed.simulator();
@@ -62,6 +62,7 @@ pub async fn ask(env: &CaseEnv, spec: &Value) -> Result<Forecast> {
         let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"))
             .args(["forecast", "-f", "-", "-o", "json", "--kubeconfig"])
             .arg(kubeconfig)
+            .args(flags)
             .stdin(Stdio::piped())
             .stdout(Stdio::piped())
             .stderr(Stdio::piped())

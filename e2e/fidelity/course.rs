@@ -59,6 +59,13 @@ impl Course {
         ends.map(|(node, _)| node.clone()).collect()
     }
 
+    /// Returns these nodes without those that have timed out. Nothing shows beforehand that a pod will never end.
+    pub fn foreseeably_not_drained(&self) -> BTreeSet<String> {
+        let mut nodes = self.not_drained();
+        nodes.retain(|node| self.nodes.get(node).is_none_or(|end| !end.contains("TimedOut")));
+        nodes
+    }
+
     /// Counts an evicted pod.
     pub fn moved(&mut self, workload: &str, node: &str) {
         *self.moved.entry(format!("{workload} from {node}")).or_default() += 1;

@@ -93,7 +93,8 @@ async fn play(
     drain: &Drain,
 ) -> Result<(bool, f64)> {
     let title = format!("{} {seed}", drain.name);
-    let played = real::play(installation, &format!("fore-{number:02}"), drain).await;
+    // These pods use up their grace period, which no forecast can know.
+    let played = real::play(installation, &format!("fore-{number:02}"), drain, &["--termination=5s"]).await;
     let (real, _, forecast) = played.with_context(|| format!("{title} on the testbed"))?;
     let forecast_time = forecast.seconds.with_context(|| format!("{title}: the forecast has no end"))?;
     let took = real.took.as_secs_f64();

@@ -61,13 +61,13 @@ async fn compare(only: &[String]) -> Result<bool> {
         only.is_empty() || only.iter().any(|word| drain.name.split(' ').any(|part| part == word))
     };
     for (number, drain) in drains::all()?.iter().enumerate().filter(|(_, drain)| wanted(drain)) {
-        let played = real::play(&installation, &format!("fid-{number:02}"), drain).await;
+        let played = real::play(&installation, &format!("fid-{number:02}"), drain, &[]).await;
         let (real, placed, forecast) = played.with_context(|| format!("{} on the testbed", drain.name))?;
         let virtual_ =
             simulated::play(drain, &placed, delay).with_context(|| format!("{} simulated", drain.name))?;
         alike &= print(&drain.name, &real, &virtual_, &mut apart);
         let blocked = forecast.blocked(&format!("fid-{number:02}-"));
-        if blocked != real.not_drained() {
+        if blocked != real.foreseeably_not_drained() {
             alike = false;
             println!("    the forecast calls other nodes blocked: {blocked:?}");
         }

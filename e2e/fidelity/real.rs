@@ -63,6 +63,7 @@ pub async fn play(
     installation: &Arc<Installation>,
     name: &str,
     drain: &Drain,
+    forecast_flags: &'static [&str],
 ) -> Result<(Course, Placed, Forecast)> {
     let env = CaseEnv::new(Arc::clone(installation), name).await?;
     let prefix = env.named("");
@@ -95,7 +96,7 @@ pub async fn play(
     }
 
     let pods = Recorder::start(env.namespace.pods(), None).await?;
-    let forecast = ask(&env, &drain.spec(&prefix)).await?;
+    let forecast = ask(&env, &drain.spec(&prefix), forecast_flags).await?;
     half_past().await;
     let began = Instant::now();
     let plan = env.plan("plan", drain.spec(&prefix)).await?;

@@ -1,9 +1,16 @@
 // Links that hold a whole cluster: compressed, behind the #, which browsers never send to a server.
 
 // Kubernetes writes a lot that does not matter for a drain.
-const UNUSED = new Set(['args', 'command', 'containerID', 'env', 'envFrom', 'hostIP', 'hostIPs', 'image', 'imageID', 'imagePullPolicy', 'images',
-  'kubectl.kubernetes.io/last-applied-configuration', 'lifecycle', 'livenessProbe', 'podIP', 'podIPs', 'ports', 'readinessProbe', 'securityContext',
+const UNUSED = new Set(['args', 'containerID', 'env', 'envFrom', 'hostIP', 'hostIPs', 'image', 'imageID', 'imagePullPolicy', 'images',
+  'kubectl.kubernetes.io/last-applied-configuration', 'livenessProbe', 'podIP', 'podIPs', 'ports', 'securityContext',
   'selfLink', 'startupProbe', 'terminationMessagePath', 'terminationMessagePolicy', 'volumeMounts', 'volumesInUse']);
+
+// Of probes and hooks only the times matter. Their commands and headers may be secret.
+const TIMES = new Map([
+  ['command', (command) => [command].flat().join(' ').match(/\b(sleep)\W+(\d+)s?\b/)?.slice(1)],
+  ['lifecycle', (hooks) => (hooks?.preStop ? { preStop: { sleep: hooks.preStop.sleep, exec: hooks.preStop.exec } } : undefined)],
+  ['readinessProbe', (probe) => probe && { initialDelaySeconds: probe.initialDelaySeconds, periodSeconds: probe.periodSeconds }],
+]);
 
 // Managed fields matter if they say who has cordoned a node, or that drainplan has scaled a Deployment.
 const matters = ({ manager, fieldsV1 }) => manager?.startsWith('drainplan') || fieldsV1?.['f:spec']?.['f:unschedulable'];
@@ -15,8 +22,9 @@ export function slim(text) {
   const numbers = new Map();
   const short = (uid) => numbers.get(uid) ?? numbers.set(uid, `u${numbers.size}`).get(uid);
   const keep = (key, value) => (UNUSED.has(key) || (key === 'managedFields' && !value.some(matters)) ? undefined : value);
+  const reduce = (key, value) => (TIMES.has(key) ? TIMES.get(key)(value) : keep(key, value));
   try {
-    return JSON.stringify(JSON.parse(text, keep)).replace(UID, short);
+    return JSON.stringify(JSON.parse(text, reduce)).replace(UID, short);
   } catch {
     // YAML stays as it is.
     return text;

@@ -270,7 +270,7 @@ pub struct Forecast {
     /// Manifests to lay over the cluster first, such as a budget with another maxUnavailable, or more nodes. May be repeated.
     #[arg(long, value_name = "FILE")]
     pub with: Vec<PathBuf>,
-    /// How long pods take to stop, such as 5s [default: their grace period].
+    /// How long pods take to stop, such as 20s [default: their preStop pause and 2s].
     #[arg(long, value_name = "DURATION")]
     pub termination: Option<Estimate>,
     /// How long the maintenance of a node takes [default: as for the nodes that are done, or 5m].

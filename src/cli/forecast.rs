@@ -199,7 +199,7 @@ pub(super) fn text(forecast: &Forecast, width: usize) -> String {
     let tables = tables.into_iter().filter(|table| !table.is_empty());
     let mut assumption = forecast.assumed.describe();
     if forecast.assumed.termination_seconds.is_none() {
-        assumption += " Write --termination 5s if your pods stop sooner.";
+        assumption += " Write --termination 20s if your pods take that long.";
     }
     let wrapped = |text: &str| table::lines_of(text, width).join("\n") + "\n";
     let texts = [wrapped(&headline(forecast))].into_iter().chain(tables).chain([wrapped(&assumption)]);
@@ -227,8 +227,9 @@ fn headline(forecast: &Forecast) -> String {
         }
         _ => String::new(),
     };
+    let slowest = forecast.describe_slowest().map(|slowest| format!(" {slowest}")).unwrap_or_default();
     format!(
-        "{name} {result} at {}, {} after its start at {}.{window}",
+        "{name} {result} at {}, {} after its start at {}.{window}{slowest}",
         instant(end),
         span(seconds),
         instant(start)

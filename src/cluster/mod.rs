@@ -26,6 +26,7 @@ mod pod;
 mod pod_indexes;
 mod resources;
 mod revisions;
+mod startup;
 mod surge_index;
 #[cfg(test)]
 mod tests;
@@ -43,8 +44,11 @@ pub use object::Object;
 pub use observe::{ObjectEvent, ObservedObject, is_older_version};
 pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
 pub use placement::{NodeTerm, Placement, PodTerm, Spread, Toleration};
-pub use pod::{ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, Protection, RestartPolicy};
+pub use pod::{
+    ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy,
+};
 pub use resources::{Resources, quantity};
+pub use startup::{Start, Startup};
 pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};
 pub use wire::{Kind, Watched, WireObject, go_duration, kinds};
 pub use workload::{DaemonSet, Job, Ordinals, Scale, Surge, Workload, WorkloadKind};

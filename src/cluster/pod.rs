@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{Labels, Placement, Text};
+use super::{Labels, Placement, Start, Text};
 use crate::api::names;
 
 /// A pod's namespace and name.
@@ -33,8 +33,13 @@ pub struct Pod {
     pub phase: PodPhase,
     /// The condition Ready is True.
     pub ready: bool,
-    /// How many seconds it took from PodScheduled to Ready when the pod was first seen Ready.
+    /// How many seconds it took to be Ready when the pod was first seen Ready: from PodScheduled, or from the last restart of a
+    /// container. That may be too many; [`Startup`](super::Startup) checks it.
     pub startup_seconds: Option<u16>,
+    /// What else the status showed at that time.
+    pub start: Option<Start>,
+    /// The longest preStop hook of its containers.
+    pub pre_stop: PreStop,
     /// `terminationGracePeriodSeconds`.
     pub grace_seconds: u32,
     /// The owner reference with `controller: true`.
@@ -58,6 +63,17 @@ pub struct Pod {
     pub trouble: Option<Box<ContainerTrouble>>,
     /// The scheduler's message, while no node fits the pod.
     pub unschedulable: Option<Text>,
+}
+
+/// A hook that the kubelet runs before it sends SIGTERM to a container.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
+pub enum PreStop {
+    #[default]
+    None,
+    /// A request or a command of unknown duration.
+    Other,
+    /// A pause of so many seconds.
+    Pause(u16),
 }
 
 /// An annotation that asks tools not to move a pod.
@@ -145,6 +161,9 @@ pub struct ContainerTrouble {
 }
 
 impl ContainerTrouble {
+    /// Why a container waits until the volumes are mounted, the network is set up and its image is pulled.
+    pub const CREATING: &str = "ContainerCreating";
+
     /// Whether a waiting reason means that the container fails, and not that it is starting.
     #[must_use]
     pub fn is_failure(waiting: &str) -> bool {

@@ -163,7 +163,7 @@ pub fn run_within(
 
 /// Returns a simulated cluster with the plans and a controller in it.
 fn world(question: &Question, cluster: Cluster) -> World {
-    let learner = Learner::new(&question.cluster, &question.assumptions);
+    let learner = Learner::new(question);
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
     let settings = Settings { lookahead: 0, listed_done: 0, ..question.settings.clone() };
     let mut world = World::of_cluster(question.now, timing(), settings, cluster, |pod| learner.times(pod));

@@ -26,6 +26,7 @@ mod report;
 mod tests;
 
 use std::ops::ControlFlow;
+use std::time::Duration;
 
 use jiff::Timestamp;
 use kube::ResourceExt as _;
@@ -39,7 +40,7 @@ pub use limits::Limit;
 pub use overlay::{lay_over, new_plan};
 pub use page::{body, page};
 pub use question::{Assumptions, Question};
-pub use report::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Wait, span};
+pub use report::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait, span};
 
 /// Why there is no forecast.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -57,10 +58,28 @@ pub fn forecast(question: &Question) -> Result<Forecast, NoForecast> {
     let plan = find(question)?;
     let course = course::run(question, plan).map_err(|limit| beyond(question, limit))?;
     let faster = faster::changes(question, plan, &course);
-    Ok(report::report(plan, question, course, faster))
+    let expected = report::report(plan, question, course, faster);
+    Ok(Forecast { slowest: slowest(question, plan, &expected), ..expected })
 }
 
-/// Answers like [`forecast`], but without what would make the plan faster. `watch` may look at each step.
+/// Simulates the plan once more, with pods that use their whole grace period. `None` if the question says how long they take.
+fn slowest(question: &Question, plan: &DrainPlan, expected: &Forecast) -> Option<Slowest> {
+    if question.assumptions.termination.is_some() || expected.ends_at.is_none() {
+        return None;
+    }
+    let mut question = question.clone();
+    // No pod takes longer than its grace period.
+    question.assumptions.termination = Some(Duration::MAX);
+    let slow = report::report(plan, &question, course::run(&question, plan).ok()?, Vec::new());
+    Some(Slowest {
+        ends_at: slow.ends_at,
+        seconds: slow.seconds,
+        fits_window: slow.fits_window,
+        blocked_nodes: slow.nodes.iter().filter(|node| node.blocked).count(),
+    })
+}
+
+/// Answers like [`forecast`], but without the slowest course and what would make the plan faster. `watch` may look at each step.
 pub fn watch(question: &Question, watch: Watch<'_>) -> Result<Forecast, NoForecast> {
     let plan = find(question)?;
     let course = course::run_watched(question, plan, watch).map_err(|limit| beyond(question, limit))?;

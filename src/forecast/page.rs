@@ -77,6 +77,9 @@ fn answer(forecast: &Forecast) -> String {
             forecast.nodes.len()
         );
     }
+    if let Some(slowest) = forecast.describe_slowest() {
+        let _ = writeln!(html, "<p>{slowest}</p>");
+    }
     html
 }
 

@@ -25,7 +25,7 @@ pub struct Question {
 /// What the cluster does not tell.
 #[derive(Debug, Clone, Default)]
 pub struct Assumptions {
-    /// How long pods take to stop. `None`: as long as pods of the same workload took, or else their grace period.
+    /// How long pods take to stop. `None`: as long as pods of the same workload took, or else their preStop hook and a moment.
     pub termination: Option<Duration>,
     /// What was seen of deleted pods.
     pub seen: Terminations,

@@ -34,13 +34,47 @@ pub struct Forecast {
     pub budgets: Vec<BudgetForecast>,
     pub no_room_for: Vec<NoRoom>,
     pub assumed: Assumed,
+    /// The other end of the range, unless the question says how long pods take to stop.
+    pub slowest: Option<Slowest>,
+}
+
+/// How the plan ends if every pod uses its whole grace period.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Slowest {
+    /// `None` if the plan does not end then.
+    pub ends_at: Option<Timestamp>,
+    pub seconds: Option<i64>,
+    pub fits_window: Option<bool>,
+    pub blocked_nodes: usize,
+}
+
+impl Forecast {
+    /// Says how the plan ends if every pod uses its whole grace period, unless that makes no difference.
+    #[must_use]
+    pub fn describe_slowest(&self) -> Option<String> {
+        let slowest = self.slowest.as_ref()?;
+        let blocked = self.nodes.iter().filter(|node| node.blocked).count();
+        let result = match slowest.seconds {
+            None => "does not end".to_owned(),
+            Some(_) if slowest.blocked_nodes > blocked => {
+                format!("fails, with {} of {} nodes blocked", slowest.blocked_nodes, self.nodes.len())
+            }
+            Some(seconds) if slowest.fits_window == Some(false) && self.fits_window == Some(true) => {
+                format!("takes {}, and does not fit its window", span(seconds))
+            }
+            Some(seconds) if Some(seconds) > self.seconds => format!("takes {}", span(seconds)),
+            Some(_) => return None,
+        };
+        Some(format!("If every pod uses its whole grace period, the plan {result}."))
+    }
 }
 
 /// What cannot be known.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Assumed {
-    /// How long pods take to stop; `None`: their grace period.
+    /// How long pods take to stop; `None`: as long as their preStop hook and a moment.
     pub termination_seconds: Option<u64>,
     /// How long the maintenance of a node takes, if the plan waits for it.
     pub maintenance_seconds: Option<u64>,
@@ -53,7 +87,10 @@ impl Assumed {
     #[must_use]
     pub fn describe(&self) -> String {
         let span = |seconds: u64| span(i64::try_from(seconds).unwrap_or(i64::MAX));
-        let termination = self.termination_seconds.map_or_else(|| "their grace period".to_owned(), span);
+        let termination = self.termination_seconds.map_or_else(
+            || "soon after their preStop hook".to_owned(),
+            |seconds| format!("within {}", span(seconds)),
+        );
         let maintenance = self
             .maintenance_seconds
             .map(|seconds| format!(" The maintenance of a node is taken to last {}.", span(seconds)));
@@ -61,7 +98,7 @@ impl Assumed {
             format!(" Other plans go on meanwhile, and may be in the way: {}.", self.other_plans.join(", "))
         });
         format!(
-            "Pods are taken to start as fast as before, and to stop within {termination}.{}{}",
+            "Pods are taken to start as fast as before, and to stop {termination}.{}{}",
             maintenance.unwrap_or_default(),
             others.unwrap_or_default()
         )
@@ -182,6 +219,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
             maintenance_seconds: maintenance,
             other_plans,
         },
+        slowest: None,
     }
 }
 

@@ -148,22 +148,62 @@ fn a_manifest_laid_over_the_cluster_changes_the_answer() {
     assert!(fast.seconds.unwrap() + 60 < slow.seconds.unwrap(), "{:?} {:?}", fast.seconds, slow.seconds);
 }
 
+/// Returns a question about a node whose one pod has a grace period of 300 s, and these fields.
+fn slow_to_stop(more: &Value, spec: &Value) -> Question {
+    let mut objects = Objects::nodes(&["a", "spare"]).service("web", &["a"], 5);
+    let pod = objects.0.last_mut().unwrap();
+    pod["spec"]["terminationGracePeriodSeconds"] = json!(300);
+    json_patch::merge(pod, more);
+    objects.ask(spec)
+}
+
 #[test]
 fn learns_how_long_pods_take_to_stop() {
-    let seconds = |seen: Option<u64>| {
-        let service = Objects::nodes(&["a", "spare"]).service("web", &["a"], 5);
-        let mut question = service.ask(&over(&["a"]));
-        question.cluster.apply_pod({
-            let pod = question.cluster.pods().next().unwrap();
-            crate::cluster::Pod { grace_seconds: 300, ..(**pod).clone() }
-        });
-        if let Some(seen) = seen {
-            question.assumptions.seen.record(&"web".into(), std::time::Duration::from_secs(seen));
-        }
-        forecast(&question).unwrap().seconds.unwrap()
-    };
-    assert!((300..310).contains(&seconds(None)), "the grace period: {}", seconds(None));
-    assert!((20..30).contains(&seconds(Some(20))), "what was seen: {}", seconds(Some(20)));
+    let seconds = |question: &Question| forecast(question).unwrap().seconds.unwrap();
+    let with = |more: Value| slow_to_stop(&more, &over(&["a"]));
+    let hook = |hook: Value| with(json!({"spec": {"containers": [{"lifecycle": {"preStop": hook}}]}}));
+    let mut seen = with(json!({}));
+    seen.assumptions.seen.record(&"web".into(), Duration::from_secs(20));
+    let deaf = json!({"metadata": {"deletionTimestamp": time(250), "deletionGracePeriodSeconds": 300}});
+    for (what, question, expected) in [
+        ("a moment", with(json!({})), 2),
+        ("its pause", hook(json!({"sleep": {"seconds": 40}})), 42),
+        ("no more than its grace period", hook(json!({"sleep": {"seconds": 4000}})), 300),
+        ("another hook", hook(json!({"httpGet": {"port": 80}})), 12),
+        ("what was seen", seen, 20),
+        ("the rest of the grace period", with(deaf), 250),
+    ] {
+        assert!((expected..expected + 8).contains(&seconds(&question)), "{what}: {}", seconds(&question));
+    }
+}
+
+#[test]
+fn says_how_the_plan_ends_if_pods_use_their_grace_period() {
+    let mut question = slow_to_stop(&json!({}), &over(&["a"]));
+    let seconds = forecast(&question).unwrap().slowest.unwrap().seconds.unwrap();
+    assert!((300..310).contains(&seconds), "{seconds}");
+    question.assumptions.termination = Some(Duration::from_secs(20));
+    assert_eq!(forecast(&question).unwrap().slowest, None);
+
+    let mut spec = over(&["a"]);
+    spec["timeouts"] = json!({"node": "2m"});
+    let forecast = forecast(&slow_to_stop(&json!({}), &spec)).unwrap();
+    assert!(!forecast.nodes[0].blocked, "{forecast:#?}");
+    let fails = "If every pod uses its whole grace period, the plan fails, with 1 of 1 nodes blocked.";
+    assert_eq!(forecast.describe_slowest().as_deref(), Some(fails));
+    assert!(page(&forecast).contains(fails));
+}
+
+#[test]
+fn the_age_of_a_pod_is_not_its_start_up() {
+    let mut objects = Objects::nodes(&["a", "spare"])
+        .service("web", &["a", "a", "a"], 7100)
+        .budget("web", &json!({"maxUnavailable": 1}));
+    for pod in objects.0.iter_mut().filter(|object| object["kind"] == "Pod") {
+        pod["spec"]["containers"][0]["readinessProbe"] = json!({"initialDelaySeconds": 20});
+    }
+    let forecast = forecast(&objects.ask(&over(&["a"]))).unwrap();
+    assert!((60..70).contains(&forecast.seconds.unwrap()), "two waits for the first probes: {forecast:#?}");
 }
 
 #[test]

@@ -264,6 +264,8 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         phase: PodPhase::Pending,
         ready: false,
         startup_seconds: None,
+        start: None,
+        pre_stop: crate::cluster::PreStop::None,
         grace_seconds: u32::try_from(template.grace_seconds).unwrap_or(0),
         owner: owner.reference.clone(),
         deletion: None,

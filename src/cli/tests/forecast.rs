@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::cli::forecast::{check_budgets, text};
 use crate::cluster::Files;
-use crate::forecast::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Wait};
+use crate::forecast::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait};
 
 const START: Timestamp = Timestamp::constant(1_798_322_400, 0);
 
@@ -67,6 +67,12 @@ fn forecast() -> Forecast {
             seconds: 0,
         }],
         assumed: Assumed { termination_seconds: None, maintenance_seconds: None, other_plans: Vec::new() },
+        slowest: Some(Slowest {
+            ends_at: Some(at(5400)),
+            seconds: Some(5400),
+            fits_window: Some(false),
+            blocked_nodes: 1,
+        }),
     }
 }
 
@@ -74,7 +80,8 @@ fn forecast() -> Forecast {
 fn shows_the_end_the_waits_and_what_would_help() {
     let expected = "\
 kernel will fail, with 1 of 3 nodes blocked, at 2026-12-26T23:15:00Z, 1h 15m after its start at
-2026-12-26T22:00:00Z. It does not fit its window, which closes at 2026-12-26T23:00:00Z.
+2026-12-26T22:00:00Z. It does not fit its window, which closes at 2026-12-26T23:00:00Z. If every pod
+uses its whole grace period, the plan takes 1h 30m.
 
 NODE   STARTS     ENDS       TAKES    WAITS FOR
 a      22:00:00   22:01:30   1m 30s   shop/web 1m 24s
@@ -88,8 +95,8 @@ shop/web   3m 7s        maxUnavailable: 2   1m 33s
 NO ROOM FOR              PODS   HOW LONG
 Deployment train in ml   1      until another node fits
 
-Pods are taken to start as fast as before, and to stop within their grace period. Write --termination 5s
-if your pods stop sooner.
+Pods are taken to start as fast as before, and to stop soon after their preStop hook. Write
+--termination 20s if your pods take that long.
 ";
     assert_eq!(text(&forecast(), 104), expected);
 }

@@ -12,6 +12,7 @@
 //! | `k8s-openapi` in `kube`'s `DeserializeGuard` | 95 s | 171 MiB | 949 µs |
 
 pub mod go_duration;
+mod lifecycle;
 mod meta;
 mod node;
 mod object;

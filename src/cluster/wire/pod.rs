@@ -9,9 +9,10 @@ use smol_str::{SmolStr, format_smolstr};
 
 use crate::api::names;
 use crate::cluster::interner::Interner;
-use crate::cluster::{ContainerTrouble, Deletion, Pod, PodPhase, Protection, RestartPolicy, Text};
+use crate::cluster::{ContainerTrouble, Deletion, Pod, PodPhase, Protection, RestartPolicy, Start, Text};
 
 use super::go_duration;
+use super::lifecycle::{Probe, short_seconds};
 use super::meta::{Condition, DO_NOT_DISRUPT, MIRROR, Meta, SAFE_TO_EVICT, condition, or_default, time};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, requests};
@@ -76,6 +77,12 @@ struct ClaimSource {
     claim_name: SmolStr,
 }
 
+impl Spec {
+    fn all_containers(&self) -> impl Iterator<Item = &ContainerSpec> {
+        self.init_containers.iter().chain(&self.containers)
+    }
+}
+
 impl Volume {
     /// Returns the name of its claim. The claim of an ephemeral volume is named after the pod
     /// (`k8s.io/component-helpers/storage/ephemeral: VolumeClaimName`).
@@ -111,7 +118,15 @@ struct Container {
 #[serde(default)]
 struct State {
     waiting: Option<Waiting>,
+    running: Option<Running>,
     terminated: Option<Terminated>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct Running {
+    #[serde(deserialize_with = "time")]
+    started_at: Option<Timestamp>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -119,6 +134,12 @@ struct State {
 struct Terminated {
     #[serde(deserialize_with = "time")]
     finished_at: Option<Timestamp>,
+}
+
+impl Status {
+    fn all_containers(&self) -> impl Iterator<Item = &Container> {
+        self.init_container_statuses.iter().chain(&self.container_statuses)
+    }
 }
 
 impl Container {
@@ -148,6 +169,12 @@ impl WirePod {
         let labels = labels.map_or_else(|| metadata.labels(interner), Clone::clone);
         let uid = known.map(|known| &known.uid).filter(|known| ***known == *metadata.uid);
         let node = known.and_then(|known| known.node.as_ref()).filter(|known| ***known == *spec.node_name);
+        let (startup_seconds, start) = match known.filter(|known| uid.is_some() && known.start.is_some()) {
+            // Ready may have been lost for a while since then.
+            Some(known) => (known.startup_seconds, known.start),
+            None => start(&spec, &status).unzip(),
+        };
+        let pre_stop = spec.all_containers().map(|container| container.lifecycle.pre_stop()).max();
         let generation = metadata.generation;
         let is_unchanged = |known: &&Pod| known.node.is_some() && known.generation == generation;
         let placement = if let Some(known) = known.filter(|_| uid.is_some()).filter(is_unchanged) {
@@ -187,11 +214,9 @@ impl WirePod {
             protection: protection(&metadata, interner),
             phase: phase(&status.phase),
             ready,
-            startup_seconds: match known.filter(|_| uid.is_some()).and_then(|known| known.startup_seconds) {
-                // Ready may have been lost for a while since then.
-                Some(known) => Some(known),
-                None => startup_seconds(&status.conditions),
-            },
+            startup_seconds,
+            start,
+            pre_stop: pre_stop.unwrap_or_default(),
             grace_seconds: seconds(spec.termination_grace_period_seconds.unwrap_or(DEFAULT_GRACE_SECONDS)),
             owner: metadata.controller(interner, known.and_then(|known| known.owner.as_ref())),
             deletion,
@@ -215,11 +240,18 @@ fn seconds(grace: i64) -> u32 {
     if grace < 0 { 1 } else { u32::try_from(grace).unwrap_or(u32::MAX) }
 }
 
-/// Returns how long it took from PodScheduled to Ready, if the pod is Ready.
-fn startup_seconds(conditions: &[Condition]) -> Option<u16> {
-    let since = |kind| condition(conditions, kind).filter(|found| found.status == "True")?.since;
-    let took = since("Ready")?.duration_since(since("PodScheduled")?).as_secs();
-    Some(u16::try_from(took.max(0)).unwrap_or(u16::MAX))
+/// Returns how many seconds the pod took to be Ready, and what shows whether that is true. `None` if it is not Ready.
+fn start(spec: &Spec, status: &Status) -> Option<(u16, Start)> {
+    let since = |kind| condition(&status.conditions, kind).filter(|found| found.status == "True")?.since;
+    let (ready, scheduled) = (since("Ready")?, since("PodScheduled")?);
+    let started =
+        status.all_containers().filter_map(|container| container.state.running.as_ref()?.started_at).max();
+    let has_restarted = status.all_containers().any(|container| container.restart_count > 0);
+    let from = started.filter(|started| has_restarted && *started <= ready).unwrap_or(scheduled);
+    let until = |time: Timestamp| short_seconds(time.min(ready).duration_since(from).as_secs());
+    let probes = || spec.all_containers().filter_map(|container| container.readiness_probe);
+    let least = started.map_or(0, until).saturating_add(probes().map(Probe::delay).max().unwrap_or(0));
+    Some((until(ready), Start::new(ready, least, probes().map(Probe::period).max().unwrap_or(0))))
 }
 
 /// Returns the first annotation that asks tools not to move the pod. Other values mean nothing to these tools.
@@ -271,13 +303,18 @@ fn restart_policy(text: &str) -> RestartPolicy {
 }
 
 fn trouble(status: &Status, interner: &mut Interner) -> Option<Box<ContainerTrouble>> {
-    let containers = || status.init_container_statuses.iter().chain(&status.container_statuses);
+    let containers = || status.all_containers();
     let restarts = containers().map(|container| container.restart_count).max().unwrap_or_default();
     let waiting = || {
         containers().filter_map(|container| container.state.waiting.as_ref()).map(|waiting| &*waiting.reason)
     };
     // A failing container tells more than one that is starting.
     let reason = waiting().find(|reason| ContainerTrouble::is_failure(reason)).or_else(|| waiting().next());
+    // The first init container has this reason where another container is being created.
+    let has_begun = containers().any(|container| container.state.waiting.is_none());
+    let reason = reason.map(|reason| {
+        if reason == "PodInitializing" && !has_begun { ContainerTrouble::CREATING } else { reason }
+    });
     let unready = condition(&status.conditions, "Ready").filter(|ready| ready.status != "True");
     let unready_since = unready.and_then(|ready| ready.since);
     (restarts > 0 || reason.is_some() || unready_since.is_some()).then(|| {

@@ -10,6 +10,7 @@ use smol_str::SmolStr;
 use crate::cluster::interner::Interner;
 use crate::cluster::{Resources, quantity};
 
+use super::lifecycle::{Lifecycle, Probe};
 use super::meta::or_default;
 
 /// Amounts by the name of the resource.
@@ -65,6 +66,9 @@ pub(super) struct ContainerSpec {
     /// `Always` for an init container that runs beside the others.
     #[serde(deserialize_with = "or_default")]
     restart_policy: SmolStr,
+    pub(super) readiness_probe: Option<Probe>,
+    #[serde(deserialize_with = "or_default")]
+    pub(super) lifecycle: Lifecycle,
 }
 
 impl Amounts {

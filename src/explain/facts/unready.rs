@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
+use crate::api::{kubectl_object, shell_word};
 use crate::cluster::{Cluster, ContainerTrouble, Pod};
 use crate::explain::messages::{self, at, count, list};
 use crate::explain::snapshot::Snapshot;
@@ -41,6 +42,27 @@ fn is_young_and_well(snapshot: &Snapshot<'_>, pod: &Pod) -> bool {
         trouble.restarts > 0 || trouble.waiting.as_deref().is_some_and(ContainerTrouble::is_failure)
     });
     !failing && young()
+}
+
+/// Whether the kubelet has been creating a container of the pod for longer than usual. Only the pod's events show whether an image
+/// is large, or a volume will never be mounted.
+pub fn is_slow_to_create(snapshot: &Snapshot<'_>, pod: &Pod) -> bool {
+    let creating =
+        pod.trouble.as_ref().filter(|trouble| trouble.waiting.as_deref() == Some(ContainerTrouble::CREATING));
+    let since = creating.and_then(|trouble| trouble.unready_since.or(pod.created));
+    let until = |since: Timestamp| since.saturating_add(snapshot.thresholds.stale).unwrap_or(Timestamp::MAX);
+    since.is_some_and(|since| snapshot.clock.has_come(until(since)))
+}
+
+/// The remedy for a pod whose containers are not created.
+pub fn read_events(pod: &Pod) -> String {
+    format!(
+        "read the events of {} (kubectl describe {} -n {}): a slow image pull ends by itself, but FailedMount, FailedAttachVolume \
+         and FailedCreatePodSandBox may need repair",
+        pod.name,
+        kubectl_object("pod", &pod.name),
+        shell_word(&pod.namespace)
+    )
 }
 
 /// A pod, its node and its problem: `web-0 on node-a (CrashLoopBackOff, 5 restarts)`.

@@ -6,8 +6,8 @@ use super::case::Case;
 use super::never_allows::{multiple_budgets, never_allows};
 use crate::api::{Outlook, Reason, names};
 use crate::budget;
-use crate::cluster::{Cluster, Pod, PodKey, Text, Workload, WorkloadKind};
-use crate::explain::facts::owners;
+use crate::cluster::{Cluster, Pod, PodKey, Startup, Text, Workload, WorkloadKind};
+use crate::explain::facts::{owners, unready};
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 use crate::memory::Permission;
@@ -18,20 +18,24 @@ pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
     let deployment = deployment(case.snapshot.cluster, case.pod).ok()?;
     let (name, replicas) = (&deployment.name, deployment.lasting_replicas());
     let starting = new_pods(case.snapshot.cluster, case.pod, deployment);
+    let slow = starting.iter().copied().find(|pod| unready::is_slow_to_create(&case.snapshot, pod));
     let starting = if starting.is_empty() {
         String::new()
     } else {
         format!(" The new pod is not Ready yet: {}.", messages::list(&starting, |pod| messages::pod(pod)))
     };
     Some(Explanation {
-        outlook: Outlook::WillClear,
+        outlook: if slow.is_some() { Outlook::MayClear } else { Outlook::WillClear },
         message: format!(
             "{why}. So the plan moves this pod with an extra replica (spec.pods.surge): Deployment {name} runs {} instead of \
              {replicas} until the new pod is Ready{}. Then this pod is deleted.{starting}",
             messages::count(replicas.saturating_add(1), "replica"),
             startup(case.snapshot.cluster, deployment),
         ),
-        remedy: "nothing to change: the plan does this while it drains the node".to_owned(),
+        remedy: slow.map_or_else(
+            || "nothing to change: the plan does this while it drains the node".to_owned(),
+            unready::read_events,
+        ),
     })
 }
 
@@ -139,7 +143,7 @@ fn deployment<'a>(cluster: &'a Cluster, pod: &Pod) -> Result<&'a Arc<Workload>, 
 
 /// ` (about 40 s)`, as long as the slowest of the present pods took.
 fn startup(cluster: &Cluster, deployment: &Workload) -> String {
-    let slowest = cluster.pods_of(&deployment.uid).filter_map(|pod| pod.startup_seconds).max();
+    let slowest = cluster.pods_of(&deployment.uid).filter_map(|pod| Startup::of(cluster, pod)?.seen()).max();
     slowest.map_or_else(String::new, |seconds| format!(" (about {} s)", seconds.max(1)))
 }
 

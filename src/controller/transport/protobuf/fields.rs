@@ -112,8 +112,20 @@ const VOLUME_SOURCE: &[Field] = &[
     field(29, "ephemeral", One(Message(&[]))),
 ];
 
-const CONTAINER: &[Field] =
-    &[field(8, "resources", One(Message(RESOURCES))), field(24, "restartPolicy", One(Text))];
+const CONTAINER: &[Field] = &[
+    field(8, "resources", One(Message(RESOURCES))),
+    field(11, "readinessProbe", One(Message(PROBE))),
+    field(12, "lifecycle", One(Message(&[field(2, "preStop", One(Message(HOOK)))]))),
+    field(24, "restartPolicy", One(Text)),
+];
+
+const PROBE: &[Field] =
+    &[field(2, "initialDelaySeconds", One(Number)), field(4, "periodSeconds", One(Number))];
+
+const HOOK: &[Field] = &[
+    field(1, "exec", One(Message(&[field(1, "command", List(Text))]))),
+    field(4, "sleep", One(Message(&[field(1, "seconds", One(Number))]))),
+];
 
 const RESOURCES: &[Field] = &[field(2, "requests", Map(Quantity))];
 
@@ -156,6 +168,7 @@ const CONTAINER_STATUS: &[Field] = &[
         "state",
         One(Message(&[
             field(1, "waiting", One(Message(&[field(1, "reason", One(Text))]))),
+            field(2, "running", One(Message(&[field(1, "startedAt", One(Time))]))),
             field(3, "terminated", One(Message(&[field(6, "finishedAt", One(Time))]))),
         ])),
     ),
