@@ -187,6 +187,18 @@
   case: 230
   explain: otherwise
 
+- row: AwaitingSurge/MayClear
+  when: the containers of the new pod are not created
+  budgets: [web]
+  message: >-
+    Budget shop/web (minAvailable: 1) can never allow an eviction. So the plan moves this pod with an extra replica
+    (spec.pods.surge): Deployment web runs 2 replicas instead of 1 until the new pod is Ready. Then this pod is deleted.
+    The new pod is not Ready yet: web-7d-1 on node-a.
+  remedy: >-
+    read the events of web-7d-1 (kubectl describe pod web-7d-1 -n shop): a slow image pull ends by itself, but
+    FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair
+  unit: simulated kubelets create no containers
+
 - row: MultipleBudgets/NeverClears
   budgets: [gold, silver]
   message: >-
@@ -532,6 +544,17 @@
   remedy: >-
     check the kubelet and the container runtime of node-a: the containers of web-0 do not end
   case: 205
+
+- row: BudgetExhausted/MayClear/creating
+  when: the containers of a replacement are not created
+  budgets: [web]
+  message: >-
+    Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
+    starting: web-7d-1 on node-a (starting since ‹2026-12-01T09:59:20Z›). Still in ContainerCreating: web-7d-1.
+  remedy: >-
+    read the events of web-7d-1 (kubectl describe pod web-7d-1 -n shop): a slow image pull ends by itself, but
+    FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair
+  unit: simulated kubelets create no containers; e2e/nodes shows it on real ones
 
 - row: BudgetExhausted/MayClear/unread
   when: an owner's scale could not be read

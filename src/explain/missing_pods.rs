@@ -33,6 +33,7 @@ fn not_ready(snapshot: &Snapshot<'_>, pod: &Pod) -> String {
             format!("the scheduler finds no node for {name}: {}", messages::quote_scheduler(why))
         }
         (None, None, _) => format!("{name} is Pending"),
+        _ if unready::is_slow_to_create(snapshot, pod) => unready::with_problem(snapshot.cluster, pod),
         (_, Some(_), Some(created))
             if pod.just_starting(snapshot.clock.now()) && !snapshot.cluster.is_on_unready_node(pod) =>
         {

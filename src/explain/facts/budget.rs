@@ -134,7 +134,12 @@ impl<'a> BudgetDetails<'a> {
 
     /// Whether the budget will allow an eviction without help: the pods that recover by themselves are enough.
     pub fn recovers(&self) -> bool {
-        self.allows_without(self.need_help)
+        self.recovers_without(0)
+    }
+
+    /// Whether the budget recovers even if so many of the starting pods never become Ready.
+    pub fn recovers_without(&self, starting: usize) -> bool {
+        self.allows_without(self.need_help + starting)
     }
 
     /// Whether the budget will allow an eviction when all pods but this many are healthy.

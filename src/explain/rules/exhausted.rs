@@ -71,7 +71,8 @@ fn exhausted(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Explanation {
         return Explanation { outlook: Outlook::MayClear, message, remedy };
     }
     let unsure = perhaps_not_replaced(case.snapshot.cluster, details, &message)
-        .or_else(|| scale_unread(details, &message));
+        .or_else(|| scale_unread(details, &message))
+        .or_else(|| perhaps_not_created(case, details, &message));
     unsure.unwrap_or_else(|| Explanation {
         outlook: Outlook::WillClear,
         message,
@@ -110,6 +111,23 @@ fn perhaps_not_replaced(
                 messages::field(details.budget)
             )
         },
+    })
+}
+
+/// The budget recovers only with pods whose containers are not created, and nobody knows whether they will be.
+fn perhaps_not_created(
+    case: &Case<'_, '_>,
+    details: &BudgetDetails<'_>,
+    message: &str,
+) -> Option<Explanation> {
+    let starting = details.unhealthy.starting.iter().copied();
+    let slow: Vec<&Pod> = starting.filter(|pod| unready::is_slow_to_create(&case.snapshot, pod)).collect();
+    let first = slow.first().filter(|_| !details.recovers_without(slow.len()))?;
+    let names = messages::list(&slow, |pod| pod.name.to_string());
+    Some(Explanation {
+        outlook: Outlook::MayClear,
+        message: format!("{message} Still in ContainerCreating: {names}."),
+        remedy: unready::read_events(first),
     })
 }
 

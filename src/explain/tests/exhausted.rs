@@ -156,6 +156,15 @@ fn young_pods_are_starting_unless_a_container_fails() {
 }
 
 #[test]
+fn waiting_may_not_help_when_a_container_is_not_created() {
+    let outlook = |seconds| {
+        let world = World::new().stateful_set("web", 2).creating("web-1", seconds);
+        world.budget("web", "maxUnavailable: 1").judge("web-0").wait.map(|wait| wait.outlook)
+    };
+    assert_eq!((outlook(29), outlook(30)), (Some(Outlook::WillClear), Some(Outlook::MayClear)));
+}
+
+#[test]
 fn an_accepted_eviction_exhausts_a_budget() {
     let accepted = |seconds| {
         World::new().stateful_set("web", 2).budget("web", "minAvailable: 1").change_budget(|budget| {

@@ -113,6 +113,15 @@ impl World {
         self
     }
 
+    /// New, and in ContainerCreating for so many seconds.
+    fn creating(self, name: &str, seconds: i64) -> Self {
+        self.change(name, |pod| {
+            (pod.ready, pod.created) = (false, Some(ago(seconds)));
+            let (waiting, unready_since) = (Some("ContainerCreating".into()), Some(ago(seconds)));
+            pod.trouble = Some(Box::new(ContainerTrouble { restarts: 0, waiting, unready_since }));
+        })
+    }
+
     /// Not Ready, and in a crash loop.
     fn crashing(self, name: &str) -> Self {
         self.change(name, |pod| {

@@ -4,15 +4,26 @@ use harness::rows::{self as table, Row, Said};
 
 use super::*;
 
+/// Lets the plan move pods with an extra replica, and makes one replica of the Deployment such an extra one.
+fn surging(mut world: World) -> World {
+    let surge = crate::cluster::Surge { allowed: true, extra_replica: true, unowned: false };
+    world.cluster.apply_workload(Workload { surge, ..workload(WorkloadKind::Deployment, "web", 2, None) });
+    world.policy = serde_json::from_value(serde_json::json!({"surge": "WhenBlocked"})).unwrap();
+    world
+}
+
 /// For each row a world and its waiting pod.
 fn worlds() -> Vec<(&'static str, World, &'static str)> {
     let web = || World::new().deployment("web", 3).budget("web", "maxUnavailable: 1");
+    let creating = || World::new().deployment("web", 2).creating("web-7d-1", 40);
     vec![
         (
             "BudgetRefused/MayClear/negative",
             web().change_budget(|budget| budget.status.disruptions_allowed = -1),
             "web-7d-0",
         ),
+        ("BudgetExhausted/MayClear/creating", creating().budget("web", "maxUnavailable: 1"), "web-7d-0"),
+        ("AwaitingSurge/MayClear", surging(creating()).budget("web", "minAvailable: 1"), "web-7d-0"),
         ("Forbidden/MayClear", refused::before_the_authorizer_is_asked(), "web-0"),
         (
             "BudgetSyncFailed/NeverClears/misspelt",
