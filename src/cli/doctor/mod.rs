@@ -2,6 +2,7 @@
 
 mod backup;
 pub(super) mod manifests;
+pub(super) mod pauses;
 pub(super) mod repairs;
 mod report;
 
@@ -24,7 +25,7 @@ use super::output::{Outcome, warn};
 use super::source;
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{Finding, visible};
-use crate::cluster::BudgetKey;
+use crate::cluster::{BudgetKey, Cluster};
 use crate::controller::transport::connection::url_path::segment;
 use manifests::{Budgets, key};
 use repairs::Diagnosis;
@@ -51,11 +52,14 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
         Some(namespace) => Scope::One(namespace.clone()),
         None => Scope::All,
     };
-    let (found, budgets) = examine(&live, &scope).await?;
+    let cluster = live.read(&scope).await?;
+    let (found, budgets) = examine(&live, &scope, &cluster).await?;
+    let remarks = pauses::of_live(&live, &scope, &cluster).await?;
+    drop(cluster);
     let changes: BTreeMap<&BudgetKey, &Value> =
         found.iter().filter_map(|of| Some((&of.budget, of.patch.as_ref()?))).collect();
     if !arguments.fix || changes.is_empty() {
-        return DoctorReport::new(&found, &[]).outcome(global.output, budgets.len());
+        return DoctorReport::new(&found, &[], remarks).outcome(global.output, budgets.len());
     }
     if !confirm(&changes, &found, &budgets, arguments.yes)? {
         return Ok(Outcome::success("nothing was changed\n".to_owned()));
@@ -79,12 +83,12 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     for key in changes.keys() {
         await_computed(&live, key).await?;
     }
-    let (left, budgets) = examine(&live, &scope).await?;
+    let (left, budgets) = examine(&live, &scope, &live.read(&scope).await?).await?;
     let is_left = |of: &Diagnosis| {
         left.iter().any(|left| left.budget == of.budget && left.problem.finding == of.problem.finding)
     };
     let fixed: Vec<Diagnosis> = found.into_iter().filter(|of| !is_left(of)).collect();
-    DoctorReport::new(&left, &fixed).outcome(global.output, budgets.len())
+    DoctorReport::new(&left, &fixed, remarks).outcome(global.output, budgets.len())
 }
 
 /// Finds the budgets in manifests that would block a drain. What cannot be read makes the command fail.
@@ -92,6 +96,7 @@ fn check_manifests(global: &Global) -> anyhow::Result<Outcome> {
     let (mut manifests, mut skipped) = manifests::read(&global.from)?;
     manifests::set_namespace(&mut manifests, global.namespace.as_deref().unwrap_or("default"));
     let mut budgets = manifests::budgets(&manifests);
+    let mut services = pauses::services(&manifests);
     let is_empty = manifests.is_empty();
     let (cluster, notes) = manifests::cluster(manifests);
     skipped.extend(source::skipped(&notes));
@@ -100,19 +105,21 @@ fn check_manifests(global: &Global) -> anyhow::Result<Outcome> {
     }
     ensure!(!is_empty, "there is no Kubernetes object to check in these files");
     if let Some(namespace) = &global.namespace {
+        services.retain(|service| service.metadata.namespace.as_ref() == Some(namespace));
         budgets.retain(|key, _| *key.namespace == **namespace);
         ensure!(!budgets.is_empty(), "no PodDisruptionBudget of these files is in namespace {namespace}");
     }
     let mut found = repairs::diagnose(&cluster, &budgets, Timestamp::now());
     // No controller has seen these budgets.
     found.retain(|diagnosis| diagnosis.problem.finding != Finding::Stale);
-    let outcome = DoctorReport::new(&found, &[]).outcome_of_manifests(global.output, budgets.len())?;
+    let remarks = pauses::remarks(&cluster, &services);
+    let outcome =
+        DoctorReport::new(&found, &[], remarks).outcome_of_manifests(global.output, budgets.len())?;
     Ok(if skipped.is_empty() { outcome } else { outcome.failed() })
 }
 
-/// Reads the cluster, and finds the problems that block drains.
-async fn examine(live: &Live, scope: &Scope) -> anyhow::Result<(Vec<Diagnosis>, Budgets)> {
-    let cluster = live.read(scope).await?;
+/// Reads the budgets as they are written, and finds the problems that block drains.
+async fn examine(live: &Live, scope: &Scope, cluster: &Cluster) -> anyhow::Result<(Vec<Diagnosis>, Budgets)> {
     let api: Api<PodDisruptionBudget> = match scope {
         Scope::All => Api::all(live.once()),
         Scope::One(namespace) => Api::namespaced(live.once(), &segment(namespace)?),
@@ -124,7 +131,7 @@ async fn examine(live: &Live, scope: &Scope) -> anyhow::Result<(Vec<Diagnosis>, 
         Ok((key(&object), object))
     });
     let budgets = budgets.collect::<Result<Budgets, serde_json::Error>>()?;
-    Ok((repairs::diagnose(&cluster, &budgets, Timestamp::now()), budgets))
+    Ok((repairs::diagnose(cluster, &budgets, Timestamp::now()), budgets))
 }
 
 /// Shows the changes and asks whether to make them.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 use serde_json::Value;
 
+use super::pauses::Unpaused;
 use super::repairs::Diagnosis;
 use crate::api::{kubectl_object, shell_word, visible_line};
 use crate::cli::args::Format;
@@ -12,10 +13,15 @@ use crate::cli::output::{Exit, Outcome};
 use crate::cli::table::{self, Table};
 use crate::cluster::BudgetKey;
 
+/// How many remarks the table names.
+const MAX_REMARKS: usize = 10;
+
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]
 pub struct DoctorReport {
     findings: Vec<Found>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    remarks: Vec<Unpaused>,
 }
 
 #[derive(Debug, Serialize)]
@@ -37,7 +43,7 @@ struct Found {
 }
 
 impl DoctorReport {
-    pub fn new(left: &[Diagnosis], fixed: &[Diagnosis]) -> Self {
+    pub fn new(left: &[Diagnosis], fixed: &[Diagnosis], remarks: Vec<Unpaused>) -> Self {
         let found = |of: &Diagnosis, fixed| Found {
             namespace: of.budget.namespace.to_string(),
             name: of.budget.name.to_string(),
@@ -50,7 +56,7 @@ impl DoctorReport {
             is_correctable: of.is_correctable,
         };
         let left = left.iter().map(|of| found(of, false));
-        Self { findings: left.chain(fixed.iter().map(|of| found(of, true))).collect() }
+        Self { findings: left.chain(fixed.iter().map(|of| found(of, true))).collect(), remarks }
     }
 
     /// Returns the outcome for manifests: nobody can patch them.
@@ -117,7 +123,27 @@ impl DoctorReport {
                 count(budgets, "budget")
             ),
         };
-        text + &summary
+        self.remarks(width) + &text + &summary
+    }
+
+    /// Names the workloads that may lose requests. They come first, so that the last line is about the budgets.
+    fn remarks(&self, width: usize) -> String {
+        if self.remarks.is_empty() {
+            return String::new();
+        }
+        let mut table = Table::new(&["NAMESPACE", "NO PRESTOP PAUSE", "BEHIND SERVICE"], width);
+        for Unpaused { namespace, kind, name, services, .. } in self.remarks.iter().take(MAX_REMARKS) {
+            let services: Vec<String> = services.iter().cloned().collect();
+            table.row(vec![namespace.clone(), format!("{kind} {name}"), table::names(&services)]);
+        }
+        if let Some(more) = self.remarks.len().checked_sub(MAX_REMARKS).filter(|more| *more > 0) {
+            table.sentence(&format!("and {more} more (-o json lists all)"));
+        }
+        table.sentence("These pods block no drain, but requests may fail when they are evicted: they get SIGTERM while the Service still sends to them.");
+        table.remedy(
+            "unless the program waits itself, give a container lifecycle: {preStop: {sleep: {seconds: 5}}}",
+        );
+        table.render() + "\n"
     }
 }
 

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use super::NOW;
 use crate::api::Finding;
 use crate::cli::doctor::manifests::{self, Manifest};
-use crate::cli::doctor::repairs;
+use crate::cli::doctor::{pauses, repairs};
 
 fn budget(name: &str, app: &str, field: &str, value: &Value) -> Value {
     json!({
@@ -135,4 +135,30 @@ fn lets_all_pods_without_a_controller_go() {
     let objects = vec![budget("tool", "tool", "maxUnavailable", &json!(1)), pod("a"), pod("b")];
     let patch = json!({"spec": {"minAvailable": 0, "maxUnavailable": null}});
     assert_eq!(diagnose(objects), [("tool".to_owned(), Finding::CountsNone, Some(patch))]);
+}
+
+#[test]
+fn remarks_on_pods_behind_a_service_that_stop_at_once() {
+    let service = |name: &str, spec: Value| json!({"apiVersion": "v1", "kind": "Service", "metadata": {"name": name}, "spec": spec});
+    let mut paused = deployment("paused", 2, &json!({"tier": "front"}));
+    paused["spec"]["template"]["spec"] =
+        json!({"containers": [{}, {"lifecycle": {"preStop": {"sleep": {"seconds": 5}}}}]});
+    let objects = [
+        deployment("web", 2, &json!({"tier": "front"})),
+        deployment("db", 2, &json!({})),
+        deployment("worker", 2, &json!({})),
+        paused,
+        service("web", json!({"selector": {"app": "web"}})),
+        service("front", json!({"selector": {"tier": "front"}})),
+        service("headless", json!({"selector": {"app": "db"}, "clusterIP": "None"})),
+        service("no-selector", json!({"selector": {}})),
+        service("other", json!({"selector": {"app": "worker", "tier": "back"}})),
+    ];
+    let mut manifests =
+        objects.map(|object| Manifest { object, file: "web.yaml".to_owned(), document: 1 }).to_vec();
+    manifests::set_namespace(&mut manifests, "shop");
+    let services = pauses::services(&manifests);
+    let remarks = pauses::remarks(&manifests::cluster(manifests).0, &services);
+    let web = json!({"namespace": "shop", "kind": "Deployment", "name": "web", "remark": "NoPreStopPause", "services": ["front", "web"]});
+    assert_eq!(json!(remarks), json!([web]));
 }
