@@ -49,6 +49,8 @@ monitoring:
   alerts: false
   # A ConfigMap that the sidecar of Grafana loads
   dashboard: false
+  # Labels of the PodMonitor and the PrometheusRule. kube-prometheus-stack ignores both without {release: NAME-OF-ITS-RELEASE}
+  labels: {}
 
 # Optional parts with more permissions. manifests/components explains each.
 components:
@@ -58,3 +60,16 @@ components:
   deletePods: false
   # Reboots nodes that need it, as kured does
   reboot: false
+
+# For components.reboot. Both commands run on the machine itself, in `sh -c`.
+reboot:
+  # Exits with 0 if the machine needs a reboot, and with 1 if not. Default: test -e /var/run/reboot-required
+  sentinelCommand: ""
+  # Default: systemctl reboot
+  rebootCommand: ""
+  # An image with busybox, for example from your own registry. Default: busybox:1.37
+  helperImage: ""
+  # Default: all taints are tolerated
+  tolerations: []
+  # Secrets in the namespace drainplan-reboot. Default: the names in imagePullSecrets
+  imagePullSecrets: []

@@ -175,3 +175,38 @@ tests:
       exp_annotations:
         summary: PodDisruptionBudget shop/web will block the next drain (NeverAllows)
         description: "`kubectl drainplan doctor -n shop` says what is wrong with the budget, and corrects it with --fix."
+
+- name: reboot agents that do not work, and one whose node reboots
+  interval: 1m
+  input_series:
+  - series: kube_pod_status_ready{namespace="drainplan-reboot", pod="broken", condition="true"}
+    values: 0x40
+  - series: kube_pod_status_ready{namespace="drainplan-reboot", pod="rebooting", condition="true"}
+    values: 1x10 0x15 1x15
+  - series: kube_pod_status_ready{namespace="drainplan-reboot", pod="rebooting", condition="false"}
+    values: 0x40
+  - series: kube_pod_status_ready{namespace="shop", pod="web", condition="true"}
+    values: 0x40
+  - series: kube_daemonset_status_desired_number_scheduled{namespace="drainplan-reboot", daemonset="drainplan-reboot"}
+    values: 5x40
+  - series: kube_daemonset_status_current_number_scheduled{namespace="drainplan-reboot", daemonset="drainplan-reboot"}
+    values: 2x40
+  alert_rule_test:
+  - alertname: DrainplanRebootAgentNotReady
+    eval_time: 29m
+  - alertname: DrainplanRebootAgentNotReady
+    eval_time: 31m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: drainplan-reboot, pod: broken}
+      exp_annotations:
+        summary: The node of pod broken is not checked for reboots, or cannot be rebooted
+        description: "The events say why: `kubectl -n drainplan-reboot describe pod broken`."
+  - alertname: DrainplanRebootAgentMissing
+    eval_time: 29m
+  - alertname: DrainplanRebootAgentMissing
+    eval_time: 31m
+    exp_alerts:
+    - exp_labels: {severity: warning, namespace: drainplan-reboot}
+      exp_annotations:
+        summary: "Nodes without a reboot agent, which are never rebooted: 3"
+        description: "The events say why: `kubectl -n drainplan-reboot describe daemonset drainplan-reboot`."

@@ -82,3 +82,22 @@ spec:
         summary: PodDisruptionBudget {{ $labels.namespace }}/{{ $labels.budget }} will block the next drain ({{ $labels.finding }})
         description: >-
           `kubectl drainplan doctor -n {{ $labels.namespace }}` says what is wrong with the budget, and corrects it with --fix.
+    - alert: DrainplanRebootAgentNotReady
+      # From kube-state-metrics. A reboot takes less time than this.
+      expr: max by (namespace, pod) (kube_pod_status_ready{namespace="drainplan-reboot", condition="true"}) == 0
+      for: 30m
+      labels: {severity: warning}
+      annotations:
+        summary: The node of pod {{ $labels.pod }} is not checked for reboots, or cannot be rebooted
+        description: >-
+          The events say why: `kubectl -n drainplan-reboot describe pod {{ $labels.pod }}`.
+    - alert: DrainplanRebootAgentMissing
+      expr: >-
+        max by (namespace) (kube_daemonset_status_desired_number_scheduled{namespace="drainplan-reboot"}
+        - kube_daemonset_status_current_number_scheduled{namespace="drainplan-reboot"}) > 0
+      for: 30m
+      labels: {severity: warning}
+      annotations:
+        summary: "Nodes without a reboot agent, which are never rebooted: {{ $value }}"
+        description: >-
+          The events say why: `kubectl -n drainplan-reboot describe daemonset drainplan-reboot`.

@@ -105,7 +105,7 @@ enum Role {
         #[arg(long, value_name = "NAME", env = "NODE_NAME", value_parser = object_name)]
         node: String,
         /// The directory where the file `required` exists while the machine needs a reboot, and where the agent creates the
-        /// file `reboot`
+        /// files `reboot` and `agent`
         #[arg(long, value_name = "DIRECTORY")]
         directory: PathBuf,
     },

@@ -14,7 +14,9 @@
 {{- if eq $object.kind "Deployment" }}
 {{- include "drainplan.configure" (list $root $object) }}
 {{- else if eq $object.kind "DaemonSet" }}
-{{- $_ := set (index $object.spec.template.spec.containers 0) "image" (include "drainplan.image" $root) }}
+{{- include "drainplan.configureReboot" (list $root $object.spec.template.spec) }}
+{{- else if has $object.kind (list "PodMonitor" "PrometheusRule") }}
+{{- $_ := merge $object.metadata.labels ($root.Values.monitoring.labels | default dict) }}
 {{- else if eq $object.kind "CustomResourceDefinition" }}
 {{- $_ := set $object.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
 {{- else if eq $object.kind "NetworkPolicy" }}
@@ -76,5 +78,35 @@
 {{- with index $values $field }}
 {{- $_ := set $pod.spec $field . }}
 {{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Sets the values in the pods that reboot nodes. Takes (list $ spec). */}}
+{{- define "drainplan.configureReboot" }}
+{{- $values := (index . 0).Values }}
+{{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
+{{- $reboot := $values.reboot | default dict }}
+{{- $pod := index . 1 }}
+{{- $agent := index $pod.containers 0 }}
+{{- $machine := index $pod.containers 1 }}
+{{- $_ := set $agent "image" (include "drainplan.image" (index . 0)) }}
+{{- with $values.image.pullPolicy }}
+{{- $_ := set $agent "imagePullPolicy" . }}
+{{- end }}
+{{- with $reboot.helperImage }}
+{{- $_ := set $machine "image" . }}
+{{- end }}
+{{- $commands := dict "IS_REBOOT_REQUIRED" $reboot.sentinelCommand "REBOOT" $reboot.rebootCommand }}
+{{- range $variable := $machine.env }}
+{{- with index $commands $variable.name }}
+{{- /* Kubernetes reads $$ as $. */}}
+{{- $_ := set $variable "value" (replace "$" "$$" .) }}
+{{- end }}
+{{- end }}
+{{- with $reboot.tolerations }}
+{{- $_ := set $pod "tolerations" . }}
+{{- end }}
+{{- with $reboot.imagePullSecrets | default $values.imagePullSecrets }}
+{{- $_ := set $pod "imagePullSecrets" . }}
 {{- end }}
 {{- end }}

@@ -5,3 +5,5 @@ metadata:
   name: drainplan-reboot
   labels:
     pod-security.kubernetes.io/enforce: privileged
+    pod-security.kubernetes.io/audit: privileged
+    pod-security.kubernetes.io/warn: privileged

@@ -4,8 +4,10 @@
 //!
 //! The agent has no rights on the machine. A second container next to it has them, and no access to the API server. The two
 //! exchange files in a shared directory: `required` exists while the machine needs a reboot, and `reboot` asks for it.
+//! `agent` is empty while the agent works, and has its problem otherwise. The readiness probe of the pod prints it, so the kubelet
+//! reports it in an event.
 
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 use std::time::Duration;
 
 use anyhow::Context as _;
@@ -17,8 +19,9 @@ use tokio::time::{Instant, sleep};
 
 use crate::api::names::{CLAIM, DRAINED, FIELD_MANAGER, REBOOT_REQUIRED, STATE};
 use crate::api::{DrainPlan, WaitFor, syntax};
+use crate::controller::process::error_text::sentence;
 use crate::controller::process::shutdown;
-use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::call::{REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::connection::{Access, Pings};
 use crate::planner::Claim;
 
@@ -26,6 +29,8 @@ use crate::planner::Claim;
 const REQUIRED: &str = "required";
 /// The file that asks for the reboot.
 const REBOOT: &str = "reboot";
+/// The file with the problem of the agent. It is written at each look, so that its age shows an agent that hangs.
+const PROBLEM: &str = "agent";
 /// How often the agent looks at the file.
 const INTERVAL: Duration = Duration::from_secs(5);
 /// How often the agent reads its node while the node has the label and no plan works on it. After an update all nodes of a
@@ -71,6 +76,8 @@ async fn follow_machine(client: &Client, agent: &RebootAgent) {
     // An earlier agent may have set the label, so the node is always read at first.
     let mut last = None;
     let mut labelled = 0;
+    let mut problem = String::new();
+    let mut failures = 0_u32;
     loop {
         let is_required = agent.directory.join(REQUIRED).exists();
         let is_due = last.as_ref().is_none_or(|(seen, state, at): &(bool, State, Instant)| {
@@ -80,18 +87,33 @@ async fn follow_machine(client: &Client, agent: &RebootAgent) {
                     State::Unlabelled => is_required,
                     State::Idle => at.elapsed() >= IDLE_INTERVAL,
                     State::Claimed => true,
+                    State::Failed => at.elapsed() >= INTERVAL.saturating_mul(failures).min(IDLE_INTERVAL),
                 }
         });
         if is_due {
-            match step(client, agent, is_required, &mut labelled).await {
-                Ok(state) => last = Some((is_required, state, Instant::now())),
-                Err(error) => {
-                    tracing::warn!(node = agent.node, %error, "cannot read or label the node; retrying");
-                }
-            }
+            problem.clear();
+            let tries_label = matches!(last, None | Some((_, State::Failed, _)));
+            let state = step(client, agent, is_required, tries_label, &mut labelled).await;
+            failures = if state.is_ok() { 0 } else { failures.saturating_add(1) };
+            let state = state.unwrap_or_else(|error| {
+                problem = sentence(&error);
+                tracing::warn!(node = agent.node, "{problem}");
+                State::Failed
+            });
+            last = Some((is_required, state, Instant::now()));
+        }
+        if let Err(error) = report(&agent.directory, &problem) {
+            tracing::warn!(node = agent.node, %error, "cannot write to the shared directory; the pod is not Ready");
         }
         sleep(INTERVAL).await;
     }
+}
+
+/// Replaces the file with the problem at once, so that no probe reads half of it.
+fn report(directory: &Path, problem: &str) -> std::io::Result<()> {
+    let new = directory.join(PROBLEM).with_extension("new");
+    std::fs::write(&new, problem)?;
+    std::fs::rename(new, directory.join(PROBLEM))
 }
 
 /// What the agent has last seen of its node.
@@ -101,21 +123,25 @@ enum State {
     Idle,
     /// A plan has claimed the node.
     Claimed,
+    /// The last step has failed.
+    Failed,
 }
 
-/// Does the next step. `labelled` counts how often the label was set since the node last had it.
+/// Does the next step. `labelled` counts how often the label was set since the node last had it. With `tries_label` the
+/// agent finds out whether it could set the label, so that a missing permission shows before a reboot is needed.
 async fn step(
     client: &Client,
     agent: &RebootAgent,
     is_required: bool,
+    tries_label: bool,
     labelled: &mut u32,
-) -> Result<State, CallError> {
+) -> anyhow::Result<State> {
     let nodes: Api<Node> = Api::all(client.clone());
-    let node = with_timeout(REQUEST_TIMEOUT, nodes.get(&agent.node)).await?;
+    let node = with_timeout(REQUEST_TIMEOUT, nodes.get(&agent.node)).await.context("cannot read the node")?;
     let plans: Api<DrainPlan> = Api::all(client.clone());
     let plan = match claim(&node) {
         Some((plan, _)) if syntax::is_subdomain(plan) => {
-            with_timeout(REQUEST_TIMEOUT, plans.get_opt(plan)).await?
+            with_timeout(REQUEST_TIMEOUT, plans.get_opt(plan)).await.context("cannot read the plan")?
         }
         // The annotation may have any text, but no plan has another name.
         _ => None,
@@ -125,34 +151,46 @@ async fn step(
         *labelled = 0;
     }
     match next(&node, plan.as_ref(), is_required) {
+        Step::Wait if tries_label => label(&nodes, &agent.node, true, true).await?,
         Step::Wait => {}
-        Step::Label(true) if *labelled >= MAX_LABELS => {
-            tracing::error!(
-                node = agent.node,
-                "the machine needs a reboot, but a webhook or another program removes the label {REBOOT_REQUIRED}; \
-                 allow the label, and delete this pod"
-            );
-            return Ok(State::Idle);
-        }
+        Step::Label(true) if *labelled >= MAX_LABELS => anyhow::bail!(
+            "the machine needs a reboot, but a webhook or another program removes the label {REBOOT_REQUIRED}; \
+             allow the label, and delete this pod"
+        ),
         Step::Label(wanted) => {
-            let patch = json!({"metadata": {"labels": {REBOOT_REQUIRED: wanted.then_some("true")}}});
-            let params = PatchParams { field_manager: Some(FIELD_MANAGER.into()), ..PatchParams::default() };
-            with_timeout(REQUEST_TIMEOUT, nodes.patch(&agent.node, &params, &Patch::Merge(&patch))).await?;
+            label(&nodes, &agent.node, wanted, false).await?;
             has_label = wanted;
             *labelled += u32::from(wanted);
             let done = if wanted { "set" } else { "removed" };
             tracing::info!(node = agent.node, "{done} the label {REBOOT_REQUIRED}");
         }
-        Step::Reboot => match std::fs::write(agent.directory.join(REBOOT), "") {
-            Ok(()) => tracing::info!(node = agent.node, "the node is drained: asked for the reboot"),
-            Err(error) => tracing::warn!(node = agent.node, %error, "cannot ask for the reboot; retrying"),
-        },
+        Step::Reboot => {
+            std::fs::write(agent.directory.join(REBOOT), "").context("cannot ask for the reboot")?;
+            tracing::info!(node = agent.node, "the node is drained: asked for the reboot");
+        }
     }
     Ok(match claim(&node) {
         _ if !has_label => State::Unlabelled,
         Some(_) => State::Claimed,
         None => State::Idle,
     })
+}
+
+/// Sets or removes the label.
+async fn label(nodes: &Api<Node>, node: &str, wanted: bool, dry_run: bool) -> anyhow::Result<()> {
+    let patch = json!({"metadata": {"labels": {REBOOT_REQUIRED: wanted.then_some("true")}}});
+    let params = PatchParams { field_manager: Some(FIELD_MANAGER.into()), dry_run, ..PatchParams::default() };
+    let patched = with_timeout(REQUEST_TIMEOUT, nodes.patch(node, &params, &Patch::Merge(&patch))).await;
+    patched.map(drop).with_context(|| format!("cannot change the label {REBOOT_REQUIRED}"))
+}
+
+/// Whether the plan has seen the node with another boot ID than its present one.
+fn has_rebooted(node: &Node, plan: &DrainPlan) -> bool {
+    let mut nodes = plan.status.iter().flat_map(|status| &status.nodes);
+    let before =
+        nodes.find(|of| Some(&of.name) == node.metadata.name.as_ref()).and_then(|of| of.boot_id.as_ref());
+    let present = node.status.as_ref().and_then(|status| Some(&status.node_info.as_ref()?.boot_id));
+    before.zip(present).is_some_and(|(before, present)| before != present)
 }
 
 /// Returns the name and the uid of the plan that has claimed the node.
@@ -168,7 +206,9 @@ fn next(node: &Node, plan: Option<&DrainPlan>, is_required: bool) -> Step {
     let has_label = node.labels().contains_key(REBOOT_REQUIRED);
     let claim = claim(node);
     let awaits_reboot = plan.is_some_and(|plan| {
-        plan.metadata.uid.as_deref() == claim.map(|(_, uid)| uid) && plan.spec.wait_for() == WaitFor::Reboot
+        plan.metadata.uid.as_deref() == claim.map(|(_, uid)| uid)
+            && plan.spec.wait_for() == WaitFor::Reboot
+            && !has_rebooted(node, plan)
     });
     let is_drained = node.labels().get(STATE).is_some_and(|state| state == DRAINED);
     match (is_required, has_label) {
@@ -230,8 +270,23 @@ mod tests {
         api.restore("/api/v1/nodes/a", json!({"metadata": {"name": "a", "resourceVersion": "5"}}));
         let agent = RebootAgent { access: Access::default(), node: "a".to_owned(), directory };
         let _ = tokio::time::timeout(Duration::from_hours(1), follow_machine(&api.client().0, &agent)).await;
+        let problem = std::fs::read_to_string(agent.directory.join(PROBLEM)).unwrap();
         std::fs::remove_dir_all(&agent.directory).unwrap();
+        assert!(problem.contains("another program removes the label"), "{problem}");
         assert_eq!(api.take_log().iter().filter(|request| request.starts_with("PATCH")).count(), 3);
+    }
+
+    #[test]
+    fn reboots_once_although_the_machine_asks_again() {
+        let mut reboot = plan("uid-p", "Reboot");
+        let of_node =
+            json!({"name": "a", "phase": "Maintenance", "bootID": "first", "podsLeft": 0, "podsEvicted": 0});
+        reboot.status = serde_json::from_value(json!({"nodes": [of_node]})).unwrap();
+        let mut drained = node(&json!({REBOOT_REQUIRED: "true", STATE: DRAINED}), true);
+        for (boot, expected) in [("first", Step::Reboot), ("second", Step::Wait)] {
+            drained.status = serde_json::from_value(json!({"nodeInfo": {"bootID": boot}})).unwrap();
+            assert_eq!(next(&drained, Some(&reboot), true), expected, "{boot} boot");
+        }
     }
 
     #[test]
