@@ -79,19 +79,23 @@ bin_dir() {
     printf '%s\n' "$CACHE/k8s-$kubernetes-etcd-$etcd-kwok-$kwok-$go-${recipes:0:8}"
 }
 
-# missing_binaries DIR: prints the names of missing binaries.
+# missing_binaries DIR [NAME…]: prints the names of missing binaries.
 missing_binaries() {
-    local name
-    for name in "${BINARIES[@]}"; do
+    local name names=("${@:2}")
+    ((${#names[@]})) || names=("${BINARIES[@]}")
+    for name in "${names[@]}"; do
         [[ -x $1/$name ]] || printf '%s\n' "$name"
     done
 }
 
-# build: builds missing binaries. Prints nothing when all exist.
+# build [NAME…]: builds missing binaries. Prints nothing when all exist. With COMPILE=never it only downloads.
 build() {
-    local dir missing
+    local dir missing name
+    for name; do
+        [[ " ${BINARIES[*]} " == *" $name "* ]] || die "$name is not one of ${BINARIES[*]}"
+    done
     dir=$(bin_dir)
-    mapfile -t missing < <(missing_binaries "$dir")
+    mapfile -t missing < <(missing_binaries "$dir" "$@")
     ((${#missing[@]})) || return 0
     [[ -z ${TESTBED_BIN:-} ]] || die "TESTBED_BIN=$TESTBED_BIN has no ${missing[*]}"
 
@@ -104,14 +108,20 @@ build() {
         flock "$lock"
     fi
     rm -f "$dir"/.*.building
-    mapfile -t missing < <(missing_binaries "$dir")
+    mapfile -t missing < <(missing_binaries "$dir" "$@")
     if ((${#missing[@]})); then
         say "putting ${missing[*]} into $dir"
     fi
-    local name number=0 began=$SECONDS mirror=${TESTBED_MIRROR-https://dl.k8s.io/release}
+    local number=0 began=$SECONDS mirror=${TESTBED_MIRROR-https://dl.k8s.io/release}
     for name in "${missing[@]}"; do
         number=$((number + 1))
-        download_one "$name" "$dir" "$number/${#missing[@]}" || build_one "$name" "$dir" "$number/${#missing[@]}"
+        download_one "$name" "$dir" "$number/${#missing[@]}" && continue
+        if [[ ${COMPILE:-} == never ]]; then
+            missing=()
+            break
+        fi
+        [[ $name != kube-apiserver ]] || say "compiling Kubernetes takes 10 to 15 minutes on two cores. An interrupted build continues"
+        build_one "$name" "$dir" "$number/${#missing[@]}"
     done
     exec {lock}>&-
     ((${#missing[@]} == 0)) || say "${#missing[@]} binaries are ready after $(minutes $((SECONDS - began)))"
@@ -133,9 +143,9 @@ download_one() {
     # Gives up when less than 100 kB/s arrive for 20 s: building is faster than that.
     if ! curl "$progress" --show-error --fail --location --retry 2 --connect-timeout 5 \
         --speed-limit 100000 --speed-time 20 --output "$made" "$url"; then
-        say "$mirror cannot be used, so the programs are built: 10 to 15 minutes on two cores. An interrupted build continues"
+        say "$mirror cannot be used"
     elif ! sha256sum --check --status <<<"$expected  $made"; then
-        say "$url does not have the checksum in $RELEASES, so the programs are built"
+        say "$url does not have the checksum in $RELEASES, and is not used"
     else
         chmod +x "$made"
         mv "$made" "$dir/$name"
