@@ -1,4 +1,4 @@
-# Five commands to remember: check, test, test-slow, bench, demo. `make steps` lists the single steps they consist of.
+# Six commands to remember: check, test, test-nodes, test-slow, bench, demo. `make steps` lists the single steps they consist of.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -23,7 +23,7 @@ SLOW := bench-budgets site-check monitoring-check testbed-check install-check de
 
 # ── Commands: a comment after ## is shown by `make help`
 
-.PHONY: help check test test-slow bench demo
+.PHONY: help check test test-nodes test-slow bench demo
 help:
 	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
@@ -32,12 +32,17 @@ check: fmt-check planted-check clippy deny unit crds-check fuzz-quick ## Runs al
 test: ## Runs all checks as CI does: those of make check, and the tests on a real control plane.
 	@start=$$(date +%s); $(MAKE) disk-space check download-check clusters && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
+test-nodes: ## Runs the image, the chart and the reboot component on real kubelets; needs root. [ONLY=word CLUSTERS=3]
+	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
+	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
+	@$(STAGE) "cases on real nodes" cargo test --locked --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+
 test-slow: $(SLOW) ## Runs the tests that take too long for every change, about an hour.
 
 bench: bench-drain bench-decisions bench-budgets ## Measures drains, memory and commands; run nothing else meanwhile.
 
-demo: testbed build ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
-	@$(STAGE) "demo" cargo run --quiet --locked --example demo
+demo: build ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
+	@programs=$$(e2e/testbed quick-bin) && TESTBED_BIN=$$programs $(STAGE) "demo" cargo run --quiet --locked --example demo
 
 # ── Steps: a comment after # is shown by `make steps`
 
@@ -60,7 +65,7 @@ fmt-check: # Checks the format. `cargo fmt` corrects it.
 
 clippy: # Runs clippy on everything.
 	@$(STAGE) "lints" cargo clippy --locked --all-targets -- -D warnings
-	@$(STAGE) "lints of tests that need a control plane" cargo clippy --locked --test e2e --test fidelity -- -D warnings
+	@$(STAGE) "lints of tests that need a control plane" cargo clippy --locked --test e2e --test fidelity --test nodes -- -D warnings
 	@$(STAGE) "lints of the programs as shipped" cargo clippy --locked --bins -- -D warnings
 	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
 

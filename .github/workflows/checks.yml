@@ -27,3 +27,13 @@ jobs:
         key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
     - run: make scripts-check
     - run: make test
+
+  nodes:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+    - uses: mamba-org/setup-micromamba@v2
+    - run: sudo --preserve-env env "PATH=$PATH" make test-nodes

@@ -1,0 +1,160 @@
+//! The two ways to reboot nodes that the manual offers. Only the reboot command is replaced.
+
+use anyhow::{Result, ensure};
+use drainplan::api::{DrainPlanStatus, PlanPhase, names};
+use harness::{Check, PlanRun, Recorder, cordoned, in_repository, is_ready, node_of};
+use k8s_openapi::api::core::v1::{Event, Node};
+use kube::{Api, ResourceExt as _};
+use serde_json::json;
+
+use super::cluster::{Cluster, NODES, STATE, TIMEOUT, replaced};
+
+const NAMESPACE: &str = "drainplan-reboot";
+const COMPONENT: &str = "--set components.reboot=true";
+/// The command of the testbed that boots a node again.
+const RESTART: &str = "restart-this-node";
+const SAMPLE: &str = "manifests/samples/nightly-reboots.yaml";
+
+/// Fails unless n1, n2 and n3 were rebooted so many times.
+fn ensure_reboots(expected: [usize; 3]) -> Result<()> {
+    let mut reboots = Vec::new();
+    for node in NODES {
+        reboots.push(std::fs::read_to_string(format!("{STATE}/{node}/boots"))?.lines().count() - 1);
+    }
+    ensure!(reboots == expected, "the nodes were rebooted {reboots:?} times, not {expected:?}");
+    Ok(())
+}
+
+/// Writes a sample with some texts replaced, and returns its path.
+fn edited(sample: &str, replacements: &[(&str, &str)]) -> Result<String> {
+    let path = format!("{STATE}/tmp/sample.yaml");
+    std::fs::write(&path, replaced(&std::fs::read_to_string(in_repository(sample))?, replacements)?)?;
+    Ok(path)
+}
+
+/// Waits until an event of the component has this text, and exactly the pods on these nodes are not Ready.
+async fn says(cluster: &Cluster, text: &str, nodes: &[&str]) -> Result<()> {
+    let events = Recorder::start(Api::<Event>::namespaced(cluster.client.clone(), NAMESPACE), None).await?;
+    let what = format!("an event with {text:?}");
+    let has_event = events.until(&what, TIMEOUT, |record| {
+        let warnings = record.now.values().filter(|event| event.type_.as_deref() == Some("Warning"));
+        let messages: Vec<&String> = warnings.filter_map(|event| event.message.as_ref()).collect();
+        if messages.iter().any(|message| message.contains(text)) {
+            Check::Found(())
+        } else {
+            Check::NotYet(format!("{messages:#?}"))
+        }
+    });
+    has_event.await?;
+    are_unready(cluster, nodes).await
+}
+
+/// Waits until the component has a pod on each node, and exactly those on these nodes are not Ready.
+async fn are_unready(cluster: &Cluster, nodes: &[&str]) -> Result<()> {
+    let pods = cluster.record_pods(NAMESPACE).await?;
+    let what = format!("only the agents on {nodes:?} are not Ready");
+    let found = pods.until(&what, TIMEOUT, |record| {
+        let mut unready: Vec<&str> =
+            record.now.values().filter(|pod| !is_ready(pod)).map(|pod| node_of(pod)).collect();
+        unready.sort_unstable();
+        if record.now.len() == NODES.len() && unready == nodes {
+            Check::Found(())
+        } else {
+            Check::NotYet(format!("{unready:?}"))
+        }
+    });
+    found.await
+}
+
+pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
+    cluster.create("web,kured").await?;
+    cluster.install("").await?;
+    cluster.rolled_out("web").await?;
+    cluster.sh("for node in n1 n3; do testbed exec $node touch /var/run/reboot-required; done").await?;
+    let nodes = Recorder::start(Api::<Node>::all(cluster.client.clone()), None).await?;
+    let plan = PlanRun::watch(cluster.client.clone(), "nightly-reboots").await?;
+
+    // The page says to change the windows.
+    let this_hour = jiff::Timestamp::now().strftime("%-M * * * *").to_string();
+    let sample = edited(SAMPLE, &[("0 22-23,0-5 * * *", &this_hour)])?;
+    let command = format!("{COMPONENT} --set reboot.rebootCommand={RESTART}");
+    // A reader waits for the labels that the page announces.
+    let listed = format!("kubectl get nodes -l {}", names::REBOOT_REQUIRED);
+    let awaited = format!(
+        "kubectl wait nodes n1 n3 --for='jsonpath={{.metadata.labels.drainplan\\.dev/reboot-required}}=true' --timeout=3m; {listed}"
+    );
+    let replacements = [(COMPONENT, &*command), (SAMPLE, &sample), (&listed, &awaited)];
+    let ((), answers) = super::requests::during(cluster, "web", async {
+        cluster.follow("docs/kured.md", "Change over", &replacements).await?;
+        plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await
+    })
+    .await?;
+    cluster.nodes_are_clean().await?;
+    are_unready(cluster, &[]).await?;
+    ensure_reboots([1, 0, 1])?;
+    answers.none_failed("two reboots")?;
+
+    // Each state has the label, the cordon, and whether the node has rebooted.
+    let all = [
+        (false, false, false),
+        (true, false, false),
+        (true, true, false),
+        (true, true, true),
+        (true, false, true),
+        (false, false, true),
+    ];
+    for (name, expected) in [("n1", &all[..]), ("n2", &all[..1]), ("n3", &all[..])] {
+        let mut states: Vec<_> = nodes.with(|record| {
+            let boot = |node: &Node| {
+                node.status.as_ref().and_then(|status| Some(status.node_info.as_ref()?.boot_id.clone()))
+            };
+            let versions =
+                || record.events.iter().map(|seen| &*seen.object).filter(|node| node.name_any() == name);
+            let first = versions().next().and_then(boot);
+            versions()
+                .map(|node| {
+                    (node.labels().contains_key(names::REBOOT_REQUIRED), cordoned(node), boot(node) != first)
+                })
+                .collect()
+        });
+        states.dedup();
+        ensure!(states == expected, "(label, cordon, rebooted) of {name} went through {states:?}");
+    }
+    Ok(())
+}
+
+pub async fn a_broken_reboot_component_says_so(cluster: &Cluster) -> Result<()> {
+    // The sentinel command is missing on n1, and n2 needs a reboot, which fails.
+    let values = json!({"components": {"reboot": true}, "reboot": {
+        "sentinelCommand": "case $(hostname) in n1) no-such-program ;; *) test -e /run/reboot-required ;; esac",
+        "rebootCommand": "echo inhibited >&2; exit 3",
+    }});
+    std::fs::write(format!("{STATE}/tmp/values.json"), values.to_string())?;
+    cluster.sh("testbed exec n2 touch /run/reboot-required").await?;
+    cluster.install(&format!("--values {STATE}/tmp/values.json")).await?;
+    says(cluster, "the sentinel command has failed with exit code 127", &["n1"]).await?;
+
+    cluster.plan("reboot", json!({"nodes": {"names": ["n2"]}, "afterDrain": {"waitFor": "Reboot"}})).await?;
+    says(cluster, "the reboot command has failed with exit code 3: inhibited", &["n1", "n2"]).await?;
+
+    // A new agent finds out that it has no permission, although its machine needs no reboot.
+    cluster
+        .sh(&format!(
+            r#"kubectl patch clusterrole {NAMESPACE} --type=json --patch '[{{"op": "replace", "path": "/rules/0/verbs", "value": ["get"]}}]'
+            kubectl delete pods --namespace {NAMESPACE} --field-selector spec.nodeName=n3"#
+        ))
+        .await?;
+    says(cluster, &format!("cannot change the label {}", names::REBOOT_REQUIRED), &NODES).await?;
+    ensure_reboots([0, 0, 0])
+}
+
+pub async fn the_sample_reboots_each_node_once(cluster: &Cluster) -> Result<()> {
+    cluster.install("").await?;
+    let plan = PlanRun::watch(cluster.client.clone(), "reboot").await?;
+    let sample = edited("manifests/samples/reboot.yaml", &[("systemctl reboot", RESTART)])?;
+    cluster.sh(&format!("kubectl apply -f {sample}")).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    cluster.nodes_are_clean().await?;
+    cluster.sh("kubectl wait pods --namespace kube-system --selector app.kubernetes.io/name=reboot --for=delete --timeout=2m").await?;
+    ensure_reboots([1, 1, 1])
+}

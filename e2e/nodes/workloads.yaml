@@ -1,0 +1,214 @@
+# The workloads of the cases, which select them by the label `app`.
+#
+# A web server that pauses before it stops.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, labels: {app: web}}
+spec:
+  replicas: 3
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: main
+        image: busybox:1.37
+        command: [sh, -c, 'trap "exit 0" TERM; httpd -p 8080 -h /etc; sleep inf & wait']
+        readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3, periodSeconds: 1, timeoutSeconds: 5}
+        lifecycle: {preStop: {sleep: {seconds: 5}}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: web, labels: {app: web}}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: web}}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, labels: {app: web}}
+spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}
+---
+# The same without a pause.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: abrupt, labels: {app: abrupt}}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: abrupt}}
+  template:
+    metadata: {labels: {app: abrupt}}
+    spec:
+      containers:
+      - name: main
+        image: busybox:1.37
+        command: [sh, -c, 'trap "exit 0" TERM; httpd -p 8080 -h /etc; sleep inf & wait']
+        readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3, periodSeconds: 1, timeoutSeconds: 5}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: abrupt, labels: {app: abrupt}}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: abrupt}}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: abrupt, labels: {app: abrupt}}
+spec: {selector: {app: abrupt}, ports: [{port: 80, targetPort: 8080}]}
+---
+# Its budget never allows an eviction, so it needs a surge.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: single, labels: {app: single}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: single}}
+  template:
+    metadata: {labels: {app: single}}
+    spec:
+      containers:
+      - name: main
+        image: busybox:1.37
+        command: [sh, -c, 'trap "exit 0" TERM; httpd -p 8080 -h /etc; sleep inf & wait']
+        readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3, periodSeconds: 1, timeoutSeconds: 5}
+        lifecycle: {preStop: {sleep: {seconds: 5}}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: single, labels: {app: single}}
+spec: {minAvailable: 1, selector: {matchLabels: {app: single}}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: single, labels: {app: single}}
+spec: {selector: {app: single}, ports: [{port: 80, targetPort: 8080}]}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: {name: db, labels: {app: db}}
+spec:
+  replicas: 2
+  podManagementPolicy: Parallel
+  selector: {matchLabels: {app: db}}
+  template:
+    metadata: {labels: {app: db}}
+    spec:
+      containers:
+      - name: main
+        image: busybox:1.37
+        command: [sh, -c, 'trap "exit 0" TERM; httpd -p 8080 -h /etc; sleep inf & wait']
+        readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 3, periodSeconds: 1, timeoutSeconds: 5}
+        lifecycle: {preStop: {exec: {command: [sleep, '3']}}}
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: db, labels: {app: db}}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: db}}}
+---
+# The first process of a container ignores SIGTERM unless it has a handler.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: deaf, labels: {app: deaf}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: deaf}}
+  template:
+    metadata: {labels: {app: deaf}}
+    spec:
+      terminationGracePeriodSeconds: 15
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sleep, inf]}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: sidecar, labels: {app: sidecar}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: sidecar}}
+  template:
+    metadata: {labels: {app: sidecar}}
+    spec:
+      initContainers:
+      - {name: side, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait'], restartPolicy: Always}
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait']}
+---
+apiVersion: batch/v1
+kind: Job
+metadata: {name: job, labels: {app: job}}
+spec:
+  template:
+    metadata: {labels: {app: job}}
+    spec:
+      restartPolicy: Never
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 143" TERM; sleep inf & wait']}
+---
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: agent, labels: {app: agent}}
+spec:
+  selector: {matchLabels: {app: agent}}
+  template:
+    metadata: {labels: {app: agent}}
+    spec:
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait']}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: crashing, labels: {app: crashing}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: crashing}}
+  template:
+    metadata: {labels: {app: crashing}}
+    spec:
+      containers:
+      - {name: main, image: 'busybox:1.37', command: ['false']}
+---
+# Nothing listens on this port of the node.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: unpullable, labels: {app: unpullable}}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: unpullable}}
+  template:
+    metadata: {labels: {app: unpullable}}
+    spec:
+      containers:
+      - {name: main, image: '127.0.0.1:5999/nothing:1'}
+---
+# Its new pods cannot start when the ConfigMap is gone.
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: mounting, labels: {app: mounting}}
+spec:
+  replicas: 2
+  selector: {matchLabels: {app: mounting}}
+  template:
+    metadata: {labels: {app: mounting}}
+    spec:
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait'],
+        volumeMounts: [{name: settings, mountPath: /settings}]}
+      volumes: [{name: settings, configMap: {name: mounting}}]
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata: {name: mounting, labels: {app: mounting}}
+spec: {maxUnavailable: 1, selector: {matchLabels: {app: mounting}}}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata: {name: mounting, labels: {app: mounting}}
+---
+# Stands for kured, which reboots no node at the moment.
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: kured, namespace: kube-system, labels: {app: kured}}
+spec:
+  selector: {matchLabels: {app: kured}}
+  template:
+    metadata: {labels: {app: kured}}
+    spec:
+      containers:
+      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait']}
