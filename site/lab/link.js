@@ -22,7 +22,7 @@ export function slim(text) {
   const numbers = new Map();
   const short = (uid) => numbers.get(uid) ?? numbers.set(uid, `u${numbers.size}`).get(uid);
   const keep = (key, value) => (UNUSED.has(key) || (key === 'managedFields' && !value.some(matters)) ? undefined : value);
-  const reduce = (key, value) => (TIMES.has(key) ? TIMES.get(key)(value) : keep(key, value));
+  const reduce = (key, value) => (TIMES.has(key) && typeof value === 'object' ? TIMES.get(key)(value) : keep(key, value));
   try {
     return JSON.stringify(JSON.parse(text, reduce)).replace(UID, short);
   } catch {

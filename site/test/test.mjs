@@ -9,6 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { span } from '../lab/dom.js';
+import { slim } from '../lab/link.js';
 import { presets } from '../lab/presets.js';
 import { defaults, plan } from '../lab/scenario.js';
 import { BUILT, firstLine, start } from './browser.mjs';
@@ -228,6 +229,17 @@ test('a link holds a cluster, and its sliders say what would be faster', async (
   assert.equal(await other.locator('#forecast .timeline .name').count(), expected.nodes.filter((node) => !node.blocked).length);
   await close(other);
   await close(page);
+});
+
+test('a link keeps the times of probes and hooks, and nothing else of them', () => {
+  const container = {
+    command: ['run', '--password=secret'],
+    readinessProbe: { httpGet: { path: '/secret' }, periodSeconds: 3 },
+    lifecycle: { preStop: { exec: { command: ['sh', '-c', 'curl -u secret; sleep 15s'] } } },
+  };
+  const times = { readinessProbe: { periodSeconds: 3 }, lifecycle: { preStop: { exec: { command: ['sleep', '15'] } } } };
+  const labels = { lifecycle: 'spot' };
+  assert.deepEqual(JSON.parse(slim(JSON.stringify({ labels, container }))), { labels, container: times });
 });
 
 test('a link holds the chosen plan of the files', async () => {
