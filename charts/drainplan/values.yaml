@@ -69,7 +69,9 @@ reboot:
   rebootCommand: ""
   # An image with busybox, for example from your own registry. Default: busybox:1.37
   helperImage: ""
+  # The nodes that get the privileged pod. Default: all with Linux
+  nodeSelector: {}
   # Default: all taints are tolerated
   tolerations: []
-  # Secrets in the namespace drainplan-reboot. Default: the names in imagePullSecrets
+  # Secrets in the namespace drainplan-reboot, such as [{name: registry}]. Default: as in imagePullSecrets
   imagePullSecrets: []

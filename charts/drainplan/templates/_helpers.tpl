@@ -103,6 +103,7 @@
 {{- $_ := set $variable "value" (replace "$" "$$" .) }}
 {{- end }}
 {{- end }}
+{{- $_ := merge $pod.nodeSelector ($reboot.nodeSelector | default dict) }}
 {{- with $reboot.tolerations }}
 {{- $_ := set $pod "tolerations" . }}
 {{- end }}
