@@ -35,5 +35,5 @@ jobs:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
       with: {go-version-file: e2e/control-plane/go.mod, cache: false}
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-nodes

@@ -45,10 +45,10 @@ pub use observe::{ObjectEvent, ObservedObject, is_older_version};
 pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
 pub use placement::{NodeTerm, Placement, PodTerm, Spread, Toleration};
 pub use pod::{
-    ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy,
+    ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy, Start,
 };
 pub use resources::{Resources, quantity};
-pub use startup::{Start, Startup};
+pub use startup::Startup;
 pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};
 pub use wire::{Kind, Watched, WireObject, go_duration, kinds};
 pub use workload::{DaemonSet, Job, Ordinals, Scale, Surge, Workload, WorkloadKind};

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{Labels, Placement, Start, Text};
+use super::{Labels, Placement, Text};
 use crate::api::names;
 
 /// A pod's namespace and name.
@@ -34,7 +34,7 @@ pub struct Pod {
     /// The condition Ready is True.
     pub ready: bool,
     /// How many seconds it took to be Ready when the pod was first seen Ready: from PodScheduled, or from the last restart of a
-    /// container. That may be too many; [`Startup`](super::Startup) checks it.
+    /// container. That may be too many; `Startup::of` checks it.
     pub startup_seconds: Option<u16>,
     /// What else the status showed at that time.
     pub start: Option<Start>,
@@ -63,6 +63,23 @@ pub struct Pod {
     pub trouble: Option<Box<ContainerTrouble>>,
     /// The scheduler's message, while no node fits the pod.
     pub unschedulable: Option<Text>,
+}
+
+/// The start of a pod, as its status showed it when the pod was first seen Ready.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Start {
+    /// Since when the pod was Ready, in seconds since 1970.
+    pub(super) ready_at: u32,
+    /// The seconds until its containers ran and its probes were due. It cannot have been Ready earlier.
+    pub(super) least_seconds: u16,
+    /// The longest period of its readiness probes; 0 if it has none.
+    pub(super) probe_seconds: u16,
+}
+
+impl Start {
+    pub(super) fn new(ready_at: Timestamp, least_seconds: u16, probe_seconds: u16) -> Self {
+        Self { ready_at: u32::try_from(ready_at.as_second()).unwrap_or(0), least_seconds, probe_seconds }
+    }
 }
 
 /// A hook that the kubelet runs before it sends SIGTERM to a container.

@@ -3,9 +3,7 @@
 //! A status only says since when a pod is Ready. That time is renewed whenever the pod was not Ready for a moment. A kubelet
 //! that restarts does that to most of its pods with a readiness probe, so the other pods of the node show whether it happened.
 
-use jiff::Timestamp;
-
-use super::{Cluster, Pod};
+use super::{Cluster, Pod, Start};
 
 /// A pod that was Ready so many seconds later than it could have been has probably been Ready before.
 const IMPLAUSIBLE_SECONDS: u16 = 600;
@@ -15,17 +13,6 @@ const IMPOSSIBLE_SECONDS: u16 = 3600;
 const PROMPT_SECONDS: u16 = 10;
 /// Times in a status have whole seconds, and a kubelet writes one status after the other.
 const TOLERANCE_SECONDS: i64 = 3;
-
-/// The start of a pod, as its status showed it when the pod was first seen Ready.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Start {
-    /// Since when the pod was Ready, in seconds since 1970.
-    pub(super) ready_at: u32,
-    /// The seconds until its containers ran and its probes were due. It cannot have been Ready earlier.
-    pub(super) least_seconds: u16,
-    /// The longest period of its readiness probes; 0 if it has none.
-    pub(super) probe_seconds: u16,
-}
 
 /// The seconds from the binding of a pod until it was Ready.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -37,10 +24,6 @@ pub enum Startup {
 }
 
 impl Start {
-    pub(super) fn new(ready_at: Timestamp, least_seconds: u16, probe_seconds: u16) -> Self {
-        Self { ready_at: u32::try_from(ready_at.as_second()).unwrap_or(0), least_seconds, probe_seconds }
-    }
-
     /// Returns the seconds in which a readiness probe has surely run for the first time.
     fn first_probe(self) -> u16 {
         self.least_seconds.saturating_add(self.probe_seconds)
@@ -96,6 +79,7 @@ fn kubelet_restarted(cluster: &Cluster, pod: &Pod, start: Start, took: u16) -> O
 
 #[cfg(test)]
 mod tests {
+    use jiff::Timestamp;
     use serde_json::{Value, json};
 
     use super::Startup::{AtLeast, Seen};
