@@ -294,7 +294,7 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
     let without_finalizers = json!({"metadata": {"finalizers": null}});
     pods.patch(&name, &PatchParams::default(), &Patch::Merge(without_finalizers)).await?;
     let deleted = [next_pod(&mut json).await?, next_pod(&mut protobuf).await?];
-    ensure!(deleted[0].contains("startup_seconds: Some(20)"), "not the Ready pod: {deleted:#?}");
+    ensure!(deleted[0].contains("started_at: Some(2026-12-01T10:01:10Z)"), "not the Ready pod: {deleted:#?}");
     ensure!(deleted[0] == deleted[1], "{deleted:#?}");
 
     // Failures are also messages of protobuf.

@@ -78,12 +78,21 @@ async fn continues_after_a_crash(env: CaseEnv) -> Result<()> {
 
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure_times_unchanged(&plan)?;
-    let accepted: BTreeSet<String> = env.accepted()?.into_iter().collect();
+    let accepted = accepted_or_cut_off(&env)?;
     ensure!(accepted == originals, "the server accepted {accepted:?}, and the pods were {originals:?}");
     for node in &nodes {
         env.node_becomes(node, false, &[]).await?;
     }
     Ok(())
+}
+
+/// Returns the uids of the pods whose eviction was accepted, or cut off by a kill. The server logs such a request with 504, although
+/// it may have deleted the pod.
+fn accepted_or_cut_off(env: &CaseEnv) -> Result<BTreeSet<String>> {
+    let evictions = env.evictions()?;
+    let cut_off = evictions.iter().filter(|eviction| eviction.code == 504);
+    let cut_off = cut_off.filter_map(|eviction| eviction.precondition().map(ToOwned::to_owned));
+    Ok(env.accepted()?.into_iter().chain(cut_off).collect())
 }
 
 async fn counts_evictions_before_a_shutdown(env: CaseEnv) -> Result<()> {
@@ -152,7 +161,7 @@ async fn crash_often(env: CaseEnv, seed: u64) -> Result<()> {
     plan.ends(PlanPhase::Completed, INTERRUPTED_EVICTION + TIMEOUT).await.with_context(again)?;
     ensure_times_unchanged(&plan).with_context(again)?;
     let originals: BTreeSet<String> = pods.iter().map(uid).collect();
-    let accepted: BTreeSet<String> = env.accepted().with_context(again)?.into_iter().collect();
+    let accepted = accepted_or_cut_off(&env).with_context(again)?;
     ensure!(
         accepted == originals,
         "the server accepted {accepted:?}, and the pods were {originals:?}; {}",
