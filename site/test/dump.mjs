@@ -36,7 +36,7 @@ export function dump(nodes, podsPerNode) {
         spec: {
           nodeName: `worker-${((pods * 7) % nodes) + 1}`,
           terminationGracePeriodSeconds: 30,
-          containers: [{ name: 'main', env: [{ name: 'PASSWORD', value: 'secret' }], resources: { requests: { cpu: '100m', memory: '128Mi' } } }],
+          containers: [{ name: 'main', env: [{ name: 'PASSWORD', value: 'secret' }], lifecycle: { preStop: { sleep: { seconds: 28 } } }, resources: { requests: { cpu: '100m', memory: '128Mi' } } }],
         },
         status: {
           phase: 'Running',
