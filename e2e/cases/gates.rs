@@ -52,8 +52,12 @@ async fn does_not_trust_a_shrunk_budget(env: CaseEnv) -> Result<()> {
     const APPS: [&str; 3] = ["one", "three", "two"];
     let [a] = env.nodes(["a"], 110).await?;
     env.namespace.budget("all", &APPS, json!({"maxUnavailable": 1})).await?;
+    // The disruption controller counts a replacement before it is Ready. Otherwise its late write could refuse the next eviction.
+    let template = Template::new().sim("ready-after", "3s");
     for app in APPS {
-        env.namespace.deployment(app, 1, &Template::new()).await?;
+        env.namespace.deployment(app, 1, &template).await?;
+    }
+    for app in APPS {
         env.namespace.all_ready(app, 1).await?;
     }
     env.namespace.budget_allows("all", 3, 1).await?;
