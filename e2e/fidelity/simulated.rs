@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::DrainPlan;
 use drainplan::cluster::BudgetKey;
-use drainplan::planner::Settings;
+use drainplan::planner::{Settings, Waits};
 use drainplan::simulate::{BudgetSetup, Delay, NodeSetup, ScenarioStep, Timing, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 use serde_json::json;
@@ -96,6 +96,13 @@ pub fn play(drain: &Drain, placed: &BTreeMap<String, Vec<String>>, delay: Durati
                 TraceEvent::Decided { decisions, .. } => {
                     for status in decisions.plans.iter().filter_map(|decision| decision.status.as_ref()) {
                         reasons.decided(course::reasons(drain, status), world.now());
+                    }
+                    let postponed = decisions.plans.iter().filter(|decision| decision.status.is_none());
+                    for (reason, _) in postponed.flat_map(|decision| &decision.waits).flat_map(Waits::keys) {
+                        // Without a status it is not known whose pods wait.
+                        for workload in drain.workloads() {
+                            reasons.longest.entry(format!("{} {reason}", workload.name)).or_default();
+                        }
                     }
                 }
                 TraceEvent::StatusWritten { plan, .. } => {
