@@ -53,7 +53,7 @@ pub fn record(
     let backoff = jittered(doubled(first, times, longest), random);
     let wait = backoff.max(Duration::from_secs(u64::from(retry_after)).min(longest.max(LONGEST_WAIT)));
     let wait = SignedDuration::try_from(wait).unwrap_or(SignedDuration::ZERO);
-    memory.evictions.refused(Refusal {
+    let refusal = Refusal {
         uid: evict.uid.clone(),
         at: now,
         code: status.code,
@@ -64,7 +64,17 @@ pub fn record(
         signals_operator,
         times,
         retry_at: now.saturating_add(wait).unwrap_or(Timestamp::MAX),
-    });
+    };
+    if is_in_doubt(status) {
+        memory.evictions.in_doubt(refusal);
+    } else {
+        memory.evictions.refused(refusal);
+    }
+}
+
+/// Whether the pod may be evicted all the same: there was no answer, or an error without a known cause.
+fn is_in_doubt(status: &Status) -> bool {
+    (status.code == 0 || status.code >= 500) && reason(status) == Reason::ServerError
 }
 
 /// Records whether a node could be cordoned. The status says why not.
@@ -115,6 +125,37 @@ pub fn reason(status: &Status) -> Reason {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cluster::{BudgetKey, PodKey};
+
+    #[test]
+    fn an_eviction_with_an_unknown_outcome_counts_against_its_budget() {
+        let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
+        let evict = Evict {
+            pod: PodKey::default(),
+            uid: "web-0".into(),
+            node: "a".into(),
+            spends: vec![budget.clone()],
+            signals_operator: false,
+            owner: None,
+            grace_period_seconds: None,
+            check_first: false,
+        };
+        for (code, counted) in [(0, 1), (500, 1), (503, 1), (504, 1), (429, 0), (403, 0)] {
+            let (mut memory, now) = (Memory::default(), Timestamp::UNIX_EPOCH);
+            memory.evictions.sent(evict.in_flight());
+            record(
+                &Cluster::new(),
+                &mut memory,
+                &mut Random::new(1),
+                &evict,
+                &Status { code, ..Status::default() },
+                now,
+            );
+            assert_eq!(memory.evictions.of_budget(&budget), counted, "{code}");
+            memory.expire(now + SignedDuration::from_secs(2));
+            assert_eq!(memory.evictions.of_budget(&budget), 0, "{code}");
+        }
+    }
 
     /// A patch that no longer fits and a policy that denies it have the same code.
     #[test]

@@ -52,6 +52,16 @@ impl Evictions {
         self.in_flight.remove(&refusal.uid);
         self.refusals.insert(refusal.uid.clone(), refusal);
     }
+    /// Records that an eviction has failed, although the API server may have carried it out. It is counted against its budgets
+    /// like an accepted one.
+    pub fn in_doubt(&mut self, refusal: Refusal) {
+        let eviction = self.in_flight.remove(&refusal.uid).filter(|eviction| !eviction.budgets.is_empty());
+        self.in_flight.extend(
+            eviction
+                .map(|eviction| (refusal.uid.clone(), InFlight { accepted: Some(refusal.at), ..eviction })),
+        );
+        self.refusals.insert(refusal.uid.clone(), refusal);
+    }
     /// Records that an eviction had no effect.
     pub fn withdrawn(&mut self, uid: &str) {
         self.in_flight.remove(uid);
