@@ -56,11 +56,29 @@ spec:
               afterDrain:
                 description: What happens to a node when it is empty.
                 properties:
+                  awaitNodePods:
+                    description: |-
+                      After a reboot, an upgrade or a release, wait until the DaemonSet pods and static pods that were Ready before are Ready
+                      again. Default: true.
+                    type: boolean
                   awaitVolumesDetached:
                     description: |-
                       Wait until the node's volumes are detached before it counts as empty. Volumes of pods that stay on the node are
                       ignored. Default: true.
                     type: boolean
+                  leaveLoadBalancers:
+                    description: |-
+                      Take the empty node out of external load balancers, and begin its maintenance after this time. The node has the label
+                      node.kubernetes.io/exclude-from-external-load-balancers until its maintenance ends. No default.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   then:
                     description: |-
                       What to do with the node at the end. Required with waitFor: Nothing; otherwise the default is Uncordon.
@@ -91,6 +109,9 @@ spec:
                     - Deletion
                     type: string
                 type: object
+                x-kubernetes-validations:
+                - message: "afterDrain.leaveLoadBalancers applies before a maintenance: set afterDrain.waitFor"
+                  rule: "!has(self.leaveLoadBalancers) || (has(self.waitFor) && self.waitFor != 'Nothing')"
               exclusions:
                 description: >-
                   Periods in which no node is started and no pod is evicted, also when a window
@@ -299,11 +320,35 @@ spec:
                   How many nodes to drain at once, and what to wait for before the next node is
                   started.
                 properties:
+                  allowControlPlaneOutage:
+                    description: "Take the only control-plane node, although the API server is down during its maintenance. Default: false."
+                    type: boolean
                   awaitReplacements:
                     description: |-
-                      Start no node while a Deployment or another owner of pods that the plan evicted has fewer Ready pods than before.
-                      Default: true.
+                      Start no node while a Deployment or another owner of pods that the plan evicted has fewer available pods than before.
+                      A pod is available when it has been Ready for minReadySeconds. Default: true.
                     type: boolean
+                  canary:
+                    description: >-
+                      Nodes that go first and alone. The others start when these have stayed well for
+                      a time. No default.
+                    properties:
+                      nodes:
+                        description: "How many nodes go first. Default: 1."
+                        format: int32
+                        maximum: 50.0
+                        minimum: 1.0
+                        type: integer
+                      soak:
+                        description: "How long they must stay Ready with their DaemonSet pods and static pods, without a restart. Default: 1h."
+                        maxLength: 20
+                        type: string
+                        x-kubernetes-validations:
+                        - message: >-
+                            must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or
+                            0s for none
+                          rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    type: object
                   maxConcurrentNodes:
                     description: |-
                       How many nodes may be in progress at once: a number, or a percentage of the selected nodes, rounded down and at
@@ -1017,6 +1062,12 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              controlPlaneMembers:
+                description: >-
+                  Number of control-plane nodes when the run started. No member is started while
+                  there are fewer.
+                format: int32
+                type: integer
               expectedEnd:
                 description: |-
                   When the plan will end if nothing changes. A simulation on a copy of the cluster says so, about once a minute; absent in clusters
@@ -1167,8 +1218,8 @@ spec:
                 type: array
               moved:
                 description: >-
-                  Owners of the pods that this plan evicts, until as many of their pods are Ready
-                  as before.
+                  Owners of the pods that this plan evicts, until as many of their pods are
+                  available as were Ready before.
                 items:
                   description: >-
                     An owner of pods that the plan evicts. The status lists it before any of its
@@ -1289,6 +1340,17 @@ spec:
                     bootID:
                       description: Boot ID of the node when its maintenance began.
                       type: string
+                    canary:
+                      description: |-
+                        Present if the node is a canary (pace.canary).
+
+                        Possible enum values:
+                         - `Observed`: The other nodes wait for this one.
+                         - `Passed`: The node has stayed well for pace.canary.soak.
+                      enum:
+                      - Observed
+                      - Passed
+                      type: string
                     deadline:
                       description: >-
                         When the node must be empty or, during maintenance, when the maintenance must
@@ -1318,6 +1380,56 @@ spec:
                     kubeletVersion:
                       description: Version of the kubelet when the maintenance began.
                       type: string
+                    maintenance:
+                      description: The course of the maintenance.
+                      properties:
+                        checksum:
+                          description: Checksum of these pods at that time. It changes with each restart.
+                          format: int64
+                          type: integer
+                        excludedSince:
+                          description: >-
+                            Since when the node is excluded from load balancers
+                            (afterDrain.leaveLoadBalancers).
+                          format: date-time
+                          type: string
+                        leftCordoned:
+                          description: >-
+                            Whether the node was left cordoned because it was not back. If it is
+                            schedulable now, somebody has uncordoned it.
+                          type: boolean
+                        nodePods:
+                          additionalProperties:
+                            type: string
+                          description: |-
+                            DaemonSet pods and static pods that were Ready when the maintenance began. The key is NAMESPACE/daemonset/NAME or
+                            NAMESPACE/pod/NAME. The value identifies the containers that ran then.
+                          type: object
+                        readySince:
+                          description: Since when the node is Ready after its reboot, upgrade or release.
+                          format: date-time
+                          type: string
+                        registeredAgain:
+                          description: >-
+                            Whether the Node object was deleted, and the machine has registered again under
+                            the same name.
+                          type: boolean
+                        removalAnnounced:
+                          description: Whether an autoscaler has announced the removal of the node by a taint.
+                          type: boolean
+                        replacedBy:
+                          description: Name of the new node that took the place of this deleted one.
+                          type: string
+                        uncordonedEarly:
+                          description: >-
+                            Whether the node is uncordoned before these pods are Ready, because evicted
+                            pods find no other node.
+                          type: boolean
+                        wellSince:
+                          description: Since when the node and these pods are Ready without a restart.
+                          format: date-time
+                          type: string
+                      type: object
                     message:
                       description: Why the node is in this phase, as a sentence.
                       type: string
@@ -1652,6 +1764,22 @@ spec:
                   - uid
                   type: object
                 type: array
+              warnings:
+                description: Risks that the run has taken, or that a preflight foresees; at most 10.
+                items:
+                  description: A risk that the plan takes in order to go on.
+                  properties:
+                    message:
+                      description: The risk, as a sentence.
+                      type: string
+                    reason:
+                      description: The kind of the risk, as one word. docs/reasons.md lists all of them.
+                      type: string
+                  required:
+                  - message
+                  - reason
+                  type: object
+                type: array
               yielded:
                 description: >-
                   Nodes that were uncordoned to resolve a deadlock with another node. They are
@@ -1699,7 +1827,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "the plan has ended and its spec cannot change: delete the plan and create a new one"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitNodePods) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods) && self.spec.afterDrain.awaitNodePods == oldSelf.spec.afterDrain.awaitNodePods : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods))) && (has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.afterDrain) && has(self.spec.afterDrain.leaveLoadBalancers) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers) && self.spec.afterDrain.leaveLoadBalancers == oldSelf.spec.afterDrain.leaveLoadBalancers : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers))) && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
         - message: "the plan has started, so preflightOnly is too late: to pause the plan, set suspend: true"
           rule: "!has(self.spec.preflightOnly) || !self.spec.preflightOnly || (has(oldSelf.spec.preflightOnly) && oldSelf.spec.preflightOnly) || !has(oldSelf.status) || !has(oldSelf.status.startedAt)"
     served: true

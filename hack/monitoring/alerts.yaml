@@ -38,6 +38,24 @@ tests:
         summary: A pod has waited for 11m 0s, and waiting does not help (BudgetNeverAllows)
         description: "Somebody has to change something: `kubectl drainplan status PLAN` names the pods and says what."
 
+- name: a node that is not back
+  interval: 1m
+  input_series:
+  - series: drainplan_node_not_back{plan="nightly", pod="a"}
+    values: 0x2 1x5 0x5
+  alert_rule_test:
+  - alertname: DrainplanNodeNotBack
+    eval_time: 2m
+  - alertname: DrainplanNodeNotBack
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {severity: warning, plan: nightly}
+      exp_annotations:
+        summary: Plan nightly starts no run, because a node is not back from its maintenance
+        description: "`kubectl drainplan status nightly` names the node and its pod. Repair the node, delete it, or uncordon it."
+  - alertname: DrainplanNodeNotBack
+    eval_time: 10m
+
 - name: plans that failed or cannot start
   interval: 1m
   input_series:

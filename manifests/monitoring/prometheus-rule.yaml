@@ -32,6 +32,13 @@ spec:
         description: >-
           They were not drained or maintained in time. `kubectl drainplan status {{ $labels.plan }}` says why. This alert ends with
           the next run of the plan, or when the plan is deleted.
+    - alert: DrainplanNodeNotBack
+      expr: max by (plan) (drainplan_node_not_back) > 0
+      labels: {severity: warning}
+      annotations:
+        summary: Plan {{ $labels.plan }} starts no run, because a node is not back from its maintenance
+        description: >-
+          `kubectl drainplan status {{ $labels.plan }}` names the node and its pod. Repair the node, delete it, or uncordon it.
     - alert: DrainplanPlanFailed
       expr: max by (phase) (drainplan_plans{phase="Failed"}) > 0
       labels: {severity: warning}

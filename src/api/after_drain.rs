@@ -4,9 +4,13 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::PlanDuration;
+
 /// What happens to a node when it is empty.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
+#[x_kube(validation = Rule::new("!has(self.leaveLoadBalancers) || (has(self.waitFor) && self.waitFor != 'Nothing')")
+    .message("afterDrain.leaveLoadBalancers applies before a maintenance: set afterDrain.waitFor"))]
 pub struct AfterDrain {
     /// Wait until the node's volumes are detached before it counts as empty. Volumes of pods that stay on the node are
     /// ignored. Default: true.
@@ -16,6 +20,14 @@ pub struct AfterDrain {
     /// drainplan.dev/state=drained. Default: Nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait_for: Option<WaitFor>,
+    /// After a reboot, an upgrade or a release, wait until the DaemonSet pods and static pods that were Ready before are Ready
+    /// again. Default: true.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub await_node_pods: Option<bool>,
+    /// Take the empty node out of external load balancers, and begin its maintenance after this time. The node has the label
+    /// node.kubernetes.io/exclude-from-external-load-balancers until its maintenance ends. No default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub leave_load_balancers: Option<PlanDuration>,
     /// What to do with the node at the end. Required with waitFor: Nothing; otherwise the default is Uncordon.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub then: Option<Then>,

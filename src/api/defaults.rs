@@ -3,7 +3,8 @@
 use jiff::SignedDuration;
 
 use super::{
-    DrainPlanSpec, DurationOrZero, OnNodeTimeout, OnWindowEnd, PlanDuration, PodPolicy, Repeat, Then, WaitFor,
+    Canary, DrainPlanSpec, DurationOrZero, OnNodeTimeout, OnWindowEnd, PlanDuration, PodPolicy, Repeat, Then,
+    WaitFor,
 };
 
 impl DrainPlanSpec {
@@ -88,6 +89,18 @@ impl DrainPlanSpec {
         self.pace.as_ref().and_then(|pace| pace.await_replacements).unwrap_or(true)
     }
 
+    /// Returns the nodes that go first and alone.
+    #[must_use]
+    pub fn canary(&self) -> Option<&Canary> {
+        self.pace.as_ref().and_then(|pace| pace.canary.as_ref())
+    }
+
+    /// Whether the plan may take the only control-plane node.
+    #[must_use]
+    pub fn allows_control_plane_outage(&self) -> bool {
+        self.pace.as_ref().and_then(|pace| pace.allow_control_plane_outage).unwrap_or(false)
+    }
+
     /// Returns the label key whose values are finished one after the other.
     #[must_use]
     pub fn topology_key(&self) -> Option<&str> {
@@ -111,6 +124,29 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn awaits_volumes_detached(&self) -> bool {
         self.after_drain.as_ref().and_then(|after_drain| after_drain.await_volumes_detached).unwrap_or(true)
+    }
+
+    /// Whether the machine of a node works again after its maintenance. One that is released and kept cordoned may be off.
+    #[must_use]
+    pub fn expects_return(&self) -> bool {
+        match self.wait_for() {
+            WaitFor::Reboot | WaitFor::Upgrade => true,
+            WaitFor::Release => self.then() != Some(Then::KeepCordoned),
+            WaitFor::Nothing | WaitFor::Deletion => false,
+        }
+    }
+
+    /// Whether a node is back only with its DaemonSet pods and static pods.
+    #[must_use]
+    pub fn awaits_node_pods(&self) -> bool {
+        let written = self.after_drain.as_ref().and_then(|after_drain| after_drain.await_node_pods);
+        written.unwrap_or(true) && self.expects_return()
+    }
+
+    /// Returns how long an empty node is out of load balancers before its maintenance begins.
+    #[must_use]
+    pub fn leave_load_balancers(&self) -> Option<SignedDuration> {
+        self.after_drain.as_ref()?.leave_load_balancers.as_ref().map(PlanDuration::value)
     }
 
     /// Returns how long the maintenance of a node may take.

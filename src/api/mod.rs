@@ -9,6 +9,7 @@ mod duration;
 mod enum_values;
 mod int_or_percent;
 mod lenient;
+mod maintenance_status;
 mod name_rules;
 mod node_counts;
 mod node_names;
@@ -26,14 +27,15 @@ mod window;
 pub use after_drain::{AfterDrain, Then, WaitFor};
 pub use duration::{DurationOrZero, PlanDuration};
 pub use int_or_percent::IntOrPercent;
+pub use maintenance_status::{CanaryPhase, MaintenanceStatus, PlanWarning};
 pub use node_counts::NodeCounts;
 pub use node_names::{NodeNames, except};
-pub use pace::Pace;
+pub use pace::{Canary, Pace};
 pub use pods::{
     Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Protected, Surge, Unbudgeted,
     WhenBlocked,
 };
-pub use reasons::{Finding, NodeReason, Outlook, Reason};
+pub use reasons::{Finding, NodeReason, Outlook, Reason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenNone};
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
@@ -74,6 +76,16 @@ pub mod names {
     pub const LEFT_CORDONED: &str = "drainplan.dev/left-cordoned";
     /// Annotation that ends the maintenance of a node; the value is the plan's name.
     pub const RELEASE: &str = "drainplan.dev/release";
+    /// Annotation on a node in maintenance: the keys of the next four marks that the plan has set, with commas between them.
+    pub const MARKS: &str = "drainplan.dev/marks";
+    /// Annotation that keeps cluster-autoscaler from removing a node.
+    pub const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
+    /// Annotation that keeps Karpenter from removing a node, or from evicting a pod.
+    pub const DO_NOT_DISRUPT: &str = "karpenter.sh/do-not-disrupt";
+    /// Label that keeps the node health checks of medik8s from remediating a node.
+    pub const NO_REMEDIATION: &str = "remediation.medik8s.io/exclude-from-remediation";
+    /// Label of Kubernetes that takes a node out of external load balancers.
+    pub const NO_LOAD_BALANCERS: &str = "node.kubernetes.io/exclude-from-external-load-balancers";
     /// Label of nodes that are in maintenance. The people and programs that maintain them select nodes by it.
     pub const STATE: &str = "drainplan.dev/state";
     /// Value of the label `STATE`.

@@ -1,5 +1,6 @@
 //! `spec.pace`: how many nodes a plan drains at once, and what it waits for between them.
 
+use jiff::SignedDuration;
 use kube::KubeSchema;
 use serde::{Deserialize, Serialize};
 
@@ -30,8 +31,41 @@ pub struct Pace {
     /// pressure. A number, or a percentage of all nodes, rounded up. Default: 10%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_unhealthy_nodes: Option<IntOrPercent>,
-    /// Start no node while a Deployment or another owner of pods that the plan evicted has fewer Ready pods than before.
-    /// Default: true.
+    /// Start no node while a Deployment or another owner of pods that the plan evicted has fewer available pods than before.
+    /// A pod is available when it has been Ready for minReadySeconds. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_replacements: Option<bool>,
+    /// Nodes that go first and alone. The others start when these have stayed well for a time. No default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub canary: Option<Canary>,
+    /// Take the only control-plane node, although the API server is down during its maintenance. Default: false.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub allow_control_plane_outage: Option<bool>,
+}
+
+/// Nodes that go first and alone.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Canary {
+    /// How many nodes go first. Default: 1.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(range(min = 1, max = 50))]
+    pub nodes: Option<i32>,
+    /// How long they must stay Ready with their DaemonSet pods and static pods, without a restart. Default: 1h.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub soak: Option<DurationOrZero>,
+}
+
+impl Canary {
+    /// Returns how many nodes go first.
+    #[must_use]
+    pub fn nodes(&self) -> usize {
+        self.nodes.and_then(|nodes| usize::try_from(nodes).ok()).unwrap_or(1).max(1)
+    }
+
+    /// Returns how long they must stay well.
+    #[must_use]
+    pub fn soak(&self) -> SignedDuration {
+        self.soak.as_ref().map_or(SignedDuration::from_hours(1), DurationOrZero::value)
+    }
 }

@@ -161,10 +161,18 @@ reasons! {
         WindowTooShort,
         /// More nodes are unhealthy than pace.maxUnhealthyNodes allows.
         AwaitingHealth,
-        /// Owners of evicted pods have fewer Ready pods than before.
+        /// Owners of evicted pods have fewer available pods than before.
         AwaitingReplacements,
         /// The previous node has been done for less than pace.soak.
         AwaitingSoak,
+        /// The canaries have not stayed well for pace.canary.soak yet.
+        AwaitingCanary,
+        /// In an upgrade the control-plane nodes go first.
+        AwaitingControlPlane,
+        /// A budget over DaemonSet pods would have too few Ready pods without this node.
+        AwaitingDaemonSet,
+        /// The node is not Ready, so nobody can reboot or upgrade it.
+        NodeNotReady,
         /// A pod on the node can never be evicted, or its operator did not move it in time.
         Blocked,
         /// Another plan works on the node, or another tool is removing it.
@@ -173,7 +181,7 @@ reasons! {
         AwaitingSlot,
         /// Nodes with another value of pace.topologyKey are finished first.
         AwaitingDomain,
-        /// Another control-plane node is not Ready or is being drained, or there is no other.
+        /// Another control-plane node is unhealthy, in progress or missing, or there is no other.
         ControlPlaneAtRisk,
         /// The API server refuses to cordon the node.
         CordonRefused,
@@ -183,6 +191,10 @@ reasons! {
         PodsMayReturn,
         /// Pods have arrived on the cordoned node since it was empty.
         PodsArrived,
+        /// The empty node waits until load balancers have dropped it.
+        LeavingLoadBalancers,
+        /// The node is Ready after its maintenance, and its DaemonSet pods or static pods are not.
+        AwaitingNodePods,
         /// The node has reached its deadline, and the pods that are left are being deleted.
         DeletingPods,
         /// The node was deleted.
@@ -193,8 +205,31 @@ reasons! {
         TimedOut,
         /// The maintenance of the node had not ended at its deadline.
         MaintenanceTimedOut,
+        /// The canary had not stayed well for pace.canary.soak at its deadline.
+        CanaryFailed,
         /// The plan ended before the node was started.
         PlanEnded,
+    }
+}
+
+impl NodeReason {
+    /// Whether a preflight fails if a node has this reason.
+    #[must_use]
+    pub fn fails_preflight(self) -> bool {
+        matches!(
+            self,
+            Self::Blocked | Self::ControlPlaneAtRisk | Self::NodeNotReady | Self::AwaitingDaemonSet
+        )
+    }
+}
+
+reasons! {
+    /// A risk that a plan takes in order to go on.
+    WarningReason {
+        /// Workers are upgraded before a control-plane node.
+        VersionSkew,
+        /// A budget over DaemonSet pods could never allow one node, and the plan takes one.
+        DaemonSetBudgetExceeded,
     }
 }
 

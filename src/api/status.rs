@@ -8,7 +8,10 @@ use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
-use super::{NodeCounts, NodeNames, NodeReason, Outlook, enum_values, lenient, shared};
+use super::{
+    CanaryPhase, MaintenanceStatus, NodeCounts, NodeNames, NodeReason, Outlook, PlanWarning, enum_values,
+    lenient, shared,
+};
 
 /// Types of conditions.
 pub mod condition {
@@ -26,6 +29,9 @@ pub mod condition {
     pub const NODES_HEALTHY: &str = "NodesHealthy";
     /// Whether no node is blocked. Present while `preflightOnly` is true.
     pub const PREFLIGHT_PASSED: &str = "PreflightPassed";
+
+    /// The reason of `Stalled` while a node of the last run is not back from its maintenance.
+    pub const NODE_NOT_BACK: &str = "NodeNotBack";
 }
 
 /// What the controller has done, and what it waits for.
@@ -76,6 +82,12 @@ pub struct DrainPlanStatus {
     /// PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
+    /// Number of control-plane nodes when the run started. No member is started while there are fewer.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub control_plane_members: Option<i32>,
+    /// Risks that the run has taken, or that a preflight foresees; at most 10.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub warnings: Vec<PlanWarning>,
     /// Number of nodes in each phase.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub node_counts: Option<NodeCounts>,
@@ -110,7 +122,7 @@ pub struct DrainPlanStatus {
     /// failed attempt.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub surges: Vec<SurgedDeployment>,
-    /// Owners of the pods that this plan evicts, until as many of their pods are Ready as before.
+    /// Owners of the pods that this plan evicts, until as many of their pods are available as were Ready before.
     #[serde(with = "shared", default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<MovedOwner>")]
     pub moved: Vec<Arc<MovedOwner>>,
@@ -130,6 +142,12 @@ impl DrainPlanStatus {
     #[must_use]
     pub fn ended_run(&self) -> Option<&LastRun> {
         self.last_run.as_ref().filter(|last| last.run == self.current_run())
+    }
+
+    /// Returns the reason of the condition `Stalled`, if the plan has it.
+    #[must_use]
+    pub fn stalled_reason(&self) -> Option<&str> {
+        self.conditions.iter().find(|found| found.type_ == condition::STALLED).map(|found| &*found.reason)
     }
 
     /// Returns the number of the current run.
@@ -270,6 +288,12 @@ pub struct NodeStatus {
     /// Version of the kubelet when the maintenance began.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub kubelet_version: Option<String>,
+    /// The course of the maintenance.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub maintenance: Option<MaintenanceStatus>,
+    /// Present if the node is a canary (pace.canary).
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub canary: Option<CanaryPhase>,
     /// When the node was done, failed or skipped.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub finished_at: Option<Time>,

@@ -144,7 +144,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         ..Access::default()
     };
     if let Some(Role::RebootAgent { node, directory }) = arguments.role {
-        return reboot_agent::run(RebootAgent { access, node, directory }).await;
+        return Box::pin(reboot_agent::run(RebootAgent { access, node, directory })).await;
     }
     let options = controller::Options {
         access,

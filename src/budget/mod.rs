@@ -14,7 +14,7 @@ mod tests;
 mod uncounted;
 mod verdict;
 
-pub use amount::is_amount;
+pub use amount::{is_amount, scaled};
 pub use best_case::{BestCase, requires_all};
 pub use numbers::{
     Computed, DELETION_TIMEOUT, Numbers, counts_by_scale, desired_of, recompute, scales_of, scales_wanted,

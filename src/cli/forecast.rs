@@ -202,14 +202,22 @@ pub(super) fn text(forecast: &Forecast, width: usize) -> String {
         assumption += " Write --termination 20s if your pods take that long.";
     }
     let wrapped = |text: &str| table::lines_of(text, width).join("\n") + "\n";
-    let texts = [wrapped(&headline(forecast))].into_iter().chain(tables).chain([wrapped(&assumption)]);
+    let warnings = forecast
+        .warnings
+        .iter()
+        .map(|warning| wrapped(&format!("Warning: {}.", visible_line(&warning.message))));
+    let texts = [wrapped(&headline(forecast))]
+        .into_iter()
+        .chain(warnings)
+        .chain(tables)
+        .chain([wrapped(&assumption)]);
     texts.collect::<Vec<_>>().join("\n")
 }
 
 /// Says when the plan will be done, and whether that is in its window.
 fn headline(forecast: &Forecast) -> String {
     let name = visible_line(&forecast.plan).into_owned();
-    let blocked = forecast.nodes.iter().filter(|node| node.blocked).count();
+    let blocked = forecast.blocked_nodes();
     let (Some(start), Some(end), Some(seconds)) = (forecast.starts_at, forecast.ends_at, forecast.seconds)
     else {
         let why = forecast.message.as_deref().unwrap_or("no node can be started");

@@ -454,7 +454,12 @@ impl Cluster {
     pub fn daemon_set_exists(&self, namespace: &str, name: &str) -> bool {
         // Files without any DaemonSet do not tell.
         let unknown = self.owners_incomplete && self.daemon_sets.is_empty();
-        unknown || self.daemon_sets.values().any(|of| &*of.namespace == namespace && &*of.name == name)
+        unknown || self.daemon_set_named(namespace, name).is_some()
+    }
+    /// Returns the DaemonSet of that name.
+    #[must_use]
+    pub fn daemon_set_named(&self, namespace: &str, name: &str) -> Option<&DaemonSet> {
+        self.daemon_sets.values().find(|of| &*of.namespace == namespace && &*of.name == name)
     }
     /// Whether a workload that is not found here may exist: files may lack it, unless they have another one of its name.
     #[must_use]

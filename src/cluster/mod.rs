@@ -45,7 +45,8 @@ pub use observe::{ObjectEvent, ObservedObject, is_older_version};
 pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
 pub use placement::{NodeTerm, Placement, PodTerm, Spread, Toleration};
 pub use pod::{
-    ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy, Start,
+    ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy, Running,
+    Start,
 };
 pub use resources::{Resources, quantity};
 pub use startup::Startup;

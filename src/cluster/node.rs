@@ -22,7 +22,7 @@ pub struct Node {
     pub resource_version: Text,
     pub created: Option<Timestamp>,
     pub labels: Labels,
-    /// Only those with the prefix `drainplan.dev/`.
+    /// Only those with the prefix `drainplan.dev/`, and those that keep autoscalers away.
     pub annotations: BTreeMap<Text, Text>,
     /// The node has any annotation. A JSON patch must create the map otherwise.
     pub annotated: bool,
@@ -52,6 +52,26 @@ pub struct Cordon {
 }
 
 impl Node {
+    /// Whether the condition Ready is True.
+    #[must_use]
+    pub fn is_ready(&self) -> bool {
+        &*self.ready == "True"
+    }
+    /// Whether its role says that it runs an API server.
+    #[must_use]
+    pub fn has_api_role(&self) -> bool {
+        let roles = [
+            "node-role.kubernetes.io/control-plane",
+            "node-role.kubernetes.io/controlplane",
+            "node-role.kubernetes.io/master",
+        ];
+        roles.iter().any(|role| self.labels.get(role).is_some())
+    }
+    /// Whether its role says that it runs etcd. k3s and RKE2 can have such nodes without an API server.
+    #[must_use]
+    pub fn has_etcd_role(&self) -> bool {
+        self.labels.get("node-role.kubernetes.io/etcd").is_some()
+    }
     /// Whether somebody else has cordoned it too, so that it stays cordoned when a plan releases it.
     #[must_use]
     pub fn is_cordoned_by_others(&self) -> bool {
@@ -65,7 +85,7 @@ impl Node {
     /// Whether the node is not Ready or under pressure. Its kubelet may then evict pods and ignore all budgets.
     #[must_use]
     pub fn is_unhealthy(&self) -> bool {
-        &*self.ready != "True" || !self.pressure.is_empty()
+        !self.is_ready() || !self.pressure.is_empty()
     }
 }
 

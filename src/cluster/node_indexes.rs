@@ -6,9 +6,6 @@ use std::sync::Arc;
 use super::{Node, Text};
 use crate::api::names;
 
-/// The label of control-plane nodes.
-const CONTROL_PLANE: &str = "node-role.kubernetes.io/control-plane";
-
 /// Nodes by name.
 type Nodes = BTreeMap<Text, Arc<Node>>;
 
@@ -24,7 +21,7 @@ pub(super) struct NodeIndexes {
 impl NodeIndexes {
     /// Takes in the new state of a node.
     pub(super) fn update(&mut self, node: &Arc<Node>) {
-        let is_marked = !node.annotations.is_empty()
+        let is_marked = node.annotations.keys().any(|key| key.starts_with(names::PREFIX))
             || node.labels.get(names::STATE).is_some()
             || node
                 .taints
@@ -33,7 +30,7 @@ impl NodeIndexes {
             || node.maintenance.values().any(|is_ours| *is_ours);
         set(&mut self.marked, node, is_marked);
         set(&mut self.unhealthy, node, node.is_unhealthy());
-        set(&mut self.control_plane, node, node.labels.get(CONTROL_PLANE).is_some());
+        set(&mut self.control_plane, node, node.has_api_role() || node.has_etcd_role());
     }
 
     /// Removes a node.

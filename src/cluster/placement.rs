@@ -68,9 +68,14 @@ impl Placement {
     /// Whether the labels and taints of the node allow the pod, apart from a cordon. Other pods on it, and volumes, may still not.
     #[must_use]
     pub fn admits(&self, node: &Node) -> bool {
+        self.selects(node) && self.tolerates_all(node, |key| key == CORDON)
+    }
+
+    /// Whether no taint of the node keeps the pod away, apart from those with some keys.
+    pub(super) fn tolerates_all(&self, node: &Node, is_ignored: impl Fn(&str) -> bool) -> bool {
         let hard = |effect: &str| matches!(effect, "NoSchedule" | "NoExecute");
-        let mut taints = node.taints.iter().filter(|taint| hard(&taint.effect) && &*taint.key != CORDON);
-        self.selects(node) && taints.all(|taint| self.tolerates(&taint.key, &taint.value, &taint.effect))
+        let mut taints = node.taints.iter().filter(|taint| hard(&taint.effect) && !is_ignored(&taint.key));
+        taints.all(|taint| self.tolerates(&taint.key, &taint.value, &taint.effect))
     }
 
     /// Whether the labels and the name of the node allow the pod.

@@ -38,6 +38,8 @@ pub struct Pod {
     pub startup_seconds: Option<u16>,
     /// What else the status showed at that time.
     pub start: Option<Start>,
+    /// Since when it runs and is Ready now.
+    pub running: Running,
     /// The longest preStop hook of its containers.
     pub pre_stop: PreStop,
     /// `terminationGracePeriodSeconds`.
@@ -65,6 +67,23 @@ pub struct Pod {
     pub unschedulable: Option<Text>,
 }
 
+/// Times of a running pod by the clock of its node, in seconds since 1970. They are 0 if the status does not have them.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Running {
+    /// The latest start of a running container.
+    pub since: u32,
+    /// Since when the condition Ready is True.
+    pub ready_since: u32,
+}
+
+impl Running {
+    /// Converts a time to such seconds.
+    #[must_use]
+    pub fn seconds(time: Timestamp) -> u32 {
+        u32::try_from(time.as_second()).unwrap_or(0)
+    }
+}
+
 /// The start of a pod, as its status showed it when the pod was first seen Ready.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Start {
@@ -78,7 +97,7 @@ pub struct Start {
 
 impl Start {
     pub(super) fn new(ready_at: Timestamp, least_seconds: u16, probe_seconds: u16) -> Self {
-        Self { ready_at: u32::try_from(ready_at.as_second()).unwrap_or(0), least_seconds, probe_seconds }
+        Self { ready_at: Running::seconds(ready_at), least_seconds, probe_seconds }
     }
 }
 
@@ -203,9 +222,28 @@ impl Pod {
     /// Whether a container has failed or cannot start.
     #[must_use]
     pub fn has_failed_container(&self) -> bool {
-        self.trouble.as_ref().is_some_and(|trouble| {
-            trouble.restarts > 0 || trouble.waiting.as_deref().is_some_and(ContainerTrouble::is_failure)
-        })
+        self.restarts() > 0 || self.is_failing()
+    }
+    /// Whether a container waits because it fails.
+    #[must_use]
+    pub fn is_failing(&self) -> bool {
+        let waiting = self.trouble.as_ref().and_then(|trouble| trouble.waiting.as_deref());
+        waiting.is_some_and(ContainerTrouble::is_failure)
+    }
+    /// Returns the largest restart count of a container.
+    #[must_use]
+    pub fn restarts(&self) -> i32 {
+        self.trouble.as_ref().map_or(0, |trouble| trouble.restarts)
+    }
+    /// Whether it belongs to its node: it is a static pod, or one of a DaemonSet.
+    #[must_use]
+    pub fn stays(&self) -> bool {
+        self.mirror || self.daemon_set().is_some()
+    }
+    /// Returns its owner, if that is a DaemonSet of Kubernetes.
+    #[must_use]
+    pub fn daemon_set(&self) -> Option<&OwnerRef> {
+        self.owner.as_deref().filter(|owner| &*owner.kind == "DaemonSet" && !owner.is_custom())
     }
     /// Returns the namespace and name.
     #[must_use]

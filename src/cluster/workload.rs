@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{Labels, ObjectKind, OwnerRef, Text};
+use super::{Labels, Node, ObjectKind, OwnerRef, Placement, Text};
 
 /// An owner with replicas: a ReplicationController, ReplicaSet, Deployment or StatefulSet.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -13,6 +13,8 @@ pub struct Workload {
     pub uid: Text,
     /// `spec.replicas`; 1 when it is absent.
     pub replicas: i32,
+    /// `spec.minReadySeconds`: how long a pod must be Ready before it is available.
+    pub min_ready_seconds: u32,
     /// The owner of the workload itself, such as the Deployment of a ReplicaSet.
     pub owner: Option<Arc<OwnerRef>>,
     /// The labels of the pod template.
@@ -115,11 +117,27 @@ impl Scale {
 }
 
 /// A DaemonSet. Plans leave its pods alone as long as it exists.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct DaemonSet {
     pub namespace: Text,
     pub name: Text,
     pub uid: Text,
+    /// `status.desiredNumberScheduled`.
+    pub desired: i32,
+    /// The nodes that its template allows; `None` allows all without taints.
+    pub placement: Option<Arc<Placement>>,
+}
+
+impl DaemonSet {
+    /// Whether it should run a pod on a node. Taints keep only a new pod away, until they have evicted the old one.
+    #[must_use]
+    pub fn wants(&self, node: &Node, has_pod: bool) -> bool {
+        let anywhere = Placement::default();
+        let placement = self.placement.as_deref().unwrap_or(&anywhere);
+        // The taints for conditions of the node pass, or the DaemonSet controller adds tolerations for them.
+        placement.selects(node)
+            && (has_pod || placement.tolerates_all(node, |key| key.starts_with("node.kubernetes.io/")))
+    }
 }
 
 /// A Job. Its finished pods stay until it is deleted.

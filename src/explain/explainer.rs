@@ -11,6 +11,7 @@ use jiff::Timestamp;
 use super::cache::{Cache, Present, Revision, Validity};
 use super::clock::Clock;
 use super::facts::budget::BudgetDetails;
+use super::facts::unready;
 use super::findings::{self, BudgetProblem};
 use super::judgement::{Judgement, Thresholds, Treatment, Wait};
 use super::rules::case::Case;
@@ -317,6 +318,12 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn lacks(&self, owner: &OwnerRef, wanted: i32) -> String {
         missing_pods::describe(&self.snapshot, owner, wanted)
+    }
+
+    /// Describes the problem of a pod that is not Ready: `CrashLoopBackOff, 5 restarts`.
+    #[must_use]
+    pub fn problem(&self, pod: &Pod) -> String {
+        unready::problem(self.snapshot.cluster, pod)
     }
 
     /// Whether time alone gives an owner this many Ready pods.

@@ -11,6 +11,15 @@ pub fn describe(snapshot: &Snapshot<'_>, owner: &OwnerRef, wanted: i32) -> Strin
     let pods = snapshot.cluster.pods_of(&owner.uid).map(AsRef::as_ref);
     let (ready, mut missing): (Vec<&Pod>, Vec<&Pod>) =
         pods.filter(|pod| !pod.finished_by_itself()).partition(|pod| pod.ready && !pod.terminating());
+    let min_ready = snapshot.cluster.workload(&owner.uid).map_or(0, |workload| workload.min_ready_seconds);
+    if min_ready > 0 && i32::try_from(ready.len()).is_ok_and(|ready| ready >= wanted) {
+        return format!(
+            "{} {} has {} of {wanted} pods Ready, and they are available after {min_ready} s (minReadySeconds)",
+            owner.kind,
+            owner.name,
+            ready.len()
+        );
+    }
     // A pod without a node usually takes longest, a terminating one is soon gone.
     missing.sort_by_key(|pod| {
         (pod.terminating(), pod.unschedulable.is_none(), pod.node.is_some(), pod.name.clone())

@@ -11,8 +11,8 @@ use super::limits::{self, Bounded, Limit};
 use super::pod_times::Learner;
 use super::question::Question;
 use crate::api::{
-    DrainPlan, DrainPlanStatus, NodeNames, NodePhase, NodeReason, NodeStatus, PlanPhase, Reason, WaitFor,
-    condition,
+    Canary, CanaryPhase, DrainPlan, DrainPlanStatus, NodeNames, NodePhase, NodeReason, NodeStatus, PlanPhase,
+    PlanWarning, Reason, WaitFor, condition,
 };
 use crate::cluster::{Cluster, Text};
 use crate::planner::Settings;
@@ -20,7 +20,7 @@ use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, W
 
 /// How long a maintenance takes if none was seen.
 const MAINTENANCE: Duration = Duration::from_mins(5);
-/// A plan whose status has not changed for so long, although a window is open, does not end.
+/// A plan whose status has not changed for so long, although a window is open and its pauses are over, does not end.
 const STUCK: SignedDuration = SignedDuration::from_hours(24);
 /// A plan that could not start for so long does not end. Nobody corrects it in a simulation.
 const STALLED: SignedDuration = SignedDuration::from_mins(1);
@@ -43,6 +43,8 @@ pub struct Course {
     /// Why the plan does not end.
     pub message: Option<String>,
     pub nodes: BTreeMap<String, NodeCourse>,
+    /// The risks that the plan takes.
+    pub warnings: Vec<PlanWarning>,
     /// Why no node was in progress since the last one, one reason after the other.
     pauses: Vec<WaitCourse>,
     /// The nodes of which the last status had only the names: done, failed and skipped ones.
@@ -121,9 +123,12 @@ pub fn run_within(
     let mut next_window = None;
     let mut changed_at = question.now;
     let mut stalled_since = plan.status.as_ref().is_some_and(cannot_start).then_some(question.now);
+    let canary_soak = plan.spec.canary().map(Canary::soak).unwrap_or_default();
+    let stuck_after = STUCK.saturating_add(plan.spec.soak()).saturating_add(canary_soak);
+    let earlier_run = plan.status.as_ref().and_then(DrainPlanStatus::ended_run).map(|last| last.run);
     let mut goes_on = watch(&world, &[]).is_continue();
     while goes_on && step(&mut world, until)? {
-        let is_stuck = world.now().duration_since(changed_at) > STUCK && next_window.is_none();
+        let is_stuck = world.now().duration_since(changed_at) > stuck_after && next_window.is_none();
         if is_stuck || stalled_since.is_some_and(|since| world.now().duration_since(since) > STALLED) {
             break;
         }
@@ -137,9 +142,13 @@ pub fn run_within(
             let Some(status) = plan.status.as_ref().filter(|_| plan.name_any() == question.plan) else {
                 continue;
             };
-            course.record(status, !plan.spec.soak().is_zero(), world.now());
-            course.record_unplaced(&world, &already_unplaced);
-            if status.run_has_ended() {
+            // Between two runs the question is about the next one.
+            let is_earlier = status.finished_at.is_none() && earlier_run == Some(status.current_run());
+            if !is_earlier {
+                course.record(status, !plan.spec.soak().is_zero(), world.now());
+                course.record_unplaced(&world, &already_unplaced);
+            }
+            if status.run_has_ended() && !is_earlier {
                 course.end(status, world.now());
                 // The last node has just been uncordoned.
                 let settled = world.now() + SETTLING;
@@ -187,7 +196,9 @@ fn world(question: &Question, cluster: Cluster) -> World {
 
 /// Whether the plan does not start before a person corrects it or its nodes. Windows still change its status.
 fn cannot_start(status: &DrainPlanStatus) -> bool {
-    status.started_at.is_none() && matches!(status.phase, Some(PlanPhase::Invalid | PlanPhase::NoNodes))
+    let is_invalid =
+        status.started_at.is_none() && matches!(status.phase, Some(PlanPhase::Invalid | PlanPhase::NoNodes));
+    is_invalid || status.stalled_reason() == Some(condition::NODE_NOT_BACK)
 }
 
 fn why_it_does_not_end(status: &DrainPlanStatus) -> Option<String> {
@@ -220,7 +231,11 @@ pub fn maintenance(plan: &DrainPlan, question: &Question) -> Option<MaintenanceS
     };
     let nodes = plan.status.iter().flat_map(|status| &status.nodes);
     let took = nodes.filter(|node| node.phase == NodePhase::Done).filter_map(|node| {
-        let took = node.finished_at.as_ref()?.0.duration_since(node.drained_at.as_ref()?.0);
+        // The simulation adds the waits for load balancers and for the node's pods.
+        let course = node.maintenance.as_ref();
+        let ended = course.and_then(|course| course.ready_since.as_ref()).or(node.finished_at.as_ref())?;
+        let leaving = plan.spec.leave_load_balancers().unwrap_or_default();
+        let took = ended.0.duration_since(node.drained_at.as_ref()?.0).checked_sub(leaving)?;
         Duration::try_from(took).ok()
     });
     let mut seen: Vec<Duration> = took.collect();
@@ -234,6 +249,7 @@ pub fn maintenance(plan: &DrainPlan, question: &Question) -> Option<MaintenanceS
 impl Course {
     fn record(&mut self, status: &DrainPlanStatus, soaks: bool, now: Timestamp) {
         self.started_at = self.started_at.or(status.started_at.as_ref().map(|at| at.0));
+        self.warnings.clone_from(&status.warnings);
         let is_idle = !status.nodes.iter().any(|node| node.phase.is_in_progress());
         for node in &status.nodes {
             let known = self.nodes.entry(node.name.clone()).or_default();
@@ -317,9 +333,12 @@ fn pause(status: &DrainPlanStatus, soaks: bool, now: Timestamp) -> Option<WaitCo
     let find = |type_| status.conditions.iter().find(|condition| condition.type_ == type_);
     let ready = find(condition::READY);
     let is_unhealthy = find(condition::NODES_HEALTHY).is_some_and(|healthy| healthy.status == "False");
+    let is_observed =
+        |node: &NodeStatus| node.canary == Some(CanaryPhase::Observed) && node.phase == NodePhase::Done;
     let owner = status.moved.first();
     let budget = owner.and_then(|owner| Some((owner.namespace.clone(), owner.budget.clone()?)));
     let reason = match owner {
+        _ if status.nodes.iter().any(is_observed) => NodeReason::AwaitingCanary,
         _ if is_unhealthy => NodeReason::AwaitingHealth,
         Some(_) => NodeReason::AwaitingReplacements,
         None if soaks => NodeReason::AwaitingSoak,
@@ -372,6 +391,12 @@ impl NodeCourse {
             let budget = budget.map(|budget| (pod.namespace.clone(), budget.clone()));
             let cause = WaitCause { reason: pod.reason.clone(), budget };
             present.entry(cause).or_insert((0, &pod.message)).0 += 1;
+        }
+        let reason =
+            node.reason.as_deref().and_then(NodeReason::parse).filter(|_| node.phase.is_in_progress());
+        if let Some(reason @ (NodeReason::LeavingLoadBalancers | NodeReason::AwaitingNodePods)) = reason {
+            let cause = WaitCause { reason: reason.to_string(), budget: None };
+            present.insert(cause, (0, node.message.as_deref().unwrap_or_default()));
         }
         for wait in self.waits.iter_mut().filter(|wait| wait.until.is_none()) {
             match present.remove(&wait.cause) {

@@ -59,23 +59,26 @@ pub fn forecast(question: &Question) -> Result<Forecast, NoForecast> {
     let course = course::run(question, plan).map_err(|limit| beyond(question, limit))?;
     let faster = faster::changes(question, plan, &course);
     let expected = report::report(plan, question, course, faster);
-    Ok(Forecast { slowest: slowest(question, plan, &expected), ..expected })
+    if question.assumptions.termination.is_some() || expected.ends_at.is_none() {
+        return Ok(expected);
+    }
+    Ok(match slowest(question, plan) {
+        Ok(slowest) => Forecast { slowest: Some(slowest), ..expected },
+        Err(limit) => Forecast { slowest_declined: Some(limit.to_string()), ..expected },
+    })
 }
 
-/// Simulates the plan once more, with pods that use their whole grace period. `None` if the question says how long they take.
-fn slowest(question: &Question, plan: &DrainPlan, expected: &Forecast) -> Option<Slowest> {
-    if question.assumptions.termination.is_some() || expected.ends_at.is_none() {
-        return None;
-    }
+/// Simulates the plan once more, with pods that use their whole grace period.
+fn slowest(question: &Question, plan: &DrainPlan) -> Result<Slowest, Limit> {
     let mut question = question.clone();
     // No pod takes longer than its grace period.
     question.assumptions.termination = Some(Duration::MAX);
-    let slow = report::report(plan, &question, course::run(&question, plan).ok()?, Vec::new());
-    Some(Slowest {
+    let slow = report::report(plan, &question, course::run(&question, plan)?, Vec::new());
+    Ok(Slowest {
         ends_at: slow.ends_at,
         seconds: slow.seconds,
         fits_window: slow.fits_window,
-        blocked_nodes: slow.nodes.iter().filter(|node| node.blocked).count(),
+        blocked_nodes: slow.blocked_nodes(),
     })
 }
 

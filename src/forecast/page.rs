@@ -69,7 +69,7 @@ fn answer(forecast: &Forecast) -> String {
         _ => String::new(),
     };
     html += &window;
-    let blocked = forecast.nodes.iter().filter(|node| node.blocked).count();
+    let blocked = forecast.blocked_nodes();
     if blocked > 0 {
         let _ = writeln!(
             html,
@@ -78,7 +78,10 @@ fn answer(forecast: &Forecast) -> String {
         );
     }
     if let Some(slowest) = forecast.describe_slowest() {
-        let _ = writeln!(html, "<p>{slowest}</p>");
+        let _ = writeln!(html, "<p>{}</p>", escape(&slowest));
+    }
+    for warning in &forecast.warnings {
+        let _ = writeln!(html, "<p class=\"bad\">Warning: {}.</p>", escape(&warning.message));
     }
     html
 }

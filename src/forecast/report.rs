@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::course::{Course, NodeCourse, WaitCourse, maintenance};
 use super::faster::Cost;
 use super::question::Question;
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase};
+use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning};
 use crate::planner::Calendar;
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
@@ -33,9 +33,14 @@ pub struct Forecast {
     /// The budgets that nodes wait on, those that cost the most time first.
     pub budgets: Vec<BudgetForecast>,
     pub no_room_for: Vec<NoRoom>,
+    /// The risks that the plan takes in order to go on.
+    pub warnings: Vec<PlanWarning>,
     pub assumed: Assumed,
     /// The other end of the range, unless the question says how long pods take to stop.
     pub slowest: Option<Slowest>,
+    /// Why that end is missing, if its simulation has met a limit.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub slowest_declined: Option<String>,
 }
 
 /// How the plan ends if every pod uses its whole grace period.
@@ -50,11 +55,22 @@ pub struct Slowest {
 }
 
 impl Forecast {
+    /// Returns how many nodes are not drained when the plan ends.
+    #[must_use]
+    pub fn blocked_nodes(&self) -> usize {
+        self.nodes.iter().filter(|node| node.blocked).count()
+    }
+
     /// Says how the plan ends if every pod uses its whole grace period, unless that makes no difference.
     #[must_use]
     pub fn describe_slowest(&self) -> Option<String> {
+        if let Some(limit) = &self.slowest_declined {
+            return Some(format!(
+                "There is no forecast for pods that use their whole grace period: {limit}."
+            ));
+        }
         let slowest = self.slowest.as_ref()?;
-        let blocked = self.nodes.iter().filter(|node| node.blocked).count();
+        let blocked = self.blocked_nodes();
         let result = match slowest.seconds {
             None => "does not end".to_owned(),
             Some(_) if slowest.blocked_nodes > blocked => {
@@ -197,6 +213,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         starts_at,
         ends_at,
         message: course.message,
+        warnings: course.warnings,
         seconds: ends_at.zip(starts_at).map(|(end, start)| end.duration_since(start).as_secs()),
         fits_window: window.map(|_| closes_at.is_none_or(|closes| ends_at.is_some_and(|end| end <= closes))),
         window_closes_at: closes_at,
@@ -220,6 +237,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
             other_plans,
         },
         slowest: None,
+        slowest_declined: None,
     }
 }
 

@@ -43,6 +43,19 @@ impl Objects {
         self
     }
 
+    /// Adds a DaemonSet like [`Self::service`], and gives the nodes a boot ID.
+    fn daemon_set(self, name: &str, on: &[&str], startup: i64) -> Self {
+        let known = self.0.len();
+        let mut objects = self.service(name, on, startup).0;
+        for object in objects.iter_mut().skip(known) {
+            *object = serde_json::from_str(&object.to_string().replace("ReplicaSet", "DaemonSet")).unwrap();
+        }
+        for node in objects.iter_mut().filter(|object| object["kind"] == "Node") {
+            node["status"]["nodeInfo"] = json!({"bootID": "first"});
+        }
+        Self(objects)
+    }
+
     fn budget(mut self, name: &str, spec: &Value) -> Self {
         let mut spec = spec.clone();
         spec["selector"] = json!({"matchLabels": {"app": name}});
@@ -363,5 +376,60 @@ fn the_end_stays_the_same_during_a_maintenance() {
         let (expected, later) = (expected.unwrap(), forecast(&second.unwrap()).unwrap());
         let difference = later.ends_at.unwrap().duration_since(expected.ends_at.unwrap());
         assert!(difference.as_secs().abs() < 5, "{wait_for}: {difference:#}, {later:#?}");
+    }
+}
+
+/// Returns the question about a reboot of three nodes whose DaemonSet pods need a minute.
+fn reboots(pace: &Value, max_unavailable: i32) -> Question {
+    let all = ["a", "b", "c"];
+    let spec = json!({"nodes": {"names": all}, "pace": pace, "afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30s"}});
+    let objects = Objects::nodes(&all).daemon_set("agent", &all, 60);
+    objects.budget("agent", &json!({"maxUnavailable": max_unavailable})).ask(&spec)
+}
+
+/// Load balancers, the reboot, the pods, and their ten seconds.
+const ONE_REBOOT: i64 = 30 + 300 + 60 + 10;
+
+#[test]
+fn a_maintenance_includes_the_pods_that_stay_their_budget_and_the_canary() {
+    let canary = json!({"maxConcurrentNodes": 3, "canary": {"soak": "30h"}});
+    let at_once = json!({"maxConcurrentNodes": 3});
+    for (pace, allowed, rounds, soak) in
+        [(&at_once, 3, 1, 0), (&at_once, 0, 3, 0), (&canary, 3, 2, 30 * 3600)]
+    {
+        let forecast = forecast(&reboots(pace, allowed)).unwrap();
+        let more = forecast.seconds.unwrap() - rounds * ONE_REBOOT - soak;
+        assert!((0..10 * rounds).contains(&more), "{forecast:#?}");
+        assert_eq!(forecast.warnings.len(), usize::from(allowed == 0));
+        let waits =
+            |reason| forecast.nodes.iter().flat_map(|node| &node.waits).any(|wait| wait.reason == reason);
+        assert!(
+            waits("AwaitingNodePods")
+                && waits("LeavingLoadBalancers")
+                && waits("AwaitingCanary") == (soak > 0)
+        );
+    }
+}
+
+#[test]
+fn the_end_stays_about_the_same_in_each_part_of_a_maintenance() {
+    let first = reboots(&json!({}), 1);
+    for seconds in [15, 200, 340, ONE_REBOOT + 100] {
+        let mut second = None;
+        let expected = watch(&first, &mut |world, _| {
+            if world.now() <= NOW + jiff::SignedDuration::from_secs(seconds) {
+                let plans = world.store().plans().map(|plan| DrainPlan::clone(plan)).collect();
+                second = Some(Question {
+                    cluster: world.store().cluster().clone(),
+                    plans,
+                    now: world.now(),
+                    ..first.clone()
+                });
+            }
+            ControlFlow::Continue(())
+        });
+        let (expected, later) = (expected.unwrap(), forecast(&second.unwrap()).unwrap());
+        let difference = later.ends_at.unwrap().duration_since(expected.ends_at.unwrap());
+        assert!(difference.as_secs().abs() < 10, "after {seconds} s: {difference:#}, {later:#?}");
     }
 }

@@ -6,7 +6,10 @@ use super::context::Context;
 use super::draft::{PlanDraft, Stall};
 use super::messages;
 use super::nodes::health::Health;
-use super::nodes::{in_progress, moved_owners, operators, plan_end, preflight, release, start, surge};
+use super::nodes::{
+    canary, control_plane, in_progress, moved_owners, not_back, operators, plan_end, preflight, release,
+    start, surge,
+};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
@@ -22,6 +25,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
     if !draft.is_being_deleted() && !draft.has_ended() {
         check_spec(&mut draft, ctx);
         check_names(&mut draft, ctx);
+        not_back::check(&mut draft, ctx);
         start_next_run(&mut draft, ctx);
         if draft.state.finished.is_none() {
             work(&mut draft, ctx);
@@ -48,11 +52,14 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         return;
     }
 
+    control_plane::remember(draft, ctx);
     skip_deleted_nodes(draft, ctx);
     operators::retry_after_change(draft);
     moved_owners::count_evictions(draft, ctx);
     in_progress::step_nodes(draft, ctx);
+    canary::observe(draft, ctx);
     moved_owners::update(draft, ctx);
+    moved_owners::wake_when_available(draft, ctx);
     surge::update(draft, ctx);
     draft.health = Health::of(ctx.cluster, &draft.state, &draft.plan.spec);
     if !plan_end::end_early(draft, ctx) && draft.stalled.is_none() {
@@ -109,11 +116,8 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 
 /// Starts the next run if a window has opened since the last one ended, and the last one holds no node any more.
 fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let Some((ended, _)) = draft.state.finished.filter(|_| draft.repeats()) else { return };
-    let opened = draft.window.open.and_then(|open| open.opens);
-    let has_opened = opened.is_some_and(|opened| opened > ended);
     let holds_nodes = ctx.claimed.contains_key(draft.uid());
-    if has_opened && !holds_nodes && draft.stalled.is_none() && !draft.plan.spec.suspend {
+    if draft.is_next_run_due() && !holds_nodes && draft.stalled.is_none() {
         let number = draft.state.run.checked_add(1).unwrap_or(1);
         let PlanState { last, missing, moved, .. } = std::mem::take(&mut draft.state);
         draft.state = PlanState { run: number, last, missing, moved, ..PlanState::default() };

@@ -2,6 +2,8 @@
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
@@ -10,7 +12,7 @@ use super::input::Settings;
 use super::nodes::known_pods::KnownPods;
 use super::nodes::long_preflight::LongPreflight;
 use super::state::selection::Selections;
-use crate::cluster::{BudgetKey, Cluster, Text};
+use crate::cluster::{BudgetKey, Cluster, Pod, Text};
 use crate::explain::Explainer;
 use crate::memory::Memory;
 
@@ -35,6 +37,16 @@ pub struct Context<'a> {
     pub overdue_releases: HashSet<Text>,
     /// Nodes that are cordoned for a plan, will be, or were left cordoned by one.
     pub cordoned: HashSet<Text>,
+    /// Nodes in progress of plans that wait for a maintenance. Their pods are down, or will be.
+    pub going_down: BTreeSet<Text>,
+    /// Those of them that are in maintenance.
+    pub in_maintenance: BTreeSet<Text>,
+    /// How many pods are expected back with machines whose Node has vanished, by their key in the status.
+    pub vanished_pods: HashMap<String, i32>,
+    /// How many members the control plane had when the runs in progress started.
+    pub control_plane_members: i32,
+    /// The pods of budgets over DaemonSet pods, as far as this decision has counted them.
+    pub daemon_budgets: RefCell<HashMap<BudgetKey, Rc<BudgetPods>>>,
     /// Which plans have drained a node, by the uid of the node.
     pub drained: HashMap<String, Vec<PastDrain>>,
     /// How many disruptions this decision has reserved, by budget.
@@ -49,6 +61,15 @@ pub struct Holder {
     pub uid: String,
     pub name: String,
     pub is_command: bool,
+}
+
+/// The pods of a budget over DaemonSet pods.
+#[derive(Default)]
+pub struct BudgetPods {
+    pub expected: i32,
+    pub healthy: i32,
+    pub healthy_by_node: HashMap<Text, i32>,
+    pub unready: Vec<Arc<Pod>>,
 }
 
 /// A plan has drained a node.

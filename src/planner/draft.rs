@@ -14,7 +14,7 @@ use super::state::node_patch;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
-use crate::api::{DrainPlan, DrainPlanStatus, PodPolicy, except, names};
+use crate::api::{DrainPlan, DrainPlanStatus, PodPolicy, condition, except, names};
 use crate::cluster::{Cluster, Node, Text};
 use crate::memory::WatchGaps;
 
@@ -41,6 +41,8 @@ pub struct PlanDraft<'a> {
     pub pending: BTreeMap<Text, Obstacle>,
     /// Why all other pending nodes are not started.
     pub others_pending: Option<Obstacle>,
+    /// Why a canary that is done has not passed.
+    pub canary: Option<String>,
     /// The next nodes in order that nothing blocks.
     pub upcoming: Vec<Text>,
     /// The nodes to empty now, in the order of the plan.
@@ -88,6 +90,8 @@ pub enum Stall {
     TooManyNodes(String),
     /// No node is in progress, and all others have pods that cannot be evicted.
     AllBlocked(String),
+    /// A node of the last run is not back from its maintenance.
+    NodeNotBack(String),
 }
 
 impl Stall {
@@ -105,7 +109,8 @@ impl Stall {
     }
 
     /// The reasons of all variants.
-    pub const REASONS: [&str; 5] = ["InvalidSpec", "NodesMissing", "NoNodes", "TooManyNodes", "AllBlocked"];
+    pub const REASONS: [&str; 6] =
+        ["InvalidSpec", "NodesMissing", "NoNodes", "TooManyNodes", "AllBlocked", condition::NODE_NOT_BACK];
 
     pub fn reason(&self) -> &'static str {
         match self {
@@ -114,6 +119,7 @@ impl Stall {
             Self::NoNodes(_) => "NoNodes",
             Self::TooManyNodes(_) => "TooManyNodes",
             Self::AllBlocked(_) => "AllBlocked",
+            Self::NodeNotBack(_) => condition::NODE_NOT_BACK,
         }
     }
 
@@ -123,7 +129,8 @@ impl Stall {
             | Self::NodesMissing(message)
             | Self::NoNodes(message)
             | Self::TooManyNodes(message)
-            | Self::AllBlocked(message) => message,
+            | Self::AllBlocked(message)
+            | Self::NodeNotBack(message) => message,
         }
     }
 }
@@ -145,6 +152,7 @@ impl<'a> PlanDraft<'a> {
             pods: BTreeMap::new(),
             pending: BTreeMap::new(),
             others_pending: None,
+            canary: None,
             upcoming: Vec::new(),
             draining: Vec::new(),
             requests: Vec::new(),
@@ -194,6 +202,13 @@ impl<'a> PlanDraft<'a> {
     /// Whether the status says that a run has ended and the next one has not started.
     pub fn is_between_runs(&self) -> bool {
         self.state.finished.is_some() && self.plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended)
+    }
+
+    /// Whether a window has opened since the last run ended, and the plan is not suspended.
+    pub fn is_next_run_due(&self) -> bool {
+        let ended = self.state.finished.filter(|_| self.repeats()).map(|(at, _)| at);
+        let opened = self.window.open.and_then(|open| open.opens);
+        ended.zip(opened).is_some_and(|(ended, opened)| opened > ended) && !self.plan.spec.suspend
     }
 
     /// Whether the plan has more to do, now or in a later run.

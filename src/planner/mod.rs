@@ -30,13 +30,14 @@ pub use report::events::{between as events_between, left_cordoned};
 pub use report::status::{StatusChange, compare as compare_status};
 pub use request::{Evict, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 pub use state::claims::Claim;
+pub use state::marks::Mark;
 pub use state::node_patch::{has_pending_taint, is_announced};
 pub use state::plan_state::PlanState;
 pub use state::selection::selects;
 pub use windows::calendar::{Calendar, Open};
 
 use std::cell::RefCell;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
@@ -86,6 +87,11 @@ pub fn decide(
         without_deadline: HashSet::default(),
         overdue_releases: HashSet::default(),
         cordoned: HashSet::default(),
+        going_down: BTreeSet::new(),
+        in_maintenance: BTreeSet::new(),
+        vanished_pods: HashMap::default(),
+        control_plane_members: 0,
+        daemon_budgets: RefCell::default(),
         drained: HashMap::default(),
         spent: HashMap::default(),
         surging: surge::in_progress(&known),

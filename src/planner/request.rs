@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use kube::core::ObjectMeta;
 
 use super::event::PlanEvent;
+use super::state::marks::Mark;
 use crate::api::{DrainPlan, DrainPlanStatus, names};
 use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text};
 use crate::memory::{InFlight, Right, UnreportedEviction};
@@ -158,11 +159,17 @@ pub enum NodeChange {
     Claim { claim: String },
     /// Label the node as drained, so that maintenance may begin. Restores a claim that somebody removed.
     AnnounceMaintenance { claim: String },
+    /// Set marks for other programs on a node in maintenance. Restores a claim that somebody removed.
+    AddMarks { claim: String, marks: Vec<Mark> },
+    /// Claim and cordon a node that has registered again during its maintenance.
+    ClaimAgain { claim: String },
+    /// Uncordon a node in maintenance, and remove its label. The claim and the marks stay.
+    UncordonEarly,
     /// Remove the claim and uncordon the node, unless it was cordoned before the claim.
     Uncordon,
     /// Remove the claim and leave the node cordoned, as the plan says. An annotation names the plan.
     KeepCordoned { plan: String },
-    /// Remove the claim and leave the node cordoned, because it is not Ready after maintenance. An annotation names the plan.
+    /// Remove the claim and cordon the node, because it is not back after maintenance. An annotation names the plan.
     LeaveCordoned { plan: String },
     /// Remove the claim. The cordon stays as it is.
     Release,
@@ -174,7 +181,7 @@ pub enum NodeChange {
     RemovePendingTaint,
     /// Remove the annotation of an earlier plan: somebody has uncordoned the node since.
     DropStaleAnnotation,
-    /// Remove the label of a node that is not in maintenance.
+    /// Remove the label and the marks of a node that is not in maintenance.
     DropStaleLabel,
 }
 
@@ -182,7 +189,13 @@ impl NodeChange {
     /// Whether the patch sets the claim of a plan.
     #[must_use]
     pub fn is_claim(&self) -> bool {
-        matches!(self, Self::Claim { .. } | Self::AnnounceMaintenance { .. })
+        matches!(
+            self,
+            Self::Claim { .. }
+                | Self::AnnounceMaintenance { .. }
+                | Self::AddMarks { .. }
+                | Self::ClaimAgain { .. }
+        )
     }
 }
 

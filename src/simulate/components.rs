@@ -44,6 +44,7 @@ pub struct Kubelet {
 
 /// The progress of a pod through its life.
 #[derive(Debug, Clone)]
+#[allow(clippy::struct_excessive_bools, reason = "any of them can be true together")]
 pub struct PodState {
     pub(super) template: Arc<Template>,
     /// The workload, by namespace and name.
@@ -54,11 +55,13 @@ pub struct PodState {
     pub(super) ending: bool,
     /// Its container is in a crash loop.
     pub(super) failing: bool,
+    /// Its machine has rebooted, and the kubelet has not reported that for the pod yet.
+    pub(super) rebooted: bool,
 }
 
 impl PodState {
     pub(super) fn new(template: Arc<Template>, owner: Option<String>) -> Self {
-        Self { template, owner, begun: false, ending: false, failing: false }
+        Self { template, owner, begun: false, ending: false, failing: false, rebooted: false }
     }
 }
 
@@ -68,6 +71,11 @@ pub enum PodStep {
     Start,
     Ready,
     Complete,
+    /// The kubelet reports a new container after a reboot.
+    Restart,
+    /// The container crashes because of a bad update.
+    #[cfg(feature = "faults")]
+    Crash,
     /// A crash loop ends.
     #[cfg(feature = "faults")]
     Recover,

@@ -5,15 +5,17 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::components::{Kubelet, PodStep, WorkStep};
+use super::components::{Kubelet, PodState, PodStep, WorkStep};
 use super::setup::Delay;
 use super::state::{Event, WorldState};
-use crate::cluster::{Node, Pod, PodKey, PodPhase, Taint, Text};
+use crate::cluster::{Node, Pod, PodKey, PodPhase, Running, Taint, Text};
 
 /// The taint of a node whose kubelet does not report.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
 /// How often to check whether the controller manager runs again.
 const AGAIN: Duration = Duration::from_secs(5);
+/// How long after a reboot a pod still shows its old status.
+const STALE: Duration = Duration::from_millis(1500);
 
 pub(super) fn work_later(world: &mut WorldState, node: &Node, wait: Duration, step: WorkStep) {
     world.after(wait, Event::Work { node: node.name.clone(), uid: node.uid.clone(), step });
@@ -42,6 +44,18 @@ pub(super) fn comes_back(world: &mut WorldState, node: &Node, upgraded: bool, we
     });
     if let (Delay::After(wait), false) = (well, at_once) {
         work_later(world, node, wait, WorkStep::Well);
+    }
+    let pods: Vec<Arc<Pod>> = world.store.cluster().pods_on(&node.name).cloned().collect();
+    for pod in pods.iter().filter(|pod| pod.phase == PodPhase::Running) {
+        restart_pod(world, pod);
+    }
+}
+
+/// Gives new containers to a pod that has stayed on its node during a reboot.
+pub(super) fn restart_pod(world: &mut WorldState, pod: &Pod) {
+    if let Some(state) = world.pods.get_mut(&pod.uid).filter(|_| pod.stays()) {
+        state.rebooted = true;
+        pod_later(world, pod, Delay::After(STALE), PodStep::Restart);
     }
 }
 
@@ -84,13 +98,35 @@ pub(super) fn step_pod(world: &mut WorldState, key: &PodKey, uid: &Text, step: P
     }
     world.count_step();
     let lives = !pod.terminating() && !pod.finished();
+    let second = Running::seconds(world.now);
     match step {
         PodStep::Start if lives && pod.phase == PodPhase::Pending => {
-            world.store.edit_pod(key, |pod| pod.phase = PodPhase::Running);
+            world.store.edit_pod(key, |pod| {
+                pod.phase = PodPhase::Running;
+                pod.running.since = second;
+            });
             pod_later(world, &pod, state.template.ready, PodStep::Ready);
             pod_later(world, &pod, state.template.completes, PodStep::Complete);
         }
-        PodStep::Ready if lives && !state.failing => world.store.edit_pod(key, |pod| pod.ready = true),
+        PodStep::Restart if lives => {
+            world.pods.insert(uid.clone(), PodState { rebooted: false, ..state.clone() });
+            world.store.edit_pod(key, |pod| {
+                pod.ready = false;
+                pod.running =
+                    Running { since: second.max(pod.running.since.saturating_add(1)), ready_since: 0 };
+            });
+            pod_later(world, &pod, state.template.ready, PodStep::Ready);
+        }
+        PodStep::Ready if lives && !state.failing && !state.rebooted && !pod.ready => {
+            world.store.edit_pod(key, |pod| {
+                pod.ready = true;
+                pod.running.ready_since = second;
+            });
+            #[cfg(feature = "faults")]
+            super::faults::pod_is_ready(world, &pod);
+        }
+        #[cfg(feature = "faults")]
+        PodStep::Crash => super::faults::crash_pod(world, &pod),
         PodStep::Complete if lives => world.store.edit_pod(key, |pod| {
             pod.phase = PodPhase::Succeeded;
             pod.ready = false;
@@ -111,7 +147,7 @@ pub(super) fn step_pod(world: &mut WorldState, key: &PodKey, uid: &Text, step: P
                 world.store.end_pod(key, now);
             }
         }
-        PodStep::Start | PodStep::Ready | PodStep::Complete => {}
+        PodStep::Start | PodStep::Restart | PodStep::Ready | PodStep::Complete => {}
     }
 }
 

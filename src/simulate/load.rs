@@ -5,7 +5,6 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
-use kube::ResourceExt as _;
 
 use super::components::{Kubelet, Owner, PodState, PodStep};
 use super::setup::{Delay, MoveStrategy, OperatorSetup, OwnerKind, Template, Timing, WorkloadSetup};
@@ -78,8 +77,7 @@ impl World {
     pub fn add_plan(&mut self, plan: DrainPlan) {
         let nodes = plan.status.iter().flat_map(|status| &status.nodes);
         for node in nodes.filter(|node| node.phase == NodePhase::Maintenance) {
-            let since = node.drained_at.as_ref().map_or(self.state.now, |at| at.0);
-            maintenance::resume(&mut self.state, &node.name, &plan.name_any(), since);
+            maintenance::resume(&mut self.state, node, &plan);
         }
         self.state.store.put_plan(plan);
         super::world::react(&mut self.state);

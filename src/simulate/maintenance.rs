@@ -1,16 +1,17 @@
 //! Maintenance of drained nodes: somebody finds them by the label, and reboots, upgrades, deletes or releases them.
 
+use std::sync::Arc;
 use std::time::Duration;
 
-use jiff::Timestamp;
+use kube::ResourceExt as _;
 
 use super::components::{NodeStep, WorkStep};
-use super::kubelet::{comes_back, work_later};
+use super::kubelet::{comes_back, restart_pod, work_later};
 use super::nodes::apply_node_step;
 use super::setup::{Delay, NodeSetup, Work};
 use super::state::{Event, WorldState};
-use crate::api::names;
-use crate::cluster::{Node, Text};
+use crate::api::{DrainPlan, NodeStatus, names};
+use crate::cluster::{Node, Pod, Text};
 use crate::planner::{Claim, is_announced};
 
 /// The maintenance look at a node that has changed.
@@ -45,12 +46,32 @@ pub(super) fn work(world: &mut WorldState, name: &Text, uid: &Text, step: WorkSt
 }
 
 /// Goes on with a maintenance that began before the simulation.
-pub(super) fn resume(world: &mut WorldState, node: &str, plan: &str, since: Timestamp) {
-    let Some(node) = world.store.cluster().node(node).filter(|node| is_announced(node)).cloned() else {
-        return;
-    };
-    world.maintained.insert(node.uid.clone());
-    begin_work(world, &node, plan, Duration::try_from(world.now.duration_since(since)).unwrap_or_default());
+pub(super) fn resume(world: &mut WorldState, status: &NodeStatus, plan: &DrainPlan) {
+    let Some(node) = world.store.cluster().node(&status.name).cloned() else { return };
+    let course = status.maintenance.clone().unwrap_or_default();
+    let is_ready = course.ready_since.is_some();
+    // Old pods that are not Ready usually need help. Here the maintenance is the cause, unless they crash.
+    let pods: Vec<Arc<Pod>> = world.store.cluster().pods_on(&node.name).cloned().collect();
+    for pod in pods.iter().filter(|pod| !pod.is_failing() && course.well_since.is_none()) {
+        world.pods.entry(pod.uid.clone()).and_modify(|state| state.failing = false);
+        if is_ready {
+            restart_pod(world, pod);
+        }
+    }
+    if is_announced(&node) {
+        world.maintained.insert(node.uid.clone());
+    }
+    if is_announced(&node) && !is_ready {
+        let since = status.drained_at.as_ref().map_or(world.now, |at| at.0);
+        let since =
+            since.saturating_add(plan.spec.leave_load_balancers().unwrap_or_default()).unwrap_or(since);
+        begin_work(
+            world,
+            &node,
+            &plan.name_any(),
+            Duration::try_from(world.now.duration_since(since)).unwrap_or_default(),
+        );
+    }
 }
 
 /// Begins the work on a node, of which so much is `done` already.
@@ -58,6 +79,12 @@ fn begin_work(world: &mut WorldState, node: &Node, plan: &str, done: Duration) {
     let Some(mut setup) = world.maintenance.get(plan).cloned() else { return };
     setup.takes = setup.takes.saturating_sub(done);
     let name = node.name.to_string();
+    #[cfg(feature = "faults")]
+    if let Some(takes) = super::faults::update_machine(world, node, plan, &setup) {
+        let upgraded = setup.work == Work::Upgrade;
+        let back = super::faults::FaultEvent::Register { node: as_new(node), upgraded, well: setup.well };
+        world.after(takes, Event::Fault(back));
+    }
     match setup.work {
         Work::Reboot => {
             apply_node_step(world, NodeStep::Reboot { node: name, away: setup.takes, well: setup.well });
@@ -86,7 +113,8 @@ fn begin_work(world: &mut WorldState, node: &Node, plan: &str, done: Duration) {
 
 /// Returns the setup for a new node with the same name.
 fn as_new(node: &Node) -> NodeSetup {
-    let labels = node.labels.iter().filter(|(key, _)| !key.starts_with(names::PREFIX));
+    let is_mark = |key: &str| [names::NO_REMEDIATION, names::NO_LOAD_BALANCERS].contains(&key);
+    let labels = node.labels.iter().filter(|(key, _)| !key.starts_with(names::PREFIX) && !is_mark(key));
     NodeSetup {
         name: node.name.to_string(),
         labels: labels.map(|(key, value)| (key.to_string(), value.to_string())).collect(),

@@ -49,7 +49,7 @@ mod world;
 
 pub use call::CallKind;
 #[cfg(feature = "faults")]
-pub use faults::{CallFault, PlanEdit, ScenarioStep};
+pub use faults::{CallFault, PlanEdit, ScenarioStep, Update};
 pub use load::PodTimes;
 pub use process::{Process, Stream};
 pub use setup::{

@@ -11,7 +11,7 @@ use super::store::whole_second;
 use crate::api::names;
 use crate::cluster::{
     DaemonSet, Job, Labels, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase, PodTerm,
-    Requirement, RestartPolicy, Scale, Selector, Surge, Text, Toleration, Workload, WorkloadKind,
+    Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration, Workload, WorkloadKind,
 };
 use crate::planner::SurgeChange;
 use jiff::Timestamp;
@@ -54,6 +54,7 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
         name: name.clone(),
         uid: uid.clone(),
         replicas: setup.replicas,
+        min_ready_seconds: 0,
         owner,
         template_labels: labels(&setup.template.labels),
         replica_failure: None,
@@ -94,7 +95,12 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
             (Some(reference("batch/v1", "Job", &name, &uid)), None)
         }
         OwnerKind::DaemonSet => {
-            world.store.put_daemon_set(DaemonSet { namespace, name: name.clone(), uid: uid.clone() });
+            world.store.put_daemon_set(DaemonSet {
+                namespace,
+                name: name.clone(),
+                uid: uid.clone(),
+                ..DaemonSet::default()
+            });
             (Some(reference("apps/v1", "DaemonSet", &name, &uid)), None)
         }
         OwnerKind::Custom { has_scale } => {
@@ -227,6 +233,11 @@ fn keep_job(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32)
 /// Creates one pod on every node, even if it is cordoned.
 fn keep_on_nodes(world: &mut WorldState, key: &str, pods: &[Arc<Pod>]) {
     let nodes: Vec<Arc<Node>> = world.store.cluster().nodes().cloned().collect();
+    let desired = i32::try_from(nodes.len()).unwrap_or(i32::MAX);
+    let set = world.reference_of(key).and_then(|set| world.store.cluster().daemon_set(&set.uid).cloned());
+    if let Some(set) = set.filter(|set| set.desired != desired) {
+        world.store.put_daemon_set(DaemonSet { desired, ..set });
+    }
     for node in nodes {
         if !pods.iter().any(|pod| pod.node.as_ref() == Some(&node.name)) {
             create_pod(world, key, None, Some(node.name.clone()));
@@ -265,6 +276,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         ready: false,
         startup_seconds: None,
         start: None,
+        running: Running::default(),
         pre_stop: crate::cluster::PreStop::None,
         grace_seconds: u32::try_from(template.grace_seconds).unwrap_or(0),
         owner: owner.reference.clone(),
@@ -299,6 +311,7 @@ fn like(model: &Pod, name: &str, uid: Text, now: Timestamp) -> Pod {
         node: None,
         phase: PodPhase::Pending,
         ready: false,
+        running: Running::default(),
         deletion: None,
         trouble: None,
         unschedulable: None,

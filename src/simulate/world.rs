@@ -6,7 +6,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 #[cfg(feature = "faults")]
-use super::faults::{self, FaultEvent, ScenarioStep};
+use super::faults::{self, FaultEvent, ScenarioStep, Update};
 use super::process::Process;
 use super::setup::{BudgetSetup, MaintenanceSetup, NodeSetup, Timing, WorkloadSetup};
 use super::state::{Event, Reuse, WorldState};
@@ -67,6 +67,11 @@ impl World {
     pub fn set_maintenance(&mut self, plan: &str, setup: MaintenanceSetup) {
         self.state.maintenance.insert(plan.to_owned(), setup);
     }
+    /// Sets what the maintenance of a plan does to the machines.
+    #[cfg(feature = "faults")]
+    pub fn set_update(&mut self, plan: &str, update: Update) {
+        self.state.set_update(plan, update);
+    }
 
     // --- time ---
 
@@ -108,6 +113,18 @@ impl World {
         pods.filter(|pod| pod.unschedulable.is_some())
     }
 
+    /// Whether an update has broken a machine for good, although that may not show yet.
+    #[cfg(feature = "faults")]
+    #[must_use]
+    pub fn is_broken(&self, node: &str) -> bool {
+        self.state.is_broken(node)
+    }
+    /// Whether a machine really runs with all pods that stay on it, whatever their objects say.
+    #[cfg(feature = "faults")]
+    #[must_use]
+    pub fn is_in_service(&self, node: &str) -> bool {
+        self.state.is_in_service(node)
+    }
     /// Returns the time of the simulated clock.
     #[must_use]
     pub fn now(&self) -> Timestamp {

@@ -13,6 +13,7 @@ use serde_json::json;
 use super::chance::Chance;
 use super::maintenance;
 use super::operators;
+use super::overnight;
 use super::scenario::{FAULTY, Scenario, plan};
 use super::spec::{IN_WINDOW, ZONE, spec};
 use super::surges;
@@ -46,6 +47,7 @@ pub fn scenario(seed: u64) -> Scenario {
         plans: Vec::new(),
         actors: Vec::new(),
         acts: Vec::new(),
+        update: None,
         endless: Vec::new(),
     };
     for number in 0..chance.number(1, 3) {
@@ -66,6 +68,11 @@ pub fn scenario(seed: u64) -> Scenario {
         }
         scenario.plans.push((at, plan(&name, &spec)));
     }
+    if chance.percent(15) {
+        overnight::fill(&mut chance, &mut scenario);
+        add_faults_of_the_controller(&mut chance, &mut scenario);
+        return scenario;
+    }
     let tight = chance.percent(18);
     if tight {
         fill(&mut chance, &mut scenario);
@@ -84,6 +91,21 @@ pub fn scenario(seed: u64) -> Scenario {
         scenario.acts.extend(acts);
     }
     scenario
+}
+
+/// Adds faults that leave the machines alone, at any time of their maintenance.
+fn add_faults_of_the_controller(chance: &mut Chance, scenario: &mut Scenario) {
+    // A pod that is Ready for seconds between its crashes is recognized only with a view that is less than 10 s old.
+    let needs_view =
+        scenario.update.as_ref().is_some_and(|(_, update)| update.crashes_after > Some(Duration::ZERO));
+    for _ in 0..chance.number(0, 15) {
+        let fault = match chance.number(0, 2) {
+            0 => Some(call_fault(chance)),
+            1 => Some(watch_fault(chance, scenario)).filter(|_| !needs_view),
+            _ => process_fault(chance, scenario),
+        };
+        scenario.acts.extend(fault.map(|fault| (chance.millis(0, 85_000), fault)));
+    }
 }
 
 fn timing(chance: &mut Chance) -> Timing {

@@ -24,6 +24,12 @@ pub fn draw(chance: &mut Chance, spec: &mut Value) -> MaintenanceSetup {
         // The default is Uncordon then.
         spec["afterDrain"]["then"] = Value::Null;
     }
+    if chance.percent(15) {
+        spec["afterDrain"]["awaitNodePods"] = json!(false);
+    }
+    if chance.percent(20) {
+        spec["afterDrain"]["leaveLoadBalancers"] = json!(format!("{}s", chance.number(1, 5)));
+    }
     spec["timeouts"]["maintenance"] = json!(format!("{}s", chance.number(4, 40)));
     // Some do other work than the plan waits for.
     let other = chance.pick(&KINDS_OF_WORK).map(|(_, other)| *other).filter(|_| chance.percent(10));

@@ -6,7 +6,7 @@ use super::fuzz::Fuzz;
 use super::outlook::Outlooks;
 
 /// Maximum number of steps until an error is noticed.
-const STEPS: u64 = 100_000;
+const STEPS: u64 = 1_000_000;
 /// Maximum number of clusters until an error is noticed.
 const CLUSTERS: u64 = 10_000;
 
@@ -54,6 +54,20 @@ const ERRORS: &[(Planted, &str)] = &[
     (Planted::ReplacementsForEver, "young replacements are awaited forever"),
     (Planted::LabelUnread, "pods are deleted without the namespace's label"),
     (Planted::AlwaysDeletes, "pods are deleted without onNodeTimeout: DeletePods"),
+    (Planted::NodePodsIgnored, "a node is back without its pods"),
+    (Planted::CrashesUnseen, "a pod that is Ready between its crashes is trusted"),
+    (Planted::VanishedIsFree, "a deleted Node frees its slot"),
+    (Planted::NotBackIgnored, "the next run starts although a node is not back"),
+    (Planted::CanaryIgnored, "nodes do not wait for the canary"),
+    (Planted::MembersTogether, "members of the control plane go down together"),
+    (Planted::DaemonBudgetsIgnored, "budgets over DaemonSet pods are ignored"),
+    (Planted::MarksLeft, "the marks for autoscalers are left on a node"),
+];
+
+/// Errors that violate several invariants, and the beginning of the one that they have to prove.
+const PROOFS: &[(Planted, &str)] = &[
+    (Planted::VanishedIsFree, "10 no more machines are out of service"),
+    (Planted::NodePodsIgnored, "11 a bad update"),
 ];
 
 /// Errors in messages about waiting pods.
@@ -72,7 +86,7 @@ pub fn are_noticed(which: &str) -> bool {
     let mut noticed = 0;
     for &(&(error, words), is_said) in &chosen {
         plant(error as u8);
-        let result = if is_said { confuses() } else { violates() };
+        let result = if is_said { confuses() } else { violates(error) };
         plant(0);
         noticed += usize::from(result.is_ok());
         match result {
@@ -85,10 +99,24 @@ pub fn are_noticed(which: &str) -> bool {
 }
 
 /// Returns after how many steps an invariant was violated.
-fn violates() -> Result<String, String> {
-    let mut fuzz = Fuzz::default();
-    let failure = fuzz.run(STEPS, 1).ok_or_else(|| format!("{} steps", fuzz.steps))?;
-    Ok(format!("{:>6} steps, seed {:>3}: {}", fuzz.steps, failure.seed, failure.violation.invariant))
+fn violates(error: Planted) -> Result<String, String> {
+    let wanted =
+        PROOFS.iter().find(|(proof, _)| *proof as u8 == error as u8).map_or("", |(_, invariant)| invariant);
+    let (mut steps, mut seed) = (0, 1);
+    while steps < STEPS {
+        let mut fuzz = Fuzz::default();
+        let failure = fuzz.run(STEPS - steps, seed);
+        steps += fuzz.steps;
+        let Some(failure) = failure else { break };
+        if failure.violation.invariant.starts_with(wanted) {
+            return Ok(format!(
+                "{steps:>6} steps, seed {:>3}: {}",
+                failure.seed, failure.violation.invariant
+            ));
+        }
+        seed = failure.seed + 1;
+    }
+    Err(format!("{steps} steps"))
 }
 
 /// Returns after how many clusters a wrong outlook was found.

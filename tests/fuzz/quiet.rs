@@ -68,6 +68,7 @@ pub fn scenario(seed: u64) -> Scenario {
         budgets,
         plans: vec![(CREATED, plan("plan", &spec))],
         actors: Vec::new(),
+        update: None,
         endless: Vec::new(),
     }
 }

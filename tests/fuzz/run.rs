@@ -5,13 +5,14 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::time::Duration;
 
 use drainplan::api::{
-    DrainPlan, DrainPlanStatus, IntOrPercent, OnNodeTimeout, PlanDuration, PlanPhase, WaitFor, condition,
+    Canary, DrainPlan, DrainPlanStatus, IntOrPercent, OnNodeTimeout, PlanDuration, PlanPhase, WaitFor,
+    condition,
 };
 use drainplan::planner::Settings;
 use drainplan::simulate::{BudgetSetup, Delay, NodeSetup, ScenarioStep, WorkloadSetup, World};
 use jiff::{SignedDuration, Timestamp};
 
-use super::invariants::{Checker, Violation};
+use super::invariants::{Checker, Machines, Violation};
 use super::scenario::{FAULTY, SETTLING, Scenario};
 
 /// The start of the virtual clock.
@@ -61,6 +62,9 @@ pub fn settled(scenario: &Scenario) -> World {
     for (plan, actor) in &scenario.actors {
         world.set_maintenance(plan, actor.clone());
     }
+    if let Some((plan, update)) = &scenario.update {
+        world.set_update(plan, *update);
+    }
     if scenario.housed {
         house(&mut world, scenario.processes);
     }
@@ -106,6 +110,7 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
     world.take_trace();
     let undisturbed = scenario.acts.is_empty() && scenario.actors.is_empty() && scenario.endless.is_empty();
     let mut checker = Checker::new(&world, scenario.most_cordoned, undisturbed);
+    checker.machines = Machines::new(&world, scenario.update.is_some());
     checker.tracing = tracing;
     for _ in 0..scenario.processes {
         world.add_process();
@@ -196,7 +201,13 @@ fn longest(world: &World, starting: Duration) -> Duration {
         OnNodeTimeout::DeletePods => of(plan.spec.termination_timeout()),
         _ => Duration::ZERO,
     };
-    let timeout = |plan: &DrainPlan| of(plan.spec.node_timeout()) + termination(plan) + maintenance(plan);
+    let canary = |plan: &DrainPlan| {
+        let observed = |canary: &Canary| canary.soak().unsigned_abs() + of(plan.spec.maintenance_timeout());
+        plan.spec.canary().filter(|_| plan.spec.expects_return()).map_or(Duration::ZERO, observed)
+    };
+    let timeout = |plan: &DrainPlan| {
+        of(plan.spec.node_timeout()) + termination(plan) + maintenance(plan) + canary(plan)
+    };
     // Windows open every minute, so a plan waits less than a minute for one.
     let waits = |plan: &DrainPlan| Duration::from_mins(u64::from(!plan.spec.windows.is_empty()));
     world.store().plans().map(|plan| (timeout(plan) + waits(plan) + starting) * nodes).sum()

@@ -3,7 +3,9 @@
 use std::time::Duration;
 
 use drainplan::api::DrainPlan;
-use drainplan::simulate::{BudgetSetup, MaintenanceSetup, NodeSetup, ScenarioStep, Timing, WorkloadSetup};
+use drainplan::simulate::{
+    BudgetSetup, MaintenanceSetup, NodeSetup, ScenarioStep, Timing, Update, WorkloadSetup,
+};
 use serde_json::{Value, json};
 
 /// Everything that determines a run.
@@ -26,6 +28,8 @@ pub struct Scenario {
     pub plans: Vec<(Duration, DrainPlan)>,
     /// Who works on the nodes in maintenance, by plan name.
     pub actors: Vec<(String, MaintenanceSetup)>,
+    /// What the maintenance of a plan does to the machines. Only in the scenarios of `overnight.rs`.
+    pub update: Option<(String, Update)>,
     /// All faults and other events, with their time since the start of the controller.
     pub acts: Vec<(Duration, ScenarioStep)>,
     /// Faults that never stop, with their period.
@@ -73,6 +77,7 @@ impl Scenario {
             lines.push(format!("at {:>7.3} s plan {name} {spec}", at.as_secs_f64()));
         }
         lines.extend(self.actors.iter().map(|(plan, actor)| format!("actor of {plan} {actor:?}")));
+        lines.extend(self.update.iter().map(|(plan, update)| format!("update of {plan} {update:?}")));
         let mut acts: Vec<_> = self.acts.iter().collect();
         acts.sort_by_key(|(at, _)| *at);
         lines.extend(acts.into_iter().map(|(at, act)| format!("at {:>7.3} s {act:?}", at.as_secs_f64())));

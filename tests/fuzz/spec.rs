@@ -98,6 +98,10 @@ fn gates(chance: &mut Chance, spec: &mut Value) {
     if chance.percent(15) {
         spec["pace"]["soak"] = json!(format!("{}s", chance.number(0, 15)));
     }
+    if chance.percent(10) {
+        spec["pace"]["canary"] =
+            json!({"nodes": chance.number(1, 2), "soak": format!("{}s", chance.number(0, 10))});
+    }
     if chance.percent(20) {
         let percent = chance.percent(50);
         spec["pace"]["maxUnhealthyNodes"] =

@@ -111,6 +111,6 @@ impl From<HandOff> for AfterDrain {
             Until::Upgraded => WaitFor::Upgrade,
             Until::Deleted => WaitFor::Deletion,
         });
-        Self { await_volumes_detached, wait_for, then }
+        Self { await_volumes_detached, wait_for, then, ..Self::default() }
     }
 }

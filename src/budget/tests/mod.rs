@@ -53,6 +53,7 @@ pub fn workload(kind: WorkloadKind, name: &str, replicas: i32, owner: Option<Own
         replicas,
         owner: owner.map(Arc::new),
         template_labels: labels(&[("app", "web")]),
+        min_ready_seconds: 0,
         replica_failure: None,
         ordinals: Ordinals::default(),
         surge: crate::cluster::Surge::default(),

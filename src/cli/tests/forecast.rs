@@ -58,6 +58,8 @@ fn forecast() -> Forecast {
             seconds: 187,
             faster_by: vec![FasterBy { change: "maxUnavailable: 2".to_owned(), seconds: 93 }],
         }],
+        warnings: Vec::new(),
+        slowest_declined: None,
         no_room_for: vec![NoRoom {
             namespace: "ml".to_owned(),
             owner: "Deployment train".to_owned(),

@@ -347,7 +347,12 @@ fn notices_missing_owners() {
     assert!(!may_exist(&cluster, "web-1"));
     assert!(may_exist(&cluster, "web-2"));
     assert!(cluster.daemon_set_exists("shop", "agent"));
-    cluster.apply_daemon_set(DaemonSet { namespace: "shop".into(), name: "other".into(), uid: "d".into() });
+    cluster.apply_daemon_set(DaemonSet {
+        namespace: "shop".into(),
+        name: "other".into(),
+        uid: "d".into(),
+        ..Default::default()
+    });
     assert!(!cluster.daemon_set_exists("shop", "agent"));
     assert!(!may_exist(&Cluster::new(), "web-2"), "a server has all");
 }

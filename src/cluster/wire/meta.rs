@@ -17,8 +17,6 @@ use crate::cluster::{Labels, OwnerRef, Text};
 
 /// Marks the mirror of a static pod.
 pub(super) const MIRROR: &str = "kubernetes.io/config.mirror";
-/// Read by Karpenter: `true`, or a duration since the pod's creation.
-pub(super) const DO_NOT_DISRUPT: &str = "karpenter.sh/do-not-disrupt";
 /// Read by the cluster autoscaler: `false`.
 pub(super) const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 /// The prefix of the annotations that drainplan writes.
@@ -135,7 +133,13 @@ impl<'de> Deserialize<'de> for Annotations {
                 let mut found = Annotations::default();
                 while let Some(key) = map.next_key::<SmolStr>()? {
                     found.any = true;
-                    let read = [MIRROR, DO_NOT_DISRUPT, SAFE_TO_EVICT, names::DELETION_COST];
+                    let read = [
+                        MIRROR,
+                        SAFE_TO_EVICT,
+                        names::DO_NOT_DISRUPT,
+                        names::SCALE_DOWN_DISABLED,
+                        names::DELETION_COST,
+                    ];
                     if read.contains(&key.as_str()) || key.starts_with(OURS) {
                         found.kept.insert(key, map.next_value()?);
                     } else {

@@ -92,7 +92,8 @@ impl WireNode {
             effect: interner.text(&taint.effect),
         };
         let taints = spec.taints.into_iter().map(&mut taint).collect();
-        let ours = metadata.annotations.kept.iter().filter(|(key, _)| key.starts_with(OURS));
+        let is_mark = |key: &str| [names::DO_NOT_DISRUPT, names::SCALE_DOWN_DISABLED].contains(&key);
+        let ours = metadata.annotations.kept.iter().filter(|(key, _)| key.starts_with(OURS) || is_mark(key));
         let annotations = ours.map(|(key, value)| (interner.text(key), value.as_str().into())).collect();
         Node {
             name: interner.text(&metadata.name),

@@ -9,11 +9,13 @@ use smol_str::{SmolStr, format_smolstr};
 
 use crate::api::names;
 use crate::cluster::interner::Interner;
-use crate::cluster::{ContainerTrouble, Deletion, Pod, PodPhase, Protection, RestartPolicy, Start, Text};
+use crate::cluster::{
+    ContainerTrouble, Deletion, Pod, PodPhase, Protection, RestartPolicy, Running, Start, Text,
+};
 
 use super::go_duration;
 use super::lifecycle::{Probe, short_seconds};
-use super::meta::{Condition, DO_NOT_DISRUPT, MIRROR, Meta, SAFE_TO_EVICT, condition, or_default, time};
+use super::meta::{Condition, MIRROR, Meta, SAFE_TO_EVICT, condition, or_default, time};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, requests};
 
@@ -118,13 +120,13 @@ struct Container {
 #[serde(default)]
 struct State {
     waiting: Option<Waiting>,
-    running: Option<Running>,
+    running: Option<WireRunning>,
     terminated: Option<Terminated>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
-struct Running {
+struct WireRunning {
     #[serde(deserialize_with = "time")]
     started_at: Option<Timestamp>,
 }
@@ -139,6 +141,22 @@ struct Terminated {
 impl Status {
     fn all_containers(&self) -> impl Iterator<Item = &Container> {
         self.init_container_statuses.iter().chain(&self.container_statuses)
+    }
+
+    /// Returns the latest start of a running container.
+    fn started(&self) -> Option<Timestamp> {
+        self.all_containers().filter_map(|container| container.state.running.as_ref()?.started_at).max()
+    }
+
+    /// Returns since when a condition is True.
+    fn true_since(&self, kind: &str) -> Option<Timestamp> {
+        condition(&self.conditions, kind).filter(|found| found.status == "True")?.since
+    }
+
+    fn running(&self) -> Running {
+        let [since, ready_since] =
+            [self.started(), self.true_since("Ready")].map(|time| time.map_or(0, Running::seconds));
+        Running { since, ready_since }
     }
 }
 
@@ -216,6 +234,7 @@ impl WirePod {
             ready,
             startup_seconds,
             start,
+            running: status.running(),
             pre_stop: pre_stop.unwrap_or_default(),
             grace_seconds: seconds(spec.termination_grace_period_seconds.unwrap_or(DEFAULT_GRACE_SECONDS)),
             owner: metadata.controller(interner, known.and_then(|known| known.owner.as_ref())),
@@ -242,10 +261,8 @@ fn seconds(grace: i64) -> u32 {
 
 /// Returns how many seconds the pod took to be Ready, and what shows whether that is true. `None` if it is not Ready.
 fn start(spec: &Spec, status: &Status) -> Option<(u16, Start)> {
-    let since = |kind| condition(&status.conditions, kind).filter(|found| found.status == "True")?.since;
-    let (ready, scheduled) = (since("Ready")?, since("PodScheduled")?);
-    let started =
-        status.all_containers().filter_map(|container| container.state.running.as_ref()?.started_at).max();
+    let (ready, scheduled) = (status.true_since("Ready")?, status.true_since("PodScheduled")?);
+    let started = status.started();
     let has_restarted = status.all_containers().any(|container| container.restart_count > 0);
     let from = started.filter(|started| has_restarted && *started <= ready).unwrap_or(scheduled);
     let until = |time: Timestamp| short_seconds(time.min(ready).duration_since(from).as_secs());
@@ -257,7 +274,7 @@ fn start(spec: &Spec, status: &Status) -> Option<(u16, Start)> {
 /// Returns the first annotation that asks tools not to move the pod. Other values mean nothing to these tools.
 fn protection(metadata: &Meta, interner: &mut Interner) -> Option<Box<Protection>> {
     let written = |key: &'static str| Some((key, metadata.annotations.kept.get(key)?.as_str()));
-    let (annotation, value, lasts) = match (written(DO_NOT_DISRUPT), written(SAFE_TO_EVICT)) {
+    let (annotation, value, lasts) = match (written(names::DO_NOT_DISRUPT), written(SAFE_TO_EVICT)) {
         (Some((key, "true")), _) | (_, Some((key, "false"))) => {
             (key, if key == SAFE_TO_EVICT { "false" } else { "true" }, None)
         }

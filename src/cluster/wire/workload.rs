@@ -1,14 +1,17 @@
 //! Owners of pods as the API server sends them.
 
+use std::collections::BTreeMap;
+
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use serde::Deserialize;
 use smol_str::SmolStr;
 
 use crate::api::names;
 use crate::cluster::interner::Interner;
-use crate::cluster::{DaemonSet, Job, Ordinals, Surge, Workload, WorkloadKind};
+use crate::cluster::{DaemonSet, Job, Labels, Ordinals, Surge, Workload, WorkloadKind};
 
 use super::meta::{Condition, Meta, condition, or_default, writers};
+use super::placement::{Affinity, Wanted, WireToleration};
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
@@ -27,6 +30,8 @@ pub(crate) struct WireWorkload {
 #[serde(default)]
 struct Spec {
     replicas: Option<i32>,
+    #[serde(rename = "minReadySeconds", deserialize_with = "or_default")]
+    min_ready_seconds: i32,
     #[serde(deserialize_with = "or_default")]
     template: Template,
     #[serde(rename = "podManagementPolicy", deserialize_with = "or_default")]
@@ -110,6 +115,7 @@ impl WireWorkload {
             name: interner.text(&metadata.name),
             uid: interner.text(&metadata.uid(kind.name())),
             replicas,
+            min_ready_seconds: u32::try_from(spec.min_ready_seconds).unwrap_or(0),
             owner: metadata.controller(interner, None),
             template_labels: spec.template.metadata.labels(interner),
             replica_failure: failure.map(|found| found.message.as_str().into()),
@@ -128,6 +134,42 @@ impl WireWorkload {
 #[serde(default)]
 pub(crate) struct WireDaemonSet {
     pub(super) metadata: Meta,
+    #[serde(deserialize_with = "or_default")]
+    spec: DaemonSetSpec,
+    #[serde(deserialize_with = "or_default")]
+    status: DaemonSetStatus,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct DaemonSetSpec {
+    #[serde(deserialize_with = "or_default")]
+    template: DaemonTemplate,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct DaemonTemplate {
+    #[serde(deserialize_with = "or_default")]
+    spec: DaemonPodSpec,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct DaemonPodSpec {
+    #[serde(deserialize_with = "or_default")]
+    node_selector: BTreeMap<SmolStr, SmolStr>,
+    #[serde(deserialize_with = "or_default")]
+    affinity: Affinity,
+    #[serde(deserialize_with = "or_default")]
+    tolerations: Vec<WireToleration>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct DaemonSetStatus {
+    #[serde(deserialize_with = "or_default")]
+    desired_number_scheduled: i32,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -151,10 +193,14 @@ struct JobSpec {
 
 impl WireDaemonSet {
     pub(super) fn into_daemon_set(self, interner: &mut Interner) -> DaemonSet {
+        let DaemonPodSpec { node_selector, affinity, tolerations } = self.spec.template.spec;
+        let wanted = Wanted { node_selector, affinity, tolerations: &tolerations, ..Wanted::default() };
         DaemonSet {
             namespace: interner.text(&self.metadata.namespace),
             name: interner.text(&self.metadata.name),
             uid: interner.text(&self.metadata.uid("DaemonSet")),
+            desired: self.status.desired_number_scheduled,
+            placement: wanted.read(&Labels::default(), interner),
         }
     }
 }

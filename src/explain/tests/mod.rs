@@ -235,6 +235,7 @@ fn workload(kind: WorkloadKind, name: &str, replicas: i32, of: Option<OwnerRef>)
         replicas,
         owner: of.map(Arc::new),
         template_labels: labels(&[("app", "web")]),
+        min_ready_seconds: 0,
         replica_failure: None,
         ordinals: Ordinals::default(),
         surge: crate::cluster::Surge::default(),

@@ -22,6 +22,7 @@ fn daemon_set_mirror_and_finished_pods_are_left_alone() {
         namespace: "shop".into(),
         name: daemon.name,
         uid: daemon.uid,
+        ..Default::default()
     });
     for pod in ["agent-x", "kube-proxy-node-a", "done", "failed"] {
         let judgement = world.judge(pod);

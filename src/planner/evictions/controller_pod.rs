@@ -19,6 +19,14 @@ pub fn is_own(own: Option<&PodKey>, pod: &Pod) -> bool {
     own.is_some_and(|own| own.namespace == pod.namespace && own.name == pod.name)
 }
 
+/// Whether a pod is one of the controller. A forecast does not know the own pod, and goes by the labels of the manifests.
+pub fn is_replica(ctx: &Context<'_>, pod: &Pod) -> bool {
+    let own = ctx.settings.own_pod.as_ref().and_then(|own| ctx.cluster.pod(own));
+    let has = |key: &str, value: &str| pod.labels.get(key).is_some_and(|found| &**found == value);
+    own.is_some_and(|own| own.uid == pod.uid || replicas(ctx.cluster, own).any(|other| other.uid == pod.uid))
+        || (has("app.kubernetes.io/name", "drainplan") && has("app.kubernetes.io/component", "controller"))
+}
+
 /// What to do with the own pod.
 pub enum Step {
     /// Hand over the lease, so that another replica evicts the pod.

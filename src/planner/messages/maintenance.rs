@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::words::{count, instant, list};
-use crate::api::{PlanDuration, names};
+use crate::api::{Nodes, PlanDuration, names};
 
 /// The node is empty and the plan waits for its maintenance.
 pub fn in_maintenance(awaited: &str, deadline: Option<Timestamp>) -> String {
@@ -28,13 +28,49 @@ pub fn pods_arrived(pods: &[String], is_announced: bool, awaited: &str) -> Strin
 }
 
 /// Maintenance was not over at its deadline.
-pub fn maintenance_timed_out(timeout: &PlanDuration, node: &str, is_ready: bool, awaited: &str) -> String {
-    let stays = if is_ready {
-        String::new()
-    } else {
+pub fn maintenance_timed_out(timeout: &PlanDuration, node: &str, stays: bool, awaited: &str) -> String {
+    let stays = if stays {
         format!(". The node stays cordoned until somebody runs `kubectl uncordon {node}`")
+    } else {
+        String::new()
     };
     format!("maintenance took longer than {timeout} (timeouts.maintenance): {awaited}{stays}")
+}
+
+/// The node waits for load balancers. The time is unknown until the node has the label.
+pub fn leaving_load_balancers(until: Option<Timestamp>) -> String {
+    let when = until.map_or_else(|| "afterwards".to_owned(), |until| format!("at {}", instant(until)));
+    format!("leaves the load balancers (afterDrain.leaveLoadBalancers); it is handed over {when}")
+}
+
+/// The Node object is gone, and the machine may come back.
+pub fn awaiting_return(nodes: &Nodes) -> String {
+    let other = if nodes.selector.is_some() {
+        ", or until a new node that matches the selector is Ready"
+    } else {
+        ""
+    };
+    format!("the Node object was deleted; waits until a node of this name is back{other}")
+}
+
+/// The Node object is gone for good. `how` continues the sentence.
+pub fn deleted_in_maintenance(node: &str, how: &str) -> String {
+    format!("node {node} was deleted during maintenance{how}")
+}
+
+/// The node is not Ready before its turn.
+pub fn dead_before_its_turn(ready: &str) -> String {
+    format!(
+        "the node is not Ready (condition Ready is {ready}), so the plan does not touch it; it fails unless it is Ready when \
+         all other nodes have ended"
+    )
+}
+
+/// The node is still not Ready when all others have ended.
+pub fn still_dead(ready: &str) -> String {
+    format!(
+        "the node is not Ready (condition Ready is {ready}), and the plan has not touched it: repair or delete it"
+    )
 }
 
 /// The node has not rebooted yet.
@@ -73,8 +109,11 @@ pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> Strin
 
 /// The node stays cordoned after maintenance.
 pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
+    let why = match ready {
+        "True" => "its DaemonSet pods or static pods are not back".to_owned(),
+        _ => format!("it is not Ready (condition Ready is {ready})"),
+    };
     format!(
-        "node {node} stays cordoned after maintenance by plan {plan}, because it is not Ready (condition Ready is {ready}). \
-         When it is healthy: kubectl uncordon {node}"
+        "node {node} stays cordoned after maintenance by plan {plan}, because {why}. When it is healthy: kubectl uncordon {node}"
     )
 }

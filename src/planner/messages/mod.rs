@@ -1,10 +1,12 @@
 //! Sentences about nodes and plans, made from plain values. Those about pods come from `explain`.
 
 mod maintenance;
+mod outage;
 mod surge;
 mod words;
 
 pub use maintenance::*;
+pub use outage::*;
 pub use surge::*;
 pub use words::*;
 
@@ -112,6 +114,11 @@ pub fn between_runs(last: &LastRun, opens: Option<Timestamp>) -> String {
     format!("run {} {result}: {}{next}", last.run, last.message)
 }
 
+/// A canary has failed.
+pub fn canary_ends_plan(node: &str) -> String {
+    format!("the canary {node} did not stay well, so the plan starts no more nodes")
+}
+
 /// Only blocked nodes are left. `which` lists them.
 pub fn all_blocked(nodes: usize, until: Timestamp, which: &str) -> String {
     format!(
@@ -194,18 +201,6 @@ pub fn unhealthy(nodes: &[String], all: usize, limit: usize) -> String {
         plural(nodes.len(), "is", "are"),
         list(nodes)
     )
-}
-
-/// The only control-plane node is never started.
-pub fn only_control_plane() -> String {
-    "this is the only control-plane node and is never drained: add another one, or remove it from the plan"
-        .to_owned()
-}
-
-/// Another control-plane node is unavailable.
-pub fn control_plane_at_risk(other: &str, held: bool) -> String {
-    let state = if held { "held by a plan" } else { "not Ready" };
-    format!("control-plane node {other} is {state}, and only one of them may be unavailable at a time")
 }
 
 /// Too many nodes are cordoned for plans.

@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use super::moved_owners;
+use super::{canary, control_plane, daemon_budgets, moved_owners, staying_pods};
 use crate::api::{MovedOwner, NodeReason};
 use crate::cluster::{Node, Placement, Pod, Text};
 use crate::planner::context::{Context, Holder};
@@ -26,6 +26,8 @@ pub struct InProgress {
     pub nodes: Vec<Text>,
     /// How many bytes of the status the owners of their pods take; `None` if no more nodes can start anyway.
     pub owner_bytes: Option<usize>,
+    /// A control-plane node that the workers wait for, in an upgrade.
+    pub first: Option<Text>,
 }
 
 impl CommonGates {
@@ -51,19 +53,47 @@ pub fn obstacle(
     in_progress: &InProgress,
 ) -> Option<Obstacle> {
     let is_first = in_progress.nodes.is_empty();
-    control_plane(ctx, node)
+    let has_slot = in_progress.owner_bytes.is_some();
+    control_plane::obstacle(draft, ctx, node)
+        .or_else(|| behind_control_plane(ctx, node, in_progress))
         .or_else(|| deadlock(draft, ctx, node))
+        .or_else(|| canary::obstacle(draft, ctx, node))
         .or_else(|| domain(draft, ctx, node, &in_progress.nodes))
         .or_else(|| cordons(ctx, node))
         .or_else(|| draft.health.obstacle(node))
         .or_else(|| common.replacements.clone())
         .or_else(|| moved_owners::obstacle(draft, node, in_progress.owner_bytes?, is_first))
+        .or_else(|| has_slot.then(|| pods_that_stay(draft, ctx, node, in_progress)).flatten())
         .or_else(|| common.soak.clone())
+}
+
+/// In an upgrade the workers wait for the control plane.
+fn behind_control_plane(ctx: &Context<'_>, node: &Node, in_progress: &InProgress) -> Option<Obstacle> {
+    let member = in_progress.first.as_ref().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
+    Some((NodeReason::AwaitingControlPlane, messages::awaiting_control_plane(member)))
+}
+
+/// The pods that stay on a node need the consent of their budgets, and space in the status.
+fn pods_that_stay(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    in_progress: &InProgress,
+) -> Option<Obstacle> {
+    daemon_budgets::obstacle(draft, ctx, node, &ctx.going_down.iter())
+        .or_else(|| staying_pods::obstacle(&draft.plan.spec, ctx.cluster, node, in_progress.nodes.len()))
 }
 
 /// Whether the reason applies to all nodes.
 pub fn is_common(reason: NodeReason) -> bool {
-    matches!(reason, NodeReason::AwaitingHealth | NodeReason::AwaitingReplacements | NodeReason::AwaitingSoak)
+    matches!(
+        reason,
+        NodeReason::AwaitingHealth
+            | NodeReason::AwaitingReplacements
+            | NodeReason::AwaitingSoak
+            | NodeReason::AwaitingCanary
+            | NodeReason::AwaitingControlPlane
+    )
 }
 
 /// Whether time alone will let a pending node start: a window opens, a pause ends, pods become Ready, or another plan reaches
@@ -73,6 +103,8 @@ pub fn is_common(reason: NodeReason) -> bool {
 pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
     let overdue = replacements_overdue_at(draft, ctx);
     ctx.wake(overdue);
+    let recovered = control_plane::recovered_at(draft, ctx).unwrap_or_default();
+    ctx.wake(recovered);
     let ctx = &*ctx;
     let replaced = LazyCell::new(|| ctx.now < overdue && replacements_start(draft, ctx));
     let has_deadline = |(node, holder): (&Text, &Holder)| {
@@ -82,6 +114,9 @@ pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> b
     draft.obstacles().any(|(node, (reason, _))| match reason {
         NodeReason::WindowTooShort | NodeReason::AwaitingSoak => true,
         NodeReason::AwaitingReplacements => *replaced,
+        NodeReason::AwaitingCanary => canary::are_started(draft, ctx),
+        NodeReason::AwaitingControlPlane => ctx.now < recovered,
+        NodeReason::AwaitingDaemonSet => !ctx.going_down.is_empty(),
         NodeReason::ClaimedByOther => ctx.holders.get_key_value(node).is_some_and(has_deadline),
         NodeReason::AwaitingSlot => ctx.holders.iter().any(has_deadline),
         NodeReason::ControlPlaneAtRisk => ctx
@@ -90,21 +125,6 @@ pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> b
             .any(|(held, by)| held != node && is_control_plane(held) && has_deadline((held, by))),
         _ => false,
     })
-}
-
-/// A control plane keeps its majority only while at most one of its nodes is unavailable.
-pub fn control_plane(ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
-    if ctx.settings.is_command || !ctx.cluster.is_control_plane(&node.name) {
-        return None;
-    }
-    let mut others = ctx.cluster.control_plane_nodes().filter(|other| other.name != node.name).peekable();
-    if others.peek().is_none() {
-        return Some((NodeReason::ControlPlaneAtRisk, messages::only_control_plane()));
-    }
-    let is_unavailable = |other: &Node| &*other.ready != "True" || ctx.holders.contains_key(&other.name);
-    let other = others.find(|other| is_unavailable(other))?;
-    let is_held = ctx.holders.contains_key(&other.name);
-    Some((NodeReason::ControlPlaneAtRisk, messages::control_plane_at_risk(&other.name, is_held)))
 }
 
 /// A node that was uncordoned to resolve a deadlock waits for the other node.
@@ -172,7 +192,7 @@ fn soak(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
 
 // --- pace.awaitReplacements ---
 
-/// An owner whose pods were moved has fewer Ready pods than before.
+/// An owner whose pods were moved has fewer available pods than before.
 fn replacements(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
     if !draft.plan.spec.awaits_replacements() || draft.state.moved.is_empty() {
         return None;
@@ -190,7 +210,9 @@ fn replacements_overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestam
     let released =
         state.yielded.iter().map(|node| node.at.0).chain(state.unanswered.iter().map(|node| node.at.0));
     let since = ended.chain(released).chain(state.started_at).max().unwrap_or(ctx.now);
-    since.saturating_add(ctx.settings.thresholds.starting).unwrap_or(Timestamp::MAX)
+    let min_ready = state.moved.keys().map(|owner| moved_owners::min_ready(ctx.cluster, owner)).max();
+    let time = ctx.settings.thresholds.starting.saturating_add(min_ready.unwrap_or_default());
+    since.saturating_add(time).unwrap_or(Timestamp::MAX)
 }
 
 /// Whether all awaited pods are starting.
@@ -199,7 +221,7 @@ fn replacements_start(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
         .all(|(owner, awaited)| ctx.explainer.will_have(&moved_owners::reference(owner), awaited))
 }
 
-/// Returns the owners with too few Ready pods, and how many each needs.
+/// Returns the owners with too few available pods, and how many each needs.
 fn short_owners<'r>(
     draft: &'r PlanDraft<'_>,
     ctx: &'r Context<'_>,
@@ -226,7 +248,7 @@ fn waits_for_this_plan(
     owner: &MovedOwner,
     awaited: i32,
 ) -> bool {
-    let missing = awaited.saturating_sub(moved_owners::ready(ctx.cluster, &owner.uid));
+    let missing = awaited.saturating_sub(moved_owners::available(ctx, &owner.uid));
     let is_unscheduled = |pod: &&Pod| pod.finds_no_node() && !pod.terminating();
     let pods = ctx.cluster.pods_of(&owner.uid).map(AsRef::as_ref).filter(is_unscheduled);
     let ours = pods.filter(|pod| fits_only(ctx, cordoned, pod)).count();

@@ -127,21 +127,28 @@ fn step_claimed(
     let is_empty = pods.pods.is_empty() && ctx.memory.evictions.is_empty_confirmed(name, since);
     let attached = volumes::attached(&draft.plan.spec, ctx.cluster, name).filter(|_| is_empty);
     let returning = if is_empty { returning_pods::awaited(ctx, state, deadline) } else { None };
-    if is_empty && attached.is_none() && returning.is_none() {
-        maintenance::begin(draft, node, state, now);
-    } else if now >= deadline && deletions::step(draft, ctx, node, state, pods) {
+    let is_drained = is_empty && attached.is_none() && returning.is_none();
+    let at_risk = if is_drained { maintenance::obstacle(draft, ctx, node) } else { None };
+    if is_drained && at_risk.is_none() {
+        maintenance::begin(draft, ctx, node, state);
+    } else if now >= deadline && !is_drained && deletions::step(draft, ctx, node, state, pods) {
         state.message = Some(messages::deleting_pods(&draft.plan.spec.node_timeout()));
         if pods.pods.is_empty() && !is_empty {
             draft.requests.push(Request::ListPods { node: name.clone(), since });
         }
     } else if now >= deadline {
-        let message = attached.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend));
+        let message = attached
+            .or(at_risk.map(|(_, why)| why))
+            .unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend));
         state.fail(NodeReason::TimedOut, message, now);
     } else if draft.must_stop_for_window()
         || (draft.allows_evictions()
             && (operators::give_up(draft, ctx, node, state, pods) || surge::give_up(draft, state, pods)))
     {
         return false;
+    } else if let Some((reason, why)) = at_risk {
+        state.reason = Some(reason.to_string());
+        state.message = Some(format!("the node is empty, and its maintenance waits: {why}"));
     } else if attached.is_some() {
         state.reason = Some(NodeReason::VolumesAttached.to_string());
         state.message = attached;

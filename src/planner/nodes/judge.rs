@@ -32,12 +32,16 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Node
         is_deleted_at_deadline: false,
     };
     let judged: Vec<JudgedPod> = ctx.cluster.pods_on(&node.name).map(judge).collect();
-    let leaving = judged.iter().filter(|judged| judged.judgement.treatment != Treatment::Ignore);
+    // Without another node, only these pods can go on with the plan after the maintenance.
+    let keeps_controller = ctx.cluster.node_count() == 1 && draft.plan.spec.allows_control_plane_outage();
+    let stays = |pod: &Pod| keeps_controller && controller_pod::is_replica(ctx, pod);
+    let leaving =
+        judged.iter().filter(|judged| judged.judgement.treatment != Treatment::Ignore && !stays(&judged.pod));
     let mut pods = NodePods::new(leaving.cloned().collect());
     keep_indispensable(&mut pods, ctx);
     apply_order(&mut pods, ctx, &draft.policy);
     // Other replicas and other nodes decide about the pod of the controller.
-    if !judged.iter().any(|judged| is_own(ctx.settings.own_pod.as_ref(), &judged.pod)) {
+    if !judged.iter().any(|judged| is_own(ctx.settings.own_pod.as_ref(), &judged.pod) || stays(&judged.pod)) {
         ctx.known_pods.borrow_mut().insert(plan, &node.name, &judged, &pods, &ctx.explainer);
     }
     pods
@@ -90,7 +94,9 @@ fn apply_order(pods: &mut NodePods, ctx: &Context<'_>, policy: &PodPolicy) {
 fn keep_indispensable(pods: &mut NodePods, ctx: &Context<'_>) {
     let own = ctx.settings.own_pod.as_ref();
     let Some(judged) = pods.pods.iter_mut().find(|judged| is_own(own, &judged.pod)) else { return };
-    let stays = judged.judgement.treatment != Treatment::Evict || judged.pod.terminating();
+    // A missing permission keeps the node from being started, whatever `pods.whenBlocked` says.
+    let is_forbidden = judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::Forbidden);
+    let stays = judged.judgement.treatment != Treatment::Evict || judged.pod.terminating() || is_forbidden;
     if !stays && let Some(outlook) = controller_pod::is_indispensable(ctx, &judged.pod) {
         judged.set_wait(ctx.explainer.indispensable(&judged.pod, outlook));
     }

@@ -18,6 +18,8 @@ pub struct LongPreflight {
 pub struct CheckedNode {
     pub obstacle: Obstacle,
     pub pods: Option<NodePods>,
+    /// The budgets over DaemonSet pods that its maintenance would exceed, each as a sentence.
+    pub warnings: Vec<String>,
     /// Whether the API server has answered all questions about the pods.
     pub is_complete: bool,
 }

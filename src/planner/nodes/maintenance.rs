@@ -1,89 +1,149 @@
 //! Nodes in maintenance: empty, and waiting for a reboot, an upgrade, a release or their deletion.
 //!
-//! The boot ID and the kubelet's version are written to the status before the label announces the maintenance. So no reboot
-//! is missed.
+//! The boot ID, the kubelet's version and the pods that stay are written to the status before the label announces the maintenance.
+//! So no reboot is missed. The maintenance is over when the node can do its work again: see [`staying_pods`].
 //!
 //! A cordon does not keep every pod away. A node on which pods have arrived is not announced. If it is announced already, its
 //! maintenance may have begun and goes on; the status names the pods.
 
 use jiff::Timestamp;
 
-use super::judge;
 use super::node_pods::NodePods;
+use super::staying_pods::{self, Unwell};
+use super::{control_plane, daemon_budgets, judge, vanished};
 use crate::api::{NodePhase, NodeReason, Then, WaitFor, names};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages;
+use crate::planner::messages::{self, Obstacle};
 use crate::planner::request::NodeChange;
 use crate::planner::state::claims::Claim;
-use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::{marks, node_patch};
 
 /// The progress of maintenance, with a sentence.
 enum Progress {
     Over(String),
-    Waiting(String),
+    Waiting(Option<NodeReason>, String),
+}
+
+/// Returns why the maintenance of an empty node must not begin now. Something has failed elsewhere since the node was started.
+pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
+    if draft.plan.spec.wait_for() == WaitFor::Nothing {
+        return None;
+    }
+    control_plane::obstacle(draft, ctx, node)
+        .or_else(|| daemon_budgets::obstacle(draft, ctx, node, &ctx.in_maintenance.iter()))
 }
 
 /// Ends the drain of an empty node: the node is done, or its maintenance begins.
-pub fn begin(draft: &PlanDraft<'_>, node: &Node, state: &mut NodeState, now: Timestamp) {
-    state.drained_at = Some(now);
-    if draft.plan.spec.wait_for() == WaitFor::Nothing {
-        state.end(NodePhase::Done, None, now);
+pub fn begin(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node, state: &mut NodeState) {
+    let spec = &draft.plan.spec;
+    state.drained_at = Some(ctx.now);
+    if spec.wait_for() == WaitFor::Nothing {
+        state.end(NodePhase::Done, None, ctx.now);
         return;
     }
     state.phase = NodePhase::Maintenance;
+    ctx.in_maintenance.insert(node.name.clone());
     remember(state, node);
-    state.message = Some(match progress(draft, node, state) {
-        Progress::Over(why) => why,
-        Progress::Waiting(awaited) => messages::in_maintenance(&awaited, draft.maintenance_deadline(state)),
-    });
+    state.maintenance.node_pods = staying_pods::record(spec, ctx.cluster, node);
+    let awaited = match spec.leave_load_balancers() {
+        Some(_) => messages::leaving_load_balancers(None),
+        None => work(draft, node, state).unwrap_or_else(|awaited| awaited),
+    };
+    state.message = Some(messages::in_maintenance(&awaited, draft.maintenance_deadline(state)));
 }
 
 /// Advances a node in maintenance. Returns false if the plan gives up the node.
 pub fn step(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text, state: &mut NodeState) -> bool {
     let now = ctx.now;
-    let Some(node) = ctx.cluster.node(name).filter(|node| *node.uid == *state.uid).cloned() else {
-        end_deleted(draft, name, state, now);
-        return true;
-    };
-    let selected = draft.selection.contains(&node.name);
-    let claimed_by_other = Claim::on(&node).is_some_and(|claim| claim.uid != draft.uid());
-    if !selected || claimed_by_other {
-        return false;
-    }
     // `drained_at` is missing only if the status was unreadable. The timeout then starts now.
     state.drained_at.get_or_insert(now);
-    remember(state, &node);
     let deadline = draft.maintenance_deadline(state).unwrap_or(Timestamp::MAX);
-    ctx.wake(deadline);
-    let arrived = arrived_pods(draft, ctx, &node);
-    let progress = match (progress(draft, &node, state), &arrived) {
-        (Progress::Waiting(awaited), Some(pods)) => {
-            Progress::Waiting(messages::pods_arrived(pods, node_patch::is_announced(&node), &awaited))
+    let node = vanished::follow(&draft.plan.spec, ctx, name, state);
+    let progress = match &node {
+        Some(node) if is_given_up(draft, node, state) => return false,
+        Some(node) => advance(draft, ctx, node, state, now < deadline),
+        None if vanished::end(draft, ctx, name, state) => return true,
+        None => {
+            Progress::Waiting(Some(NodeReason::NodeGone), messages::awaiting_return(&draft.plan.spec.nodes))
         }
-        (progress, _) => progress,
     };
     match progress {
         Progress::Over(why) => {
             state.end(NodePhase::Done, None, now);
             state.message = Some(why);
         }
-        Progress::Waiting(awaited) if now >= deadline => {
-            let (timeout, is_ready) = (draft.plan.spec.maintenance_timeout(), &*node.ready == "True");
-            let message = messages::maintenance_timed_out(&timeout, &node.name, is_ready, &awaited);
+        Progress::Waiting(_, awaited) if now >= deadline => {
+            let is_broken = |node: &Node| {
+                let time = staying_pods::settling(node, state);
+                staying_pods::stays_well(ctx, node, state, time).is_err()
+            };
+            state.maintenance.left_cordoned = node.as_deref().is_some_and(is_broken);
+            let (timeout, stays) = (draft.plan.spec.maintenance_timeout(), state.maintenance.left_cordoned);
+            let message = messages::maintenance_timed_out(&timeout, name, stays, &awaited);
             state.fail(NodeReason::MaintenanceTimedOut, message, now);
         }
-        Progress::Waiting(awaited) => {
+        Progress::Waiting(reason, awaited) => {
+            ctx.wake(deadline);
             state.message = Some(messages::in_maintenance(&awaited, draft.maintenance_deadline(state)));
-            state.reason = arrived.is_some().then(|| NodeReason::PodsArrived.to_string());
-            if arrived.is_none() || node_patch::is_announced(&node) {
-                announce(draft, &node, state);
-            }
+            state.reason = reason.map(|reason| reason.to_string());
         }
     }
     true
+}
+
+/// Whether another plan has claimed the node, or this plan no longer selects it.
+///
+/// The maintenance itself may change the labels that a selector matches. So a node on which it has visibly begun keeps its slot.
+fn is_given_up(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> bool {
+    let spec = &draft.plan.spec;
+    let has_begun =
+        || !node.is_ready() || work(draft, node, state).is_ok() || state.maintenance.registered_again;
+    let is_selected = draft.selection.contains(&node.name)
+        || spec.nodes.names.iter().any(|name| **name == *node.name)
+        || (spec.nodes.selector.is_some() && spec.expects_return() && has_begun());
+    !is_selected || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid())
+}
+
+/// Finds out what a node waits for, and patches it if it goes on waiting.
+fn advance(
+    draft: &mut PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+    has_time: bool,
+) -> Progress {
+    remember(state, node);
+    let arrived = if state.maintenance.uncordoned_early { None } else { arrived_pods(draft, ctx, node) };
+    let work = work(draft, node, state);
+    let leaving = if work.is_err() { leaving_load_balancers(draft, ctx, node, state) } else { None };
+    // A machine that has registered again after its maintenance must not get another one.
+    let is_repeated = work.is_ok() && state.maintenance.registered_again;
+    let may_announce =
+        leaving.is_none() && !is_repeated && (arrived.is_none() || node_patch::is_announced(node));
+    let progress = match work {
+        Ok(event) if !draft.plan.spec.expects_return() => Progress::Over(event),
+        Ok(event) if node.is_ready() => await_pods(draft, ctx, node, state, &event),
+        not_back => {
+            (state.maintenance.ready_since, state.maintenance.well_since) = (None, None);
+            let awaited =
+                not_back.map_or_else(|awaited| awaited, |event| messages::not_ready(&event, &node.ready));
+            leaving.unwrap_or(Progress::Waiting(None, awaited))
+        }
+    };
+    let Progress::Waiting(reason, awaited) = progress else { return progress };
+    if has_time && let Some(change) = next_change(draft, node, state, may_announce) {
+        draft.patch_node(node, change);
+    }
+    match arrived.filter(|_| reason != Some(NodeReason::AwaitingNodePods)) {
+        Some(pods) => {
+            let message = messages::pods_arrived(&pods, node_patch::is_announced(node), &awaited);
+            Progress::Waiting(Some(NodeReason::PodsArrived), message)
+        }
+        None => Progress::Waiting(reason, awaited),
+    }
 }
 
 /// Counts the pods that a drain would remove from the node now. Returns their names, if there are any.
@@ -96,17 +156,6 @@ fn arrived_pods(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Op
     (!names.is_empty()).then_some(names)
 }
 
-/// Ends the maintenance of a node whose object was deleted.
-fn end_deleted(draft: &PlanDraft<'_>, name: &str, state: &mut NodeState, now: Timestamp) {
-    if draft.plan.spec.wait_for() == WaitFor::Deletion {
-        state.end(NodePhase::Done, None, now);
-        state.message = Some("the Node object was deleted".to_owned());
-    } else {
-        let message = format!("node {name} was deleted during maintenance");
-        state.end(NodePhase::Skipped, Some((NodeReason::NodeGone, message)), now);
-    }
-}
-
 /// Stores the boot ID and the kubelet version, unless they are stored.
 fn remember(state: &mut NodeState, node: &Node) {
     let known = |text: &Text| (!text.is_empty()).then(|| text.to_string());
@@ -114,57 +163,104 @@ fn remember(state: &mut NodeState, node: &Node) {
     state.kubelet_version = state.kubelet_version.take().or_else(|| known(&node.kubelet_version));
 }
 
-/// Whether maintenance is over, and what the node waits for if not.
-fn progress(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Progress {
-    let is_ready = &*node.ready == "True";
-    let has_changed = |before: Option<&String>, now: &Text| {
-        before.is_some_and(|before| !before.is_empty() && !now.is_empty() && **before != **now)
-    };
-    let if_ready = |event: String| {
-        if is_ready {
-            Progress::Over(format!("{event}, and the node is Ready"))
-        } else {
-            Progress::Waiting(messages::not_ready(&event, &node.ready))
-        }
-    };
+/// Returns the work that was done on the node, or else what the plan waits for.
+fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Result<String, String> {
     match draft.plan.spec.wait_for() {
-        WaitFor::Nothing => Progress::Over("the plan no longer waits for maintenance".to_owned()),
-        WaitFor::Release => released(draft, node, is_ready),
-        WaitFor::Deletion => Progress::Waiting("waits for the deletion of the Node object".to_owned()),
-        WaitFor::Reboot if has_changed(state.boot_id.as_ref(), &node.boot_id) => {
-            if_ready("rebooted".to_owned())
-        }
-        WaitFor::Reboot => Progress::Waiting(messages::not_rebooted(&node.boot_id)),
-        WaitFor::Upgrade if has_changed(state.kubelet_version.as_ref(), &node.kubelet_version) => {
-            let before = state.kubelet_version.as_deref().unwrap_or_default();
-            if_ready(messages::upgraded(before, &node.kubelet_version))
-        }
-        WaitFor::Upgrade => Progress::Waiting(messages::not_upgraded(&node.kubelet_version)),
+        WaitFor::Nothing => Ok("the plan no longer waits for maintenance".to_owned()),
+        WaitFor::Release => match node.annotations.get(names::RELEASE).map(AsRef::as_ref) {
+            Some(plan) if plan == draft.name() => Ok("released".to_owned()),
+            other => Err(messages::not_released(&node.name, draft.name(), other)),
+        },
+        WaitFor::Deletion => Err("waits for the deletion of the Node object".to_owned()),
+        WaitFor::Reboot if state.has_rebooted(node) => Ok("rebooted".to_owned()),
+        WaitFor::Reboot => Err(messages::not_rebooted(&node.boot_id)),
+        WaitFor::Upgrade if state.was_upgraded(node) => Ok(messages::upgraded(
+            state.kubelet_version.as_deref().unwrap_or_default(),
+            &node.kubelet_version,
+        )),
+        WaitFor::Upgrade => Err(messages::not_upgraded(&node.kubelet_version)),
     }
 }
 
-/// A node that is not Ready is not uncordoned, even if somebody has released it.
-fn released(draft: &PlanDraft<'_>, node: &Node, is_ready: bool) -> Progress {
-    let released_for = node.annotations.get(names::RELEASE);
-    if released_for.is_none_or(|plan| **plan != *draft.name()) {
-        return Progress::Waiting(messages::not_released(
-            &node.name,
-            draft.name(),
-            released_for.map(AsRef::as_ref),
-        ));
+/// Returns the wait for load balancers to drop the node. It counts from when the node has the label for that.
+fn leaving_load_balancers(
+    draft: &PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+) -> Option<Progress> {
+    let time = draft.plan.spec.leave_load_balancers().filter(|_| !node_patch::is_announced(node))?;
+    if marks::missing(&draft.plan.spec, node).is_empty() {
+        state.maintenance.excluded_since.get_or_insert_with(|| staying_pods::next_second(ctx.now));
     }
-    if is_ready || draft.plan.spec.then() == Some(Then::KeepCordoned) {
-        return Progress::Over("released".to_owned());
-    }
-    Progress::Waiting(messages::not_ready("released", &node.ready))
+    let since = state.maintenance.excluded_since.as_ref();
+    let until = since.map(|since| since.0.saturating_add(time).unwrap_or(Timestamp::MAX));
+    ctx.wake(until.unwrap_or_default());
+    let waiting =
+        || Progress::Waiting(Some(NodeReason::LeavingLoadBalancers), messages::leaving_load_balancers(until));
+    until.is_none_or(|until| ctx.now < until).then(waiting)
 }
 
-/// Announces the maintenance by the label of the node.
-fn announce(draft: &mut PlanDraft<'_>, node: &Node, state: &NodeState) {
-    if node_patch::is_announced(node) && Claim::on(node).is_some() {
-        return;
+/// Waits for the pods of a node that is Ready after its maintenance.
+fn await_pods(
+    draft: &PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+    event: &str,
+) -> Progress {
+    let spec = &draft.plan.spec;
+    state.maintenance.ready_since.get_or_insert_with(|| staying_pods::next_second(ctx.now));
+    if !spec.awaits_node_pods() {
+        // The field may have been switched off to get past a pod.
+        state.maintenance.node_pods.clear();
     }
+    let time = staying_pods::settling(node, state);
+    let Err(unwell) = staying_pods::stays_well(ctx, node, state, time) else {
+        let is_released = spec.wait_for() == WaitFor::Release;
+        return Progress::Over(if is_released {
+            event.to_owned()
+        } else {
+            format!("{event}, and the node is Ready")
+        });
+    };
+    let may_uncordon = spec.then() == Some(Then::Uncordon) && !node.is_cordoned_by_others();
+    if may_uncordon && matches!(unwell, Unwell::NotReady(_)) && !state.maintenance.uncordoned_early {
+        state.maintenance.uncordoned_early = is_needed_by_evicted_pods(draft, ctx, node);
+    }
+    let message =
+        messages::awaiting_node_pods(event, &unwell.describe(time), state.maintenance.uncordoned_early);
+    Progress::Waiting(Some(NodeReason::AwaitingNodePods), message)
+}
+
+/// Whether the replacement of an evicted pod finds no other node than this one. The node's own pods may need it, as they need DNS.
+fn is_needed_by_evicted_pods(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let fits = |pod: &Pod| pod.placement.as_deref().cloned().unwrap_or_default().admits(node);
+    let mut pods = draft.state.moved.keys().flat_map(|owner| ctx.cluster.pods_of(owner));
+    pods.any(|pod| pod.finds_no_node() && !pod.terminating() && fits(pod))
+}
+
+/// Returns the next patch of a node in maintenance. Each relies on the status that is written.
+fn next_change(
+    draft: &PlanDraft<'_>,
+    node: &Node,
+    state: &NodeState,
+    may_announce: bool,
+) -> Option<NodeChange> {
+    let written = draft.written.nodes.get(&node.name).filter(|written| *written.uid == *node.uid)?;
     let since = state.started_at.or(state.drained_at).unwrap_or_default();
-    let claim = Claim::value(draft.name(), draft.uid(), draft.state.run, since, None);
-    draft.patch_node(node, NodeChange::AnnounceMaintenance { claim });
+    let claim = || Claim::value(draft.name(), draft.uid(), draft.state.run, since, None);
+    let is_claimed = Claim::on(node).is_some();
+    let marks = marks::missing(&draft.plan.spec, node);
+    if !is_claimed && written.maintenance.registered_again && !written.maintenance.uncordoned_early {
+        Some(NodeChange::ClaimAgain { claim: claim() })
+    } else if !marks.is_empty() || (!is_claimed && !may_announce) {
+        Some(NodeChange::AddMarks { claim: claim(), marks })
+    } else if state.maintenance.uncordoned_early {
+        let is_closed = node_patch::is_announced(node) || (node.cordon.ours && !node.is_cordoned_by_others());
+        (written.maintenance.uncordoned_early && is_closed).then_some(NodeChange::UncordonEarly)
+    } else {
+        let is_announced = node_patch::is_announced(node) && is_claimed;
+        (may_announce && !is_announced).then(|| NodeChange::AnnounceMaintenance { claim: claim() })
+    }
 }

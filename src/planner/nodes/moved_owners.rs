@@ -1,13 +1,13 @@
 //! Owners whose pods a plan moves to other nodes by evicting them.
 //!
-//! The status lists an owner before its first pod is evicted, and until as many of its pods are Ready as before. So a crash after
+//! The status lists an owner before its first pod is evicted, and until as many of its pods are available as were Ready before. So a crash after
 //! an eviction loses nothing, and an eviction needs no status write of its own.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use foldhash::HashSet;
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlan, MovedOwner, NodeReason};
 use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
@@ -74,6 +74,33 @@ pub fn ready(cluster: &Cluster, uid: &str) -> i32 {
     i32::try_from(ready.count()).unwrap_or(i32::MAX)
 }
 
+/// Returns the `minReadySeconds` of an owner.
+pub fn min_ready(cluster: &Cluster, uid: &str) -> SignedDuration {
+    SignedDuration::from_secs(cluster.workload(uid).map_or(0, |workload| workload.min_ready_seconds.into()))
+}
+
+/// Returns when the Ready pods of an owner become available, for those that are not yet.
+fn becoming_available(ctx: &Context<'_>, uid: &str) -> impl Iterator<Item = Timestamp> {
+    let (wait, now) = (min_ready(ctx.cluster, uid), ctx.now);
+    let pods = (!wait.is_zero()).then(|| ctx.cluster.pods_of(uid)).into_iter().flatten();
+    let ready_since = pods.filter(|pod| pod.ready && !pod.terminating()).map(|pod| pod.running.ready_since);
+    let available =
+        ready_since.filter_map(move |since| Timestamp::from_second(i64::from(since) + wait.as_secs()).ok());
+    available.filter(move |at| *at > now)
+}
+
+/// Returns how many pods of an owner have been Ready for its `minReadySeconds`.
+pub fn available(ctx: &Context<'_>, uid: &str) -> i32 {
+    ready(ctx.cluster, uid) - i32::try_from(becoming_available(ctx, uid).count()).unwrap_or(0)
+}
+
+/// Asks for a decision when the next replacement becomes available. No object changes then.
+pub fn wake_when_available(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) {
+    if let Some(at) = draft.state.moved.keys().flat_map(|uid| becoming_available(ctx, uid)).min() {
+        ctx.wake(at);
+    }
+}
+
 /// Whether the status already has all it needs for the eviction of a pod.
 pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool {
     let owner = owner_to_list(draft, judged);
@@ -81,9 +108,10 @@ pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool
     is_listed && !draft.pods_awaiting_status.contains(&judged.pod.uid)
 }
 
-/// Returns the owner of a pod, if the status must list it: the plan waits for its replacements, or a budget selects the pod.
+/// Returns the owner of a pod, if the status must list it: the plan looks at its replacements, or a budget selects the pod.
 pub fn owner_to_list<'j>(draft: &PlanDraft<'_>, judged: &'j JudgedPod) -> Option<&'j OwnerRef> {
-    let is_awaited = draft.plan.spec.awaits_replacements() || judged.judgement.has_budget;
+    let spec = &draft.plan.spec;
+    let is_awaited = spec.awaits_replacements() || spec.awaits_node_pods() || judged.judgement.has_budget;
     judged.judgement.owner.as_ref().filter(|_| is_awaited)
 }
 
@@ -173,14 +201,14 @@ fn entry(ctx: &Context<'_>, pod: &Pod, owner: &OwnerRef) -> MovedOwner {
     }
 }
 
-/// Returns how many pods of an owner must be Ready, if fewer are: as many as before, or as its scale says now.
+/// Returns how many pods of an owner must be available, if fewer are: as many as before, or as its scale says now.
 pub fn awaited_pods(ctx: &Context<'_>, owner: &MovedOwner) -> Option<i32> {
     let awaited = match desired(ctx.cluster, owner) {
         DesiredReplicas::None => return None,
         DesiredReplicas::Known(pods) => pods.min(owner.ready_before),
         DesiredReplicas::Unread => owner.ready_before,
     };
-    (ready(ctx.cluster, &owner.uid) < awaited).then_some(awaited)
+    (available(ctx, &owner.uid) < awaited).then_some(awaited)
 }
 
 fn desired(cluster: &Cluster, owner: &MovedOwner) -> DesiredReplicas {

@@ -53,9 +53,11 @@ fn timed_out(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<EarlyEnd> {
 
 /// A node did not return from maintenance. The same maintenance might break the next node.
 fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
-    let is_lost = |state: &NodeState| state.ended_by(NodeReason::MaintenanceTimedOut);
-    let (name, _) = draft.state.nodes.iter().find(|(_, state)| is_lost(state))?;
-    Some(EarlyEnd { message: messages::maintenance_ends_plan(name), fails: None })
+    let (name, state) = draft.state.nodes.iter().find(|(_, state)| state.is_lost())?;
+    let is_canary = state.ended_by(NodeReason::CanaryFailed);
+    let message =
+        if is_canary { messages::canary_ends_plan(name) } else { messages::maintenance_ends_plan(name) };
+    Some(EarlyEnd { message, fails: None })
 }
 
 fn too_many_failed(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {

@@ -6,8 +6,8 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::long_preflight::{CheckedNode, LongPreflight};
 use super::node_pods::NodePods;
-use super::{gates, start};
-use crate::api::{NodeReason, condition};
+use super::{control_plane, daemon_budgets, start};
+use crate::api::{NodeReason, WarningReason, condition};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Preflight};
@@ -43,12 +43,19 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         nodes.iter().filter_map(|name| Some((name.clone(), check(draft, ctx, name)?))).collect()
     };
     draft.preflight = Preflight::Complete;
-    for (name, CheckedNode { obstacle, pods, is_complete }) in checked {
+    for (name, CheckedNode { obstacle, pods, warnings, is_complete }) in checked {
+        for warning in warnings {
+            draft.state.warn(WarningReason::DaemonSetBudgetExceeded, warning);
+        }
         if !is_complete {
             draft.preflight = Preflight::Incomplete;
         }
         draft.pods.extend(pods.map(|pods| (name.clone(), pods)));
         draft.pending.insert(name, obstacle);
+    }
+    let can_start = |name: &&Text| matches!(draft.pending.get(*name), Some((NodeReason::PreflightOnly, _)));
+    if let Some(worker) = nodes.iter().filter(can_start).find(|name| !ctx.cluster.is_control_plane(name)) {
+        control_plane::warn_of_skew(draft, ctx, worker);
     }
     if draft.preflight == Preflight::Incomplete && has_result(draft) {
         // Answers of the API server expire, and it is asked again. The last result counts meanwhile.
@@ -104,7 +111,9 @@ fn check_next(
 /// Checks a node as if it was started.
 fn check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text) -> Option<CheckedNode> {
     let node = ctx.cluster.node(name)?;
-    let obstacle = start::lasting_obstacle(draft, ctx, node).or_else(|| gates::control_plane(ctx, node));
+    let obstacle = start::lasting_obstacle(draft, ctx, node)
+        .or_else(|| control_plane::obstacle(draft, ctx, node))
+        .or_else(|| daemon_budgets::obstacle(draft, ctx, node, &std::iter::empty()));
     let pods = draft.pods.remove(name);
     for changes_at in pods.iter().flat_map(|pods| &pods.pods).filter_map(|judged| judged.judgement.changes_at)
     {
@@ -114,6 +123,7 @@ fn check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text) -> Optio
     Some(CheckedNode {
         obstacle: obstacle.or_else(can_be_drained)?,
         is_complete: pods.as_ref().is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory)),
+        warnings: daemon_budgets::warnings(draft, ctx, node),
         pods,
     })
 }

@@ -3,8 +3,11 @@
 use std::sync::Arc;
 
 use super::gates::{self, CommonGates, InProgress};
-use super::{deletions, judge, moved_owners, operators, returning_pods};
-use crate::api::{NodePhase, NodeReason};
+use super::vanished::REMOVAL_TAINTS;
+use super::{
+    canary, control_plane, daemon_budgets, deletions, judge, moved_owners, operators, returning_pods,
+};
+use crate::api::{CanaryPhase, NodePhase, NodeReason, WaitFor, WarningReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{PlanDraft, Stall};
@@ -13,9 +16,8 @@ use crate::planner::report::summary;
 use crate::planner::state::node_patch::has_pending_taint;
 use crate::planner::state::plan_state::NodeState;
 
-/// Taints by which other tools announce that they remove a node.
-const FOREIGN_TAINTS: [&str; 3] =
-    ["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted", "medik8s.io/drain"];
+/// The taint by which medik8s announces that it drains a node.
+const FOREIGN_DRAIN: &str = "medik8s.io/drain";
 
 /// How many nodes may be in progress, and how many are.
 struct Slots {
@@ -84,6 +86,7 @@ fn start_candidates(
     let mut common_reason = None;
     let mut in_progress = InProgress {
         nodes: in_progress(draft).cloned().collect(),
+        first: in_progress(draft).find(|name| control_plane::goes_first(draft, ctx, name)).cloned(),
         owner_bytes: may_start.then(|| moved_owners::used_bytes(draft)),
     };
     for node in candidates {
@@ -95,7 +98,15 @@ fn start_candidates(
             draft.pending.insert(node.name.clone(), obstacle);
             continue;
         }
-        match gates::obstacle(draft, ctx, common_gates, &node, &in_progress) {
+        let obstacle = gates::obstacle(draft, ctx, common_gates, &node, &in_progress);
+        if control_plane::goes_first(draft, ctx, &node.name)
+            && obstacle
+                .as_ref()
+                .is_none_or(|(reason, _)| control_plane::is_worth_waiting(draft, ctx, *reason))
+        {
+            in_progress.first.get_or_insert_with(|| node.name.clone());
+        }
+        match obstacle {
             None if free > 0 && window_too_short.is_none() => {
                 if draft.pods.get(&node.name).is_some_and(|pods| !pods.is_complete(ctx.cluster, ctx.memory))
                     || !deletions::is_complete(draft, ctx, &node.name)
@@ -146,6 +157,12 @@ fn start_candidates(
 fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     draft.pending.remove(&node.name);
     let mut state = NodeState::started(&node.uid, ctx.now);
+    state.canary = canary::is_needed(draft, ctx, &node.name).then_some(CanaryPhase::Observed);
+    control_plane::warn_of_skew(draft, ctx, &node.name);
+    for warning in daemon_budgets::warnings(draft, ctx, node) {
+        draft.state.warn(WarningReason::DaemonSetBudgetExceeded, warning);
+    }
+    ctx.going_down.extend((draft.plan.spec.wait_for() != WaitFor::Nothing).then(|| node.name.clone()));
     operators::begin(draft, ctx, node, &mut state);
     if let Some(pods) = draft.pods.get(&node.name) {
         returning_pods::begin(ctx.now, &mut state, pods);
@@ -198,32 +215,40 @@ fn announced_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Node>> {
     ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node)).filter(is_pending).cloned().collect()
 }
 
-/// Returns the pending nodes in the order in which they start, if it is not the usual one: the domain in progress comes first, and
-/// nodes that were uncordoned to resolve a deadlock come last.
+/// Returns the pending nodes in the order in which they start, if it is not the usual one. In an upgrade the control plane comes
+/// first. Then the domain in progress follows, and nodes that were uncordoned to resolve a deadlock come last.
 fn other_order(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Vec<Text>> {
     let domain = gates::current_domain(draft, ctx);
     let yielded = |node: &Text| draft.state.yielded.iter().position(|yielded| *yielded.name == **node);
-    if domain.is_none() && draft.state.yielded.is_empty() {
+    let goes_first = |node: &Text| control_plane::goes_first(draft, ctx, node);
+    let is_pending = |node: &Text| draft.remaining.contains(node) && !draft.state.nodes.contains_key(node);
+    let has_first =
+        ctx.cluster.control_plane_nodes().any(|node| goes_first(&node.name) && is_pending(&node.name));
+    if domain.is_none() && draft.state.yielded.is_empty() && !has_first {
         return None;
     }
     let mut nodes: Vec<&Text> = draft.pending_nodes().collect();
     nodes.sort_by_cached_key(|node| {
         let is_in_other_domain = gates::is_in_other_domain(ctx, domain.as_ref(), node);
-        (yielded(node), is_in_other_domain, draft.selection.position(node))
+        (!goes_first(node), yielded(node), is_in_other_domain, draft.selection.position(node))
     });
     Some(nodes.into_iter().cloned().collect())
 }
 
-/// Returns what blocks a node at any time: another plan, another tool, or its pods. Keeps the judged pods in
+/// Returns what blocks a node at any time: another plan, another tool, a dead machine, or its pods. Keeps the judged pods in
 /// `draft.pods` for the later steps.
 pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
     if let Some(holder) = ctx.holders.get(&node.name).filter(|holder| holder.uid != draft.uid()) {
         return Some((NodeReason::ClaimedByOther, messages::held_by(&holder.name, holder.is_command)));
     }
-    let foreign = |key: &str| FOREIGN_TAINTS.iter().find(|foreign| **foreign == key);
+    let foreign =
+        |key: &str| REMOVAL_TAINTS.into_iter().chain([FOREIGN_DRAIN]).find(|foreign| *foreign == key);
     let taint = node.taints.iter().find_map(|taint| foreign(&taint.key));
     if let Some(taint) = taint.filter(|_| !ctx.settings.is_command) {
         return Some((NodeReason::ClaimedByOther, messages::taken_away(taint)));
+    }
+    if !node.is_ready() && matches!(draft.plan.spec.wait_for(), WaitFor::Reboot | WaitFor::Upgrade) {
+        return Some((NodeReason::NodeNotReady, messages::dead_before_its_turn(&node.ready)));
     }
     let mut pods = judge::pods_of(node, ctx, draft);
     let unanswered = operators::obstacle(draft, ctx, node, &mut pods);
@@ -232,7 +257,8 @@ pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Nod
     blocked.map(|message| (NodeReason::Blocked, message))
 }
 
-/// No node is in progress and none can be started. After `timeouts.node` the pending nodes fail.
+/// No node is in progress and none can be started. After `timeouts.node` the pending nodes fail, and at once if
+/// only dead machines are left.
 fn idle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     if draft.obstacles().next().is_none() {
         return;
@@ -242,9 +268,10 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let timeout = draft.plan.spec.node_timeout().value().saturating_add(gaps);
     let until = draft.window.idle_until(idle_since, timeout);
     ctx.wake(until);
-    if ctx.now >= until {
+    let reasons = || draft.obstacles().map(|(_, (reason, _))| *reason);
+    if ctx.now >= until || reasons().all(|reason| reason == NodeReason::NodeNotReady) {
         fail_pending(draft, ctx);
-    } else if draft.obstacles().all(|(_, (reason, _))| *reason == NodeReason::Blocked) {
+    } else if reasons().all(|reason| matches!(reason, NodeReason::Blocked | NodeReason::NodeNotReady)) {
         let message = messages::all_blocked(draft.obstacles().count(), until, &summary::pending(draft));
         draft.stalled = Some(Stall::AllBlocked(message));
     }
@@ -256,6 +283,8 @@ fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         draft.obstacles().map(|(name, why)| (name.clone(), why.clone())).collect();
     for (name, (reason, message)) in obstacles {
         let Some(node) = ctx.cluster.node(&name) else { continue };
+        let message =
+            if reason == NodeReason::NodeNotReady { messages::still_dead(&node.ready) } else { message };
         let evicted = draft.state.restart(&name);
         let failed = NodeState::never_started(&node.uid, NodePhase::Failed, reason, message, ctx.now);
         draft.state.nodes.insert(name, NodeState { evicted, ..failed });

@@ -105,9 +105,9 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
 /// Returns the message about a run that has ended.
 pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed: bool) -> String {
     if completed {
-        return counts(status);
+        return join([counts(status), summary::warnings(draft)]);
     }
-    join([counts(status), summary::failed(status), summary::pending(draft)])
+    join([counts(status), summary::failed(status), summary::pending(draft), summary::warnings(draft)])
 }
 
 /// Absent while only a person can help: tools read this condition before `Stalled`.
@@ -195,8 +195,7 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     if !draft.is_preflight() || draft.stalled.is_some() || draft.preflight != Preflight::Complete {
         return None;
     }
-    let is_blocked = |reason| matches!(reason, NodeReason::Blocked | NodeReason::ControlPlaneAtRisk);
-    let has_blocked = draft.pending.values().any(|(reason, _)| is_blocked(*reason));
+    let has_blocked = draft.pending.values().any(|(reason, _)| reason.fails_preflight());
     // The pods of nodes that another plan holds are not checked.
     let has_unchecked = draft.pending.values().any(|(reason, _)| *reason == NodeReason::ClaimedByOther);
     let (status, reason) = if has_blocked {
@@ -235,7 +234,14 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
     let ending = draft.ending.as_ref().map(|why| format!("the plan ends: {why}")).unwrap_or_default();
     let declined = expected.and_then(|course| course.declined.as_ref());
     let no_end = declined.map(|why| format!("no ETA: {why}")).unwrap_or_default();
-    join([ending, counts(status), summary::in_progress(status), summary::pending(draft), no_end])
+    join([
+        ending,
+        counts(status),
+        summary::in_progress(status),
+        summary::pending(draft),
+        summary::warnings(draft),
+        no_end,
+    ])
 }
 
 fn join<const N: usize>(parts: [String; N]) -> String {

@@ -7,7 +7,7 @@ use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
     DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, SurgedDeployment,
-    WaitingPod, condition,
+    WaitingPod, WarningReason, condition,
 };
 use crate::cluster::Node;
 use crate::planner::draft::Stall;
@@ -90,6 +90,11 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
             | None => {}
         }
     }
+    for warning in new.warnings.iter().filter(|warning| !old.warnings.contains(warning)) {
+        if let Some(reason) = WarningReason::parse(&warning.reason) {
+            add(Severity::Warning, reason.as_str(), "Drain", warning.message.clone());
+        }
+    }
     let stalled = |status: &DrainPlanStatus| {
         let stalled = status.conditions.iter().find(|condition| condition.type_ == condition::STALLED)?;
         let reason = Stall::REASONS.iter().find(|reason| **reason == stalled.reason)?;
@@ -166,8 +171,7 @@ fn has_same_blockers(old: &NodeStatus, new: &NodeStatus) -> bool {
 }
 
 fn is_blocked(node: &NodeStatus) -> bool {
-    let is = |reason: NodeReason| node.reason.as_deref() == Some(reason.as_str());
-    is(NodeReason::Blocked) || is(NodeReason::ControlPlaneAtRisk)
+    node.reason.as_deref().and_then(NodeReason::parse).is_some_and(NodeReason::fails_preflight)
 }
 
 fn is_held_by_other(node: &NodeStatus) -> bool {

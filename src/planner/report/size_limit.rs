@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, SurgedDeployment};
 use crate::planner::messages;
-use crate::planner::nodes::moved_owners;
+use crate::planner::nodes::{moved_owners, staying_pods};
 
 /// How many nodes are listed besides those in progress.
 const MAX_OTHER_NODES: usize = 100;
@@ -44,14 +44,24 @@ fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
     };
     let order = |node: &NodeStatus| match node.phase {
         NodePhase::Draining | NodePhase::Maintenance => 0,
-        // This reason ends the plan and is read back.
-        NodePhase::Failed if node.reason.as_deref() == Some(NodeReason::MaintenanceTimedOut.as_str()) => 1,
+        // These reasons end the plan and are read back.
+        NodePhase::Failed
+            if matches!(
+                node.reason.as_deref().and_then(NodeReason::parse),
+                Some(NodeReason::MaintenanceTimedOut | NodeReason::CanaryFailed)
+            ) =>
+        {
+            1
+        }
         NodePhase::Failed => 2,
         NodePhase::Pending => 3,
         NodePhase::Skipped => 4,
         NodePhase::Done => 5,
     };
-    let rank = |node: &NodeStatus| if is_last(node) { 0 } else { order(node) };
+    // So do the canaries.
+    let is_read_back =
+        |node: &NodeStatus| is_last(node) || (node.canary.is_some() && node.drained_at.is_some());
+    let rank = |node: &NodeStatus| if is_read_back(node) { 0 } else { order(node) };
     let always = status.nodes.iter().filter(|node| rank(node) == 0).count();
     status.nodes.sort_by(|a, b| (rank(a), &a.name).cmp(&(rank(b), &b.name)));
     let not_done = status.nodes.iter().filter(|node| node.phase != NodePhase::Done && rank(node) > 0).count();
@@ -110,6 +120,7 @@ fn node_size(node: &NodeStatus) -> usize {
     });
     NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()
+        + node.maintenance.as_ref().map_or(0, |maintenance| NODE + staying_pods::size(&maintenance.node_pods))
         + node.name.len()
         + node.message.as_ref().map_or(0, String::len)
         + pods.sum::<usize>()

@@ -79,6 +79,7 @@ fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
                     (&node.returned, &node.tolerating),
                     &node.awaiting_operators,
                     &node.deleting_since,
+                    (&node.uid, &node.maintenance, node.canary),
                 ),
             )
         })
@@ -93,7 +94,17 @@ fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
 fn read_back_of(state: &PlanState) -> impl PartialEq {
     let nodes = state.nodes.iter().map(|(name, node)| {
         let returns = (&node.returned, &node.tolerating);
-        (name, (node.phase, node.started_at, returns, &node.awaited, node.deleting_since))
+        (
+            name,
+            (
+                node.phase,
+                node.started_at,
+                returns,
+                &node.awaited,
+                node.deleting_since,
+                (&node.uid, &node.maintenance, node.canary),
+            ),
+        )
     });
     let last_run = state.last.as_ref().map(|last| last.run);
     let times = (state.started_at, state.finished, state.idle_since);
@@ -118,6 +129,8 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
         next_window,
         progress,
         blocked_on,
+        control_plane_members,
+        warnings,
         node_counts,
         pod_counts,
         conditions: _,
@@ -135,7 +148,18 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
     (
         (observed_generation, phase, run, started_at, suspended_at, finished_at, last_run, preflight_at),
         (idle_since, missing_nodes, expected_end, next_window, progress, blocked_on, node_counts, pod_counts),
-        (nodes, more_done, more_failed, more_skipped, yielded, unanswered, surges, moved),
+        (
+            nodes,
+            more_done,
+            more_failed,
+            more_skipped,
+            yielded,
+            unanswered,
+            surges,
+            moved,
+            control_plane_members,
+            warnings,
+        ),
         budgets.collect::<Vec<_>>(),
     )
 }
@@ -200,6 +224,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         preflight_at: draft.state.preflight_at.filter(|_| draft.is_preflight()).map(Time),
         idle_since: draft.state.idle_since.map(Time),
         missing_nodes: draft.state.missing.iter().cloned().collect(),
+        control_plane_members: draft.state.control_plane_members,
+        warnings: draft.state.warnings.clone(),
         yielded: draft.state.yielded.clone(),
         unanswered: draft.state.unanswered.clone(),
         surges: if draft.state.finished.is_none() { draft.state.surges.clone() } else { Vec::new() },
@@ -238,6 +264,11 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.observed_generation = draft.plan.metadata.generation;
     status.missing_nodes = draft.state.missing.iter().cloned().collect();
     status.suspended_at = suspended_at(draft, &status, now);
+    for node in &mut status.nodes {
+        if let Some(state) = draft.state.nodes.get(node.name.as_str()).filter(|state| state.is_lost()) {
+            node.maintenance = state.maintenance_status();
+        }
+    }
     status.phase = Some(phase(draft));
     status.finished_at = draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at));
     status.next_window = draft.window.next_opens().filter(|_| draft.repeats()).map(as_stored);
@@ -316,6 +347,8 @@ fn started_node(
         drained_at: state.drained_at.map(Time),
         boot_id: state.boot_id.clone(),
         kubelet_version: state.kubelet_version.clone(),
+        maintenance: state.maintenance_status(),
+        canary: state.canary,
         finished_at: state.finished_at.map(Time),
         pods_evicted: state.evicted,
         awaiting_operators: if in_progress { state.awaited.clone() } else { Vec::new() },
@@ -390,8 +423,8 @@ fn drained_again(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &
 /// be evicted now, or that move with an extra replica.
 fn is_listed(draft: &PlanDraft<'_>, name: &Text, reason: NodeReason) -> bool {
     match reason {
-        NodeReason::Blocked | NodeReason::ClaimedByOther => true,
-        NodeReason::ControlPlaneAtRisk => draft.is_preflight(),
+        NodeReason::Blocked | NodeReason::ClaimedByOther | NodeReason::NodeNotReady => true,
+        NodeReason::ControlPlaneAtRisk | NodeReason::AwaitingDaemonSet => draft.is_preflight(),
         _ => {
             let is_special = |pods: &NodePods| pods.held().next().is_some() || pods.surged().next().is_some();
             draft.is_preflight() && draft.pods.get(name).is_some_and(is_special)
@@ -420,6 +453,8 @@ fn empty_node(name: &Text, phase: NodePhase) -> NodeStatus {
         drained_at: None,
         boot_id: None,
         kubelet_version: None,
+        maintenance: None,
+        canary: None,
         finished_at: None,
         pods_left: 0,
         pods_terminating: 0,

@@ -42,6 +42,12 @@ pub fn pending(draft: &PlanDraft<'_>) -> String {
     group(reasons, 0)
 }
 
+/// Says which risks the plan takes.
+pub fn warnings(draft: &PlanDraft<'_>) -> String {
+    let warnings = draft.state.warnings.iter().take(MAX_GROUPS);
+    warnings.map(|warning| format!("warning: {}", warning.message)).collect::<Vec<_>>().join("; ")
+}
+
 /// Says which nodes are in progress.
 pub fn in_progress(status: &DrainPlanStatus) -> String {
     let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress());
@@ -130,9 +136,8 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
     if !missing.is_empty() {
         text.extend(["; there is no node ", &messages::list(&missing)]);
     }
-    let others = pending(draft);
-    if !others.is_empty() {
-        text.extend(["; ", &others]);
+    for more in [pending(draft), warnings(draft)].iter().filter(|more| !more.is_empty()) {
+        text.extend(["; ", more]);
     }
     text
 }

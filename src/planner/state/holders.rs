@@ -8,8 +8,8 @@ use kube::ResourceExt as _;
 
 use super::claims::Claim;
 use super::node_patch;
-use super::plan_state::KnownPlan;
-use crate::api::{NodePhase, names};
+use super::plan_state::{KnownPlan, NodeState};
+use crate::api::{NodePhase, WaitFor, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::decision::Decision;
@@ -60,6 +60,9 @@ pub fn find_holders(
     for known @ KnownPlan { plan, state } in plans {
         let Some(uid) = plan.uid() else { continue };
         find_overdue_releases(ctx, known, &uid);
+        let is_running = state.finished.is_none() && plan.metadata.deletion_timestamp.is_none();
+        let members = state.control_plane_members.filter(|_| is_running);
+        ctx.control_plane_members = ctx.control_plane_members.max(members.unwrap_or(0));
         for (node, state) in &state.nodes {
             let holder =
                 || Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.settings.is_command };
@@ -67,12 +70,17 @@ pub fn find_holders(
                 ctx.drained.entry(state.uid.clone()).or_default().push(PastDrain { by: holder(), at });
             } else if state.is_in_progress() {
                 ctx.holders.entry(node.clone()).or_insert_with(holder);
+                if plan.spec.wait_for() != WaitFor::Nothing {
+                    count_outage(ctx, node, state);
+                }
             }
         }
     }
     ctx.cordoned.extend(ctx.holders.keys().cloned());
-    let is_stale =
-        |node: &&Arc<Node>| node_patch::is_announced(node) && !ctx.holders.contains_key(&node.name);
+    let is_stale = |node: &&Arc<Node>| {
+        let has_marks = node_patch::is_announced(node) || node.annotations.contains_key(names::MARKS);
+        has_marks && !ctx.holders.contains_key(&node.name)
+    };
     let stale = ctx.cluster.marked_nodes().filter(is_stale);
     cleanup.extend(
         stale.filter(|node| Claim::on(node).is_none()).map(|node| node_patch::drop_stale_label(node)),
@@ -82,6 +90,19 @@ pub fn find_holders(
         return Vec::new();
     }
     cleanup
+}
+
+/// Records that the pods of a node in progress are down, or will be.
+fn count_outage(ctx: &mut Context<'_>, node: &Text, state: &NodeState) {
+    ctx.going_down.insert(node.clone());
+    if state.phase == NodePhase::Maintenance {
+        ctx.in_maintenance.insert(node.clone());
+    }
+    if ctx.cluster.node(node).is_none() {
+        for key in state.maintenance.node_pods.keys() {
+            *ctx.vanished_pods.entry(key.clone()).or_default() += 1;
+        }
+    }
 }
 
 /// Finds the nodes that a plan should have released long ago.

@@ -2,6 +2,7 @@
 
 pub mod claims;
 pub mod holders;
+pub mod marks;
 pub mod node_patch;
 pub mod plan_state;
 pub mod selection;

@@ -6,6 +6,7 @@
 use serde_json::{Value, json};
 
 use super::claims::Claim;
+use super::marks::{self, Mark};
 use super::plan_state::NodeState;
 use crate::api::{DrainPlanSpec, NodePhase, NodeReason, OnNodeTimeout, Then, WaitFor, names};
 use crate::cluster::Node;
@@ -19,11 +20,13 @@ pub fn release(plan: &str, spec: &DrainPlanSpec, node: &Node, state: Option<&Nod
     let keep = || NodeChange::KeepCordoned { plan: plan.to_owned() };
     let Some(state) = state else { return uncordon(plan, node) };
     let done = state.was_done();
-    let lost = state.ended_by(NodeReason::MaintenanceTimedOut);
+    let lost = state.is_lost();
     // A suspended plan keeps no node cordoned because of a timeout.
     let keeps_late_nodes = spec.on_node_timeout() == OnNodeTimeout::KeepCordoned && !spec.suspend;
     if (done || lost) && spec.then() == Some(Then::KeepCordoned) {
         keep()
+    } else if state.maintenance.left_cordoned && !node.is_cordoned_by_others() {
+        NodeChange::LeaveCordoned { plan: plan.to_owned() }
     } else if lost || (done && spec.wait_for() != WaitFor::Nothing) || state.phase == NodePhase::Maintenance {
         uncordon_if_ready(plan, node)
     } else if state.ended_by(NodeReason::TimedOut) && reached_its_deadline(spec, state) && keeps_late_nodes {
@@ -62,21 +65,34 @@ pub fn patch(node: &Node, change: NodeChange) -> Request {
     match &change {
         NodeChange::Claim { claim } => claim_node(&mut ops, node, claim),
         NodeChange::AnnounceMaintenance { claim } => announce_maintenance(&mut ops, node, claim),
+        NodeChange::AddMarks { claim, marks } => add_marks(&mut ops, node, claim, marks),
+        NodeChange::ClaimAgain { claim } => {
+            restore_claim(&mut ops, node, claim);
+            cordon(&mut ops, node);
+        }
+        NodeChange::UncordonEarly => {
+            remove_label(&mut ops, node);
+            if node.unschedulable && !node.is_cordoned_by_others() {
+                ops.push(json!({"op": "remove", "path": "/spec/unschedulable"}));
+            }
+        }
         NodeChange::Uncordon => {
             remove_claim(&mut ops, node);
             if node.unschedulable && !node.is_cordoned_by_others() {
                 ops.push(json!({"op": "remove", "path": "/spec/unschedulable"}));
             }
         }
-        NodeChange::KeepCordoned { plan } | NodeChange::LeaveCordoned { plan } => {
-            let as_planned = matches!(change, NodeChange::KeepCordoned { .. });
+        NodeChange::KeepCordoned { plan } => {
             remove_claim(&mut ops, node);
             if node.unschedulable {
-                ops.push(annotate(
-                    if as_planned { names::KEPT_CORDONED } else { names::LEFT_CORDONED },
-                    plan,
-                ));
+                ops.push(annotate(names::KEPT_CORDONED, plan));
             }
+        }
+        NodeChange::LeaveCordoned { plan } => {
+            remove_claim(&mut ops, node);
+            add_annotations(&mut ops, node);
+            ops.push(annotate(names::LEFT_CORDONED, plan));
+            cordon(&mut ops, node);
         }
         NodeChange::Release => remove_claim(&mut ops, node),
         NodeChange::AddPendingTaint => add_taints(&mut ops, node, &[names::PENDING_TAINT]),
@@ -86,7 +102,10 @@ pub fn patch(node: &Node, change: NodeChange) -> Request {
             remove_annotation(&mut ops, node, names::KEPT_CORDONED);
             remove_annotation(&mut ops, node, names::LEFT_CORDONED);
         }
-        NodeChange::DropStaleLabel => remove_label(&mut ops, node),
+        NodeChange::DropStaleLabel => {
+            remove_label(&mut ops, node);
+            remove_marks(&mut ops, node);
+        }
     }
     Request::PatchNode { node: node.name.clone(), change, patch: Value::Array(ops) }
 }
@@ -97,7 +116,7 @@ pub fn drop_stale_annotation(node: &Node) -> Option<Request> {
     stale.then(|| patch(node, NodeChange::DropStaleAnnotation))
 }
 
-/// Removes the maintenance label from a node that no plan holds.
+/// Removes the label and the marks of a maintenance from a node that no plan holds.
 pub fn drop_stale_label(node: &Node) -> Request {
     patch(node, NodeChange::DropStaleLabel)
 }
@@ -152,9 +171,7 @@ fn remove_taint(ops: &mut Vec<Value>, node: &Node) {
 }
 
 fn claim_node(ops: &mut Vec<Value>, node: &Node, claim: &str) {
-    if !node.annotated {
-        ops.push(json!({"op": "add", "path": "/metadata/annotations", "value": {}}));
-    }
+    add_annotations(ops, node);
     ops.push(annotate(names::CLAIM, claim));
     if node.unschedulable && Claim::on(node).is_some() {
         // A command renews its claim, or takes over that of a killed one.
@@ -163,6 +180,7 @@ fn claim_node(ops: &mut Vec<Value>, node: &Node, claim: &str) {
     remove_taint(ops, node);
     remove_annotation(ops, node, names::RELEASE);
     remove_label(ops, node);
+    remove_marks(ops, node);
     // An earlier plan left this cordon after maintenance, or somebody removed an earlier claim of ours.
     let ours = node.annotations.contains_key(names::LEFT_CORDONED) || node.cordon.ours;
     remove_annotation(ops, node, names::LEFT_CORDONED);
@@ -171,26 +189,62 @@ fn claim_node(ops: &mut Vec<Value>, node: &Node, claim: &str) {
         return;
     }
     remove_annotation(ops, node, names::WAS_CORDONED);
+    cordon(ops, node);
+}
+
+fn cordon(ops: &mut Vec<Value>, node: &Node) {
     if !node.unschedulable {
         ops.push(json!({"op": "add", "path": "/spec/unschedulable", "value": true}));
     }
 }
 
 /// If somebody removed the claim, it is restored. A cordon that is not known to be ours then counts as foreign.
-fn announce_maintenance(ops: &mut Vec<Value>, node: &Node, claim: &str) {
+fn restore_claim(ops: &mut Vec<Value>, node: &Node, claim: &str) {
     if Claim::on(node).is_none() {
-        if !node.annotated {
-            ops.push(json!({"op": "add", "path": "/metadata/annotations", "value": {}}));
-        }
+        add_annotations(ops, node);
         ops.push(annotate(names::CLAIM, claim));
         if node.unschedulable && !node.cordon.ours {
             ops.push(annotate(names::WAS_CORDONED, "true"));
         }
     }
+}
+
+fn announce_maintenance(ops: &mut Vec<Value>, node: &Node, claim: &str) {
+    restore_claim(ops, node, claim);
+    add_labels(ops, node);
+    ops.push(json!({"op": "add", "path": label_path(names::STATE), "value": names::DRAINED}));
+}
+
+fn add_marks(ops: &mut Vec<Value>, node: &Node, claim: &str, new: &[Mark]) {
+    restore_claim(ops, node, claim);
+    if new.is_empty() {
+        return;
+    }
+    add_labels(ops, node);
+    ops.extend(new.iter().map(|mark| json!({"op": "add", "path": mark_path(*mark), "value": marks::VALUE})));
+    let keys: Vec<&str> = marks::ours(node).chain(new.iter().copied()).map(Mark::key).collect();
+    ops.push(annotate(names::MARKS, &keys.join(",")));
+}
+
+/// Removes the marks that a plan has set. One with another value belongs to whoever changed it.
+fn remove_marks(ops: &mut Vec<Value>, node: &Node) {
+    let unchanged = marks::ours(node).filter(|mark| mark.on(node) == Some(marks::VALUE));
+    ops.extend(unchanged.map(|mark| json!({"op": "remove", "path": mark_path(mark)})));
+    remove_annotation(ops, node, names::MARKS);
+}
+
+/// Creates the map of annotations if the node has none.
+fn add_annotations(ops: &mut Vec<Value>, node: &Node) {
+    if !node.annotated {
+        ops.push(json!({"op": "add", "path": "/metadata/annotations", "value": {}}));
+    }
+}
+
+/// Creates the map of labels if the node has none.
+fn add_labels(ops: &mut Vec<Value>, node: &Node) {
     if node.labels.iter().next().is_none() {
         ops.push(json!({"op": "add", "path": "/metadata/labels", "value": {}}));
     }
-    ops.push(json!({"op": "add", "path": label_path(), "value": names::DRAINED}));
 }
 
 fn remove_claim(ops: &mut Vec<Value>, node: &Node) {
@@ -198,17 +252,25 @@ fn remove_claim(ops: &mut Vec<Value>, node: &Node) {
     remove_annotation(ops, node, names::WAS_CORDONED);
     remove_annotation(ops, node, names::RELEASE);
     remove_label(ops, node);
+    remove_marks(ops, node);
     remove_taint(ops, node);
 }
 
 fn remove_label(ops: &mut Vec<Value>, node: &Node) {
     if is_announced(node) {
-        ops.push(json!({"op": "remove", "path": label_path()}));
+        ops.push(json!({"op": "remove", "path": label_path(names::STATE)}));
     }
 }
 
-fn label_path() -> String {
-    format!("/metadata/labels/{}", escape(names::STATE))
+fn label_path(name: &str) -> String {
+    format!("/metadata/labels/{}", escape(name))
+}
+
+fn mark_path(mark: Mark) -> String {
+    match mark {
+        Mark::Label(key) => label_path(key),
+        Mark::Annotation(key) => annotation_path(key),
+    }
 }
 
 fn annotate(name: &str, value: &str) -> Value {

@@ -7,10 +7,14 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use crate::api::{
-    DrainPlan, DrainPlanStatus, LastRun, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStatus, PlanPhase,
-    ReturnedPod, SurgedDeployment, UnansweredNode, YieldedNode,
+    CanaryPhase, DrainPlan, DrainPlanStatus, LastRun, MaintenanceStatus, MovedOwner, NodeNames, NodePhase,
+    NodeReason, NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode,
+    WarningReason, YieldedNode,
 };
-use crate::cluster::Text;
+use crate::cluster::{Node, Text};
+
+/// How many warnings a status lists.
+const MAX_WARNINGS: usize = 10;
 
 /// The state of a plan, as its status has it.
 #[derive(Debug, Clone, PartialEq)]
@@ -29,6 +33,10 @@ pub struct PlanState {
     pub idle_since: Option<Timestamp>,
     /// Names in `nodes.names` that have never matched a node.
     pub missing: BTreeSet<String>,
+    /// How many members the control plane had when the run started.
+    pub control_plane_members: Option<i32>,
+    /// The risks that the run has taken.
+    pub warnings: Vec<PlanWarning>,
     /// Nodes that were started or have ended, by name.
     pub nodes: BTreeMap<Text, NodeState>,
     /// More nodes that have ended. The status has only their names.
@@ -76,6 +84,8 @@ pub struct NodeState {
     pub boot_id: Option<String>,
     /// The kubelet's version at the start of maintenance.
     pub kubelet_version: Option<String>,
+    pub maintenance: MaintenanceStatus,
+    pub canary: Option<CanaryPhase>,
     pub finished_at: Option<Timestamp>,
     /// How many pods were evicted from the node.
     pub evicted: i32,
@@ -105,6 +115,8 @@ impl Default for PlanState {
             preflight_at: None,
             idle_since: None,
             missing: BTreeSet::new(),
+            control_plane_members: None,
+            warnings: Vec::new(),
             nodes: BTreeMap::new(),
             unlisted: Arc::default(),
             yielded: Vec::new(),
@@ -155,6 +167,9 @@ impl PlanState {
             preflight_at: status.preflight_at.as_ref().map(|time| time.0),
             idle_since: status.idle_since.as_ref().map(|time| time.0),
             missing: status.missing_nodes.iter().cloned().collect(),
+            control_plane_members: status.control_plane_members,
+            // A preflight only foresees risks.
+            warnings: if status.started_at.is_some() { status.warnings.clone() } else { Vec::new() },
             nodes,
             unlisted: Arc::new(unlisted),
         }
@@ -168,6 +183,14 @@ impl PlanState {
         self.unanswered.retain(|node| node.name != name);
         // The later entry includes the evictions of the earlier one.
         yielded.max(unanswered).unwrap_or(0)
+    }
+
+    /// Adds a warning, unless it is there.
+    pub fn warn(&mut self, reason: WarningReason, message: String) {
+        let warning = PlanWarning { reason: reason.to_string(), message };
+        if self.warnings.len() < MAX_WARNINGS && !self.warnings.contains(&warning) {
+            self.warnings.push(warning);
+        }
     }
 
     /// Returns the state of a node. Of an unlisted one only the phase is known.
@@ -248,6 +271,8 @@ impl NodeState {
             drained_at: None,
             boot_id: None,
             kubelet_version: None,
+            maintenance: MaintenanceStatus::default(),
+            canary: None,
             finished_at: None,
             evicted: 0,
             returned: Vec::new(),
@@ -272,6 +297,8 @@ impl NodeState {
             drained_at: node.drained_at.as_ref().map(|time| time.0),
             boot_id: node.boot_id.clone(),
             kubelet_version: node.kubelet_version.clone(),
+            maintenance: node.maintenance.clone().unwrap_or_default(),
+            canary: node.canary,
             finished_at: node.finished_at.as_ref().map(|time| time.0),
             evicted: node.pods_evicted,
             returned: node.returned.clone(),
@@ -329,8 +356,43 @@ impl NodeState {
             || (self.phase == NodePhase::Failed && self.ended_by(NodeReason::PodsArrived))
     }
 
+    /// Whether its maintenance has failed. The same maintenance might break the next node.
+    pub fn is_lost(&self) -> bool {
+        self.ended_by(NodeReason::MaintenanceTimedOut) || self.ended_by(NodeReason::CanaryFailed)
+    }
+
+    /// Whether it is a canary that the other nodes wait for.
+    pub fn is_observed(&self) -> bool {
+        self.canary == Some(CanaryPhase::Observed) && (self.is_in_progress() || self.was_done())
+    }
+
+    /// Whether the node has another boot ID than at the start of its maintenance.
+    pub fn has_rebooted(&self, node: &Node) -> bool {
+        has_changed(self.boot_id.as_deref(), &node.boot_id)
+    }
+
+    /// Whether its kubelet has another version than at the start of its maintenance.
+    pub fn was_upgraded(&self, node: &Node) -> bool {
+        has_changed(self.kubelet_version.as_deref(), &node.kubelet_version)
+    }
+
+    /// Returns the course of its maintenance for the status. The pods are left out once no decision needs them.
+    pub fn maintenance_status(&self) -> Option<MaintenanceStatus> {
+        let mut status = self.maintenance.clone();
+        if !self.is_in_progress() && !self.is_lost() && !self.is_observed() {
+            status.node_pods.clear();
+            (status.well_since, status.checksum) = (None, None);
+        }
+        (status != MaintenanceStatus::default()).then_some(status)
+    }
+
     /// Whether the node ended for this reason.
     pub fn ended_by(&self, reason: NodeReason) -> bool {
         self.reason.as_deref() == Some(reason.as_str())
     }
+}
+
+/// Whether both values are known, and differ.
+fn has_changed(before: Option<&str>, now: &str) -> bool {
+    before.is_some_and(|before| !before.is_empty() && !now.is_empty() && before != now)
 }

@@ -216,3 +216,15 @@ fn other_replicas_are_evicted_like_any_pod() {
     world.settings.own_pod = Some(key("drainplan-1"));
     assert_eq!(evictions(&world.step()), ["drainplan-0", "web-0", "web-1"]);
 }
+
+#[test]
+fn a_missing_permission_blocks_the_node_of_an_indispensable_controller() {
+    let spec = over(&["a"], &json!({"pods": {"whenBlocked": "EvictOthers"}}));
+    let mut world = World::new().node("a").service("drainplan", &["a"], None).plan("p", &spec);
+    world.settings.own_pod = Some(key("drainplan-0"));
+    let denied = Permission::Denied { user: "drainer".into(), why: Text::default() };
+    world.memory.permissions.record(None, denied.clone(), START);
+    world.memory.permissions.record(Some("shop".into()), denied, START);
+    world.run(None);
+    assert_eq!(world.node_status("p", "a").reason.as_deref(), Some("Blocked"));
+}

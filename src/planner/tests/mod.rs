@@ -2,19 +2,26 @@
 //!
 //! [`World`] is the obedient server: it takes every decision's status and requests at their word.
 
+mod canary;
 mod claims;
 mod command;
+mod control_plane;
 mod controller_pod;
+mod daemon_budgets;
 mod deadlock;
 mod deletions;
 mod endings;
 mod gates;
 mod health;
 mod idle;
+mod machines;
 mod maintenance;
+mod marks;
 mod messages;
 mod missing_names;
 mod moved_owners;
+mod node_pods;
+mod not_back;
 mod operators;
 mod pace;
 mod pending_taint;
@@ -26,6 +33,7 @@ mod rules;
 mod status;
 mod surge;
 mod table;
+mod vanished;
 mod volumes;
 mod windows;
 
@@ -406,6 +414,7 @@ fn workload(name: &str, replicas: i32) -> Workload {
         replicas,
         owner: None,
         template_labels: Labels::new([("app".into(), name.into())]),
+        min_ready_seconds: 0,
         replica_failure: None,
         ordinals: Ordinals::default(),
         surge: crate::cluster::Surge::default(),

@@ -358,6 +358,6 @@ fn cell_node_deleted_maintenance() {
     let mut world = maintenance(&json!({}));
     world.cluster.delete_node("a");
     rest(&mut world);
-    assert_eq!((phase(&world, "a"), reason(&world, "a")), (NodePhase::Skipped, Some("NodeGone")));
-    assert_eq!(phase(&world, "b"), NodePhase::Maintenance, "its slot is free");
+    assert_eq!((phase(&world, "a"), reason(&world, "a")), (NodePhase::Maintenance, Some("NodeGone")));
+    assert!(!world.cordoned("b"), "it keeps its slot");
 }

@@ -76,6 +76,7 @@ fn ignores_volumes_of_pods_that_stay() {
         namespace: "shop".into(),
         name: "agent".into(),
         uid: "ds".into(),
+        ..Default::default()
     });
     let agent = Pod {
         owner: Some(Arc::new(of_set)),

@@ -17,14 +17,14 @@ use crate::memory::Permission;
 use crate::planner::Evict;
 use crate::simulate::components::NodeStep;
 use crate::simulate::disruption::{put_budget, wake_all_budgets};
-use crate::simulate::kubelet::{revive_as, silence};
-use crate::simulate::nodes::{by_hand, change_node};
+use crate::simulate::kubelet::{comes_back, revive_as, silence};
+use crate::simulate::nodes::{add_node, by_hand, change_node};
 use crate::simulate::operators::operator_denies;
 use crate::simulate::owners::{remove_pod, wake_all_owners, wake_owner};
 use crate::simulate::process_stop::crash;
 use crate::simulate::scheduler::wake_scheduler;
 use crate::simulate::server;
-use crate::simulate::setup::{Delay, WorkloadSetup};
+use crate::simulate::setup::{Delay, NodeSetup, WorkloadSetup};
 use crate::simulate::state::{Event, WorldState};
 use crate::simulate::store::whole_second;
 use crate::simulate::trace::TraceEvent;
@@ -35,6 +35,7 @@ pub fn handle(world: &mut WorldState, event: FaultEvent) {
     match event {
         FaultEvent::Step(step) => apply_step(world, step),
         FaultEvent::Heal { process, life } => heal(world, process, life),
+        FaultEvent::Register { node, upgraded, well } => register(world, &node, upgraded, well),
         FaultEvent::Detach(volume) => {
             world.count_step();
             world.store.detach(&volume);
@@ -130,6 +131,15 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::WatchRepeats(process, stream, events) => repeat_watch(world, process, stream, events),
         ScenarioStep::FaultsStop => stop_faults(world),
         ScenarioStep::Call(kind, fault) => world.faults.calls.push((kind, fault)),
+    }
+}
+
+/// Lets a machine come back whose Node was deleted.
+fn register(world: &mut WorldState, setup: &NodeSetup, upgraded: bool, well: Delay) {
+    world.count_fault("node registered again");
+    add_node(world, setup);
+    if let Some(node) = world.store.cluster().node(&setup.name).cloned() {
+        comes_back(world, &node, upgraded, well);
     }
 }
 

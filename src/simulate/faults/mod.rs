@@ -9,10 +9,12 @@ mod crash_loop;
 mod pending;
 mod processes;
 mod scenario;
+mod updates;
 mod watches;
 
 pub(super) use apply_step::{apply_step, handle};
 pub(super) use calls::{disturb_request, disturb_response};
 pub(super) use crash_loop::recover_pod;
 pub(super) use pending::{FaultEvent, PendingFaults};
-pub use scenario::{CallFault, PlanEdit, ScenarioStep};
+pub use scenario::{CallFault, PlanEdit, ScenarioStep, Update};
+pub(super) use updates::{crash_pod, pod_is_ready, update_machine};

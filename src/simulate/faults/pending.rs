@@ -3,9 +3,10 @@
 use std::collections::BTreeMap;
 use std::time::Duration;
 
-use super::scenario::{CallFault, ScenarioStep};
+use super::scenario::{CallFault, ScenarioStep, Update};
 use crate::cluster::Text;
 use crate::simulate::call::CallKind;
+use crate::simulate::setup::{Delay, NodeSetup};
 
 /// An event that only a scenario causes.
 #[derive(Debug)]
@@ -18,9 +19,15 @@ pub enum FaultEvent {
     },
     /// A volume is detached.
     Detach(Text),
+    /// A machine is back, and its Node was deleted.
+    Register {
+        node: NodeSetup,
+        upgraded: bool,
+        well: Delay,
+    },
 }
 
-/// The faults that wait for a request.
+/// The faults that wait for a request or a maintenance.
 #[derive(Debug, Default)]
 pub struct PendingFaults {
     /// The faults of the next requests of each kind.
@@ -29,4 +36,8 @@ pub struct PendingFaults {
     pub(super) on_arrival: BTreeMap<u64, CallFault>,
     /// After how many requests the leader dies, and when it starts again.
     pub(super) crash_after: Option<(u32, Duration)>,
+    /// What the maintenance does to the machines, by the name of the plan.
+    pub(super) updates: BTreeMap<String, Update>,
+    /// The machines that an update has broken, and how long their pods run before they crash.
+    pub(super) broken: BTreeMap<Text, Duration>,
 }

@@ -147,3 +147,12 @@ pub enum CallFault {
     /// It takes effect, but its response reports an error.
     Misreported(u16),
 }
+
+/// What the reboots and upgrades of a plan do to their machines.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+pub struct Update {
+    /// The DaemonSet pods and static pods crash again and again, each time after they were Ready for so long.
+    pub crashes_after: Option<Duration>,
+    /// The Node is deleted while the machine is off, and registered again when it is back.
+    pub deletes_node: bool,
+}

@@ -12,6 +12,7 @@ mod deadlock;
 mod deletions;
 mod evictions;
 mod gates;
+mod machines;
 mod maintenance;
 mod moved;
 mod nodes;
@@ -34,6 +35,7 @@ use deadlock::Deadlocks;
 use deletions::Deletions;
 use evictions::Evictions;
 use gates::Gates;
+pub use machines::Machines;
 use maintenance::Maintenance;
 use moved::Moved;
 use nodes::Nodes;
@@ -57,6 +59,7 @@ pub struct Checker {
     deletions: Deletions,
     evictions: Evictions,
     gates: Gates,
+    pub machines: Machines,
     moved: Moved,
     maintenance: Maintenance,
     nodes: Nodes,
@@ -84,6 +87,7 @@ impl Checker {
             deletions: Deletions::default(),
             evictions: Evictions::default(),
             gates: Gates::default(),
+            machines: Machines::new(world, false),
             moved: Moved::default(),
             maintenance: Maintenance::default(),
             nodes: Nodes::new(world),
@@ -124,6 +128,7 @@ impl Checker {
             self.surges.judge(world, fact)?;
             self.deletions.judge(world, fact)?;
             self.maintenance.judge(world, fact)?;
+            self.machines.judge(world, fact)?;
             windows::judge(world, fact)?;
             self.own_pods.judge(world, fact, &mut self.seen)?;
             self.pace.judge(world, fact)?;

@@ -1,6 +1,6 @@
 //! Invariant 5: changes of nodes. And a status is written before a node is changed.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan::api::{DrainPlan, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, Then, names};
 use drainplan::cluster::{Node, Taint, Text};
@@ -15,6 +15,9 @@ const LEFT_BEHIND: &str = "5 nothing of drainplan is left on a node";
 const FOREIGN: &str = "5 cordons of others stay as they were";
 const AHEAD: &str = "the status is written before a node changes";
 const WELL: &str = "a node that is not Ready after maintenance stays cordoned";
+
+/// The labels of others that a node has during its maintenance.
+const MARK_LABELS: [&str; 2] = [names::NO_REMEDIATION, names::NO_LOAD_BALANCERS];
 
 /// Who has cordoned a node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -32,6 +35,8 @@ const UNDER_WAY: SignedDuration = SignedDuration::from_secs(5);
 pub struct Nodes {
     /// Who has cordoned each node, by its uid.
     cordoned: BTreeMap<Text, By>,
+    /// The uids of nodes whose annotations somebody has removed. Nothing says any more which labels are ours.
+    stripped: BTreeSet<Text>,
     /// Until when a status called a node Draining or Maintenance, by the uids of plan and node.
     said_until: BTreeMap<(String, String, NodePhase), Timestamp>,
 }
@@ -40,7 +45,7 @@ impl Nodes {
     pub fn new(world: &World) -> Self {
         let cordoned = world.store().cluster().nodes().filter(|node| node.unschedulable);
         let cordoned = cordoned.map(|node| (node.uid.clone(), By::Others)).collect();
-        Self { cordoned, said_until: BTreeMap::new() }
+        Self { cordoned, stripped: BTreeSet::new(), said_until: BTreeMap::new() }
     }
 
     pub fn judge(&mut self, world: &World, fact: &TraceEvent) -> Verdict {
@@ -80,6 +85,7 @@ impl Nodes {
             _ if claimed_uncordoned(node) && !self.cordoned.contains_key(&node.uid) => By::Us,
             _ => By::Others,
         };
+        self.stripped.extend((by == By::Unknown).then(|| node.uid.clone()));
         if !node.unschedulable {
             self.cordoned.remove(&node.uid);
         } else if by == By::Unknown {
@@ -110,6 +116,13 @@ impl Nodes {
         match change {
             NodeChange::Claim { .. } => self.claimed(world, after),
             NodeChange::AnnounceMaintenance { .. } => self.announced(world, before, after),
+            NodeChange::AddMarks { .. } | NodeChange::ClaimAgain { .. } => self.in_maintenance(world, after),
+            NodeChange::UncordonEarly => {
+                hold(WELL, before.is_ready() && after.labels.get(names::STATE).is_none(), || {
+                    format!("{name} was {before:?}, and is {after:?}")
+                })?;
+                self.in_maintenance(world, after)
+            }
             NodeChange::Uncordon => {
                 let ours = matches!(by, Some(By::Us)) && after.unschedulable;
                 hold(LEFT_BEHIND, !ours && unmarked(after), || format!("{name} is uncordoned as {after:?}"))?;
@@ -119,7 +132,11 @@ impl Nodes {
             }
             NodeChange::LeaveCordoned { .. } => {
                 let left = after.unschedulable && after.annotations.contains_key(names::LEFT_CORDONED);
-                let ill = &*before.ready != "True";
+                // The status says which nodes were not back at their deadline.
+                let statuses = world.store().plans().filter_map(|plan| record(plan, after));
+                let ill = !before.is_ready()
+                    || statuses.into_iter().any(has_failed_maintenance)
+                    || holder_of(world, before).is_none();
                 hold(LEFT_BEHIND, left && ill && unmarked(after), || {
                     format!("{name} is left cordoned as {after:?}")
                 })
@@ -198,11 +215,17 @@ impl Nodes {
         hold(AHEAD, told && before.unschedulable == node.unschedulable, || {
             format!("{name} is in maintenance, and that makes {node:?} of {before:?}")
         })?;
+        self.in_maintenance(world, node)
+    }
+
+    /// Checks that the status has a node in maintenance.
+    fn in_maintenance(&self, world: &World, node: &Node) -> Verdict {
+        let name = &node.name;
         let Some(plan) = holder(world, name) else { return Ok(()) };
         let written = record(plan, node);
         let maintenance = written.is_some_and(|written| written.phase == NodePhase::Maintenance);
         hold(AHEAD, maintenance || self.said(world, plan, node, NodePhase::Maintenance), || {
-            format!("{name} is called drained by its label, and the status says {written:?}")
+            format!("{name} is marked for its maintenance, and the status says {written:?}")
         })
     }
 
@@ -213,6 +236,10 @@ impl Nodes {
             hold(LEFT_BEHIND, unmarked(node), || format!("{name} is left as {node:?}"))?;
             hold(LEFT_BEHIND, !node.taints.iter().any(|taint| taint.key.starts_with(names::PREFIX)), || {
                 format!("{name} is left with taints {:?}", node.taints)
+            })?;
+            let has_label = MARK_LABELS.iter().any(|label| node.labels.get(label).is_some());
+            hold(LEFT_BEHIND, !has_label || self.stripped.contains(&node.uid), || {
+                format!("{name} is left as {node:?}")
             })?;
             let by = self.cordoned.get(&node.uid).copied();
             let told = [names::KEPT_CORDONED, names::LEFT_CORDONED];
@@ -243,7 +270,8 @@ fn claimed_uncordoned(node: &Node) -> bool {
 
 /// Whether the node has no claim and no related annotation.
 fn unmarked(node: &Node) -> bool {
-    let marks = [names::CLAIM, names::WAS_CORDONED];
+    let marks =
+        [names::CLAIM, names::WAS_CORDONED, names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT];
     let announced = node.labels.get(names::STATE).is_some();
     !announced && !marked(node) && marks.iter().all(|mark| !node.annotations.contains_key(*mark))
 }
@@ -259,7 +287,13 @@ fn is_ours(taint: &Taint) -> bool {
 /// Returns the taints and labels of others.
 fn foreign(node: &Node) -> (Vec<&Taint>, Vec<(&Text, &Text)>) {
     let taints = node.taints.iter().filter(|taint| !is_ours(taint));
-    (taints.collect(), node.labels.iter().filter(|(key, _)| ***key != *names::STATE).collect())
+    let is_ours = |key: &str| key == names::STATE || MARK_LABELS.contains(&key);
+    (taints.collect(), node.labels.iter().filter(|(key, _)| !is_ours(key)).collect())
+}
+
+fn has_failed_maintenance(record: &NodeStatus) -> bool {
+    let reason = record.reason.as_deref().and_then(NodeReason::parse);
+    matches!(reason, Some(NodeReason::MaintenanceTimedOut | NodeReason::CanaryFailed))
 }
 
 fn record<'p>(plan: &'p DrainPlan, node: &Node) -> Option<&'p NodeStatus> {
@@ -278,10 +312,7 @@ fn may_keep(plan: &DrainPlan, node: &Node) -> bool {
     let keeps = plan.spec.then() == Some(Then::KeepCordoned);
     record(plan, node).is_none_or(|record| match record.phase {
         NodePhase::Done => keeps,
-        NodePhase::Failed
-            if because(record, NodeReason::MaintenanceTimedOut)
-                || because(record, NodeReason::PodsArrived) =>
-        {
+        NodePhase::Failed if has_failed_maintenance(record) || because(record, NodeReason::PodsArrived) => {
             keeps
         }
         NodePhase::Failed => {

@@ -157,12 +157,14 @@ fn still_ended(before: &DrainPlanStatus, after: &DrainPlanStatus, name: &str) ->
     let now = phases(after);
     for (node, phase) in phases(before) {
         let ended = matches!(phase, NodePhase::Done | NodePhase::Failed | NodePhase::Skipped);
-        // The one exception: an evicted pod has moved to a node that was drained.
+        // The exceptions: an evicted pod has moved to a node that was drained, or a canary has not stayed well.
         let has_pods = |of: &NodeStatus| {
             of.name == node && of.reason.as_deref() == Some("PodsArrived") && of.pods_left > 0
         };
-        let is_refilled = phase == NodePhase::Done && after.nodes.iter().any(has_pods);
-        hold(FINAL, !ended || is_refilled || now.get(node) == Some(&phase), || {
+        let is_bad_canary = |of: &NodeStatus| of.name == node && of.reason.as_deref() == Some("CanaryFailed");
+        let fails_later =
+            phase == NodePhase::Done && after.nodes.iter().any(|of| has_pods(of) || is_bad_canary(of));
+        hold(FINAL, !ended || fails_later || now.get(node) == Some(&phase), || {
             format!("{name}: {node} was {phase:?} and is {:?}", now.get(node))
         })?;
     }

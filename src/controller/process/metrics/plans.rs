@@ -20,6 +20,7 @@ use prometheus_client::registry::Unit;
 
 use crate::api::{
     DrainPlan, DrainPlanStatus, Finding, NodePhase, NodeStatus, Outlook, PlanPhase, Reason, WaitingPod,
+    condition,
 };
 use crate::cluster::BudgetKey;
 use crate::planner::Waits;
@@ -96,6 +97,7 @@ impl PlanSeries {
         // A decision that was in progress when the lease was lost may have stored plans since.
         let plans = if self.is_leader.load(Ordering::Relaxed) { plans.as_slice() } else { &[] };
         encode_phases(plans, encoder)?;
+        encode_not_back(plans, encoder)?;
         encode_nodes(plans, encoder)?;
         encode_waits(plans, encoder)?;
         encode_oldest(plans, now, encoder)?;
@@ -118,6 +120,17 @@ fn encode_phases(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) -> R
             |sample: &&PlanSample| status(sample).is_some_and(|status| status.phase == Some(phase));
         gauge(plans.iter().filter(is_in_phase).count())
             .encode(family.encode_family(&[("phase", format!("{phase:?}"))])?)?;
+    }
+    Ok(())
+}
+
+fn encode_not_back(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
+    let help = "1 if a plan starts no run because a node is not back from its maintenance, else 0.";
+    let mut family = encoder.encode_descriptor("node_not_back", help, None, MetricType::Gauge)?;
+    for sample in plans {
+        let waits =
+            status(sample).and_then(DrainPlanStatus::stalled_reason) == Some(condition::NODE_NOT_BACK);
+        gauge(usize::from(waits)).encode(family.encode_family(&[("plan", sample.plan.name_any())])?)?;
     }
     Ok(())
 }

@@ -266,6 +266,7 @@ fn wanted<'a>(node: &'a Node, plans: &'a [Arc<DrainPlan>]) -> Option<(&'a str, C
             None if is_command => &[],
             None => return None,
             Some(_) if is_announced(node) => &[DRAINED, MAINTENANCE],
+            Some(plan) if is_returning(node, plan) => &[MAINTENANCE],
             Some(plan) if has_maintenance(plan) => &[PLANNED, DRAINING],
             Some(_) => &[DRAINING],
         };
@@ -283,6 +284,14 @@ fn wanted<'a>(node: &'a Node, plans: &'a [Arc<DrainPlan>]) -> Option<(&'a str, C
     let next = plans.iter().filter(|_| has_pending_taint(node)).find(will_maintain);
     let name = next.and_then(|plan| plan.metadata.name.as_deref()).unwrap_or_default();
     Some((name, next.map(|_| PLANNED).into_iter().collect()))
+}
+
+/// Whether a node is still in maintenance without the label: it was uncordoned early, or has registered again.
+fn is_returning(node: &Node, plan: &DrainPlan) -> bool {
+    let listed =
+        plan.status.iter().flat_map(|status| &status.nodes).find(|listed| *listed.name == *node.name);
+    let maintenance = listed.and_then(|listed| listed.maintenance.as_ref());
+    maintenance.is_some_and(|maintenance| maintenance.uncordoned_early || maintenance.registered_again)
 }
 
 /// Whether somebody works on the nodes of a plan when they are empty.

@@ -1,0 +1,169 @@
+//! Sentences about what limits the damage of a maintenance: the pods that stay, the control plane, canaries.
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::words::{count, instant, list};
+use crate::api::PlanDuration;
+use crate::cluster::{Pdb, Pod, Text};
+
+// --- pods that stay ---
+
+/// The node is Ready after its maintenance, and its pods are not.
+pub fn awaiting_node_pods(event: &str, why: &str, is_uncordoned: bool) -> String {
+    let uncordoned =
+        if is_uncordoned { ". It is uncordoned for evicted pods that find no other node" } else { "" };
+    format!("{event}, but not back (afterDrain.awaitNodePods): {why}{uncordoned}")
+}
+
+/// The node itself is not Ready.
+pub fn node_not_ready(ready: &str) -> String {
+    format!("the node is not Ready (condition Ready is {ready})")
+}
+
+/// The node has no object.
+pub fn node_object_gone() -> String {
+    "its Node object was deleted".to_owned()
+}
+
+/// A pod is not Ready.
+pub fn pod_not_ready(pod: &Pod, problem: &str) -> String {
+    let state =
+        if problem.starts_with("not Ready") { problem.to_owned() } else { format!("not Ready ({problem})") };
+    format!("pod {}/{} is {state}", pod.namespace, pod.name)
+}
+
+/// A pod still has the status from before the reboot.
+pub fn pod_not_restarted(pod: &Pod) -> String {
+    format!("pod {}/{} has not started again since the reboot", pod.namespace, pod.name)
+}
+
+/// A pod does not exist. `key` is its key in the status.
+pub fn pod_missing(key: &str) -> String {
+    match key.split_once("/daemonset/") {
+        Some((namespace, name)) => format!("DaemonSet {namespace}/{name} has no pod on the node"),
+        None => format!("static pod {} does not exist", key.replacen("/pod/", "/", 1)),
+    }
+}
+
+/// Names a pod and its restarts.
+pub fn pod_with_restarts(pod: &Pod) -> String {
+    let restarts = count(usize::try_from(pod.restarts()).unwrap_or(0), "restart");
+    format!("{}/{} ({restarts})", pod.namespace, pod.name)
+}
+
+/// The node and its pods are Ready, but not for long enough.
+pub fn settling(time: SignedDuration, until: Timestamp, last: Option<&str>) -> String {
+    match last {
+        Some(last) => format!(
+            "its pods must stay Ready for {time:#} without a restart, until {}; the last to start was {last}",
+            instant(until)
+        ),
+        None => format!("it must stay Ready for {time:#}, until {}", instant(until)),
+    }
+}
+
+/// The status cannot hold the pods of more nodes.
+pub fn too_many_node_pods(nodes: usize) -> String {
+    format!(
+        "waits for its turn: the status has space for the DaemonSet pods of only {} (afterDrain.awaitNodePods)",
+        count(nodes, "node")
+    )
+}
+
+/// Nodes of the last run are not back, each with the reason.
+pub fn not_back(nodes: &[(String, String)]) -> String {
+    let Some((first, why)) = nodes.first() else { return String::new() };
+    let others: Vec<&String> = nodes.iter().skip(1).map(|(name, _)| name).collect();
+    let others =
+        if others.is_empty() { String::new() } else { format!(". Also not back: {}", list(&others)) };
+    format!(
+        "node {first} is not back from its maintenance: {why}{others}. No run starts until the node is back, deleted, or \
+         uncordoned by hand (kubectl uncordon {first})"
+    )
+}
+
+// --- budgets over DaemonSet pods ---
+
+/// Too few pods would be left without the node. `nodes` are down or will be.
+pub fn daemon_budget(
+    budget: &Pdb,
+    (left, desired, expected): (i32, i32, i32),
+    nodes: &[&Text],
+    unready: Option<&str>,
+) -> String {
+    let nodes = (!nodes.is_empty()).then(|| format!("; in progress: {}", list(nodes)));
+    let unready = unready.map(|pod| format!("; {pod}"));
+    format!(
+        "budget {}/{} needs {desired} of {expected} DaemonSet pods Ready, and would have {left} without this node{}{}",
+        budget.namespace,
+        budget.name,
+        nodes.unwrap_or_default(),
+        unready.unwrap_or_default()
+    )
+}
+
+/// A budget could never allow one node.
+pub fn daemon_budget_exceeded(budget: &Pdb) -> String {
+    format!(
+        "budget {}/{} never allows a DaemonSet pod to be down; the plan takes one node with such a pod at a time anyway",
+        budget.namespace, budget.name
+    )
+}
+
+// --- the control plane ---
+
+/// No other node has this role.
+pub fn only_control_plane(role: &str) -> String {
+    format!(
+        "this is the only {role} node: add another one, remove it from the plan, or accept an outage of the API server with \
+         pace.allowControlPlaneOutage: true"
+    )
+}
+
+/// Another control-plane node is unavailable.
+pub fn control_plane_at_risk(other: &str, problem: &str) -> String {
+    format!("control-plane node {other} {problem}, and only one of them may be unavailable at a time")
+}
+
+/// A member has left the control plane.
+pub fn members_missing(now: usize, before: usize) -> String {
+    format!(
+        "the control plane has {now} of its {before} members; the next one waits until a new one has joined"
+    )
+}
+
+/// A worker waits for the upgrade of the control plane.
+pub fn awaiting_control_plane(member: &str) -> String {
+    format!("control-plane node {member} is upgraded first: no kubelet may be newer than an API server")
+}
+
+/// Workers are upgraded before these members.
+pub fn version_skew(members: &[&Text]) -> String {
+    format!(
+        "workers are upgraded before the control plane, because the plan cannot take {}. No kubelet may have a newer minor \
+         version than an API server",
+        list(members)
+    )
+}
+
+// --- canaries ---
+
+/// A node waits for the canaries. `why` is about one of them that is done.
+pub fn awaiting_canary(canaries: &[&Text], why: Option<&str>) -> String {
+    match why {
+        Some(why) => format!("waits for the canary (pace.canary) {why}"),
+        None => format!("waits for the canary (pace.canary) {}", list(canaries)),
+    }
+}
+
+/// A canary waits only for the time.
+pub fn canary_soaks(until: Timestamp) -> String {
+    format!("it is observed until {}", instant(until))
+}
+
+/// A canary has not passed at its deadline.
+pub fn canary_failed(timeout: &PlanDuration, why: &str) -> String {
+    format!(
+        "the canary has not stayed well for pace.canary.soak, even with {timeout} more (timeouts.maintenance): {why}"
+    )
+}

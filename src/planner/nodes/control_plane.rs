@@ -1,0 +1,144 @@
+//! The members of the control plane. It keeps its majority only while at most one of them is unavailable.
+
+use std::sync::Arc;
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{NodePhase, NodeReason, WaitFor, WarningReason};
+use crate::cluster::{Cluster, Node, Pod, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages::{self, Obstacle};
+
+/// So many healthy members keep a quorum, whatever happens to the others.
+const QUORUM: usize = 3;
+/// How long after the upgrade of a member the workers wait for the next one. Components of the control plane restart at that time.
+const RECOVERY: SignedDuration = SignedDuration::from_mins(2);
+
+/// Remembers how many members the control plane has when a run starts.
+pub fn remember(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let members = i32::try_from(ctx.cluster.control_plane_nodes().count()).ok();
+    draft.state.control_plane_members =
+        draft.state.control_plane_members.or(members.filter(|count| *count > 0));
+}
+
+/// Returns why a member must not go down now.
+pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
+    if ctx.settings.is_command || !ctx.cluster.is_control_plane(&node.name) {
+        return None;
+    }
+    let others = || ctx.cluster.control_plane_nodes().filter(|other| other.name != node.name);
+    let unavailable =
+        |other: &Arc<Node>| Some(messages::control_plane_at_risk(&other.name, &problem(draft, ctx, other)?));
+    let message = only_member(draft, ctx.cluster, node)
+        .or_else(|| others().find_map(unavailable))
+        .or_else(|| missing_members(draft, ctx, node))?;
+    Some((NodeReason::ControlPlaneAtRisk, message))
+}
+
+/// No other node runs an API server, or no other node runs etcd.
+fn only_member(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<String> {
+    let is_only = |has: fn(&Node) -> bool| {
+        has(node) && cluster.control_plane_nodes().all(|other| other.name == node.name || !has(other))
+    };
+    let role = [("control-plane", Node::has_api_role as fn(&Node) -> bool), ("etcd", Node::has_etcd_role)]
+        .into_iter()
+        .find(|(_, has)| is_only(*has))?;
+    (!draft.plan.spec.allows_control_plane_outage()).then(|| messages::only_control_plane(role.0))
+}
+
+/// Returns why a member is unavailable.
+fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<String> {
+    if ctx.holders.contains_key(&member.name) {
+        return Some("is held by a plan".to_owned());
+    }
+    if !member.is_ready() {
+        return Some("is not Ready".to_owned());
+    }
+    if let Some(pod) = static_pods(ctx.cluster, member).find(|pod| !pod.ready) {
+        return Some(format!("has a problem: {}", messages::pod_not_ready(pod, &ctx.explainer.problem(pod))));
+    }
+    // The Node of a new member is Ready before all its static pods exist.
+    let started = draft.state.started_at?;
+    let is_new = |node: &Node| node.created.is_some_and(|created| created > started);
+    let older = ctx.cluster.control_plane_nodes().filter(|other| !is_new(other) && is_alike(other, member));
+    let expected =
+        older.filter(|_| is_new(member)).map(|other| static_pods(ctx.cluster, other).count()).min()?;
+    let has = static_pods(ctx.cluster, member).count();
+    (has < expected).then(|| format!("is new and has {has} of {expected} static pods"))
+}
+
+fn static_pods<'a>(cluster: &'a Cluster, node: &'a Node) -> impl Iterator<Item = &'a Arc<Pod>> {
+    cluster.pods_on(&node.name).filter(|pod| pod.mirror && !pod.finished())
+}
+
+/// Whether a member has all roles of another one.
+fn is_alike(member: &Node, other: &Node) -> bool {
+    (member.has_api_role() || !other.has_api_role()) && (member.has_etcd_role() || !other.has_etcd_role())
+}
+
+/// The Node of a member was deleted, and none has joined in its place. All other members are healthy.
+fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<String> {
+    let before = usize::try_from(ctx.control_plane_members).unwrap_or(0);
+    let now = ctx.cluster.control_plane_nodes().count();
+    if now >= before {
+        return None;
+    }
+    let stays = |member: &&Arc<Node>| !draft.selection.contains(&member.name) && is_alike(member, node);
+    let may_return = ctx.going_down.iter().any(|name| ctx.cluster.node(name).is_none());
+    let is_safe = !may_return && ctx.cluster.control_plane_nodes().filter(stays).count() >= QUORUM;
+    (!is_safe).then(|| messages::members_missing(now, before))
+}
+
+// --- waitFor: Upgrade. No kubelet may be newer than an API server. ---
+
+/// Whether a node goes before all workers.
+pub fn goes_first(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
+    draft.plan.spec.wait_for() == WaitFor::Upgrade && ctx.cluster.is_control_plane(node)
+}
+
+/// Whether the workers wait for a member that is not started for this reason.
+pub fn is_worth_waiting(draft: &PlanDraft<'_>, ctx: &Context<'_>, reason: NodeReason) -> bool {
+    match reason {
+        NodeReason::ControlPlaneAtRisk => {
+            ctx.cluster.control_plane_nodes().any(|member| ctx.holders.contains_key(&member.name))
+                || recovered_at(draft, ctx).is_some_and(|at| ctx.now < at)
+        }
+        // The canaries are workers that went first because the member could not be started.
+        NodeReason::AwaitingCanary => draft
+            .state
+            .nodes
+            .iter()
+            .any(|(name, state)| state.is_observed() && ctx.cluster.is_control_plane(name)),
+        _ => true,
+    }
+}
+
+/// Returns when the control plane has had its time to recover from the last upgrade.
+pub fn recovered_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestamp> {
+    let members = ctx.cluster.control_plane_nodes().filter(|member| goes_first(draft, ctx, &member.name));
+    let states = members.filter_map(|member| draft.state.nodes.get(&member.name));
+    let done = states.filter(|state| state.phase == NodePhase::Done).filter_map(|state| state.finished_at);
+    done.max()?.checked_add(RECOVERY).ok()
+}
+
+/// Warns if a worker is upgraded before a member that the plan selects.
+pub fn warn_of_skew(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, worker: &str) {
+    if draft.plan.spec.wait_for() != WaitFor::Upgrade || ctx.cluster.is_control_plane(worker) {
+        return;
+    }
+    let is_behind = |name: &&Text| {
+        // A preflight has started no node, and lists those that it could start.
+        let can_start = matches!(draft.pending.get(*name), Some((NodeReason::PreflightOnly, _)));
+        let is_waiting = draft.selection.contains(name) && !can_start;
+        draft
+            .state
+            .node(name)
+            .map_or(is_waiting, |state| state.phase == NodePhase::Failed && !state.was_done())
+    };
+    let behind: Vec<&Text> =
+        ctx.cluster.control_plane_nodes().map(|member| &member.name).filter(is_behind).collect();
+    if !behind.is_empty() {
+        draft.state.warn(WarningReason::VersionSkew, messages::version_skew(&behind));
+    }
+}

@@ -1,0 +1,74 @@
+//! Nodes whose object is deleted during their maintenance.
+//!
+//! Some clouds delete the Node of a machine that is off, and the kubelet registers it again. So the machine counts as out of service
+//! until it is back, or until something shows that it is gone for good.
+
+use std::sync::Arc;
+
+use crate::api::{DrainPlanSpec, NodePhase, NodeReason, WaitFor};
+use crate::cluster::{Node, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::selection::selects;
+
+/// Taints by which autoscalers announce that they remove a node.
+pub const REMOVAL_TAINTS: [&str; 2] = ["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted"];
+
+/// Returns the node of a state, which may have registered again, and records whether an autoscaler is removing it.
+pub fn follow(
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    name: &str,
+    state: &mut NodeState,
+) -> Option<Arc<Node>> {
+    let node = ctx.cluster.node(name)?;
+    if *node.uid != *state.uid {
+        if !spec.expects_return() {
+            return None;
+        }
+        state.uid = node.uid.to_string();
+        state.maintenance.registered_again = true;
+    }
+    let is_removed = node.taints.iter().any(|taint| REMOVAL_TAINTS.contains(&&*taint.key));
+    state.maintenance.removal_announced = is_removed && spec.expects_return();
+    Some(Arc::clone(node))
+}
+
+/// Ends the maintenance of a node without an object, unless its machine may come back. Returns whether it has ended.
+pub fn end(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> bool {
+    if draft.plan.spec.wait_for() == WaitFor::Deletion {
+        state.end(NodePhase::Done, None, ctx.now);
+        state.message = Some("the Node object was deleted".to_owned());
+        return true;
+    }
+    let how = if !draft.plan.spec.expects_return() {
+        String::new()
+    } else if state.maintenance.removal_announced {
+        " by an autoscaler".to_owned()
+    } else if let Some(new) = replacement(draft, ctx, state) {
+        state.maintenance.replaced_by = Some(new.name.to_string());
+        format!(", and the new node {} is Ready in its place", new.name)
+    } else {
+        return false;
+    };
+    let message = messages::deleted_in_maintenance(name, &how);
+    state.end(NodePhase::Skipped, Some((NodeReason::NodeGone, message)), ctx.now);
+    true
+}
+
+/// Returns a Ready node that has joined since the node was empty, and has not taken the place of another one.
+fn replacement<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, state: &NodeState) -> Option<&'a Arc<Node>> {
+    let is_used = |node: &Node| {
+        let replaces = |other: &NodeState| other.maintenance.replaced_by.as_deref() == Some(&*node.name);
+        // A machine that has registered again is not new.
+        ctx.holders.contains_key(&node.name)
+            || draft.state.node(&node.name).is_some()
+            || draft.state.nodes.values().any(replaces)
+    };
+    let nodes = &draft.plan.spec.nodes;
+    let is_new = |node: &Node| node.created >= state.drained_at && !draft.selection.contains(&node.name);
+    let mut new = ctx.cluster.nodes().filter(|node| nodes.selector.is_some() && is_new(node));
+    new.find(|node| node.is_ready() && selects(nodes, node) && !is_used(node))
+}

@@ -1,0 +1,57 @@
+//! Labels and annotations of other programs that a node has during its maintenance.
+//!
+//! The annotation `drainplan.dev/marks` lists those that a plan has set. Only these are removed.
+
+use crate::api::{DrainPlanSpec, WaitFor, names};
+use crate::cluster::Node;
+
+/// The value of all marks.
+pub const VALUE: &str = "true";
+
+/// A label or an annotation, by its key.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mark {
+    Label(&'static str),
+    Annotation(&'static str),
+}
+
+/// These keep cluster-autoscaler, Karpenter and medik8s away from a node that is empty or not Ready.
+const PROTECTIONS: [Mark; 3] = [
+    Mark::Annotation(names::SCALE_DOWN_DISABLED),
+    Mark::Annotation(names::DO_NOT_DISRUPT),
+    Mark::Label(names::NO_REMEDIATION),
+];
+const NO_LOAD_BALANCERS: Mark = Mark::Label(names::NO_LOAD_BALANCERS);
+
+impl Mark {
+    /// Returns the key of the label or annotation.
+    #[must_use]
+    pub fn key(self) -> &'static str {
+        match self {
+            Self::Label(key) | Self::Annotation(key) => key,
+        }
+    }
+
+    /// Returns its value on a node.
+    #[must_use]
+    pub fn on(self, node: &Node) -> Option<&str> {
+        match self {
+            Self::Label(key) => node.labels.get(key).map(AsRef::as_ref),
+            Self::Annotation(key) => node.annotations.get(key).map(AsRef::as_ref),
+        }
+    }
+}
+
+/// Returns the marks that a plan has set on a node. Somebody may have removed or changed them since.
+pub fn ours(node: &Node) -> impl Iterator<Item = Mark> {
+    let listed = node.annotations.get(names::MARKS).map_or("", AsRef::as_ref);
+    let all = PROTECTIONS.into_iter().chain([NO_LOAD_BALANCERS]);
+    all.filter(move |mark| listed.split(',').any(|key| key == mark.key()))
+}
+
+/// Returns the marks that a node in maintenance still needs. Each is set once, so the plan never fights over one.
+pub fn missing(spec: &DrainPlanSpec, node: &Node) -> Vec<Mark> {
+    let protections = PROTECTIONS.into_iter().filter(|_| spec.wait_for() != WaitFor::Deletion);
+    let wanted = protections.chain(spec.leave_load_balancers().map(|_| NO_LOAD_BALANCERS));
+    wanted.filter(|mark| mark.on(node).is_none() && ours(node).all(|set| set != *mark)).collect()
+}

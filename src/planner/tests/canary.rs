@@ -1,0 +1,75 @@
+//! `pace.canary`.
+
+use super::machines::*;
+use super::*;
+
+fn with_canary(wait_for: &str, nodes: i32) -> World {
+    let pace = json!({"maxConcurrentNodes": 3, "canary": {"nodes": nodes, "soak": "1h"}});
+    let mut world = fleet(&["a", "b", "c", "d"], wait_for, &json!({"pace": pace}));
+    world.run(None);
+    world
+}
+
+#[test]
+fn canaries_go_alone_and_the_others_after_the_soak() {
+    let mut world = with_canary("Reboot", 2);
+    assert_eq!(world.in_progress(), ["a", "b"]);
+    world.maintain("a");
+    world.maintain("b");
+    world.after(3599);
+    world
+        .assert_says("c, d: waits for the canary (pace.canary) b: it is observed until 2027-01-15T09:00:20Z");
+    assert_eq!((world.in_progress().len(), &world.status("p").idle_since), (0, &None));
+    world.after(1);
+    assert_eq!(world.in_progress(), ["c", "d"]);
+}
+
+#[test]
+fn a_restart_begins_the_soak_anew() {
+    let mut world = with_canary("Reboot", 1);
+    world.maintain("a");
+    world.wait(300);
+    world.restart("agent-a");
+    world.after(3599);
+    assert!(world.in_progress().is_empty());
+    world.after(1);
+    assert_eq!(world.in_progress(), ["b", "c", "d"]);
+}
+
+#[test]
+fn a_canary_that_does_not_stay_well_ends_the_plan() {
+    let mut world = with_canary("Reboot", 1);
+    world.maintain("a");
+    world.wait(1800);
+    world.crash("agent-a");
+    world.after(2400);
+    assert_eq!((world.phase("p"), world.state("a").as_str()), (PlanPhase::Failed, "Failed CanaryFailed"));
+    world.assert_says("pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)");
+    assert!(!world.changes.iter().any(|(node, change)| node != "a" && change.is_claim()));
+}
+
+#[test]
+fn another_node_replaces_a_canary_only_if_an_autoscaler_removed_it() {
+    for (is_announced, next) in [(true, vec!["b"]), (false, vec![])] {
+        let mut world = with_canary("Reboot", 1);
+        world.maintain("a");
+        if is_announced {
+            world.add_taint("a", "karpenter.sh/disrupted");
+            world.run(None);
+        }
+        world.cluster.delete_node("a");
+        world.after(3600);
+        assert_eq!(world.in_progress(), next);
+    }
+}
+
+#[test]
+fn only_the_time_counts_for_a_deleted_canary() {
+    let mut world = with_canary("Deletion", 1);
+    world.cluster.delete_node("a");
+    world.run(None);
+    world.after(3599);
+    assert!(world.in_progress().is_empty());
+    world.after(1);
+    assert_eq!(world.in_progress(), ["b", "c", "d"]);
+}
