@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
-use harness::{CaseEnv, PlanRun, Request, Template, allowed, node_of, nodes, uid};
+use harness::{CaseEnv, Request, Template, allowed, node_of, nodes, uid};
 use k8s_openapi::api::apps::v1::ReplicaSet;
 use k8s_openapi::api::core::v1::{Node, ResourceQuota};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
@@ -13,7 +13,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
-use super::support::{TIMEOUT, over, report};
+use super::support::{TIMEOUT, over, report, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -27,15 +27,6 @@ pub fn cases() -> Vec<Case> {
 
 fn find<'s>(status: &'s DrainPlanStatus, type_: &str) -> Option<&'s Condition> {
     status.conditions.iter().find(|condition| condition.type_ == type_)
-}
-
-/// Waits for a Ready condition whose message contains all `parts`.
-async fn says(plan: &PlanRun, parts: &[&str]) -> Result<()> {
-    let all = |status: &DrainPlanStatus| {
-        let message = find(status, condition::READY).map(|ready| ready.message.clone()).unwrap_or_default();
-        parts.iter().all(|part| message.contains(part))
-    };
-    plan.shows(&format!("{parts:?}"), TIMEOUT, all).await
 }
 
 /// Changes the ReplicaSet, so that its controller retries at once instead of after a growing delay.

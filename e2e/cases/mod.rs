@@ -9,6 +9,7 @@ mod deletions;
 mod drain_command;
 mod endings;
 mod explained;
+mod fleet;
 mod forecasts;
 mod gates;
 mod gentle;
@@ -18,11 +19,13 @@ mod maintenance;
 mod metrics;
 mod network;
 mod operators;
+mod overnight;
 mod own_pod;
 mod ownership;
 mod pace;
 mod pod_gc;
 mod pods;
+mod quorum;
 mod reasons;
 mod reboots;
 mod refusals;
@@ -79,6 +82,8 @@ pub fn tests() -> Result<Vec<Test>> {
         versions::cases(),
         windows::cases(),
         maintenance::cases(),
+        overnight::cases(),
+        quorum::cases(),
         metrics::cases(),
         operators::cases(),
         network::cases(),

@@ -166,6 +166,22 @@ fn wrong_plans() -> Vec<Wrong> {
         wrong(json!({"pace": {"awaitReplacements": "no"}}), "must be of type boolean"),
         wrong(json!({"pace": {"soak": "a while"}}), MAY_BE_ZERO),
         wrong(json!({"pace": {"soak": "99999h99999h99999h99999h"}}), "may not be more than 20"),
+        wrong(json!({"pace": {"canary": {"nodes": 0}}}), "should be greater than or equal to 1"),
+        wrong(json!({"pace": {"canary": {"nodes": 51}}}), "should be less than or equal to 50"),
+        wrong(json!({"pace": {"canary": {"soak": "a while"}}}), MAY_BE_ZERO),
+        wrong(json!({"pace": {"canary": {"soak": "99999h99999h99999h99999h"}}}), "may not be more than 20"),
+        wrong(
+            json!({"afterDrain": {"then": "Uncordon", "leaveLoadBalancers": "30s"}}),
+            "applies before a maintenance: set afterDrain.waitFor",
+        ),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30"}}),
+            "afterDrain.leaveLoadBalancers",
+        ),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "99999h99999h99999h99999h"}}),
+            "may not be more than 20",
+        ),
         wrong(json!({"suspend": "yes"}), "must be of type boolean"),
     ]);
     table.extend(wrong_windows());

@@ -4,7 +4,8 @@ use std::hash::{BuildHasher as _, RandomState};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
-use drainplan::api::{DrainPlanStatus, NodeStatus, WaitingPod};
+use drainplan::api::{DrainPlanStatus, NodeStatus, WaitingPod, condition};
+use harness::PlanRun;
 use serde_json::{Value, json};
 
 /// Timeout for everything that a case waits for.
@@ -32,4 +33,13 @@ pub fn random_seed() -> Result<u64> {
         Ok(seed) => seed.parse().context("E2E_SEED is no number"),
         Err(_) => Ok(RandomState::new().hash_one("seed")),
     }
+}
+
+/// Waits until the message of the condition Ready has had all these parts.
+pub async fn says(plan: &PlanRun, parts: &[&str]) -> Result<()> {
+    let all = |status: &DrainPlanStatus| {
+        let ready = status.conditions.iter().find(|found| found.type_ == condition::READY);
+        ready.is_some_and(|ready| parts.iter().all(|part| ready.message.contains(part)))
+    };
+    plan.shows(&format!("{parts:?}"), TIMEOUT, all).await
 }

@@ -15,26 +15,10 @@ const TIMEOUT: Duration = Duration::from_mins(1);
 
 /// Creates nodes for `room` pods each. Returns when pods can be scheduled there.
 pub async fn create(client: Client, names: &[String], labels: &Map<String, Value>, room: u32) -> Result<()> {
-    let api: Api<Node> = Api::all(client);
     for name in names {
-        let mut node = json!({
-            "metadata": {
-                "name": name,
-                "annotations": {"kwok.x-k8s.io/node": "fake"},
-                "labels": {
-                    "kubernetes.io/hostname": name,
-                    "kubernetes.io/os": "linux",
-                    "kubernetes.io/arch": "amd64",
-                },
-            },
-            "status": {"capacity": capacity(room), "allocatable": capacity(room)},
-        });
-        if let Some(all) = node.pointer_mut("/metadata/labels").and_then(Value::as_object_mut) {
-            all.extend(labels.clone());
-        }
-        api.create(&PostParams::default(), &serde_json::from_value(node)?).await?;
+        register(client.clone(), name, labels, room).await?;
     }
-    let recorder = Recorder::start(api, None).await?;
+    let recorder = Recorder::start(Api::<Node>::all(client), None).await?;
     recorder
         .until("nodes can be used", TIMEOUT, |record| {
             let unusable: Vec<&String> =
@@ -46,6 +30,27 @@ pub async fn create(client: Client, names: &[String], labels: &Map<String, Value
             }
         })
         .await
+}
+
+/// Creates the object of a node for `room` pods, as its kubelet does.
+pub async fn register(client: Client, name: &str, labels: &Map<String, Value>, room: u32) -> Result<()> {
+    let mut node = json!({
+        "metadata": {
+            "name": name,
+            "annotations": {"kwok.x-k8s.io/node": "fake"},
+            "labels": {
+                "kubernetes.io/hostname": name,
+                "kubernetes.io/os": "linux",
+                "kubernetes.io/arch": "amd64",
+            },
+        },
+        "status": {"capacity": capacity(room), "allocatable": capacity(room)},
+    });
+    if let Some(all) = node.pointer_mut("/metadata/labels").and_then(Value::as_object_mut) {
+        all.extend(labels.clone());
+    }
+    Api::<Node>::all(client).create(&PostParams::default(), &serde_json::from_value(node)?).await?;
+    Ok(())
 }
 
 /// Changes how many pods fit on a node.

@@ -1,0 +1,109 @@
+//! The members of the control plane. Their roles count in the whole cluster, so these cases run alone.
+
+use anyhow::{Result, ensure};
+use drainplan::api::PlanPhase;
+use harness::CaseEnv;
+use serde_json::json;
+
+use super::case::{Case, alone, own};
+use super::fleet::{
+    boot, ensure_order, label, maintaining, make_members, reboot, set_crashing, shows_reason,
+};
+use super::support::{TIMEOUT, says};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        alone!(310, member_is_back_only_with_its_etcd_pod),
+        alone!(311, etcd_nodes_go_one_at_a_time),
+        alone!(312, deleted_member_is_replaced_before_the_next_one_goes),
+        alone!(313, upgrade_takes_the_control_plane_first),
+        own!(314, only_control_plane_node_is_rebooted_on_request),
+    ]
+}
+
+async fn member_is_back_only_with_its_etcd_pod(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a", "b", "c", "d", "e"], 110).await?;
+    let [a, b, ..] = &all;
+    make_members(&env, &all, "control-plane").await?;
+    let plan = env
+        .plan("plan", maintaining(&all, "Reboot", &json!({"pace": {"maxConcurrentNodes": "100%"}})))
+        .await?;
+    boot(&env, a).await?;
+    let pod = set_crashing(&env, "etcd", a, true).await?;
+    says(&plan, &[&format!("{pod} is not Ready"), &format!("control-plane node {a} is held")]).await?;
+    ensure_order(&plan, &all, &[&[a]])?;
+    set_crashing(&env, "etcd", a, false).await?;
+    env.node_in_maintenance(b).await?;
+    ensure_order(&plan, &all, &[&[a], &[b]])
+}
+
+async fn etcd_nodes_go_one_at_a_time(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["etcd-a", "etcd-b", "etcd-c", "worker-a", "worker-b", "worker-c"], 110).await?;
+    let [a, b, c, workers @ ..] = &all;
+    for node in [a, b, c] {
+        label(&env, node, "node-role.kubernetes.io/etcd", Some("true")).await?;
+    }
+    let plan = env
+        .plan("plan", maintaining(&all, "Reboot", &json!({"pace": {"maxConcurrentNodes": "50%"}})))
+        .await?;
+    for node in workers.iter().chain([a, b, c]) {
+        boot(&env, node).await?;
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_order(&plan, &all[..3], &[&[a], &[b], &[c]])
+}
+
+async fn deleted_member_is_replaced_before_the_next_one_goes(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a", "b", "c", "d", "e"], 110).await?;
+    let [a, b, ..] = &all;
+    make_members(&env, &all, "control-plane").await?;
+    let plan = env.plan("plan", maintaining(&all, "Deletion", &json!({}))).await?;
+    env.node_in_maintenance(a).await?;
+    env.delete_node(a).await?;
+    says(&plan, &["1 of 5 nodes done", "the control plane has 4 of its 5 members"]).await?;
+    ensure_order(&plan, &all, &[&[a]])?;
+    let new = env.nodes(["new"], 110).await?;
+    make_members(&env, &new, "control-plane").await?;
+    env.node_in_maintenance(b).await?;
+    ensure_order(&plan, &all, &[&[a], &[b]])
+}
+
+async fn upgrade_takes_the_control_plane_first(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a", "b", "x", "y"], 110).await?;
+    let [a, b, x, y] = &all;
+    for node in [x, y] {
+        label(&env, node, "node-role.kubernetes.io/master", Some("")).await?;
+    }
+    let plan =
+        env.plan("plan", maintaining(&all, "Upgrade", &json!({"pace": {"maxConcurrentNodes": 2}}))).await?;
+    says(&plan, &[&format!("{a}, {b}: control-plane node {x} is upgraded first")]).await?;
+    boot(&env, x).await?;
+    boot(&env, y).await?;
+    env.node_in_maintenance(b).await?;
+    ensure_order(&plan, &all, &[&[x], &[y], &[a, b]])?;
+    ensure!(plan.statuses().iter().all(|status| status.warnings.is_empty()), "it has warned");
+    Ok(())
+}
+
+async fn only_control_plane_node_is_rebooted_on_request(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a"], 110).await?;
+    let [a] = &all;
+    make_members(&env, &all, "control-plane").await?;
+    let plan = env.plan("plan", maintaining(&all, "Reboot", &json!({"preflightOnly": true}))).await?;
+    shows_reason(&plan, a, "ControlPlaneAtRisk").await?;
+    says(&plan, &["only control-plane node", "pace.allowControlPlaneOutage: true"]).await?;
+    plan.change(json!({"preflightOnly": false, "pace": {"allowControlPlaneOutage": true}})).await?;
+    env.node_in_maintenance(a).await?;
+
+    // The API server and the controller go down with the machine.
+    let installation = &env.installation;
+    installation.testbed.component("stop", "kube-apiserver").await?;
+    installation.controller.kill()?;
+    installation.controller.spawn()?;
+    installation.testbed.component("start", "kube-apiserver").await?;
+    reboot(&env, "etcd", a).await?;
+    // The watch of the test has ended with the API server.
+    let plan = harness::PlanRun::watch(env.client(), &plan.name).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_becomes(a, false, &[]).await
+}
