@@ -39,6 +39,7 @@ macro_rules! cases {
 
 /// All cases, the longest first.
 const CASES: &[Case] = cases![
+    reboots::a_slow_daemon_set_never_misses_two_pods,
     reboots::replaces_kured,
     forecasts::forecasts_after_restarts_of_kubelets,
     installation::installs_drains_upgrades_and_removes,
@@ -46,6 +47,7 @@ const CASES: &[Case] = cases![
     reboots::a_broken_reboot_component_says_so,
     requests::surge_and_drain_lose_no_request,
     reboots::the_sample_reboots_each_node_once,
+    reboots::a_crashing_daemon_set_stops_the_plan_at_one_node,
     pods::drains_nine_kinds_of_pods,
     pods::names_a_replacement_that_cannot_mount,
     failures::works_with_ipv6_first,

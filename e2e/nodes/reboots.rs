@@ -1,8 +1,8 @@
-//! The two ways to reboot nodes that the manual offers. Only the reboot command is replaced.
+//! The two ways to reboot nodes that the manual offers, and the pods that stay on them. Only the reboot command is replaced.
 
 use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase, names};
-use harness::{Check, PlanRun, Recorder, cordoned, in_repository, is_ready, node_of};
+use harness::{Check, PlanRun, Recorder, cordoned, in_repository, is_ready, node_of, owned_by, ready_pods};
 use k8s_openapi::api::core::v1::{Event, Node};
 use kube::{Api, ResourceExt as _};
 use serde_json::json;
@@ -148,12 +148,76 @@ pub async fn a_broken_reboot_component_says_so(cluster: &Cluster) -> Result<()> 
     ensure_reboots([0, 0, 0])
 }
 
-pub async fn the_sample_reboots_each_node_once(cluster: &Cluster) -> Result<()> {
-    cluster.install("").await?;
+/// Applies the plan and the DaemonSet that reboot each node once.
+async fn apply_sample(cluster: &Cluster) -> Result<PlanRun> {
     let plan = PlanRun::watch(cluster.client.clone(), "reboot").await?;
     let sample = edited("manifests/samples/reboot.yaml", &[("systemctl reboot", RESTART)])?;
     cluster.sh(&format!("kubectl apply -f {sample}")).await?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    Ok(plan)
+}
+
+/// Installs drainplan, and a DaemonSet that behaves differently after a reboot.
+async fn with_daemon_set(cluster: &Cluster, name: &str) -> Result<()> {
+    cluster.sh("for node in n1 n2 n3; do testbed exec $node sh -c 'mkdir /run/boot; touch /run/boot/first-boot'; done").await?;
+    cluster.create(name).await?;
+    cluster.install("").await?;
+    cluster
+        .sh(&format!("kubectl rollout status daemonset/{name} --namespace kube-system --timeout=3m"))
+        .await
+        .map(drop)
+}
+
+pub async fn a_crashing_daemon_set_stops_the_plan_at_one_node(cluster: &Cluster) -> Result<()> {
+    with_daemon_set(cluster, "fragile").await?;
+    let plan = apply_sample(cluster).await?;
+    // The kubelet restarts the container at once, and then after 10 s. So the pod has been Ready three times by then.
+    let pods = cluster.record_pods("kube-system").await?;
+    let has_crashed = pods.until("the pod has crashed three times", TIMEOUT, |record| {
+        let statuses =
+            record.now.values().filter(|pod| owned_by(pod, "fragile")).filter_map(|pod| pod.status.as_ref());
+        let mut containers = statuses.filter_map(|status| status.container_statuses.as_ref()).flatten();
+        if containers.any(|container| container.restart_count >= 3 && !container.ready) {
+            Check::Found(())
+        } else {
+            Check::NotYet("it has not".to_owned())
+        }
+    });
+    has_crashed.await?;
+    plan.change(json!({"timeouts": {"maintenance": "1s"}})).await?;
+    let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    ensure!(status.progress.as_deref() == Some("0/3"), "{status:?}");
+    let said = cluster.sh("kubectl drainplan status reboot || true").await?;
+    ensure!(said.contains("kube-system/fragile-"), "the pod is not named in:\n{said}");
+    println!("{said}");
+    cluster.sh("kubectl wait node/n1 --for='jsonpath={.metadata.annotations.drainplan\\.dev/left-cordoned}=reboot' --timeout=1m").await?;
+    ensure_reboots([1, 0, 0])
+}
+
+pub async fn a_slow_daemon_set_never_misses_two_pods(cluster: &Cluster) -> Result<()> {
+    with_daemon_set(cluster, "slow").await?;
+    let pods = cluster.record_pods("kube-system").await?;
+    let status = apply_sample(cluster).await?.ends(PlanPhase::Completed, TIMEOUT * 2).await?;
+    let mut fewest = NODES.len();
+    pods.with(|record| {
+        record.replay(pods.listed(), |pods, _| {
+            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), "slow"))
+        });
+    });
+    ensure!(fewest == NODES.len() - 1, "at worst {fewest} pods were Ready");
+    for node in &status.nodes {
+        let took = node
+            .finished_at
+            .as_ref()
+            .zip(node.drained_at.as_ref())
+            .map(|(end, start)| end.0.duration_since(start.0));
+        ensure!(took.is_some_and(|took| took.as_secs() >= 70), "{} was done after {took:?}", node.name);
+    }
+    ensure_reboots([1, 1, 1])
+}
+
+pub async fn the_sample_reboots_each_node_once(cluster: &Cluster) -> Result<()> {
+    cluster.install("").await?;
+    apply_sample(cluster).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     cluster.nodes_are_clean().await?;
     cluster.sh("kubectl wait pods --namespace kube-system --selector app.kubernetes.io/name=reboot --for=delete --timeout=2m").await?;
     ensure_reboots([1, 1, 1])

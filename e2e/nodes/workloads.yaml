@@ -212,3 +212,36 @@ spec:
     spec:
       containers:
       - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait']}
+---
+# Crashes after a reboot, which empties /run. It has no probe, so it is Ready between its crashes.
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: fragile, namespace: kube-system, labels: {app: fragile}}
+spec:
+  selector: {matchLabels: {app: fragile}}
+  template:
+    metadata: {labels: {app: fragile}}
+    spec:
+      containers:
+      - name: main
+        image: busybox:1.37
+        command: [sh, -c, 'test -e /host/first-boot || { sleep 4; exit 1; }; trap "exit 0" TERM; sleep inf & wait']
+        volumeMounts: [{name: run, mountPath: /host}]
+      volumes: [{name: run, hostPath: {path: /run/boot, type: DirectoryOrCreate}}]
+---
+# Needs 60 s to be Ready after a reboot.
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: slow, namespace: kube-system, labels: {app: slow}}
+spec:
+  selector: {matchLabels: {app: slow}}
+  template:
+    metadata: {labels: {app: slow}}
+    spec:
+      containers:
+      - name: main
+        image: busybox:1.37
+        command: [sh, -c, 'test -e /host/first-boot || sleep 60; trap "exit 0" TERM; httpd -p 8080 -h /etc; sleep inf & wait']
+        readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1, timeoutSeconds: 5}
+        volumeMounts: [{name: run, mountPath: /host}]
+      volumes: [{name: run, hostPath: {path: /run/boot, type: DirectoryOrCreate}}]
