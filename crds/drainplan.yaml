@@ -929,6 +929,8 @@ spec:
                 (has(self.afterDrain.waitFor) && self.afterDrain.waitFor != 'Nothing'))
             - message: "a window is shorter than timeouts.node, so no node would ever be started: set a longer window, a shorter timeouts.node, or onWindowEnd: Finish"
               rule: "!has(self.windows) || (has(self.onWindowEnd) && self.onWindowEnd == 'Finish') || self.windows.all(w, !w.duration.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(w.duration) >= (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.node) : duration('15m')))"
+            - message: "afterDrain.leaveLoadBalancers is a part of timeouts.maintenance: set a longer timeouts.maintenance"
+              rule: "!has(self.afterDrain) || !has(self.afterDrain.leaveLoadBalancers) || !self.afterDrain.leaveLoadBalancers.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.afterDrain.leaveLoadBalancers) < (has(self.timeouts) && has(self.timeouts.maintenance) && self.timeouts.maintenance.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.maintenance) : has(self.timeouts) && has(self.timeouts.handOff) && self.timeouts.handOff.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.handOff) : duration('1h'))"
             - message: "repeat: EachWindow needs windows"
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)"
             - message: "repeat: EachWindow drains the same nodes in each run: set afterDrain.then: Uncordon"

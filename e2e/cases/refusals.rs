@@ -182,6 +182,11 @@ fn wrong_plans() -> Vec<Wrong> {
             json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "99999h99999h99999h99999h"}}),
             "may not be more than 20",
         ),
+        wrong(json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "1h"}}), "set a longer timeouts.maintenance"),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30s"}, "timeouts": {"maintenance": "15s"}}),
+            "set a longer timeouts.maintenance",
+        ),
         wrong(json!({"suspend": "yes"}), "must be of type boolean"),
     ]);
     table.extend(wrong_windows());

@@ -51,6 +51,13 @@ use super::{
         (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \
         ? duration(self.timeouts.node) : duration('15m')))")
     .message("a window is shorter than timeouts.node, so no node would ever be started: set a longer window, a shorter timeouts.node, or onWindowEnd: Finish"))]
+#[x_kube(validation = Rule::new("!has(self.afterDrain) || !has(self.afterDrain.leaveLoadBalancers) || \
+        !self.afterDrain.leaveLoadBalancers.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.afterDrain.leaveLoadBalancers) < \
+        (has(self.timeouts) && has(self.timeouts.maintenance) && self.timeouts.maintenance.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \
+        ? duration(self.timeouts.maintenance) : \
+        has(self.timeouts) && has(self.timeouts.handOff) && self.timeouts.handOff.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \
+        ? duration(self.timeouts.handOff) : duration('1h'))")
+    .message("afterDrain.leaveLoadBalancers is a part of timeouts.maintenance: set a longer timeouts.maintenance"))]
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)")
     .message("repeat: EachWindow needs windows"))]
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || \

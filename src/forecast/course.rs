@@ -15,7 +15,7 @@ use crate::api::{
     PlanWarning, Reason, WaitFor, condition,
 };
 use crate::cluster::{Cluster, Text};
-use crate::planner::Settings;
+use crate::planner::{Settings, selects};
 use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, World};
 
 /// How long a maintenance takes if none was seen.
@@ -150,6 +150,7 @@ pub fn run_within(
             }
             if status.run_has_ended() && !is_earlier {
                 course.end(status, world.now());
+                course.add_unstarted(&question.cluster, &plan, status);
                 // The last node has just been uncordoned.
                 let settled = world.now() + SETTLING;
                 while step(&mut world, settled)? {
@@ -307,6 +308,28 @@ impl Course {
             unplaced.pods = unplaced.pods.max(pods);
             if unplaced.until.take().is_some() {
                 unplaced.latest = now;
+            }
+        }
+    }
+
+    /// Adds the nodes that a plan has not started when it ends early. Its status only counts them.
+    fn add_unstarted(&mut self, cluster: &Cluster, plan: &DrainPlan, status: &DrainPlanStatus) {
+        if status.node_counts.as_ref().is_none_or(|counts| counts.pending == 0) {
+            return;
+        }
+        let started = status.started_at.as_ref().map(|at| at.0);
+        let timeout = plan.spec.timeouts.as_ref().and_then(|timeouts| timeouts.plan.as_ref());
+        let took = self.ended_at.zip(started).map(|(end, start)| end.duration_since(start));
+        let why = match timeout.filter(|timeout| took >= Some(timeout.value())) {
+            Some(timeout) => format!("it takes longer than {timeout} (timeouts.plan)"),
+            None => "other nodes have failed".to_owned(),
+        };
+        for node in cluster.nodes().filter(|node| selects(&plan.spec.nodes, node) && node.created <= started)
+        {
+            let course = self.nodes.entry(node.name.to_string()).or_default();
+            if !course.phase.is_some_and(NodePhase::has_ended) && course.reason.is_none() {
+                course.reason = Some(NodeReason::PlanEnded.to_string());
+                course.message = Some(format!("the plan ends before this node is drained: {why}"));
             }
         }
     }

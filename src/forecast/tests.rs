@@ -433,3 +433,13 @@ fn the_end_stays_about_the_same_in_each_part_of_a_maintenance() {
         assert!(difference.as_secs().abs() < 10, "after {seconds} s: {difference:#}, {later:#?}");
     }
 }
+
+#[test]
+fn nodes_that_the_plan_never_starts_are_blocked() {
+    let mut question = reboots(&json!({"canary": {"soak": "1h"}}), 1);
+    question.plans[0].spec.timeouts = serde_json::from_value(json!({"plan": "30m"})).unwrap();
+    let forecast = forecast(&question).unwrap();
+    assert_eq!((forecast.nodes.len(), forecast.blocked_nodes()), (3, 2));
+    let message = "the plan ends before this node is drained: it takes longer than 30m (timeouts.plan)";
+    assert_eq!(forecast.nodes[2].message.as_deref(), Some(message));
+}

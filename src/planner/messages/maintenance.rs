@@ -29,12 +29,19 @@ pub fn pods_arrived(pods: &[String], is_announced: bool, awaited: &str) -> Strin
 
 /// Maintenance was not over at its deadline.
 pub fn maintenance_timed_out(timeout: &PlanDuration, node: &str, stays: bool, awaited: &str) -> String {
-    let stays = if stays {
+    format!(
+        "maintenance took longer than {timeout} (timeouts.maintenance): {awaited}{}",
+        stays_cordoned(node, stays)
+    )
+}
+
+/// Returns one more sentence if a failed node stays cordoned.
+pub(super) fn stays_cordoned(node: &str, stays: bool) -> String {
+    if stays {
         format!(". The node stays cordoned until somebody runs `kubectl uncordon {node}`")
     } else {
         String::new()
-    };
-    format!("maintenance took longer than {timeout} (timeouts.maintenance): {awaited}{stays}")
+    }
 }
 
 /// The node waits for load balancers. The time is unknown until the node has the label.

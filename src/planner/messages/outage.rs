@@ -2,6 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::maintenance::stays_cordoned;
 use super::words::{count, instant, list};
 use crate::api::PlanDuration;
 use crate::cluster::{Pdb, Pod, Text};
@@ -162,8 +163,9 @@ pub fn canary_soaks(until: Timestamp) -> String {
 }
 
 /// A canary has not passed at its deadline.
-pub fn canary_failed(timeout: &PlanDuration, why: &str) -> String {
+pub fn canary_failed(timeout: &PlanDuration, node: &str, stays: bool, why: &str) -> String {
     format!(
-        "the canary has not stayed well for pace.canary.soak, even with {timeout} more (timeouts.maintenance): {why}"
+        "the canary has not stayed well for pace.canary.soak, even with {timeout} more (timeouts.maintenance): {why}{}",
+        stays_cordoned(node, stays)
     )
 }

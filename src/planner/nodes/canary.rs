@@ -10,7 +10,12 @@ use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
+use crate::planner::request::NodeChange;
+use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
+
+/// How long the cordon of a failed canary is tried.
+const CORDON_TIME: SignedDuration = SignedDuration::from_secs(30);
 
 /// Returns the canaries in a phase. Another node takes the place of one that was not drained.
 fn in_phase<'r>(
@@ -34,6 +39,18 @@ pub fn is_needed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool 
     let group = |name| control_plane::goes_first(draft, ctx, name);
     draft.plan.spec.canary().is_some()
         && in_phase(draft, CanaryPhase::Passed).all(|(name, _)| group(name) != group(node))
+}
+
+/// Whether a canary is still to be chosen.
+pub fn is_chosen_next(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    let is_worker = |name: &Text| !control_plane::goes_first(draft, ctx, name);
+    let has_passed = in_phase(draft, CanaryPhase::Passed).any(|(name, _)| is_worker(name));
+    draft.plan.spec.canary().is_some() && !has_passed && !are_started(draft, ctx)
+}
+
+/// Whether a node would show less than others as a canary: a pod that is broken already is not observed.
+pub fn is_doubtful(ctx: &Context<'_>, node: &str) -> bool {
+    ctx.cluster.pods_on(node).any(|pod| pod.stays() && !pod.ready && !pod.finished())
 }
 
 /// Returns why a node is not started: it waits for the canaries.
@@ -127,9 +144,21 @@ fn wait_or_fail(
     let deadline =
         soaked_at(&draft.plan.spec, state).saturating_add(timeout.value()).unwrap_or(Timestamp::MAX);
     ctx.wake(deadline);
-    if ctx.now >= deadline {
-        state.fail(NodeReason::CanaryFailed, messages::canary_failed(&timeout, why), ctx.now);
-    } else {
+    if ctx.now < deadline {
         draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
+        return;
     }
+    // The cordon comes first, because a plan that has ended changes only the nodes that it has claimed.
+    let node =
+        ctx.cluster.node(name).filter(|node| *node.uid == *state.uid && !ctx.holders.contains_key(name));
+    let given_up = deadline.saturating_add(CORDON_TIME).unwrap_or(Timestamp::MAX);
+    if let Some(node) = node.filter(|node| !node.unschedulable && ctx.now < given_up) {
+        let change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
+        draft.requests.push(node_patch::patch(node, change));
+        ctx.wake(given_up);
+        return;
+    }
+    state.maintenance.left_cordoned = node.is_some_and(|node| node.unschedulable);
+    let message = messages::canary_failed(&timeout, name, state.maintenance.left_cordoned, why);
+    state.fail(NodeReason::CanaryFailed, message, ctx.now);
 }

@@ -128,8 +128,11 @@ fn advance(
         Ok(event) if node.is_ready() => await_pods(draft, ctx, node, state, &event),
         not_back => {
             (state.maintenance.ready_since, state.maintenance.well_since) = (None, None);
-            let awaited =
-                not_back.map_or_else(|awaited| awaited, |event| messages::not_ready(&event, &node.ready));
+            let awaited = match not_back {
+                Ok(event) => messages::not_ready(&event, &node.ready),
+                Err(awaited) if node.is_ready() => awaited,
+                Err(awaited) => format!("{}, and {awaited}", messages::node_not_ready(&node.ready)),
+            };
             leaving.unwrap_or(Progress::Waiting(None, awaited))
         }
     };

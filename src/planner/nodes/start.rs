@@ -182,7 +182,7 @@ fn in_progress<'r>(draft: &'r PlanDraft<'_>) -> impl Iterator<Item = &'r Text> {
 /// Explains why pending nodes are not started. Returns those that nothing blocks, in order.
 fn check_pending(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, slots: &Slots) -> Vec<Arc<Node>> {
     let needed = slots.free() + slots.upcoming;
-    let (remaining, other_order) = (Arc::clone(&draft.remaining), other_order(draft, ctx));
+    let (remaining, other_order) = (Arc::clone(&draft.remaining), other_order(draft, ctx, slots.free() > 0));
     let mut candidates = Vec::new();
     let mut checked = 0;
     for name in other_order.as_ref().unwrap_or(&remaining.in_order) {
@@ -216,21 +216,29 @@ fn announced_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Node>> {
 }
 
 /// Returns the pending nodes in the order in which they start, if it is not the usual one. In an upgrade the control plane comes
-/// first. Then the domain in progress follows, and nodes that were uncordoned to resolve a deadlock come last.
-fn other_order(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Vec<Text>> {
+/// first, and a canary is a node without broken pods. Then the domain in progress follows, and
+/// nodes that were uncordoned to resolve a deadlock come last.
+fn other_order(draft: &PlanDraft<'_>, ctx: &Context<'_>, has_slot: bool) -> Option<Vec<Text>> {
     let domain = gates::current_domain(draft, ctx);
     let yielded = |node: &Text| draft.state.yielded.iter().position(|yielded| *yielded.name == **node);
     let goes_first = |node: &Text| control_plane::goes_first(draft, ctx, node);
     let is_pending = |node: &Text| draft.remaining.contains(node) && !draft.state.nodes.contains_key(node);
     let has_first =
         ctx.cluster.control_plane_nodes().any(|node| goes_first(&node.name) && is_pending(&node.name));
-    if domain.is_none() && draft.state.yielded.is_empty() && !has_first {
+    let chooses_canary = has_slot && canary::is_chosen_next(draft, ctx);
+    if domain.is_none() && draft.state.yielded.is_empty() && !has_first && !chooses_canary {
         return None;
     }
     let mut nodes: Vec<&Text> = draft.pending_nodes().collect();
     nodes.sort_by_cached_key(|node| {
         let is_in_other_domain = gates::is_in_other_domain(ctx, domain.as_ref(), node);
-        (!goes_first(node), yielded(node), is_in_other_domain, draft.selection.position(node))
+        (
+            !goes_first(node),
+            chooses_canary && canary::is_doubtful(ctx, node),
+            yielded(node),
+            is_in_other_domain,
+            draft.selection.position(node),
+        )
     });
     Some(nodes.into_iter().cloned().collect())
 }

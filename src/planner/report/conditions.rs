@@ -96,7 +96,12 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
     }
     let completed = phase == PlanPhase::Completed;
     let message = match &status.last_run {
-        Some(last) if draft.repeats() => messages::between_runs(last, draft.window.next_opens()),
+        Some(last) if draft.repeats() => {
+            // The next run waits for a node that is not back.
+            let is_broken = draft.state.nodes.values().any(|node| node.maintenance.left_cordoned);
+            let is_new = !draft.is_between_runs();
+            messages::between_runs(last, draft.window.next_opens().filter(|_| !(is_new && is_broken)))
+        }
         _ => result_message(draft, status, completed),
     };
     Some((completed, message))

@@ -402,6 +402,8 @@ fn started_node(
 fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Option<Timestamp> {
     match state.phase {
         NodePhase::Maintenance => draft.maintenance_deadline(state),
+        _ if state.ended_by(NodeReason::MaintenanceTimedOut) => draft.maintenance_deadline(state),
+        _ if state.ended_by(NodeReason::CanaryFailed) => state.finished_at,
         _ if state.deleting_since.is_some() => deletions::deadline(draft, state),
         _ => state.started_at.map(|since| draft.drain_deadline(&ctx.memory.watch_gaps, since)),
     }

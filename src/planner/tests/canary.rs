@@ -45,6 +45,8 @@ fn a_canary_that_does_not_stay_well_ends_the_plan() {
     world.after(2400);
     assert_eq!((world.phase("p"), world.state("a").as_str()), (PlanPhase::Failed, "Failed CanaryFailed"));
     world.assert_says("pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)");
+    assert!(world.cordoned("a") && world.marks("a").contains_key(names::LEFT_CORDONED));
+    world.assert_says("kubectl uncordon a");
     assert!(!world.changes.iter().any(|(node, change)| node != "a" && change.is_claim()));
 }
 
@@ -72,4 +74,11 @@ fn only_the_time_counts_for_a_deleted_canary() {
     assert!(world.in_progress().is_empty());
     world.after(1);
     assert_eq!(world.in_progress(), ["b", "c", "d"]);
+}
+
+#[test]
+fn a_node_with_a_broken_pod_is_no_canary_while_there_are_others() {
+    let mut world = fleet(&["a", "b"], "Reboot", &json!({"pace": {"canary": {}}}));
+    world.crash("agent-a");
+    assert_eq!(world.in_progress(), ["b"]);
 }

@@ -51,6 +51,7 @@ fn a_crashing_pod_ends_the_plan_and_its_node_stays_cordoned() {
     );
     world.assert_says("pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)");
     assert!(world.cordoned("a") && !world.cordoned("b"));
+    assert_eq!(world.node_status("p", "a").deadline.as_ref().unwrap().0, world.now);
     assert_eq!(world.marks("a").keys().collect::<Vec<_>>(), [&Text::from(names::LEFT_CORDONED)]);
 }
 
