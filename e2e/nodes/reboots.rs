@@ -200,7 +200,7 @@ pub async fn a_slow_daemon_set_never_misses_two_pods(cluster: &Cluster) -> Resul
     let mut fewest = NODES.len();
     pods.with(|record| {
         record.replay(pods.listed(), |pods, _| {
-            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), "slow"))
+            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), "slow"));
         });
     });
     ensure!(fewest == NODES.len() - 1, "at worst {fewest} pods were Ready");
