@@ -99,11 +99,12 @@ fn wrong_selectors() -> Vec<Wrong> {
     ]
 }
 
+const MAY_BE_ZERO: &str =
+    "must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or 0s for none";
+
 fn wrong_plans() -> Vec<Wrong> {
     const DURATION: &str =
         "must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or 1h30m";
-    const MAY_BE_ZERO: &str =
-        "must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or 0s for none";
     const ZERO: &str = "must be a duration above zero, such as 15m";
     const NUMBER: &str = "must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%";
     const THEN: &str = "afterDrain.then is required: set KeepCordoned or Uncordon";
@@ -166,29 +167,9 @@ fn wrong_plans() -> Vec<Wrong> {
         wrong(json!({"pace": {"awaitReplacements": "no"}}), "must be of type boolean"),
         wrong(json!({"pace": {"soak": "a while"}}), MAY_BE_ZERO),
         wrong(json!({"pace": {"soak": "99999h99999h99999h99999h"}}), "may not be more than 20"),
-        wrong(json!({"pace": {"canary": {"nodes": 0}}}), "should be greater than or equal to 1"),
-        wrong(json!({"pace": {"canary": {"nodes": 51}}}), "should be less than or equal to 50"),
-        wrong(json!({"pace": {"canary": {"soak": "a while"}}}), MAY_BE_ZERO),
-        wrong(json!({"pace": {"canary": {"soak": "99999h99999h99999h99999h"}}}), "may not be more than 20"),
-        wrong(
-            json!({"afterDrain": {"then": "Uncordon", "leaveLoadBalancers": "30s"}}),
-            "applies before a maintenance: set afterDrain.waitFor",
-        ),
-        wrong(
-            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30"}}),
-            "afterDrain.leaveLoadBalancers",
-        ),
-        wrong(
-            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "99999h99999h99999h99999h"}}),
-            "may not be more than 20",
-        ),
-        wrong(json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "1h"}}), "set a longer timeouts.maintenance"),
-        wrong(
-            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30s"}, "timeouts": {"maintenance": "15s"}}),
-            "set a longer timeouts.maintenance",
-        ),
         wrong(json!({"suspend": "yes"}), "must be of type boolean"),
     ]);
+    table.extend(wrong_maintenance());
     table.extend(wrong_windows());
     table.extend(wrong_old_spellings());
     for number in [json!(-1), json!(3_000_000_000_i64), json!("101%"), json!("5"), json!("%"), json!("-1%")] {
@@ -273,6 +254,35 @@ fn odd_names() -> Vec<Value> {
         }}})),
         spec(json!({"windows": (["utc", "Europe/berlin", "Etc/GMT+5", "America/Argentina/Salta"]
             .map(|zone| json!({"schedule": "0 22 * * *", "duration": "1h", "timeZone": zone})))})),
+    ]
+}
+
+fn wrong_maintenance() -> Vec<Wrong> {
+    vec![
+        wrong(json!({"pace": {"canary": {"nodes": 0}}}), "should be greater than or equal to 1"),
+        wrong(json!({"pace": {"canary": {"nodes": 51}}}), "should be less than or equal to 50"),
+        wrong(json!({"pace": {"canary": {"soak": "a while"}}}), MAY_BE_ZERO),
+        wrong(json!({"pace": {"canary": {"soak": "99999h99999h99999h99999h"}}}), "may not be more than 20"),
+        wrong(
+            json!({"afterDrain": {"then": "Uncordon", "leaveLoadBalancers": "30s"}}),
+            "applies before a maintenance: set afterDrain.waitFor",
+        ),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30"}}),
+            "afterDrain.leaveLoadBalancers",
+        ),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "99999h99999h99999h99999h"}}),
+            "may not be more than 20",
+        ),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "1h"}}),
+            "set a longer timeouts.maintenance",
+        ),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30s"}, "timeouts": {"maintenance": "15s"}}),
+            "set a longer timeouts.maintenance",
+        ),
     ]
 }
 
