@@ -18,6 +18,8 @@ use crate::planner::request::{Evict, Request};
 
 /// How long a node that is not prepared yet keeps its place before nodes that were started later.
 const RESERVATION_TIME: SignedDuration = SignedDuration::from_secs(2);
+/// The same for a node whose cordon the API server has not refused. A busy server takes seconds for the writes before it.
+const SLOW_RESERVATION_TIME: SignedDuration = SignedDuration::from_secs(10);
 
 /// A draining node of any plan.
 struct NodeInOrder {
@@ -43,9 +45,15 @@ pub fn evict_pods(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
 
 /// Returns the draining nodes in the order of their start, then in the order of their plan.
 fn turns(ctx: &mut Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<NodeInOrder> {
-    let keeps_place = |node: &DrainingNode| {
-        node.is_prepared || node.since.saturating_add(RESERVATION_TIME).is_ok_and(|until| until > ctx.now)
+    let memory = ctx.memory;
+    let reserved_until = |node: &Text, since: Timestamp| {
+        let is_refused = memory.refused_cordons.contains_key(node);
+        since
+            .saturating_add(if is_refused { RESERVATION_TIME } else { SLOW_RESERVATION_TIME })
+            .unwrap_or(since)
     };
+    let keeps_place =
+        |node: &DrainingNode| node.is_prepared || reserved_until(&node.node, node.since) > ctx.now;
     let mut turns: Vec<NodeInOrder> = Vec::new();
     for (plan, draft) in drafts.iter().enumerate() {
         let nodes = draft.draining.iter().filter(|node| keeps_place(node));
@@ -58,7 +66,7 @@ fn turns(ctx: &mut Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<NodeInOrder> {
     }
     turns.sort_by_key(|turn| (turn.since, turn.plan));
     for turn in turns.iter().filter(|turn| !turn.is_prepared) {
-        ctx.wake(turn.since.saturating_add(RESERVATION_TIME).unwrap_or(turn.since));
+        ctx.wake(reserved_until(&turn.node, turn.since));
     }
     turns
 }

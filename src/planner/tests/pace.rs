@@ -337,7 +337,12 @@ fn a_node_keeps_its_place_while_it_is_claimed() {
     });
     assert_eq!(evictions(&world.decide().plans[0].requests).len(), 0);
     let mut later = World { now: START + SignedDuration::from_secs(2), ..world };
-    assert_eq!(evictions(&later.decide().plans[0].requests), ["web-1"], "but not for long");
+    assert_eq!(evictions(&later.decide().plans[0].requests).len(), 0, "the API server may be busy");
+    later.memory.refused_cordons.insert("a".into(), (START, "denied".to_owned()));
+    assert_eq!(evictions(&later.decide().plans[0].requests), ["web-1"], "but not after a refusal");
+    later.memory.refused_cordons.clear();
+    later.wait(8);
+    assert_eq!(evictions(&later.decide().plans[0].requests), ["web-1"], "and not for long");
     later.now = START;
     later.set_node("a", |node| (node.unschedulable, node.annotations) = (true, claims));
     assert_eq!(evictions(&later.step()), ["web-0"]);
