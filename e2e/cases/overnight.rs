@@ -84,7 +84,9 @@ async fn dead_machine_is_named_and_the_others_are_patched(env: CaseEnv) -> Resul
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     ensure!(status.progress.as_deref() == Some("3/4"), "{status:?}");
     ensure!(report(&status, a)?.reason.as_deref() == Some("NodeNotReady"), "{status:?}");
-    env.ensure_untouched(&watched, a)
+    env.ensure_untouched(&watched, a)?;
+    // It would count as unhealthy in other cases.
+    env.delete_node(a).await
 }
 
 /// Adjacent windows count as one. So an exclusion separates them here.
@@ -121,7 +123,8 @@ async fn next_run_waits_for_a_node_that_is_not_back(env: CaseEnv) -> Result<()> 
     env.set_cordon(a, false).await?;
     plan.shows("the next run", TIMEOUT, |status| status.run == Some(2)).await?;
     boot(&env, a).await?;
-    env.node_in_maintenance(b).await
+    env.node_in_maintenance(b).await?;
+    plan.delete().await
 }
 
 /// Returns the marks for other programs that a node has.
@@ -198,6 +201,7 @@ async fn budget_over_a_daemon_set_holds(env: CaseEnv) -> Result<()> {
         )],
     )
     .await?;
+    env.node_in_maintenance(a).await?;
     let pod = set_crashing(&env, "agent", d, true).await?;
     reboot(&env, "agent", a).await?;
     says(&plan, &["1 of 2 nodes done", &format!("{b}: budget"), &pod]).await?;
@@ -237,7 +241,8 @@ async fn others_wait_until_the_canary_has_stayed_well(env: CaseEnv) -> Result<()
         started.duration_since(repaired).as_secs() >= 3,
         "repaired at {repaired}, and {b} started at {started}"
     );
-    ensure_order(&plan, &all, &[&[a], &[b, c]])
+    ensure_order(&plan, &all, &[&[a], &[b, c]])?;
+    plan.delete().await
 }
 
 async fn next_node_waits_for_min_ready_seconds(env: CaseEnv) -> Result<()> {
@@ -275,5 +280,6 @@ async fn node_pod_gets_the_evicted_pod_that_it_needs(env: CaseEnv) -> Result<()>
     ensure!(phase == Some(NodePhase::Maintenance), "{a} is {phase:?}");
     set_crashing(&env, "agent", a, false).await?;
     env.node_in_maintenance(b).await?;
-    ensure_order(&plan, &all, &[&[a], &[b]])
+    ensure_order(&plan, &all, &[&[a], &[b]])?;
+    plan.delete().await
 }

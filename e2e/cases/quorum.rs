@@ -1,11 +1,11 @@
-//! The members of the control plane. Their roles count in the whole cluster, so these cases run alone.
+//! The members of the control plane. Their roles count in the whole cluster, so each case has its own.
 
 use anyhow::{Result, ensure};
 use drainplan::api::PlanPhase;
 use harness::CaseEnv;
 use serde_json::json;
 
-use super::case::{Case, alone, own};
+use super::case::{Case, own};
 use super::fleet::{
     boot, ensure_order, label, maintaining, make_members, reboot, set_crashing, shows_reason,
 };
@@ -13,10 +13,10 @@ use super::support::{TIMEOUT, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        alone!(310, member_is_back_only_with_its_etcd_pod),
-        alone!(311, etcd_nodes_go_one_at_a_time),
-        alone!(312, deleted_member_is_replaced_before_the_next_one_goes),
-        alone!(313, upgrade_takes_the_control_plane_first),
+        own!(310, member_is_back_only_with_its_etcd_pod),
+        own!(311, etcd_nodes_go_one_at_a_time),
+        own!(312, deleted_member_is_replaced_before_the_next_one_goes),
+        own!(313, upgrade_takes_the_control_plane_first),
         own!(314, only_control_plane_node_is_rebooted_on_request),
     ]
 }

@@ -76,6 +76,21 @@ async fn reboots_nodes_that_need_it(env: CaseEnv) -> Result<()> {
         std::fs::remove_file(shared.join(file))?;
     }
     nodes::tells(env.client(), a, json!({"bootID": "another-boot"})).await?;
+    // The plan waits for a new container of the agent's pod.
+    let restarted = r#"[{"op": "replace", "path": "/status/containerStatuses/0/restartCount", "value": 1}]"#;
+    testbed
+        .kubectl(&[
+            "patch",
+            "pod",
+            &pod,
+            "--namespace",
+            NAMESPACE,
+            "--subresource=status",
+            "--type=json",
+            "--patch",
+            restarted,
+        ])
+        .await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.progress.as_deref() == Some("1/1"), "it is {status:?}");
     env.node_becomes(a, false, &[]).await?;
