@@ -52,6 +52,8 @@ pub struct Cluster {
     budgets: HashMap<Text, BTreeMap<Text, Arc<Pdb>>>,
     /// By uid.
     pub(super) workloads: HashMap<Text, Arc<Workload>>,
+    /// The `minReadySeconds` of the few workloads that have them, by uid. Each decision asks for those of many owners.
+    min_ready: HashMap<Text, u32>,
     /// By uid.
     pub(super) daemon_sets: HashMap<Text, DaemonSet>,
     /// By uid.
@@ -216,6 +218,10 @@ impl Cluster {
     pub fn apply_workload(&mut self, workload: Workload) {
         self.revisions.changed(&workload.namespace);
         self.surges.update_workload(&workload);
+        match workload.min_ready_seconds {
+            0 => self.min_ready.remove(&workload.uid),
+            seconds => self.min_ready.insert(workload.uid.clone(), seconds),
+        };
         self.pods_by_owner.apply_workload(self.workloads.get(&workload.uid).map(AsRef::as_ref), &workload);
         self.workloads.insert(workload.uid.clone(), Arc::new(workload));
     }
@@ -224,6 +230,7 @@ impl Cluster {
         if let Some(old) = self.workloads.remove(uid) {
             self.revisions.changed(&old.namespace);
             self.surges.deployments.remove(uid);
+            self.min_ready.remove(uid);
             self.pods_by_owner.delete_workload(&old);
         }
     }
@@ -420,6 +427,11 @@ impl Cluster {
     #[must_use]
     pub fn workload(&self, uid: &str) -> Option<&Arc<Workload>> {
         self.workloads.get(uid)
+    }
+    /// Returns the `minReadySeconds` of the workload of that uid; 0 for other owners.
+    #[must_use]
+    pub fn min_ready_seconds(&self, uid: &str) -> u32 {
+        self.min_ready.get(uid).copied().unwrap_or(0)
     }
     /// Returns the workload that people know a pod by: its Deployment rather than its ReplicaSet.
     #[must_use]

@@ -11,7 +11,7 @@ pub fn describe(snapshot: &Snapshot<'_>, owner: &OwnerRef, wanted: i32) -> Strin
     let pods = snapshot.cluster.pods_of(&owner.uid).map(AsRef::as_ref);
     let (ready, mut missing): (Vec<&Pod>, Vec<&Pod>) =
         pods.filter(|pod| !pod.finished_by_itself()).partition(|pod| pod.ready && !pod.terminating());
-    let min_ready = snapshot.cluster.workload(&owner.uid).map_or(0, |workload| workload.min_ready_seconds);
+    let min_ready = snapshot.cluster.min_ready_seconds(&owner.uid);
     if min_ready > 0 && i32::try_from(ready.len()).is_ok_and(|ready| ready >= wanted) {
         return format!(
             "{} {} has {} of {wanted} pods Ready, and they are available after {min_ready} s (minReadySeconds)",

@@ -76,7 +76,7 @@ pub fn ready(cluster: &Cluster, uid: &str) -> i32 {
 
 /// Returns the `minReadySeconds` of an owner.
 pub fn min_ready(cluster: &Cluster, uid: &str) -> SignedDuration {
-    SignedDuration::from_secs(cluster.workload(uid).map_or(0, |workload| workload.min_ready_seconds.into()))
+    SignedDuration::from_secs(cluster.min_ready_seconds(uid).into())
 }
 
 /// Returns when the Ready pods of an owner become available, for those that are not yet.
