@@ -36,6 +36,15 @@ pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option
     Some((NodeReason::ControlPlaneAtRisk, message))
 }
 
+/// Whether a member that must not go down now only waits for its turn, behind another one.
+pub fn is_next(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    is_any_held(ctx) && only_member(draft, ctx.cluster, node).is_none()
+}
+
+fn is_any_held(ctx: &Context<'_>) -> bool {
+    ctx.cluster.control_plane_nodes().any(|member| ctx.holders.contains_key(&member.name))
+}
+
 /// No other node runs an API server, or no other node runs etcd.
 fn only_member(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<String> {
     let is_only = |has: fn(&Node) -> bool| {
@@ -101,10 +110,9 @@ pub fn goes_first(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool 
 pub fn is_worth_waiting(draft: &PlanDraft<'_>, ctx: &Context<'_>, reason: NodeReason) -> bool {
     match reason {
         NodeReason::ControlPlaneAtRisk => {
-            ctx.cluster.control_plane_nodes().any(|member| ctx.holders.contains_key(&member.name))
-                || recovered_at(draft, ctx).is_some_and(|at| ctx.now < at)
+            is_any_held(ctx) || recovered_at(draft, ctx).is_some_and(|at| ctx.now < at)
         }
-        // The canaries are workers that went first because the member could not be started.
+        // Only for a canary of the control plane. A worker is the canary if the member could not be started.
         NodeReason::AwaitingCanary => draft
             .state
             .nodes

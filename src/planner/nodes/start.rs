@@ -128,7 +128,7 @@ fn start_candidates(
                     common_reason = Some((reason, message.clone()));
                 }
                 draft.pending.insert(node.name.clone(), (reason, message));
-                if reason == NodeReason::ControlPlaneAtRisk {
+                if reason == NodeReason::ControlPlaneAtRisk && !control_plane::is_next(draft, ctx, &node) {
                     continue;
                 }
             }

@@ -40,6 +40,15 @@ fn all_roles_go_one_at_a_time_and_with_their_static_pods() {
     }
 }
 
+/// Otherwise the pods of the first member could land on the second one, and would be moved twice.
+#[test]
+fn a_member_that_waits_for_its_turn_has_the_pending_taint() {
+    let mut world = all_at_once(&["a", "b"], "Reboot");
+    members(&mut world, &["a", "b"], "control-plane");
+    world.run(None);
+    assert_eq!((world.in_progress(), world.marked("b")), (vec!["a"], true));
+}
+
 #[test]
 fn a_member_that_fails_during_a_drain_holds_back_the_maintenance() {
     let mut world = all_at_once(&["a", "b", "c"], "Reboot").service("web", &["a"], Some(("minAvailable", 1)));
