@@ -19,8 +19,12 @@ pub fn cases() -> Vec<Case> {
 
 /// Creates three replicas on one node that are replaced slowly on the spare node.
 async fn slow_service(env: &CaseEnv, app: &str, node: &str) -> Result<()> {
+    service_that_starts_in("2s", env, app, node).await
+}
+
+async fn service_that_starts_in(time: &str, env: &CaseEnv, app: &str, node: &str) -> Result<()> {
     let nodes = [node, &env.named("spare")];
-    let template = Template::new().sim("ready-after", "2s").only_on(&nodes);
+    let template = Template::new().sim("ready-after", time).only_on(&nodes);
     env.namespace.budget(app, &[app], json!({"maxUnavailable": 1})).await?;
     env.namespace.deployment(app, 3, &template).await?;
     env.namespace.all_ready(app, 3).await?;
@@ -116,12 +120,12 @@ async fn skips_a_deleted_node(env: CaseEnv) -> Result<()> {
 async fn second_plan_waits_for_the_node(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
     let [node] = &nodes;
-    slow_service(&env, "web", node).await?;
+    service_that_starts_in("10s", &env, "web", node).await?;
     env.nodes(["spare"], 110).await?;
     let first = env.plan("first", over(&nodes, "2m", "Uncordon")).await?;
     first.drains(node, TIMEOUT).await?;
-    // The timeout of its node is shorter than the time that it has to wait.
-    let second = env.plan("second", over(&nodes, "3s", "Uncordon")).await?;
+    // The timeout of its node is shorter than the 20 s that it has to wait, and long enough for the writes to a busy server.
+    let second = env.plan("second", over(&nodes, "15s", "Uncordon")).await?;
     let waits = second.until("says whom it waits for", TIMEOUT, |status| {
         let said = status.conditions.iter().any(|condition| condition.message.contains(&first.name))
             && status.nodes.iter().any(|it| {
