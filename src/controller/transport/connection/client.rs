@@ -1,9 +1,9 @@
-//! One client, from TCP to the credentials: proxy, TLS, HTTP/2 and pings.
+//! One client, from TCP to the headers: proxy, TLS, HTTP/2 and pings.
 
+use std::sync::Arc;
 use std::time::Duration;
 
-use http::header::USER_AGENT;
-use http::{HeaderValue, Uri};
+use http::Uri;
 use hyper_rustls::{FixedServerNameResolver, HttpsConnectorBuilder, MaybeHttpsStream};
 use hyper_util::client::legacy::connect::proxy::{SocksV5, Tunnel};
 use hyper_util::client::legacy::connect::{Connect, Connection, HttpConnector};
@@ -15,7 +15,7 @@ use tower::{BoxError, ServiceBuilder};
 
 use super::batched_reads::{BatchedReads, IsIdle};
 use super::credential_errors::Plugin;
-use super::target::Target;
+use super::identity::Identity;
 
 /// Timeout of a new connection, TLS handshake included.
 const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
@@ -40,15 +40,14 @@ impl Default for Pings {
     }
 }
 
-/// Returns a client with the present credentials of a target.
+/// Returns a client for a server. Each new connection shows the certificate that `identity` has then.
 pub(super) fn connect(
-    target: Target,
-    agent: &'static str,
+    config: &Config,
+    proxy: Option<Intercept>,
+    identity: Option<Arc<Identity>>,
     pings: Pings,
     is_idle: Option<IsIdle>,
 ) -> Result<Client, kube::Error> {
-    let Target { mut config, proxy, .. } = target;
-    config.headers.push((USER_AGENT, HeaderValue::from_static(agent)));
     let mut tcp = HttpConnector::new();
     tcp.enforce_http(false);
     tcp.set_nodelay(true);
@@ -57,7 +56,7 @@ pub(super) fn connect(
     tcp.set_keepalive_interval(Some(pings.interval));
     #[cfg(target_os = "linux")]
     tcp.set_tcp_user_timeout(Some(pings.interval + pings.timeout));
-    let Some(proxy) = proxy else { return client_over(tcp, &config, pings, is_idle) };
+    let Some(proxy) = proxy else { return client_over(tcp, config, identity, pings, is_idle) };
     let proxy_url = proxy.uri().clone();
     match proxy_url.scheme_str() {
         Some("socks5" | "socks5h") => {
@@ -65,12 +64,12 @@ pub(super) fn connect(
             if let Some((user, password)) = proxy.raw_auth() {
                 socks = socks.with_auth(user.to_owned(), password.to_owned());
             }
-            client_over(socks, &config, pings, is_idle)
+            client_over(socks, config, identity, pings, is_idle)
         }
-        Some("http") => client_over(tunnel(&proxy, tcp), &config, pings, is_idle),
+        Some("http") => client_over(tunnel(&proxy, tcp), config, identity, pings, is_idle),
         Some("https") => {
             let tls = config.rustls_https_connector_with_connector(tcp)?;
-            client_over(tunnel(&proxy, tls), &config, pings, is_idle)
+            client_over(tunnel(&proxy, tls), config, identity, pings, is_idle)
         }
         _ => Err(kube::Error::ProxyProtocolUnsupported { proxy_url: Box::new(proxy_url) }),
     }
@@ -88,6 +87,7 @@ fn tunnel<C>(proxy: &Intercept, connector: C) -> Tunnel<C> {
 fn client_over<C>(
     connector: C,
     config: &Config,
+    identity: Option<Arc<Identity>>,
     pings: Pings,
     is_idle: Option<IsIdle>,
 ) -> Result<Client, kube::Error>
@@ -97,8 +97,11 @@ where
     C::Future: Send + 'static,
     C::Error: Into<BoxError>,
 {
-    let mut tls =
-        HttpsConnectorBuilder::new().with_tls_config(config.rustls_client_config()?).https_or_http();
+    let mut tls = config.rustls_client_config()?;
+    if let Some(identity) = identity {
+        tls.client_auth_cert_resolver = identity;
+    }
+    let mut tls = HttpsConnectorBuilder::new().with_tls_config(tls).https_or_http();
     if let Some(name) = &config.tls_server_name {
         let name = name.clone().try_into().map_err(RustlsTlsError::InvalidServerName);
         tls = tls

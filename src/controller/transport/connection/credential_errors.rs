@@ -1,4 +1,4 @@
-//! Errors of credential plugins, without secrets.
+//! Errors of the program of an auth-provider, without secrets.
 //!
 //! kube's errors have the plugin's environment, arguments and output. They are replaced where they arise, so that no log,
 //! status or event can get them.
@@ -13,9 +13,8 @@ pub struct Plugin(String);
 
 impl Plugin {
     pub fn of(config: &Config) -> Self {
-        let user = &config.auth_info;
-        let of_provider = || user.auth_provider.as_ref()?.config.get("cmd-path").cloned();
-        Self(of_provider().or_else(|| user.exec.as_ref()?.command.clone()).unwrap_or_default())
+        let provider = config.auth_info.auth_provider.as_ref();
+        Self(provider.and_then(|provider| provider.config.get("cmd-path").cloned()).unwrap_or_default())
     }
 
     /// Returns an error of the client's set-up without secrets.

@@ -9,7 +9,12 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 use kube::Config;
-use kube::config::{AuthInfo, Context, Kubeconfig, KubeconfigError, NamedContext};
+use kube::config::{
+    AuthInfo, Context, Kubeconfig, KubeconfigError, NamedAuthInfo, NamedCluster, NamedContext,
+};
+
+use super::oidc::Stored;
+use super::overrides::Overrides;
 
 /// The error when there is no cluster to connect to.
 #[derive(Debug, thiserror::Error)]
@@ -61,6 +66,13 @@ impl Files {
         }
         Ok(merged)
     }
+
+    /// Returns the file that defines a user.
+    fn with_user(&self, user: &str) -> Option<Stored> {
+        let defines = |config: Kubeconfig| config.auth_infos.iter().any(|named| named.name == user);
+        let file = self.paths().iter().find(|path| Kubeconfig::read_from(path).is_ok_and(defines))?;
+        Some(Stored { file: file.clone(), user: user.to_owned() })
+    }
 }
 
 fn is_absent(error: &KubeconfigError) -> bool {
@@ -84,17 +96,26 @@ fn unreadable(path: &Path, error: KubeconfigError) -> anyhow::Error {
 #[derive(Clone)]
 pub struct Selection {
     files: Files,
-    name: String,
+    /// `None` if the flags say it all.
+    name: Option<String>,
     context: Context,
+    overrides: Overrides,
     /// The `proxy-url` of the cluster.
     pub proxy_url: Option<String>,
+    /// Where the tokens of an auth-provider are stored.
+    pub stored: Option<Stored>,
 }
 
 /// Returns the configuration that the flags select, and its context. The pod's service account has no context.
-pub fn select(file: Option<&Path>, context: Option<&str>) -> anyhow::Result<(Config, Option<Selection>)> {
+pub fn select(
+    file: Option<&Path>,
+    context: Option<&str>,
+    overrides: Overrides,
+) -> anyhow::Result<(Config, Option<Selection>)> {
     let files = file.map_or_else(Files::of_environment, |path| Files::Flag(path.to_owned()));
     let kubeconfig = files.read()?;
-    let Some(name) = context.or(kubeconfig.current_context.as_deref()).map(str::to_owned) else {
+    let name = context.or(kubeconfig.current_context.as_deref()).map(str::to_owned);
+    if name.is_none() && overrides.server.is_none() && overrides.cluster_name.is_none() {
         let is_empty = kubeconfig.contexts.is_empty()
             && kubeconfig.clusters.is_empty()
             && kubeconfig.auth_infos.is_empty();
@@ -103,19 +124,31 @@ pub fn select(file: Option<&Path>, context: Option<&str>) -> anyhow::Result<(Con
             "the kubeconfig {} has no current-context; add --context NAME, or run kubectl config use-context NAME",
             files.names()
         );
-        return Ok((service_account(&files)?, None));
-    };
-    let found = kubeconfig.contexts.iter().find(|named| named.name == name);
-    let Some(context) = found.and_then(|named| named.context.clone()) else {
-        bail!(
-            "the kubeconfig {} has no context {name:?}; kubectl config get-contexts lists them",
-            files.names()
-        );
-    };
+        let mut config = service_account(&files)?;
+        config.auth_info = overrides.on_user(config.auth_info);
+        return Ok((config, None));
+    }
+    let mut context = Context::default();
+    if let Some(name) = &name {
+        let found = kubeconfig.contexts.iter().find(|named| named.name == *name);
+        context = found.and_then(|named| named.context.clone()).with_context(|| {
+            format!(
+                "the kubeconfig {} has no context {name:?}; kubectl config get-contexts lists them",
+                files.names()
+            )
+        })?;
+    }
+    context.cluster = overrides.cluster_name.clone().unwrap_or(context.cluster);
+    // A context without a user sends no credentials, for example to `kubectl proxy`.
+    context.user = overrides.user_name.clone().or(context.user).filter(|user| !user.is_empty());
     let cluster = kubeconfig.clusters.iter().find(|named| named.name == context.cluster);
     let proxy_url = cluster.and_then(|named| named.cluster.as_ref()?.proxy_url.clone());
-    let selection = Selection { files, name, context, proxy_url: proxy_url.filter(|url| !url.is_empty()) };
-    Ok((selection.config(kubeconfig)?, Some(selection)))
+    let proxy_url = proxy_url.filter(|url| !url.is_empty());
+    let mut selection = Selection { files, name, context, overrides, proxy_url, stored: None };
+    let config = selection.config(kubeconfig)?;
+    let user = selection.context.user.as_deref().filter(|_| config.auth_info.auth_provider.is_some());
+    selection.stored = user.and_then(|user| selection.files.with_user(user));
+    Ok((config, Some(selection)))
 }
 
 fn service_account(files: &Files) -> anyhow::Result<Config> {
@@ -126,9 +159,14 @@ fn service_account(files: &Files) -> anyhow::Result<Config> {
 }
 
 impl Selection {
-    /// Returns the name of the context.
-    pub fn name(&self) -> &str {
-        &self.name
+    /// Names the context: `context staging`.
+    pub fn describe(&self) -> String {
+        let Overrides { server, cluster_name, .. } = &self.overrides;
+        match &self.name {
+            Some(name) if server.is_none() && cluster_name.is_none() => format!("context {name}"),
+            Some(name) => format!("context {name}, with the server that the flags name"),
+            None => "no context: the flags name the server".to_owned(),
+        }
     }
 
     /// Reads the credentials of the same user again. The current context does not matter.
@@ -154,29 +192,39 @@ impl Selection {
     }
 
     /// Looks up the cluster and the user in a kubeconfig.
-    fn config(&self, mut kubeconfig: Kubeconfig) -> anyhow::Result<Config> {
-        let Self { files, name, context, .. } = self;
-        let lacks = |kind: &str, missing: &str| {
+    fn config(&self, kubeconfig: Kubeconfig) -> anyhow::Result<Config> {
+        let Self { files, name, context, overrides, .. } = self;
+        let name = name.clone().unwrap_or_default();
+        let lacks = |kind: &str, missing: &str, flag: Option<&String>| {
+            let who = flag.map_or_else(|| format!("the context {name:?}"), |_| format!("--{kind}"));
             format!(
-                "the context {name:?} names the {kind} {missing:?}, which the kubeconfig {} does not have; \
-                 kubectl config get-{kind}s lists them",
+                "{who} names the {kind} {missing:?}, which the kubeconfig {} does not have; kubectl config get-{kind}s lists them",
                 files.names()
             )
         };
-        let has_cluster = kubeconfig.clusters.iter().any(|named| named.name == context.cluster);
-        ensure!(has_cluster, lacks("cluster", &context.cluster));
-        // A context without a user sends no credentials, for example to `kubectl proxy`.
-        if let Some(user) = context.user.as_ref().filter(|user| !user.is_empty()) {
-            ensure!(kubeconfig.auth_infos.iter().any(|named| named.name == *user), lacks("user", user));
+        let cluster = kubeconfig.clusters.into_iter().find(|named| named.name == context.cluster);
+        let is_needed = overrides.server.is_none() || overrides.cluster_name.is_some();
+        ensure!(
+            cluster.is_some() || !is_needed,
+            lacks("cluster", &context.cluster, overrides.cluster_name.as_ref())
+        );
+        let user = kubeconfig.auth_infos.into_iter().find(|named| Some(&named.name) == context.user.as_ref());
+        if let Some(missing) = context.user.as_ref().filter(|_| user.is_none()) {
+            bail!(lacks("user", missing, overrides.user_name.as_ref()));
         }
-        kubeconfig.contexts = vec![NamedContext {
-            name: name.clone(),
-            context: Some(context.clone()),
-            ..NamedContext::default()
-        }];
-        kubeconfig.current_context = Some(name.clone());
-        let mut config = Config::try_from(kubeconfig).with_context(|| {
-            format!("cannot use the context {name:?} of the kubeconfig {}", files.names())
+        let cluster = overrides.on_cluster(cluster.and_then(|named| named.cluster).unwrap_or_default());
+        let user = overrides.on_user(user.and_then(|named| named.auth_info).unwrap_or_default());
+        // The one cluster, user and context all have the empty name.
+        let context = Context { cluster: String::new(), user: Some(String::new()), ..context.clone() };
+        let selected = Kubeconfig {
+            clusters: vec![NamedCluster { cluster: Some(cluster), ..NamedCluster::default() }],
+            auth_infos: vec![NamedAuthInfo { auth_info: Some(user), ..NamedAuthInfo::default() }],
+            contexts: vec![NamedContext { context: Some(context), ..NamedContext::default() }],
+            current_context: Some(String::new()),
+            ..Kubeconfig::default()
+        };
+        let mut config = Config::try_from(selected).with_context(|| {
+            format!("cannot use the cluster of the flags and of the kubeconfig {}", files.names())
         })?;
         if config.default_namespace.is_empty() {
             "default".clone_into(&mut config.default_namespace);

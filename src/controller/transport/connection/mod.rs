@@ -7,7 +7,12 @@
 mod batched_reads;
 mod client;
 mod credential_errors;
+mod credentials;
+mod exec_plugin;
+mod identity;
 mod kubeconfig;
+mod oidc;
+mod overrides;
 mod proxy;
 mod session;
 mod target;
@@ -16,4 +21,5 @@ pub(crate) mod url_path;
 
 pub use client::Pings;
 pub(crate) use kubeconfig::NoConfiguration;
+pub(crate) use overrides::Overrides;
 pub use target::{Access, Target};

@@ -4,7 +4,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use anyhow::Context as _;
-use http::{Request, StatusCode};
+use http::header::{AUTHORIZATION, USER_AGENT};
+use http::{HeaderValue, Request, Response, StatusCode};
 use kube::Client;
 use kube::client::Body;
 use tokio::task::spawn_blocking;
@@ -13,6 +14,7 @@ use tower::service_fn;
 
 use super::batched_reads::IsIdle;
 use super::client::{Pings, connect};
+use super::credentials::left_to_kube;
 use super::target::{Access, Target};
 use crate::controller::process::error_text::sentence;
 use crate::controller::process::metrics::Metrics;
@@ -78,7 +80,7 @@ impl Connector {
             async move {
                 let (client, created_at) = session.client();
                 let (method, start) = (request.method().clone(), Instant::now());
-                let response = client.send(request).await;
+                let response = connector.send(&client, request).await;
                 if let Some(metrics) = metrics {
                     let code = response.as_ref().ok().map(|response| response.status().as_u16());
                     metrics.api_request(&method, code, start.elapsed());
@@ -93,11 +95,37 @@ impl Connector {
         Ok(Client::new(service, namespace))
     }
 
-    /// Returns a new client. Credential plugins run as processes, so this runs on a thread for blocking work.
+    /// Returns a new client. The program of an auth-provider may run for that, so this uses a thread for blocking work.
     async fn connect(&self, target: Target) -> anyhow::Result<Client> {
-        let (agent, pings, is_idle) = (self.agent, self.pings, self.is_idle.clone());
-        let client = spawn_blocking(move || connect(target, agent, pings, is_idle)).await?;
-        client.context("cannot set up the connection that the kubeconfig describes")
+        const PROBLEM: &str = "cannot set up the connection that the kubeconfig describes";
+        let Target { mut config, proxy, credentials, .. } = target;
+        credentials.authorization().await.context(PROBLEM)?;
+        config.auth_info = left_to_kube(&config.auth_info);
+        config.headers.push((USER_AGENT, HeaderValue::from_static(self.agent)));
+        let (identity, pings, is_idle) =
+            (Arc::clone(&credentials.identity), self.pings, self.is_idle.clone());
+        spawn_blocking(move || connect(&config, proxy, Some(identity), pings, is_idle))
+            .await?
+            .context(PROBLEM)
+    }
+
+    /// Sends a request with the present token.
+    async fn send(&self, client: &Client, mut request: Request<Body>) -> Result<Response<Body>, kube::Error> {
+        let authorization = self.target.credentials.authorization().await;
+        if let Some(token) = authorization.map_err(|error| kube::Error::Service(sentence(&error).into()))? {
+            request.headers_mut().insert(AUTHORIZATION, token);
+        }
+        let (method, url, start) = (request.method().clone(), request.uri().clone(), Instant::now());
+        let is_watch = url.query().is_some_and(|query| query.contains("watch=true"));
+        let response = match self.target.request_timeout.filter(|_| !is_watch) {
+            Some(limit) => tokio::time::timeout(limit, client.send(request)).await.unwrap_or_else(|_| {
+                Err(kube::Error::Service(format!("no response within {limit:?} (--request-timeout)").into()))
+            }),
+            None => client.send(request).await,
+        };
+        let code = response.as_ref().ok().map(|response| response.status().as_u16());
+        tracing::trace!(code, "{method} {url} in {:.1?}", start.elapsed());
+        response
     }
 }
 
@@ -135,8 +163,7 @@ impl SharedSession {
     }
 
     async fn renew(&self, connector: &Connector) {
-        let target = connector.target.clone();
-        let client = async { connector.connect(spawn_blocking(|| target.renewed()).await??).await };
+        let client = async { connector.connect(connector.target.clone().renewed().await?).await };
         match client.await {
             Ok(client) => {
                 tracing::info!("the API server rejected the credentials; they were read again");

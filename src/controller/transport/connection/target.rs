@@ -1,12 +1,16 @@
 //! Which cluster to connect to, and as which user.
 
 use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
 
 use hyper_util::client::proxy::matcher::Intercept;
 use kube::Config;
 use tokio::task::spawn_blocking;
 
+use super::credentials::Credentials;
 use super::kubeconfig::{self, Selection};
+use super::overrides::Overrides;
 use super::proxy::proxy;
 use super::url_password::without_password;
 use crate::api::visible_line;
@@ -28,6 +32,8 @@ pub struct Access {
 pub struct Target {
     pub config: Config,
     pub(super) proxy: Option<Intercept>,
+    pub(super) credentials: Arc<Credentials>,
+    pub(super) request_timeout: Option<Duration>,
     /// `None` for the pod's service account.
     selection: Option<Selection>,
 }
@@ -35,16 +41,21 @@ pub struct Target {
 impl Access {
     /// Reads the kubeconfig, or the pod's service account. A program does this once.
     pub async fn target(&self) -> anyhow::Result<Target> {
-        let Self { kubeconfig: file, context, .. } = self.clone();
-        let select = move || kubeconfig::select(file.as_deref(), context.as_deref());
-        let (mut config, selection) = spawn_blocking(select).await??;
-        if self.impersonate.is_some() {
-            config.auth_info.impersonate.clone_from(&self.impersonate);
-            config.auth_info.impersonate_groups = Some(self.impersonate_groups.clone());
-        }
+        self.target_with(Overrides::default()).await
+    }
+
+    /// Does the same, with the values of more flags.
+    pub(crate) async fn target_with(&self, overrides: Overrides) -> anyhow::Result<Target> {
+        let Self { kubeconfig: file, context, impersonate, impersonate_groups } = self.clone();
+        let request_timeout = overrides.request_timeout;
+        let overrides = Overrides { impersonate, impersonate_groups, ..overrides };
+        let select = move || kubeconfig::select(file.as_deref(), context.as_deref(), overrides);
+        let (config, selection) = spawn_blocking(select).await??;
+        let stored = selection.as_ref().and_then(|selection| selection.stored.clone());
+        let credentials = Arc::new(Credentials::of(config.auth_info.clone(), stored));
         let configured = selection.as_ref().and_then(|selection| selection.proxy_url.as_deref());
         let proxy = proxy(&config.cluster_url, configured, |name| std::env::var(name).ok())?;
-        Ok(Target { config, proxy, selection })
+        Ok(Target { config, proxy, credentials, request_timeout, selection })
     }
 }
 
@@ -61,18 +72,20 @@ impl Target {
         let server = self.server();
         let server = server.trim_end_matches('/');
         match &self.selection {
-            Some(selection) => format!("context {} ({server})", visible_line(selection.name())),
+            Some(selection) => format!("{} ({server})", visible_line(&selection.describe())),
             None => {
                 format!("no context: there is no kubeconfig, so the pod's service account is used ({server})")
             }
         }
     }
 
-    /// Returns the same target with the user's present credentials. Each new client reads a service account's token itself.
-    pub(super) fn renewed(mut self) -> anyhow::Result<Self> {
-        if let Some(selection) = &self.selection {
-            self.config.auth_info = selection.credentials(&self.config)?;
+    /// Returns the same target with the user's present credentials.
+    pub(super) async fn renewed(mut self) -> anyhow::Result<Self> {
+        if let Some(selection) = self.selection.clone() {
+            let at_start = self.config.clone();
+            self.config.auth_info = spawn_blocking(move || selection.credentials(&at_start)).await??;
         }
+        self.credentials.replace(self.config.auth_info.clone()).await;
         Ok(self)
     }
 }

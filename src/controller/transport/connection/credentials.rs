@@ -1,0 +1,116 @@
+//! The token and the certificate of a user. All clients of a program share them, so a credential plugin runs once.
+
+use std::sync::Arc;
+
+use anyhow::Context as _;
+use http::HeaderValue;
+use jiff::{SignedDuration, Timestamp};
+use kube::config::AuthInfo;
+use secrecy::ExposeSecret as _;
+use tokio::sync::Mutex;
+use tokio::task::spawn_blocking;
+
+use super::exec_plugin;
+use super::identity::{self, Identity};
+use super::oidc::{self, Stored};
+
+/// How often a token file is read. The kubelet replaces the token of a service account long before it expires.
+const FILE_INTERVAL: SignedDuration = SignedDuration::from_mins(1);
+/// A plugin runs so long before its credentials expire.
+const PLUGIN_MARGIN: SignedDuration = SignedDuration::from_secs(5);
+const OIDC: &str = "oidc";
+
+/// The credentials of a user.
+pub struct Credentials {
+    pub identity: Arc<Identity>,
+    stored: Option<Stored>,
+    state: Mutex<State>,
+}
+
+struct State {
+    user: AuthInfo,
+    issued: Option<Issued>,
+}
+
+struct Issued {
+    authorization: Option<HeaderValue>,
+    until: Option<Timestamp>,
+}
+
+/// Returns what kube's own layers send for a user: impersonation, a password, and the token of another auth-provider than oidc.
+pub fn left_to_kube(user: &AuthInfo) -> AuthInfo {
+    let has_token = user.token.is_some() || user.token_file.is_some();
+    AuthInfo {
+        impersonate: user.impersonate.clone(),
+        impersonate_uid: user.impersonate_uid.clone(),
+        impersonate_groups: user.impersonate_groups.clone(),
+        impersonate_user_extra: user.impersonate_user_extra.clone(),
+        username: user.username.clone(),
+        password: user.password.clone(),
+        auth_provider: user.auth_provider.clone().filter(|provider| provider.name != OIDC && !has_token),
+        ..AuthInfo::default()
+    }
+}
+
+impl Credentials {
+    pub fn of(user: AuthInfo, stored: Option<Stored>) -> Self {
+        Self { identity: Arc::default(), stored, state: Mutex::new(State { user, issued: None }) }
+    }
+
+    /// Forgets the present credentials. The next request gets them from this user.
+    pub async fn replace(&self, user: AuthInfo) {
+        *self.state.lock().await = State { user, issued: None };
+    }
+
+    /// Returns the header `Authorization`, and renews the credentials first if they have expired.
+    pub async fn authorization(&self) -> anyhow::Result<Option<HeaderValue>> {
+        let State { user, issued } = &mut *self.state.lock().await;
+        if issued.as_ref().is_none_or(|issued| issued.until.is_some_and(|until| until <= Timestamp::now())) {
+            *issued = Some(self.issue(user).await?);
+        }
+        Ok(issued.as_ref().and_then(|issued| issued.authorization.clone()))
+    }
+
+    /// Reads the credentials. A token file comes first, as in client-go, and a plugin last.
+    async fn issue(&self, user: &mut AuthInfo) -> anyhow::Result<Issued> {
+        let mut certificate = identity::of_user(user)?;
+        let provider = user.auth_provider.as_mut().filter(|provider| provider.name == OIDC);
+        let (token, until) = if let Some(file) = &user.token_file {
+            let read =
+                std::fs::read_to_string(file).with_context(|| format!("cannot read the token file {file}"));
+            // The last token counts while another program replaces the file.
+            if let Ok(token) = read.as_deref().map(str::trim)
+                && !token.is_empty()
+            {
+                user.token = Some(token.into());
+            }
+            let token = user.token.as_ref().map(|token| token.expose_secret().to_owned());
+            let token =
+                token.map_or_else(|| read.and(Err(anyhow::anyhow!("the token file {file} is empty"))), Ok)?;
+            (Some(token), Some(Timestamp::now() + FILE_INTERVAL))
+        } else if let Some(token) = &user.token {
+            (Some(token.expose_secret().to_owned()), None)
+        } else if let Some(provider) = provider {
+            let (token, until) = Box::pin(oidc::id_token(&mut provider.config, self.stored.as_ref())).await?;
+            (Some(token), until)
+        } else if let Some(exec) = user.exec.clone() {
+            let printed = spawn_blocking(move || exec_plugin::run(&exec)).await??;
+            if let Some((chain, key)) = printed.client_certificate_data.zip(printed.client_key_data) {
+                certificate = Some(identity::from_pem(chain.as_bytes(), key.as_bytes())?);
+            }
+            (printed.token, printed.expiration_timestamp.and_then(|at| at.checked_sub(PLUGIN_MARGIN).ok()))
+        } else {
+            (None, None)
+        };
+        self.identity.set(certificate);
+        let token = token.filter(|token| !token.is_empty());
+        Ok(Issued { authorization: token.as_deref().map(bearer).transpose()?, until })
+    }
+}
+
+fn bearer(token: &str) -> anyhow::Result<HeaderValue> {
+    let header = HeaderValue::try_from(format!("Bearer {}", token.trim()));
+    let mut header = header.context("the token has a line break or another control character")?;
+    header.set_sensitive(true);
+    Ok(header)
+}

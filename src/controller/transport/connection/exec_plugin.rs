@@ -1,0 +1,61 @@
+//! Runs a credential plugin (`client.authentication.k8s.io`). No error has its arguments, environment or output.
+
+use std::io::IsTerminal as _;
+use std::process::{Command, Stdio};
+
+use anyhow::{Context as _, anyhow, ensure};
+use jiff::Timestamp;
+use kube::config::{ExecConfig, ExecInteractiveMode};
+use serde::Deserialize;
+use serde_json::json;
+
+/// The `status` of the ExecCredential that a plugin prints.
+#[derive(Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Printed {
+    pub token: Option<String>,
+    pub client_certificate_data: Option<String>,
+    pub client_key_data: Option<String>,
+    pub expiration_timestamp: Option<Timestamp>,
+}
+
+#[derive(Deserialize)]
+struct ExecCredential {
+    status: Printed,
+}
+
+/// Runs the plugin, and waits for its end.
+pub fn run(exec: &ExecConfig) -> anyhow::Result<Printed> {
+    let program =
+        exec.command.as_deref().context("the credential plugin of the kubeconfig has no command")?;
+    let may_ask = exec.interactive_mode != Some(ExecInteractiveMode::Never);
+    // A loop in a script may read its nodes from the standard input.
+    let is_interactive = may_ask && std::io::stdin().is_terminal();
+    let mut spec = json!({"interactive": is_interactive});
+    if let Some(cluster) = exec.cluster.as_ref().filter(|_| exec.provide_cluster_info) {
+        json_patch::merge(&mut spec, &json!({"cluster": cluster}));
+    }
+    let info = json!({"apiVersion": exec.api_version, "kind": "ExecCredential", "spec": spec});
+    let variables = exec.env.iter().flatten().filter_map(|pair| pair.get("name").zip(pair.get("value")));
+    let output = Command::new(program)
+        .args(exec.args.iter().flatten())
+        .envs(variables)
+        .env("KUBERNETES_EXEC_INFO", info.to_string())
+        .stdin(if is_interactive { Stdio::inherit() } else { Stdio::null() })
+        .stderr(if may_ask { Stdio::inherit() } else { Stdio::null() })
+        .output();
+    let output = output.map_err(|cause| {
+        let hint = exec.install_hint.as_ref().map(|hint| format!("; {}", hint.trim().replace('\n', " ")));
+        anyhow!("the credential plugin {program} cannot be started: {cause}{}", hint.unwrap_or_default())
+    })?;
+    ensure!(
+        output.status.success(),
+        "the credential plugin {program} has failed ({}); kubectl shows its messages",
+        output.status
+    );
+    let printed = serde_saphyr::from_str::<ExecCredential>(&String::from_utf8_lossy(&output.stdout)).ok();
+    let printed = printed.map(|credential| credential.status);
+    printed
+        .filter(|printed| printed.token.is_some() || printed.client_certificate_data.is_some())
+        .with_context(|| format!("the credential plugin {program} has printed no valid credentials"))
+}
