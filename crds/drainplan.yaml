@@ -401,9 +401,11 @@ spec:
                       Possible enum values:
                        - `Refuse`: Do not evict them.
                        - `Evict`: Evict them.
+                       - `IfMarkedSafe`: Evict a pod if cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes, or if cluster-autoscaler.kubernetes.io/safe-to-evict is true.
                     enum:
                     - Refuse
                     - Evict
+                    - IfMarkedSafe
                     type: string
                   gracePeriodSeconds:
                     description: Grace period for all evicted pods, instead of their own. No default.
@@ -591,9 +593,11 @@ spec:
                       Possible enum values:
                        - `Never`: Do not change any Deployment.
                        - `WhenBlocked`: Add one replica for a while when the budget of a pod can never allow its eviction. Deployments that never run more pods than they want, such as those with strategy Recreate, are left alone.
+                       - `Singletons`: The same, and also for Deployments with one replica that no budget selects.
                     enum:
                     - Never
                     - WhenBlocked
+                    - Singletons
                     type: string
                   unbudgeted:
                     description: |-
@@ -1740,8 +1744,8 @@ spec:
                     pods:
                       default: []
                       description: |-
-                        UIDs of the pods that no operator has moved. The node is Blocked as long as one of
-                        them and its budget are unchanged.
+                        UIDs of the pods that no operator has moved. The node is Blocked for a minute, unless they or their budgets change. Other
+                        nodes that need the same operator are Blocked until these pods have moved.
                       items:
                         type: string
                       type: array

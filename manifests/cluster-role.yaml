@@ -40,6 +40,17 @@ rules:
 - apiGroups: [storage.k8s.io]
   resources: [volumeattachments]
   verbs: [get, list, watch]
+# Find the pods that serve admission webhooks, so that they do not leave together with other pods. Plans also work without this.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [mutatingwebhookconfigurations, validatingwebhookconfigurations]
+  verbs: [list, watch]
+- apiGroups: [""]
+  resources: [services]
+  verbs: [get]
+# Know which Deployments would lose an extra replica at once. Plans also work without this.
+- apiGroups: [autoscaling]
+  resources: [horizontalpodautoscalers]
+  verbs: [list, watch]
 # Read how many pods an owner of any other kind wants, as the disruption controller does.
 - apiGroups: ["*"]
   resources: ["*/scale"]

@@ -54,9 +54,14 @@ fn permissions_are_exactly_the_used_ones() {
         .chain(["drainplan.dev/drainplans".to_owned()])
         .collect();
     let set = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<BTreeSet<_>>();
-    assert_eq!(with_verb(&rules, "list"), watched);
-    assert_eq!(with_verb(&rules, "watch"), watched);
-    assert_eq!(with_verb(&rules, "get"), &watched | &set(&["*/*/scale"]));
+    let intermediaries = set(&[
+        "admissionregistration.k8s.io/mutatingwebhookconfigurations",
+        "admissionregistration.k8s.io/validatingwebhookconfigurations",
+        "autoscaling/horizontalpodautoscalers",
+    ]);
+    assert_eq!(with_verb(&rules, "list"), &watched | &intermediaries);
+    assert_eq!(with_verb(&rules, "watch"), &watched | &intermediaries);
+    assert_eq!(with_verb(&rules, "get"), &watched | &set(&["*/*/scale", "/services"]));
     let patched =
         set(&["/nodes", "/nodes/status", "drainplan.dev/drainplans", "drainplan.dev/drainplans/status"]);
     assert_eq!(with_verb(&rules, "patch"), patched);

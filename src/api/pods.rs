@@ -15,6 +15,7 @@ use super::{PlanDuration, RequirementOperator, name_rules};
 pub struct PodPolicy {
     /// Whether to evict pods without a controller. Nothing creates such pods again. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(with = "Option<UnmanagedEviction>")]
     pub unmanaged: Option<Eviction>,
     /// Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -49,6 +50,12 @@ pub struct PodPolicy {
     /// name its flags.
     #[serde(skip)]
     pub is_command: bool,
+    /// `drain --disable-eviction`: pods are deleted, whatever their budgets say.
+    #[serde(skip)]
+    pub deletes_pods: bool,
+    /// `drain --skip-wait-for-delete-timeout`: a pod is no longer awaited so many seconds after it should have been gone.
+    #[serde(skip)]
+    pub skip_terminating_after: Option<u32>,
 }
 
 /// Whether to evict certain pods.
@@ -56,6 +63,18 @@ pub struct PodPolicy {
 pub enum Eviction {
     /// Do not evict them.
     #[default]
+    Refuse,
+    /// Evict them.
+    Evict,
+    /// Evict a pod if cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes, or if
+    /// cluster-autoscaler.kubernetes.io/safe-to-evict is true.
+    IfMarkedSafe,
+}
+
+/// The values of [`Eviction`] that `unmanaged` may have.
+#[derive(JsonSchema)]
+enum UnmanagedEviction {
+    /// Do not evict them.
     Refuse,
     /// Evict them.
     Evict,
@@ -90,6 +109,8 @@ pub enum Surge {
     /// Add one replica for a while when the budget of a pod can never allow its eviction. Deployments that never run more pods than
     /// they want, such as those with strategy Recreate, are left alone.
     WhenBlocked,
+    /// The same, and also for Deployments with one replica that no budget selects.
+    Singletons,
 }
 
 /// How to evict pods that no PodDisruptionBudget selects.
@@ -175,7 +196,7 @@ impl PodPolicy {
     /// Whether pods that can never be evicted are moved with an extra replica.
     #[must_use]
     pub fn surges(&self) -> bool {
-        self.surge == Some(Surge::WhenBlocked)
+        matches!(self.surge, Some(Surge::WhenBlocked | Surge::Singletons))
     }
 
     /// Returns how long to wait for the replacement of a pod without a budget; `None` if such pods are evicted all at

@@ -230,6 +230,12 @@ reasons! {
         VersionSkew,
         /// A budget over DaemonSet pods could never allow one node, and the plan takes one.
         DaemonSetBudgetExceeded,
+        /// The eviction of a pod ends its Job for good.
+        JobFails,
+        /// With `pods.surge: Singletons`, the only pod of a Deployment is evicted, because an extra replica does not help.
+        SingletonEvicted,
+        /// `kubectl drainplan drain` leaves a pod on its node that has come back.
+        PodCameBack,
     }
 }
 

@@ -389,8 +389,8 @@ pub struct UnansweredNode {
     pub uid: String,
     /// When the node was uncordoned.
     pub at: Time,
-    /// UIDs of the pods that no operator has moved. The node is Blocked as long as one of
-    /// them and its budget are unchanged.
+    /// UIDs of the pods that no operator has moved. The node is Blocked for a minute, unless they or their budgets change. Other
+    /// nodes that need the same operator are Blocked until these pods have moved.
     #[serde(default)]
     pub pods: Vec<String>,
     /// How often this has happened to the node. After three times only a change of the spec starts it again.

@@ -4,11 +4,11 @@ use std::ffi::OsString;
 use std::path::PathBuf;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
-use clap::{ArgAction, Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
+use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
 
-use super::drain::pod_labels::PodLabels;
-use super::drain::timeout::Timeout;
-use crate::api::shell_word;
+use super::connection_flags::Connection;
+use super::drain::flags::Drain;
+use super::go_flags::with_dashes;
 
 /// Drain Kubernetes nodes, and see which PodDisruptionBudget blocks which pod.
 ///
@@ -19,6 +19,7 @@ use crate::api::shell_word;
     bin_name = "kubectl drainplan",
     version,
     subcommand_precedence_over_arg = true,
+    args_override_self = true,
     after_help = "Exit status: 0 nothing is blocked, 1 error, 2 invalid usage, 3 blocked: a pod waits and time may not help, or a budget \
                   has a problem."
 )]
@@ -36,18 +37,6 @@ pub struct Global {
     /// Output format.
     #[arg(short, long, global = true, value_enum, default_value_t = Format::Table)]
     pub output: Format,
-    /// Path to the kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the service account of the pod].
-    #[arg(long, global = true, value_name = "FILE")]
-    pub kubeconfig: Option<PathBuf>,
-    /// Context of the kubeconfig.
-    #[arg(long, global = true, value_name = "NAME")]
-    pub context: Option<String>,
-    /// User to act as.
-    #[arg(long = "as", global = true, value_name = "USER")]
-    pub impersonate: Option<String>,
-    /// Group to act as; may be repeated.
-    #[arg(long = "as-group", global = true, value_name = "GROUP", requires = "impersonate")]
-    pub impersonate_groups: Vec<String>,
     /// Namespace to read [default: that of the context; all with --from, `doctor`, `explain --all` and `explain node`].
     #[arg(short, long, global = true, value_name = "NAME")]
     pub namespace: Option<String>,
@@ -55,18 +44,10 @@ pub struct Global {
     #[arg(short = 'A', long, global = true, conflicts_with = "namespace")]
     pub all_namespaces: bool,
     /// Read objects from YAML or JSON files instead of a cluster; - reads the standard input.
-    #[arg(long, global = true, value_name = "FILE", num_args = 1.., conflicts_with_all = ["kubeconfig", "context", "impersonate"])]
+    #[arg(long, global = true, value_name = "FILE", num_args = 1.., conflicts_with_all = ["kubeconfig", "context", "impersonate", "server", "cluster"], action = clap::ArgAction::Append)]
     pub from: Vec<PathBuf>,
-}
-
-impl Global {
-    /// Returns the flags that select the cluster, each behind a space. A suggested command needs them to reach the same cluster.
-    pub fn cluster_flags(&self) -> String {
-        let kubeconfig = self.kubeconfig.as_ref().map(|path| path.display().to_string());
-        let flags = [("--kubeconfig", kubeconfig), ("--context", self.context.clone())];
-        let flag = |(flag, value): (&str, Option<String>)| Some(format!(" {flag} {}", shell_word(&value?)));
-        flags.into_iter().filter_map(flag).collect()
-    }
+    #[command(flatten)]
+    pub connection: Connection,
 }
 
 /// An output format.
@@ -99,10 +80,8 @@ impl Scope {
 #[derive(Debug, Subcommand)]
 pub enum Command {
     /// Empty nodes for maintenance, with the flags of `kubectl drain`, and say what each pod waits for. Needs no controller.
-    #[command(
-        after_help = "The nodes stay cordoned, as after `kubectl drain`. PodDisruptionBudgets are always respected. Ctrl-C stops the \
-                      evictions. Exit status 3 also means that a node was not drained. -n and -A do not apply."
-    )]
+    #[command(after_help = "The nodes stay cordoned, as after `kubectl drain`. Ctrl-C stops the evictions. \
+                      Exit status 3 also means that a node was not drained. -n and -A do not apply.")]
     Drain(Drain),
     /// Find the budgets that will block the next drain, the worst first, and correct them with --fix.
     #[command(
@@ -204,60 +183,6 @@ pub struct Doctor {
     pub restore: Option<PathBuf>,
 }
 
-/// Arguments of `drain`. Names, defaults and meaning are those of `kubectl drain`.
-#[derive(Debug, Args)]
-#[allow(clippy::struct_excessive_bools, reason = "these are flags")]
-pub struct Drain {
-    /// Names of the nodes.
-    #[arg(value_name = "NODE", required_unless_present = "selector", conflicts_with = "selector", value_parser = node_name)]
-    pub nodes: Vec<String>,
-    /// Drain the nodes with these labels, such as pool=workers.
-    #[arg(short = 'l', long, value_name = "SELECTOR", value_parser = node_selector)]
-    pub selector: Option<String>,
-    /// Drain nodes with pods of DaemonSets. These pods stay.
-    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", default_value = "false", hide_default_value = true, hide_possible_values = true, action = ArgAction::Set)]
-    pub ignore_daemonsets: bool,
-    /// Evict pods with emptyDir volumes. Their data is deleted.
-    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", default_value = "false", hide_default_value = true, hide_possible_values = true, action = ArgAction::Set)]
-    pub delete_emptydir_data: bool,
-    /// Evict pods without a controller. Nothing creates them again.
-    #[arg(long, value_name = "BOOL", num_args = 0..=1, require_equals = true, default_missing_value = "true", default_value = "false", hide_default_value = true, hide_possible_values = true, action = ArgAction::Set)]
-    pub force: bool,
-    /// Seconds that each pod gets to end; -1 leaves that to the pod.
-    #[arg(long, value_name = "SECONDS", default_value_t = -1, allow_negative_numbers = true)]
-    pub grace_period: i64,
-    /// How long to try for each node, such as 10m; 0s is for ever.
-    #[arg(long, value_name = "DURATION", default_value = "0s")]
-    pub timeout: Timeout,
-    /// Evict only pods with these labels.
-    #[arg(long, value_name = "SELECTOR")]
-    pub pod_selector: Option<PodLabels>,
-    /// Only show what would happen: client only reads the cluster, server also sends dry runs of the evictions.
-    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
-    pub dry_run: DryRun,
-    /// Uncordon each node when it is empty, or when the command ends before that.
-    #[arg(long)]
-    pub uncordon: bool,
-    /// Drain so many nodes at once [default: all]. The others stay in service until it is their turn.
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(i32).range(1..))]
-    pub concurrency: Option<i32>,
-    #[arg(long, hide = true, num_args = 0..=1, require_equals = true, default_missing_value = "true")]
-    disable_eviction: Option<String>,
-    #[arg(long, hide = true)]
-    skip_wait_for_delete_timeout: Option<String>,
-    /// All commands read in pages of a good size.
-    #[arg(long, hide = true)]
-    chunk_size: Option<String>,
-}
-
-/// What `drain --dry-run` does.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
-pub enum DryRun {
-    None,
-    Client,
-    Server,
-}
-
 /// Arguments of `forecast`.
 #[derive(Debug, Args)]
 pub struct Forecast {
@@ -343,27 +268,10 @@ pub enum Which {
     },
 }
 
-/// Returns the name of a node, which may be written as `node/NAME`.
-fn node_name(text: &str) -> Result<String, String> {
-    match text.rsplit_once('/') {
-        None if text.is_empty() => Err("the name of the node is empty".to_owned()),
-        None => Ok(text.to_owned()),
-        Some(("node" | "nodes" | "no", name)) if !name.is_empty() => Ok(name.to_owned()),
-        Some((kind, _)) => Err(format!("drain takes nodes, not {kind}")),
-    }
-}
-
-/// Refuses an empty selector: it would select all nodes.
-fn node_selector(text: &str) -> Result<String, String> {
-    if text.trim().is_empty() {
-        return Err("it is empty, and would select every node of the cluster".to_owned());
-    }
-    Ok(text.to_owned())
-}
-
 /// Parses the command line, and checks what clap cannot.
 pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Error> {
-    let cli = Cli::try_parse_from(words).map_err(suggest)?;
+    let mut cli = Cli::try_parse_from(words.into_iter().map(with_dashes)).map_err(suggest)?;
+    cli.global.namespace.take_if(|namespace| namespace.is_empty());
     if let Command::Explain(what) = &cli.command
         && what.all == what.which.is_some()
     {
@@ -378,18 +286,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         return Err(Cli::command().error(ErrorKind::InvalidValue, problem));
     }
     if let Command::Drain(drain) = &cli.command {
-        let problem = if drain.disable_eviction.is_some() {
-            "drainplan never deletes a pod past its PodDisruptionBudget: remove --disable-eviction. \
-             `kubectl drainplan budgets -A` shows which budgets block evictions, and how to correct them"
-        } else if drain.skip_wait_for_delete_timeout.is_some() {
-            "a node with terminating pods is not empty: remove --skip-wait-for-delete-timeout. If its machine is off, taint the \
-             node with node.kubernetes.io/out-of-service, and Kubernetes removes these pods"
-        } else {
-            ""
-        };
-        if !problem.is_empty() {
-            return Err(Cli::command().error(ErrorKind::UnknownArgument, problem));
-        }
+        drain.check().map_err(|problem| Cli::command().error(ErrorKind::ArgumentConflict, problem))?;
     }
     let problem = match &cli.command {
         Command::Drain(_) => "drain needs a cluster: remove --from",
@@ -437,31 +334,6 @@ fn suggest(error: clap::Error) -> clap::Error {
         format!("there is no command {word}: write kubectl drainplan {command}")
     };
     Cli::command().error(ErrorKind::InvalidSubcommand, problem)
-}
-
-/// Returns the global options among some words, as far as they are complete.
-pub fn parse_global(words: &[String]) -> Global {
-    let mut global = Global {
-        output: Format::Table,
-        kubeconfig: None,
-        context: None,
-        impersonate: None,
-        impersonate_groups: Vec::new(),
-        namespace: None,
-        all_namespaces: false,
-        from: Vec::new(),
-    };
-    for pair in words.windows(2) {
-        if let [flag, value] = pair {
-            match flag.as_str() {
-                "--kubeconfig" => global.kubeconfig = Some(value.into()),
-                "--context" => global.context = Some(value.clone()),
-                "--as" => global.impersonate = Some(value.clone()),
-                _ => {}
-            }
-        }
-    }
-    global
 }
 
 /// Checks that the namespace of the pod is known.

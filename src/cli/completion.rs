@@ -12,7 +12,8 @@ use k8s_openapi::api::core::v1::Node;
 use kube::api::ListParams;
 use kube::{Api, ResourceExt};
 
-use super::args::{Cli, Global, parse_global};
+use super::args::Cli;
+use super::connection_flags::Connection;
 use super::live::Live;
 use super::output::Outcome;
 use crate::api::DrainPlan;
@@ -62,7 +63,7 @@ pub(super) async fn words(written: &[String]) -> Outcome {
     };
     if !start.starts_with('-') {
         let names: Vec<&str> = names.iter().map(String::as_str).collect();
-        words.extend(objects(&names, &parse_global(before)).await.unwrap_or_default());
+        words.extend(objects(&names, &Connection::among(before)).await.unwrap_or_default());
     }
     words.retain(|word| word.starts_with(start));
     words.sort();
@@ -71,15 +72,15 @@ pub(super) async fn words(written: &[String]) -> Outcome {
 }
 
 /// Returns the names of the objects that a command takes.
-async fn objects(command: &[&str], global: &Global) -> anyhow::Result<Vec<String>> {
+async fn objects(command: &[&str], flags: &Connection) -> anyhow::Result<Vec<String>> {
     let limit = ListParams::default().limit(500);
     Ok(match command {
         ["drain"] | ["explain", "node"] => {
-            let nodes: Api<Node> = Api::all(Live::connect(global).await?.once());
+            let nodes: Api<Node> = Api::all(Live::connect_to(flags).await?.once());
             nodes.list_metadata(&limit).await?.items.iter().map(ResourceExt::name_any).collect()
         }
         ["status" | "stop" | "resume"] => {
-            let plans: Api<DrainPlan> = Api::all(Live::connect(global).await?.once());
+            let plans: Api<DrainPlan> = Api::all(Live::connect_to(flags).await?.once());
             plans.list_metadata(&limit).await?.items.iter().map(ResourceExt::name_any).collect()
         }
         _ => Vec::new(),

@@ -11,11 +11,12 @@ use tower::retry::RetryLayer;
 use tower::{BoxError, ServiceBuilder, service_fn};
 
 use super::args::{Global, Scope};
+use super::connection_flags::Connection;
 use super::lists::Lists;
 use super::output::warn;
 use crate::budget;
 use crate::cluster::{Cluster, kinds};
-use crate::controller::transport::connection::{Access, NoConfiguration, Pings, Target};
+use crate::controller::transport::connection::{NoConfiguration, Pings, Target};
 use crate::controller::transport::scales;
 
 /// The user agent, which the audit log shows.
@@ -34,13 +35,11 @@ pub(super) struct Live {
 
 impl Live {
     pub(super) async fn connect(global: &Global) -> anyhow::Result<Self> {
-        let access = Access {
-            kubeconfig: global.kubeconfig.clone(),
-            context: global.context.clone(),
-            impersonate: global.impersonate.clone(),
-            impersonate_groups: global.impersonate_groups.clone(),
-        };
-        let target = access.target().await.map_err(|error| {
+        Self::connect_to(&global.connection).await
+    }
+
+    pub(super) async fn connect_to(flags: &Connection) -> anyhow::Result<Self> {
+        let target = flags.access().target_with(flags.overrides()).await.map_err(|error| {
             if error.is::<NoConfiguration>() {
                 error.context("no cluster is configured: add --kubeconfig FILE, or read files with --from")
             } else {
@@ -68,6 +67,11 @@ impl Live {
     /// Returns the address of the API server.
     pub(super) fn server(&self) -> &str {
         &self.server
+    }
+
+    /// Returns a client that repeats a request when the API server is busy. It is for reading.
+    pub(super) fn reader(&self) -> Client {
+        self.client.clone()
     }
 
     /// Returns a client without retries.

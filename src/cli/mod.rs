@@ -3,6 +3,7 @@
 mod args;
 mod budgets;
 mod completion;
+mod connection_flags;
 mod controller_lease;
 mod doctor;
 mod drain;
@@ -12,6 +13,7 @@ mod explain_report;
 mod explain_table;
 mod failure;
 mod forecast;
+mod go_flags;
 mod lab;
 mod lists;
 mod live;
@@ -42,6 +44,7 @@ pub fn main() -> ExitCode {
             return ExitCode::from(if error.use_stderr() { 2 } else { 0 });
         }
     };
+    output::start_log(cli.global.connection.verbosity);
     match run(&cli) {
         Ok(outcome) => output::print(&outcome),
         Err(error) => {

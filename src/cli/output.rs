@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use super::args::Format;
 use crate::api::{visible, visible_json, visible_line};
+use crate::controller::process::log::VisibleFields;
 
 /// The exit status of a command that has printed its output.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -102,4 +103,15 @@ pub(super) fn say(format: Format, text: &str) {
 /// Prints a warning to the standard error.
 pub(super) fn warn(warning: &str) {
     eprintln!("warning: {}", visible_line(warning));
+}
+
+/// Shows the log on the standard error: with `-v` 4 or 5 each step, from 6 on each request. Problems with credentials are always shown.
+pub(super) fn start_log(verbosity: u32) {
+    let filter = match verbosity {
+        0..4 => "drainplan::controller::transport::connection=warn",
+        4..6 => "drainplan=debug",
+        6.. => "drainplan=trace",
+    };
+    let log = tracing_subscriber::fmt().log_internal_errors(false).with_env_filter(filter);
+    log.with_writer(std::io::stderr).with_ansi(false).with_target(false).fmt_fields(VisibleFields).init();
 }

@@ -84,7 +84,7 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
         .patch(&escaped, &params, &Patch::Merge(&patch))
         .await
         .with_context(|| format!("cannot change plan {name}"))?;
-    let flags = global.cluster_flags();
+    let flags = global.connection.cluster_flags();
     Ok(Outcome::success(if suspend {
         let end = git_tool(&plan).map_or_else(
             || format!("`kubectl delete drainplan {name}{flags}` uncordons its nodes."),

@@ -19,7 +19,7 @@ use super::live::Live;
 use crate::cluster::{Pod, PodKey, Text};
 use crate::controller::transport::permissions;
 use crate::memory::Right;
-use crate::memory::{Memory, Refusal};
+use crate::memory::{Memory, Refusal, Repeat};
 
 /// How many evictions are sent at the same time.
 const MAX_PARALLEL: usize = 8;
@@ -136,6 +136,7 @@ fn refusal(pod: &Pod, status: &Status) -> Refusal {
         causes: causes.map(|cause| cause.reason.as_str().into()).collect(),
         budgets: Vec::new(),
         signals_operator: false,
+        repeat: Repeat::Later,
         times: 1,
         // The eviction is not tried again.
         retry_at: Timestamp::MAX,

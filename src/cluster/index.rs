@@ -12,8 +12,8 @@ use super::pod_indexes::{PodsByBudget, PodsByNode, PodsByOwner, remove, sorted};
 use super::revisions::Revisions;
 use super::surge_index::SurgeIndex;
 use super::{
-    BudgetKey, DaemonSet, Job, Namespace, Node, ObjectKind, OwnerRef, Pdb, PersistentVolume, Pod, PodKey,
-    Scale, Text, Volumes, Workload, WorkloadKind,
+    BudgetKey, DaemonSet, Intermediaries, Job, Namespace, Node, ObjectKind, OwnerRef, Pdb, PersistentVolume,
+    Pod, PodKey, Scale, Text, Volumes, Workload, WorkloadKind,
 };
 
 /// A change of a pod or a budget that the controller compares with its own requests.
@@ -23,6 +23,8 @@ pub enum News {
     PodLeaving { uid: Text },
     /// A pod was bound to a node, or is seen there for the first time.
     PodBound { node: Text },
+    /// A pod has become Ready.
+    PodReady { namespace: Text },
     /// A budget is new or has changed.
     BudgetApplied(Arc<Pdb>),
 }
@@ -62,6 +64,7 @@ pub struct Cluster {
     scales: HashMap<Text, Scale>,
     /// Volumes, and the nodes that they are attached to.
     pub volumes: Volumes,
+    intermediaries: Intermediaries,
     pub(super) strings: Interner,
     pub(super) lists: ListProgress,
     /// Uids of pods that the API server does not find (404), while the watch still shows them.
@@ -173,6 +176,9 @@ impl Cluster {
         {
             self.report(|| News::PodLeaving { uid: old.uid.clone() });
         }
+        if pod.ready && old.as_ref().is_some_and(|old| !old.ready) {
+            self.report(|| News::PodReady { namespace: key.namespace.clone() });
+        }
         if let Some(node) = &pod.node
             && old.as_ref().is_none_or(|old| old.uid != pod.uid || old.node != pod.node)
         {
@@ -266,6 +272,12 @@ impl Cluster {
         if let Some(old) = self.jobs.remove(uid) {
             self.revisions.changed(&old.namespace);
         }
+    }
+
+    /// Replaces the webhooks and the autoscalers.
+    pub fn set_intermediaries(&mut self, intermediaries: Intermediaries) {
+        self.revisions.changed_everywhere();
+        self.intermediaries = intermediaries;
     }
 
     /// Replaces the old state of a pod by the new one in all indexes.
@@ -483,6 +495,22 @@ impl Cluster {
     #[must_use]
     pub fn job(&self, uid: &str) -> Option<&Job> {
         self.jobs.get(uid)
+    }
+    /// Returns the Job of a pod, if the eviction of the pod makes it fail.
+    #[must_use]
+    pub fn job_that_fails_with(&self, pod: &Pod) -> Option<&Job> {
+        let job = self.job(&pod.owner.as_ref()?.uid)?;
+        (job.fails_by_eviction && !job.finished && !pod.finished() && !pod.terminating()).then_some(job)
+    }
+    /// Returns the webhooks and the autoscalers.
+    #[must_use]
+    pub fn intermediaries(&self) -> &Intermediaries {
+        &self.intermediaries
+    }
+    /// Returns the name of the HorizontalPodAutoscaler that scales a Deployment down.
+    #[must_use]
+    pub fn autoscaler_of(&self, deployment: &Workload) -> Option<&Text> {
+        self.intermediaries.autoscalers.get(&(deployment.namespace.clone(), deployment.name.clone()))
     }
     /// Returns the scale of an owner that is not watched, if it was read.
     #[must_use]

@@ -12,6 +12,7 @@
 
 mod files;
 mod index;
+mod intermediaries;
 mod interner;
 mod kind;
 mod labels;
@@ -36,6 +37,7 @@ mod workload;
 
 pub use files::{FileError, Files, Notes, only_plan, read_text, yaml_documents};
 pub use index::{Cluster, News};
+pub use intermediaries::{Intermediaries, Webhook};
 pub use kind::ObjectKind;
 pub use labels::{Labels, Operator, Requirement, SameAs, Selector, Text};
 pub use list_progress::BadObject;

@@ -2,7 +2,9 @@
 
 use foldhash::HashSet;
 
-use super::{BadObject, BudgetKey, Cluster, Node, Object, ObjectKind, PodKey, Text, WireObject};
+use super::{
+    BadObject, BudgetKey, Cluster, Intermediaries, Node, Object, ObjectKind, PodKey, Text, WireObject,
+};
 
 /// An event of the watch of one kind. `kube`'s watcher events map to these one by one.
 #[derive(Debug, Clone)]
@@ -19,6 +21,8 @@ pub enum ObjectEvent {
     Deleted(WireObject),
     /// Not from a watch: the API server's response to our own patch of a node.
     Patched(WireObject),
+    /// The webhooks or the autoscalers have changed.
+    Intermediaries(Intermediaries),
 }
 
 /// The object that an event was about.
@@ -71,6 +75,10 @@ impl Cluster {
             }
             ObjectEvent::Applied(object) => Some(self.apply(object)),
             ObjectEvent::Deleted(object) => Some(self.delete(&object)),
+            ObjectEvent::Intermediaries(intermediaries) => {
+                self.set_intermediaries(intermediaries);
+                None
+            }
             ObjectEvent::Patched(object) => {
                 self.lists.patched_nodes.insert(object.meta().name.as_str().into());
                 self.observe(ObjectEvent::Applied(object))

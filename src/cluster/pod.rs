@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{Labels, Placement, Text};
+use super::{Labels, NodeTerm, Placement, Text};
 use crate::api::names;
 
 /// A pod's namespace and name.
@@ -58,6 +58,8 @@ pub struct Pod {
     pub protection: Option<Box<Protection>>,
     /// Names of the emptyDir volumes.
     pub empty_dirs: Box<[Text]>,
+    /// How many of them an annotation marks as safe to lose. These come first.
+    pub safe_empty_dirs: u8,
     /// Names of the PersistentVolumeClaims.
     pub claims: Box<[Text]>,
     pub restart_policy: RestartPolicy,
@@ -117,8 +119,10 @@ pub enum PreStop {
 pub struct Protection {
     pub annotation: Text,
     pub value: Text,
-    /// How long after the pod's creation it applies; `None` for ever.
+    /// How long after the pod's start it applies; `None` for ever.
     pub lasts: Option<SignedDuration>,
+    /// `status.startTime` of the pod.
+    pub since: Option<Timestamp>,
 }
 
 /// The deletion of a terminating pod.
@@ -244,6 +248,25 @@ impl Pod {
     #[must_use]
     pub fn daemon_set(&self) -> Option<&OwnerRef> {
         self.owner.as_deref().filter(|owner| &*owner.kind == "DaemonSet" && !owner.is_custom())
+    }
+    /// Whether it may be scheduled to a cordoned node.
+    #[must_use]
+    pub fn tolerates_cordon(&self) -> bool {
+        self.placement.as_ref().is_some_and(|placement| placement.tolerates_cordon())
+    }
+    /// Whether a custom controller keeps it on its node as a DaemonSet does: it tolerates the cordon, and allows only that node.
+    #[must_use]
+    pub fn is_pinned(&self) -> bool {
+        let Some(owner) = self.owner.as_ref().filter(|owner| owner.is_custom()) else { return false };
+        let terms = self.placement.as_ref().map_or(&[][..], |placement| &placement.terms);
+        let names_one = |term: &NodeTerm| term.names.as_ref().is_some_and(|names| names.len() == 1);
+        &*owner.kind == "DaemonSet"
+            || (self.tolerates_cordon() && !terms.is_empty() && terms.iter().all(names_one))
+    }
+    /// Returns the emptyDir volumes that no annotation marks as safe to lose.
+    #[must_use]
+    pub fn unmarked_empty_dirs(&self) -> &[Text] {
+        self.empty_dirs.get(usize::from(self.safe_empty_dirs)..).unwrap_or_default()
     }
     /// Returns the namespace and name.
     #[must_use]

@@ -152,4 +152,6 @@ pub struct Job {
     pub ttl_seconds: Option<i32>,
     /// How many pods it runs at once: it replaces those that fail or are evicted.
     pub parallelism: i32,
+    /// It has no retry left, and counts an evicted pod as failed.
+    pub fails_by_eviction: bool,
 }

@@ -117,7 +117,11 @@ impl<'a> Explainer<'a> {
 
     fn judge_now(&self, pod: &Pod, policy: &PodPolicy) -> Judgement {
         let Snapshot { cluster, memory, clock, .. } = self.snapshot;
-        let verdict = budget::verdict(cluster, pod);
+        let verdict = if policy.deletes_pods {
+            Verdict { code: 201, cause: Cause::NoBudget, budgets: Vec::new() }
+        } else {
+            budget::verdict(cluster, pod)
+        };
         let (action, order) = rules::action(cluster, pod, policy);
         let treatment = rules::treatment(cluster, pod, policy, action, clock);
         let budgets: Vec<&Pdb> = cluster.budgets_of(pod).map(AsRef::as_ref).collect();
@@ -283,6 +287,30 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn behind_surge(&self, pod: &Pod, moved: &[&Pod]) -> Wait {
         node_waits::awaits_surge(self.snapshot.cluster, pod, moved)
+    }
+
+    /// Returns why the last Ready pod of an admission webhook waits for the others.
+    #[must_use]
+    pub fn serves_webhook(&self, pod: &Pod, webhook: &str) -> Wait {
+        node_waits::serves_webhook(self.snapshot.cluster, pod, webhook)
+    }
+
+    /// Returns why a pod waits until an admission webhook has a pod again.
+    #[must_use]
+    pub fn behind_webhook(&self, pod: &Pod, webhook: &str) -> Wait {
+        node_waits::awaits_webhook(self.snapshot.cluster, pod, webhook)
+    }
+
+    /// Returns why the only pod of a Deployment is not evicted after its move has failed.
+    #[must_use]
+    pub fn stays_single(&self, pod: &Pod) -> Wait {
+        node_waits::stays_single(self.snapshot.cluster, pod)
+    }
+
+    /// Returns a sentence about the only pod of a Deployment, if it is evicted although the plan moves such pods with an extra replica.
+    #[must_use]
+    pub fn unmoved_singleton(&self, pod: &Pod, policy: &PodPolicy) -> Option<String> {
+        rules::unmoved_singleton(self.snapshot.cluster, pod, policy)
     }
 
     /// Returns why a plan that deletes pods at a deadline cannot be followed.

@@ -62,8 +62,8 @@ pub fn awaits_operators(cluster: &Cluster, pod: &Pod, silent: &[&Pod]) -> Wait {
         "The operators that move {names} have not reacted to the drain yet. The other pods of the node wait for them, at most \
          for spec.timeouts.operator."
     );
-    let remedy =
-        "nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned";
+    let remedy = "nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned. If an \
+                  operator needs the other pods gone first, set spec.pods.whenBlocked: EvictOthers";
     wait(cluster, pod, (Reason::AwaitingOrder, Outlook::MayClear), message, remedy.to_owned())
 }
 
@@ -76,6 +76,46 @@ pub fn awaits_surge(cluster: &Cluster, pod: &Pod, moved: &[&Pod]) -> Wait {
     );
     let remedy = "nothing to change: if no node has room for the new pods, this node is uncordoned";
     wait(cluster, pod, (Reason::AwaitingOrder, Outlook::WillClear), message, remedy.to_owned())
+}
+
+/// The pod did not move with an extra replica, and its eviction would leave its Deployment without a pod.
+pub fn stays_single(cluster: &Cluster, pod: &Pod) -> Wait {
+    let message = "This is the only pod of its Deployment, so the plan does not evict it (spec.pods.surge: Singletons).";
+    let remedy = "remove the cause, or set spec.pods.surge: WhenBlocked, which evicts such pods";
+    wait(cluster, pod, (Reason::AwaitingSurge, Outlook::NeverClears), message.to_owned(), remedy.to_owned())
+}
+
+/// The pod is the last Ready one of an admission webhook.
+pub fn serves_webhook(cluster: &Cluster, pod: &Pod, webhook: &str) -> Wait {
+    let message = format!(
+        "This is the last Ready pod of the admission webhook {webhook}. It is evicted when the other pods of its node are gone and \
+         their replacements exist, so that the webhook sees them."
+    );
+    let remedy =
+        "nothing to change: wait for the other pods; to avoid the wait, run this webhook on two nodes";
+    wait(
+        cluster,
+        pod,
+        (Reason::AwaitingOrder, Outlook::WillClear),
+        messages::shorten(message),
+        remedy.to_owned(),
+    )
+}
+
+/// An admission webhook has no Ready pod for a moment.
+pub fn awaits_webhook(cluster: &Cluster, pod: &Pod, webhook: &str) -> Wait {
+    let message = format!(
+        "The only pod of the admission webhook {webhook} is being replaced. Other pods wait for that, at most for 2 minutes, so \
+         that the webhook sees their replacements."
+    );
+    let remedy = "nothing to change: wait for the webhook; to avoid the wait, run it on two nodes";
+    wait(
+        cluster,
+        pod,
+        (Reason::AwaitingOrder, Outlook::WillClear),
+        messages::shorten(message),
+        remedy.to_owned(),
+    )
 }
 
 /// The plan deletes pods at the deadline of a node, and the controller may not.
@@ -126,8 +166,7 @@ pub fn controller_stays(cluster: &Cluster, pod: &Pod, outlook: Outlook) -> Wait 
 pub fn comes_back(cluster: &Cluster, pod: &Pod) -> Option<Wait> {
     let (owner, node) = (pod.owner.as_ref()?, pod.node.as_ref()?);
     let owner = owners::top_name(cluster, owner);
-    let tolerates = pod.placement.as_ref().is_some_and(|placement| placement.tolerates_cordon());
-    let (why, change) = if tolerates {
+    let (why, change) = if pod.tolerates_cordon() {
         ("they tolerate node.kubernetes.io/unschedulable", format!("remove that toleration from {owner}"))
     } else {
         ("their scheduler ignores the cordon", format!("make the scheduler of {owner} choose another node"))

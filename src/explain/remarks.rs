@@ -2,7 +2,7 @@
 
 use super::judgement::{Judgement, Treatment};
 use super::messages;
-use super::rules::DRAIN_LABEL;
+use super::rules::{DRAIN_LABEL, is_of_custom_daemon_set};
 use crate::budget::Cause;
 use crate::cluster::{Cluster, Pod};
 
@@ -11,6 +11,13 @@ pub fn remark(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> String {
     if judgement.treatment == Treatment::Ignore {
         return left_alone(pod);
     }
+    let job = cluster
+        .job_that_fails_with(pod)
+        .map(|job| format!(" Job {} then fails, and is not tried again.", job.name));
+    would_be_evicted(cluster, pod, judgement) + &job.unwrap_or_default()
+}
+
+fn would_be_evicted(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> String {
     let budget = || {
         let name = judgement.verdict.budgets.first().map(|name| format!("{}/{name}", pod.namespace));
         name.unwrap_or_default()
@@ -45,8 +52,15 @@ fn left_alone(pod: &Pod) -> String {
     }
     match &pod.owner {
         _ if pod.finished_by_itself() => "Left alone: it has finished.".to_owned(),
-        Some(owner) if &*owner.kind == "DaemonSet" => {
+        Some(owner) if pod.daemon_set().is_some() => {
             format!("Left alone: it belongs to DaemonSet {}.", owner.name)
+        }
+        Some(owner) if is_of_custom_daemon_set(pod) => format!(
+            "Left alone: DaemonSet {} ({}) probably keeps a pod on each node. A rule with action Evict in spec.pods.rules evicts it.",
+            owner.name, owner.api_version
+        ),
+        _ if pod.terminating() => {
+            "Left alone: it is terminating, and the drain does not wait for it.".to_owned()
         }
         _ => format!("Left alone: a rule of the plan, or the label {DRAIN_LABEL}: skip, says so."),
     }

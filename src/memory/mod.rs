@@ -9,7 +9,7 @@ mod permissions;
 mod watch_gaps;
 
 pub use anomalies::{Anomaly, FirstSeen};
-pub use evictions::{Evictions, InFlight, Refusal, UnreportedEviction};
+pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Terminations};
 pub use permissions::{Permission, Permissions, Right};
 pub use watch_gaps::WatchGaps;
@@ -70,6 +70,7 @@ impl Memory {
             match news {
                 News::PodLeaving { uid } => self.evictions.pod_gone(&uid),
                 News::PodBound { node } => self.evictions.pod_bound(&node),
+                News::PodReady { namespace } => self.evictions.pod_ready(&namespace),
                 News::BudgetApplied(budget) => self.evictions.budget_changed(&budget),
             }
         }

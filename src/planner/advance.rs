@@ -54,7 +54,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 
     control_plane::remember(draft, ctx);
     skip_deleted_nodes(draft, ctx);
-    operators::retry_after_change(draft);
+    operators::retry(draft, ctx);
     moved_owners::count_evictions(draft, ctx);
     in_progress::step_nodes(draft, ctx);
     canary::observe(draft, ctx);

@@ -50,7 +50,7 @@ use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
 use context::Context;
 use draft::PlanDraft;
-use evictions::{choose, deadlock, pending_taint};
+use evictions::{choose, deadlock, pending_taint, webhooks};
 use nodes::{deletions, moved_owners, release, surge};
 use report::{counts, status};
 use state::holders;
@@ -114,6 +114,7 @@ pub fn decide(
     for (draft, avoided) in drafts.iter_mut().zip(&avoided) {
         pending_taint::hold_back_evictions(&mut ctx, draft, avoided);
     }
+    webhooks::hold_back(&mut ctx, &mut drafts);
     choose::evict_pods(&mut ctx, &mut drafts);
     deadlock::resolve(&mut ctx, &mut drafts);
     if !taints.left_over {

@@ -11,17 +11,18 @@ use super::tasks::{doubled, jittered};
 use crate::api::Reason;
 use crate::cluster::{Cluster, Text, WireObject};
 use crate::explain::reason_of_answer;
-use crate::memory::{Memory, Refusal};
+use crate::memory::{Memory, Refusal, Repeat};
 use crate::planner::Evict;
 
 /// The first and the longest wait after a refusal.
 const FIRST_WAIT: Duration = Duration::from_secs(1);
 const LONGEST_WAIT: Duration = Duration::from_mins(1);
-/// The longest wait after a refusal by a budget that is not known here, so that no event tells when it has room again.
-const LONGEST_WAIT_UNKNOWN: Duration = Duration::from_secs(5);
-/// The same after a refusal by a webhook, and for pods that their operators move. Each request is work for a webhook and may have effects there.
-const FIRST_WAIT_DENIED: Duration = Duration::from_secs(30);
-const LONGEST_WAIT_DENIED: Duration = Duration::from_mins(5);
+/// The longest wait after a refusal by a webhook with 429, or by a budget that is not known here. With its jitter it is below the
+/// 5 s of `kubectl drain`.
+const LONGEST_WAIT_UNKNOWN: Duration = Duration::from_secs(4);
+/// The first and the longest wait for pods that their operators move. Each request may start work there.
+const FIRST_WAIT_OPERATOR: Duration = Duration::from_secs(30);
+const LONGEST_WAIT_OPERATOR: Duration = Duration::from_mins(5);
 
 /// Records a refusal. The pod is tried again when one of its budgets changes, or after a while.
 pub fn record(
@@ -32,22 +33,30 @@ pub fn record(
     status: &Status,
     now: Timestamp,
 ) {
-    let times = memory.evictions.refusal(&evict.uid).map_or(1, |refusal| refusal.times.saturating_add(1));
+    let earlier = memory.evictions.refusal(&evict.uid).filter(|earlier| earlier.code == status.code);
+    let times = earlier.map_or(1, |refusal| refusal.times.saturating_add(1));
     if status.code == 403 && !causes(status).any(|cause| !cause.is_empty()) {
         memory.permissions.forget_granted(&evict.pod.namespace);
     }
     // The budget has refused a request that was meant for the operator of the pod.
     let signals_operator = evict.signals_operator && causes(status).any(|cause| cause == "DisruptionBudget");
-    let is_denied = signals_operator || reason(status) == Reason::AdmissionDenied;
+    let is_denied = reason(status) == Reason::AdmissionDenied;
+    let repeat = if signals_operator || (is_denied && evict.signals_operator) {
+        Repeat::Seldom
+    } else if is_denied && status.code == 429 {
+        Repeat::WhenPodIsReady
+    } else {
+        Repeat::Later
+    };
     // A changed budget does not change the answer of a webhook or an operator.
-    let pod = cluster.pod(&evict.pod).filter(|_| !is_denied);
+    let pod = cluster.pod(&evict.pod).filter(|_| !is_denied && !signals_operator);
     let budgets: Vec<_> =
         pod.into_iter().flat_map(|pod| cluster.budgets_of(pod)).map(|budget| budget.key()).collect();
     let is_unknown = budgets.is_empty() && causes(status).any(|cause| cause == "DisruptionBudget");
-    let (first, longest) = match (is_denied, is_unknown) {
-        (true, _) => (FIRST_WAIT_DENIED, LONGEST_WAIT_DENIED),
-        (false, true) => (FIRST_WAIT, LONGEST_WAIT_UNKNOWN),
-        (false, false) => (FIRST_WAIT, LONGEST_WAIT),
+    let (first, longest) = match repeat {
+        Repeat::Seldom => (FIRST_WAIT_OPERATOR, LONGEST_WAIT_OPERATOR),
+        Repeat::Later if !is_unknown => (FIRST_WAIT, LONGEST_WAIT),
+        Repeat::Later | Repeat::WhenPodIsReady => (FIRST_WAIT, LONGEST_WAIT_UNKNOWN),
     };
     let retry_after = status.details.as_ref().map_or(0, |details| details.retry_after_seconds);
     let backoff = jittered(doubled(first, times, longest), random);
@@ -62,6 +71,7 @@ pub fn record(
         causes: causes(status).map(Text::from).collect(),
         budgets,
         signals_operator,
+        repeat,
         times,
         retry_at: now.saturating_add(wait).unwrap_or(Timestamp::MAX),
     };
@@ -127,19 +137,23 @@ mod tests {
     use super::*;
     use crate::cluster::{BudgetKey, PodKey};
 
-    #[test]
-    fn an_eviction_with_an_unknown_outcome_counts_against_its_budget() {
-        let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
-        let evict = Evict {
+    fn eviction() -> Evict {
+        Evict {
             pod: PodKey::default(),
             uid: "web-0".into(),
             node: "a".into(),
-            spends: vec![budget.clone()],
+            spends: Vec::new(),
             signals_operator: false,
             owner: None,
             grace_period_seconds: None,
             check_first: false,
-        };
+        }
+    }
+
+    #[test]
+    fn an_eviction_with_an_unknown_outcome_counts_against_its_budget() {
+        let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
+        let evict = Evict { spends: vec![budget.clone()], ..eviction() };
         for (code, counted) in [(0, 1), (500, 1), (503, 1), (504, 1), (429, 0), (403, 0)] {
             let (mut memory, now) = (Memory::default(), Timestamp::UNIX_EPOCH);
             memory.evictions.sent(evict.in_flight());
@@ -154,6 +168,28 @@ mod tests {
             assert_eq!(memory.evictions.of_budget(&budget), counted, "{code}");
             memory.expire(now + SignedDuration::from_secs(2));
             assert_eq!(memory.evictions.of_budget(&budget), 0, "{code}");
+        }
+    }
+
+    #[test]
+    fn asks_a_webhook_again_as_often_as_kubectl_and_when_a_pod_is_ready() {
+        let pod = PodKey { namespace: "shop".into(), name: "web-0".into() };
+        let message = "admission webhook \"zones\" denied the request: 1 pod is not ready".to_owned();
+        let (status, now) = (Status { code: 429, message, ..Status::default() }, Timestamp::UNIX_EPOCH);
+        for (signals_operator, pauses) in
+            [(false, [4..5, 4..5, 1..2]), (true, [300..360, 300..360, 300..360])]
+        {
+            let evict = Evict { pod: pod.clone(), signals_operator, ..eviction() };
+            let mut memory = Memory::default();
+            for _ in 0..10 {
+                memory.evictions.sent(evict.in_flight());
+                record(&Cluster::new(), &mut memory, &mut Random::new(1), &evict, &status, now);
+            }
+            for (namespace, pause) in ["", "other", "shop"].into_iter().zip(pauses) {
+                memory.evictions.pod_ready(&namespace.into());
+                let seconds = memory.evictions.refusal("web-0").unwrap().retry_at.as_second();
+                assert!(pause.contains(&seconds), "{signals_operator} {namespace}: {seconds}");
+            }
         }
     }
 

@@ -84,6 +84,7 @@ fn create_owner(world: &mut WorldState, setup: &WorkloadSetup) -> (Option<Arc<Ow
         }
         OwnerKind::Job => {
             let job = Job {
+                fails_by_eviction: false,
                 namespace,
                 name: name.clone(),
                 uid: uid.clone(),
@@ -287,6 +288,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         mirror: owner.setup.kind == OwnerKind::Kubelet,
         deletion_cost: 0,
         claims: (0..template.claims).map(|number| format!("data-{number}-{name}").into()).collect(),
+        safe_empty_dirs: 0,
         empty_dirs: if template.empty_dir { Box::new(["scratch".into()]) } else { Box::default() },
         restart_policy: if is_job { RestartPolicy::Never } else { RestartPolicy::Always },
         trouble: None,

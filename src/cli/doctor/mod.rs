@@ -71,7 +71,7 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     let file = backup::write(&changes, &budgets)?;
     say(&format!(
         "the present budgets are in {file}: kubectl drainplan doctor --restore {file}{} takes the changes back\n",
-        global.cluster_flags()
+        global.connection.cluster_flags()
     ));
     for (key, patch) in &changes {
         apply(&live, key, patch, false).await?;

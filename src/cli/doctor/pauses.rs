@@ -86,7 +86,7 @@ pub fn remarks(cluster: &Cluster, services: &[Service]) -> Vec<Unpaused> {
 
 /// Whether a drain would evict the pod, and nothing delays its SIGTERM.
 fn stops_at_once(pod: &Pod) -> bool {
-    let stays = pod.mirror || pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "DaemonSet");
+    let stays = pod.stays() || pod.is_pinned();
     matches!(pod.pre_stop, PreStop::None | PreStop::Pause(0))
         && !stays
         && !pod.finished()

@@ -139,8 +139,7 @@ impl Patient {
     fn problems(&self, key: &BudgetKey) -> Vec<BudgetProblem> {
         let Some(budget) = self.cluster.budget(key) else { return Vec::new() };
         // A drain leaves the pods of DaemonSets where they are.
-        let is_of_daemon_set =
-            |pod: &Arc<Pod>| pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "DaemonSet");
+        let is_of_daemon_set = |pod: &Arc<Pod>| pod.daemon_set().is_some();
         let mut pods = budget::selected(&self.cluster, budget).peekable();
         if pods.peek().is_some() && pods.all(is_of_daemon_set) {
             return Vec::new();

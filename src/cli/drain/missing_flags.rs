@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+use super::flags::Drain;
 use crate::api::{PodPolicy, Reason};
-use crate::cli::args::Drain;
 use crate::cli::table::names;
 use crate::cluster::{Cluster, Pod};
 use crate::explain::{Clock, Explainer, Thresholds, Treatment};
@@ -30,7 +30,9 @@ pub fn find(
             let judgement = explainer.judge(pod, policy);
             let reason = judgement.wait.as_ref().map(|wait| wait.reason);
             match judgement.treatment {
-                Treatment::Ignore if is_of_daemon_set(pod) && !arguments.ignore_daemonsets => {
+                Treatment::Ignore
+                    if pod.daemon_set().is_some() && !pod.terminating() && !arguments.ignore_daemonsets =>
+                {
                     of_daemon_sets.push(name(pod));
                 }
                 Treatment::Refuse => {
@@ -63,8 +65,4 @@ pub fn find(
 
 fn name(pod: &Pod) -> String {
     format!("{}/{}", pod.namespace, pod.name)
-}
-
-fn is_of_daemon_set(pod: &Pod) -> bool {
-    pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "DaemonSet")
 }

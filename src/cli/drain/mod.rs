@@ -1,11 +1,14 @@
 //! `kubectl drainplan drain`: empties nodes as `kubectl drain` does, without a controller in the cluster.
 
+mod broken_budgets;
+mod dry_run;
+pub(super) mod flags;
 mod missing_flags;
 mod plan;
-pub(super) mod pod_labels;
+mod pod_labels;
 mod progress;
 mod result;
-pub(super) mod timeout;
+mod timeout;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
@@ -18,17 +21,17 @@ use kube::{Api, ResourceExt};
 use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 
-use super::args::{Drain, DryRun, Format, Global};
-use super::explain_report::ExplainReport;
+use super::args::{Format, Global};
 use super::live::{Live, USER_AGENT};
-use super::output::{Exit, Outcome, say, warn};
-use super::{explain_table, table, verify};
-use crate::api::{DrainPlanStatus, PodPolicy, names};
-use crate::cluster::{ObjectKind, Pod};
+use super::output::{Outcome, say, warn};
+use super::table;
+use crate::api::{DrainPlanStatus, names};
+use crate::cluster::ObjectKind;
 use crate::controller::command::{Command, News, on_interrupt};
+use crate::controller::process::health::Health;
 use crate::controller::transport::connection::url_path::segment;
-use crate::memory::Memory;
 use crate::planner::Claim;
+use flags::{Drain, DryRun};
 use progress::Progress;
 use result::DrainReport;
 use timeout::Timeout;
@@ -39,6 +42,8 @@ const TICK: Duration = Duration::from_secs(1);
 const MAX_LOOK: Duration = Duration::from_secs(5);
 /// How long the lists may take at least. `--timeout` is the time for a node, and the lists of a large cluster need longer than some.
 const MIN_LIST_TIME: Duration = Duration::from_mins(1);
+/// How long a command without `--timeout` waits for an API server that does not answer.
+const MAX_SILENCE: Duration = Duration::from_mins(5);
 /// How often the user is told what a drain waits for before it begins.
 const LIST_REPORTS: Duration = Duration::from_secs(10);
 
@@ -46,33 +51,20 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     let live = Live::connect(global).await?;
     say(global.output, &live.context_line());
     let nodes = select(&live, arguments).await?;
+    if nodes.is_empty() {
+        let selector = arguments.selector().unwrap_or_default();
+        warn(&format!(
+            "no node has the labels {selector}, so nothing is drained; kubectl get nodes --show-labels lists them"
+        ));
+        return DrainReport::new(&BTreeMap::new(), &[], None, &BTreeSet::new(), false).outcome(global, false);
+    }
     let plan = plan::of(arguments);
     let policy = plan.spec.pod_policy();
-    let (mut command, news) = Command::start_at(live.target(), USER_AGENT, plan).await?;
-    let health = command.health();
-    let reports = async {
-        loop {
-            tokio::time::sleep(LIST_REPORTS).await;
-            if let Err(missing) = health.lists() {
-                warn(&format!("no node is touched yet, {missing}"));
-            }
-        }
-    };
-    let gives_up = async {
-        match &arguments.timeout.0 {
-            Some(limit) => tokio::time::sleep(limit.value().unsigned_abs().max(MIN_LIST_TIME)).await,
-            None => std::future::pending().await,
-        }
-    };
-    tokio::select! {
-        synced = command.sync(&nodes) => synced?,
-        () = reports => {}
-        () = gives_up => {
-            let missing = health.lists().err().unwrap_or_default();
-            anyhow::bail!("no node was touched, because the cluster could not be read in time; {missing}")
-        }
-    }
-    if let Some(unknown) = unknown_kinds(command.health().forbidden_kinds()) {
+    let (mut command, news) = Command::start_at(live.target(), USER_AGENT, plan, &nodes).await?;
+    sync(&mut command, &nodes, &arguments.timeout).await?;
+    let forbidden = command.health().forbidden_kinds();
+    let knows_budgets = !forbidden.contains(&ObjectKind::PodDisruptionBudget.name());
+    if let Some(unknown) = unknown_kinds(forbidden) {
         let effect = match arguments.dry_run {
             DryRun::None => "the drain works, and explains less about waiting pods",
             DryRun::Client => "more pods may have to wait than shown; --dry-run=server asks the API server",
@@ -96,13 +88,17 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     if nodes.is_empty() {
         return report(&[], None).outcome(global, false);
     }
+    if arguments.disable_eviction {
+        warn(&broken_budgets::sentence(command.cluster(), &nodes, &policy, knows_budgets));
+    }
     if arguments.dry_run != DryRun::None {
-        return dry_run(global, arguments, &live, &command, &nodes, &policy, refused.is_empty()).await;
+        let how = (global.output, arguments.dry_run);
+        return dry_run::run(how, &live, command.cluster(), &nodes, &policy, refused.is_empty()).await;
     }
     for node in cordoned.iter().filter(|node| arguments.uncordon && nodes.contains(node)) {
         let told = format!(
             "node/{node} was cordoned before, and stays so; kubectl uncordon {node}{} puts it back into service\n",
-            global.cluster_flags()
+            global.connection.cluster_flags()
         );
         say(global.output, &told);
     }
@@ -113,9 +109,9 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     }
     let interrupt = on_interrupt().context("cannot listen for signals")?;
     let (health, interrupted) = (command.health(), interrupt.clone());
-    let is_silent = move || health.stale_view();
+    let progress = Progress::new(table::width(), cordoned.clone(), arguments.disable_eviction);
     let drain = command.run(nodes.clone(), interrupt);
-    let show = show(global.output, news, is_silent, &arguments.timeout, &interrupted);
+    let show = show(global.output, news, progress, health, &arguments.timeout, &interrupted);
     let (plan, ()) = tokio::try_join!(drain, show)?;
     if plan.metadata.finalizers.iter().flatten().next().is_some() {
         warn(&format!(
@@ -129,6 +125,32 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     report.outcome(global, interrupted.is_cancelled())
 }
 
+/// Returns how long the API server may be silent.
+fn patience(timeout: &Timeout) -> Duration {
+    timeout.0.as_ref().map_or(MAX_SILENCE, |timeout| timeout.value().unsigned_abs())
+}
+
+/// Waits until the cluster is read, and says what is missing if that takes long.
+async fn sync(command: &mut Command, nodes: &[String], timeout: &Timeout) -> anyhow::Result<()> {
+    let health = command.health();
+    let reports = async {
+        loop {
+            tokio::time::sleep(LIST_REPORTS).await;
+            if let Err(missing) = health.lists() {
+                warn(&format!("no node is touched yet, {missing}"));
+            }
+        }
+    };
+    tokio::select! {
+        synced = command.sync(nodes) => synced,
+        () = reports => Ok(()),
+        () = tokio::time::sleep(patience(timeout).max(MIN_LIST_TIME)) => {
+            let missing = health.lists().err().unwrap_or_default();
+            anyhow::bail!("no node was touched, because the cluster could not be read in time; {missing}")
+        }
+    }
+}
+
 /// Names the kinds that the user may not list, the most important one first.
 fn unknown_kinds(mut kinds: Vec<&str>) -> Option<String> {
     kinds.sort_by_key(|kind| (*kind != ObjectKind::PodDisruptionBudget.name(), *kind));
@@ -139,14 +161,10 @@ fn unknown_kinds(mut kinds: Vec<&str>) -> Option<String> {
 
 /// Returns the names of the nodes. The API server reads the selector.
 async fn select(live: &Live, arguments: &Drain) -> anyhow::Result<Vec<String>> {
-    let api: Api<Node> = Api::all(live.once());
-    if let Some(selector) = &arguments.selector {
+    let api: Api<Node> = Api::all(live.reader());
+    if let Some(selector) = arguments.selector() {
         let found = api.list_metadata(&ListParams::default().labels(selector)).await;
         let found = found.with_context(|| format!("cannot list the nodes with the labels {selector}"))?;
-        ensure!(
-            !found.items.is_empty(),
-            "no node has the labels {selector}; kubectl get nodes --show-labels lists them"
-        );
         return Ok(found.items.iter().map(ResourceExt::name_any).collect());
     }
     let mut nodes: Vec<String> = Vec::new();
@@ -162,66 +180,15 @@ async fn select(live: &Live, arguments: &Drain) -> anyhow::Result<Vec<String>> {
     Ok(nodes)
 }
 
-/// Shows what a drain would do, and changes nothing.
-async fn dry_run(
-    global: &Global,
-    arguments: &Drain,
-    live: &Live,
-    command: &Command,
-    nodes: &[String],
-    policy: &PodPolicy,
-    is_complete: bool,
-) -> anyhow::Result<Outcome> {
-    let (cluster, mut memory) = (command.cluster(), Memory::default());
-    let pods: Vec<_> = nodes.iter().flat_map(|node| cluster.pods_on(node)).cloned().collect();
-    let verified = match arguments.dry_run {
-        DryRun::Server => verify::all(live, &pods, &mut memory).await?,
-        DryRun::Client | DryRun::None => BTreeMap::new(),
-    };
-    let report = ExplainReport::new(cluster, &memory, &pods, verified, Timestamp::now(), policy);
-    let exit = if report.is_blocked() || !is_complete { Exit::Blocked } else { Exit::Success };
-    Outcome::of(global.output, &report, exit, || {
-        let mut text = String::new();
-        for node in nodes {
-            let is_cordoned = cluster.node(node).is_some_and(|node| node.unschedulable);
-            let state = if is_cordoned { "is cordoned already" } else { "would be cordoned" };
-            text.extend(["node/", node, " ", state, " (dry run)\n"]);
-        }
-        let evicted = pods
-            .iter()
-            .zip(&report.pods)
-            .filter(|(pod, report)| report.action == "Evict" && !pod.terminating());
-        text.extend(evicted.map(|(pod, report)| would_be_evicted(pod, report.reason)));
-        text + "\n" + &explain_table::text(&report, false, table::width())
-    })
-}
-
-/// Says whether a pod can be evicted now, and what is lost then.
-fn would_be_evicted(pod: &Pod, waits_for: Option<&str>) -> String {
-    let node = pod.node.as_deref().unwrap_or_default();
-    let evicted = match waits_for {
-        Some(reason) => format!("would wait on {node}, {reason}"),
-        None => format!("would be evicted from {node}"),
-    };
-    let lost = [
-        (pod.owner.is_none() && !pod.finished(), "nothing creates it again"),
-        (!pod.empty_dirs.is_empty(), "the data in its emptyDir volumes is deleted"),
-    ];
-    let lost: Vec<&str> = lost.iter().filter(|(is_lost, _)| *is_lost).map(|(_, what)| *what).collect();
-    let lost = if lost.is_empty() { String::new() } else { format!(": {}", lost.join(", ")) };
-    format!("pod {}/{} {evicted} (dry run){lost}\n", pod.namespace, pod.name)
-}
-
 /// Shows what happens until the drain has ended. Fails when the API server has not answered for the time of a node.
 async fn show(
     format: Format,
     mut news: mpsc::UnboundedReceiver<News>,
-    is_silent: impl Fn() -> Option<Duration>,
+    mut progress: Progress,
+    health: Health,
     timeout: &Timeout,
     interrupt: &CancellationToken,
 ) -> anyhow::Result<()> {
-    let limit = timeout.0.as_ref().map_or(Duration::MAX, |timeout| timeout.value().unsigned_abs());
-    let mut progress = Progress::new(table::width());
     let mut tick = tokio::time::interval(TICK);
     let mut is_interrupted = false;
     loop {
@@ -231,12 +198,13 @@ async fn show(
                 None => return Ok(()),
             },
             _ = tick.tick() => {
-                let silence = is_silent();
-                if let Some(silence) = silence.filter(|silence| *silence > limit) {
+                let silence = health.stale_view().map(|silence| (silence, health.watch_error()));
+                if let Some((silence, error)) = silence.as_ref().filter(|(silence, _)| *silence > patience(timeout)) {
                     anyhow::bail!(
-                        "the drain has ended, because the API server has not answered for {} s (--timeout {timeout}); cordoned nodes \
-                         stay cordoned, and the same command continues the drain",
-                        silence.as_secs()
+                        "the drain has ended, because the API server has not answered for {} s{}; cordoned nodes stay cordoned, and \
+                         the same command continues the drain",
+                        silence.as_secs(),
+                        progress::last_error(error.as_deref())
                     )
                 }
                 progress.tick(silence, Timestamp::now())

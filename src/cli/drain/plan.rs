@@ -3,11 +3,11 @@
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{ObjectMeta, Time};
 
+use super::flags::Drain;
 use crate::api::{
     AfterDrain, DrainPlan, DrainPlanSpec, Eviction, IntOrPercent, Nodes, OnNodeTimeout, Pace, PlanDuration,
     PodAction, PodPolicy, PodRule, Protected, Then, Timeouts, WhenBlocked,
 };
-use crate::cli::args::Drain;
 use crate::controller::command::new_uid;
 
 /// Ten years: a duration has no word for ever.
@@ -66,6 +66,10 @@ fn policy(arguments: &Drain) -> PodPolicy {
         when_blocked: Some(WhenBlocked::EvictOthers),
         rules: std::iter::once(evict).chain(others).collect(),
         is_command: true,
+        deletes_pods: arguments.disable_eviction,
+        skip_terminating_after: u32::try_from(arguments.skip_wait_for_delete_timeout)
+            .ok()
+            .filter(|seconds| *seconds > 0),
         ..PodPolicy::default()
     }
 }

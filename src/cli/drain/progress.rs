@@ -1,14 +1,16 @@
-//! What `drain` prints while it works: nodes, evictions, and why pods wait.
+//! What `drain` prints while it works: nodes, evictions, and why pods wait. The lines that scripts look for are those of kubectl.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook};
+use crate::cli::output::warn;
 use crate::cli::status::WaitingGroup;
 use crate::cli::table::Table;
+use crate::cluster::PodKey;
 use crate::controller::command::News;
 
 /// How long pods wait before it is worth a line, if waiting may help. Most of these waits are over within moments.
@@ -23,41 +25,102 @@ pub struct Progress {
     /// When each group of waiting pods was last shown, by reason and budgets.
     shown: HashMap<(String, Vec<String>), Timestamp>,
     is_silent: bool,
+    /// The nodes that were cordoned before the command.
+    were_cordoned: BTreeSet<String>,
+    /// The nodes whose cordon was reported.
+    cordoned: BTreeSet<String>,
+    /// The nodes that were started and are not done.
+    draining: BTreeSet<String>,
+    /// The evicted pods whose end was not reported, with their nodes.
+    leaving: BTreeMap<PodKey, String>,
+    /// Whether pods are deleted instead of evicted.
+    deletes: bool,
 }
 
 impl Progress {
-    pub fn new(width: usize) -> Self {
-        Self { width, status: DrainPlanStatus::default(), shown: HashMap::default(), is_silent: false }
+    pub fn new(width: usize, were_cordoned: BTreeSet<String>, deletes: bool) -> Self {
+        Self {
+            width,
+            status: DrainPlanStatus::default(),
+            shown: HashMap::default(),
+            is_silent: false,
+            were_cordoned,
+            cordoned: BTreeSet::new(),
+            draining: BTreeSet::new(),
+            leaving: BTreeMap::new(),
+            deletes,
+        }
     }
 
     /// Returns the lines about a change.
     pub fn take_in(&mut self, news: News, now: Timestamp) -> String {
         match news {
+            News::Cordoned(node) => self.cordon(&node),
             News::Evicted { pod, node } => {
-                format!("evicting pod {}/{} from {node}\n", pod.namespace, pod.name)
+                let verb = if self.deletes { "deleting" } else { "evicting" };
+                let line = format!("{verb} pod {}/{} from {node}\n", pod.namespace, pod.name);
+                self.leaving.insert(pod, node);
+                line
             }
+            News::Gone(pod) => self.leaving.remove(&pod).map(|_| self.gone(&pod)).unwrap_or_default(),
             News::Status(status) => {
-                let before: BTreeMap<&str, &NodeStatus> =
-                    self.status.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
-                let lines = status
-                    .nodes
-                    .iter()
-                    .filter_map(|node| line(before.get(node.name.as_str()).copied(), node));
-                let lines: String = lines.collect();
-                self.status = *status;
-                lines + &self.waits(now)
+                let before = std::mem::replace(&mut self.status, *status);
+                for warning in
+                    self.status.warnings.iter().filter(|warning| !before.warnings.contains(warning))
+                {
+                    warn(&warning.message);
+                }
+                self.nodes(&before) + &self.waits(now)
             }
         }
     }
 
-    /// Returns the lines that are due without a change. `silence` is how long the API server has not answered.
-    pub fn tick(&mut self, silence: Option<Duration>, now: Timestamp) -> String {
+    /// Returns the line about a cordon, once for each node.
+    fn cordon(&mut self, node: &str) -> String {
+        let already = if self.were_cordoned.contains(node) { "already " } else { "" };
+        if self.cordoned.insert(node.to_owned()) {
+            format!("node/{node} {already}cordoned\n")
+        } else {
+            String::new()
+        }
+    }
+
+    fn gone(&self, pod: &PodKey) -> String {
+        format!("pod/{} {}\n", pod.name, if self.deletes { "deleted" } else { "evicted" })
+    }
+
+    /// Returns the lines about the nodes that have changed. The status lists only the first nodes that are done.
+    fn nodes(&mut self, earlier: &DrainPlanStatus) -> String {
+        let before: BTreeMap<&str, &NodeStatus> =
+            earlier.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
+        let lines =
+            self.status.nodes.iter().filter_map(|node| line(before.get(node.name.as_str()).copied(), node));
+        let mut text: String = lines.collect();
+        let is_done = |status: &DrainPlanStatus, name: &String| {
+            status.more_done.has(name)
+                || status.nodes.iter().any(|node| node.name == *name && node.phase == NodePhase::Done)
+        };
+        let done: Vec<String> = self.draining.extract_if(.., |name| is_done(&self.status, name)).collect();
+        for name in done {
+            text += &self.cordon(&name);
+            let left: Vec<_> = self.leaving.extract_if(.., |_, node| *node == name).collect();
+            text.extend(left.iter().map(|(pod, _)| self.gone(pod)));
+            text.extend(["node/", &name, " drained\n"]);
+        }
+        let draining = self.status.nodes.iter().filter(|node| node.phase == NodePhase::Draining);
+        self.draining.extend(draining.map(|node| node.name.clone()));
+        text
+    }
+
+    /// Returns the lines that are due without a change. `silence` is how long the API server has not answered, and the last error.
+    pub fn tick(&mut self, silence: Option<(Duration, Option<String>)>, now: Timestamp) -> String {
         let was_silent = std::mem::replace(&mut self.is_silent, silence.is_some());
         match silence {
-            Some(silence) if !was_silent => {
+            Some((silence, error)) if !was_silent => {
                 format!(
-                    "no answer from the API server for {} s: no pod is evicted until it answers\n",
-                    silence.as_secs()
+                    "no answer from the API server for {} s{}: no pod is evicted until it answers\n",
+                    silence.as_secs(),
+                    last_error(error.as_deref())
                 )
             }
             None if was_silent => "the API server answers again\n".to_owned(),
@@ -89,6 +152,11 @@ impl Progress {
     }
 }
 
+/// Quotes the last error of the watches, such as rejected credentials.
+pub fn last_error(error: Option<&str>) -> String {
+    error.map(|error| format!(" (last error: {error})")).unwrap_or_default()
+}
+
 /// Returns the line about a node whose phase has changed.
 fn line(before: Option<&NodeStatus>, node: &NodeStatus) -> Option<String> {
     let phase = before.map(|before| before.phase);
@@ -98,11 +166,8 @@ fn line(before: Option<&NodeStatus>, node: &NodeStatus) -> Option<String> {
             node.reason.is_some() && before.is_some_and(|before| before.reason != node.reason);
         return has_new_reason.then(|| format!("node/{name}: {message}\n"));
     }
-    let pods =
-        if node.pods_evicted == 1 { "1 pod".to_owned() } else { format!("{} pods", node.pods_evicted) };
     Some(match node.phase {
-        NodePhase::Draining => format!("node/{name} draining\n"),
-        NodePhase::Done => format!("node/{name} drained: {pods} evicted\n"),
+        NodePhase::Draining | NodePhase::Done => return None,
         NodePhase::Pending => format!("node/{name} waits: {message}\n"),
         NodePhase::Failed
             if node.reason.as_deref() == Some(NodeReason::TimedOut.as_str()) && !node.waiting.is_empty() =>

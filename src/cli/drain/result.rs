@@ -100,7 +100,11 @@ impl DrainReport {
         Outcome::of(global.output, self, exit, || {
             let unclear =
                 |node: &&DrainedNode| is_interrupted || (!node.drained && node.state != State::Untouched);
-            self.nodes.iter().filter(unclear).map(|node| node.sentence(&global.cluster_flags())).collect()
+            self.nodes
+                .iter()
+                .filter(unclear)
+                .map(|node| node.sentence(&global.connection.cluster_flags()))
+                .collect()
         })
     }
 }

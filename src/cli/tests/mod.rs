@@ -374,7 +374,6 @@ fn suggests_the_command_for_other_words() {
         );
     }
     assert!(problem("kubectl-drainplan statsu x").contains("'status'"));
-    assert!(problem("kubectl-drainplan drain a --disable-eviction").contains("never deletes a pod past"));
 }
 
 #[test]
@@ -391,7 +390,11 @@ fn reads_the_flags_of_kubectl_drain() {
         (2, true, true, false)
     );
     assert_eq!((all.grace_period, all.timeout.to_string().as_str()), (-1, "300s"));
+    let last = drain(
+        "a --force=T --force=0 --ignore_daemonsets=1 --timeout=1s --timeout=2s --selector= --token=a_b",
+    );
+    assert_eq!((last.force, last.ignore_daemonsets, last.timeout.to_string().as_str()), (false, true, "2s"));
     let none = drain("-l pool=a,zone!=b");
-    assert_eq!((none.selector.as_deref(), none.timeout.0, none.force), (Some("pool=a,zone!=b"), None, false));
+    assert_eq!((none.selector(), none.timeout.0.clone(), none.force), (Some("pool=a,zone!=b"), None, false));
     assert!(parse("kubectl-drainplan drain").is_err() && parse("kubectl-drainplan drain a -l b=c").is_err());
 }

@@ -17,8 +17,10 @@ use crate::cluster::{Labels, OwnerRef, Text};
 
 /// Marks the mirror of a static pod.
 pub(super) const MIRROR: &str = "kubernetes.io/config.mirror";
-/// Read by the cluster autoscaler: `false`.
+/// Read by the cluster autoscaler: `true` or `false`.
 pub(super) const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
+/// Read by the cluster autoscaler: names of volumes, with commas.
+pub(super) const SAFE_VOLUMES: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
 /// The prefix of the annotations that drainplan writes.
 pub(super) const OURS: &str = "drainplan.dev/";
 
@@ -136,6 +138,7 @@ impl<'de> Deserialize<'de> for Annotations {
                     let read = [
                         MIRROR,
                         SAFE_TO_EVICT,
+                        SAFE_VOLUMES,
                         names::DO_NOT_DISRUPT,
                         names::SCALE_DOWN_DISABLED,
                         names::DELETION_COST,

@@ -15,7 +15,7 @@ use crate::cluster::{
 
 use super::go_duration;
 use super::lifecycle::{Probe, short_seconds};
-use super::meta::{Condition, MIRROR, Meta, SAFE_TO_EVICT, condition, or_default, time};
+use super::meta::{Condition, MIRROR, Meta, SAFE_TO_EVICT, SAFE_VOLUMES, condition, or_default, time};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, requests};
 
@@ -99,6 +99,8 @@ impl Volume {
 struct Status {
     #[serde(deserialize_with = "or_default")]
     phase: SmolStr,
+    #[serde(deserialize_with = "time")]
+    start_time: Option<Timestamp>,
     #[serde(deserialize_with = "or_default")]
     conditions: Vec<Condition>,
     #[serde(deserialize_with = "or_default")]
@@ -214,6 +216,7 @@ impl WirePod {
             let was_running = |container: &Container| !container.had_ended(deletion.requested_at());
             Deletion { cut_short: status.container_statuses.iter().any(was_running), ..deletion }
         });
+        let (empty_dirs, safe_empty_dirs) = empty_dirs(&metadata, &spec.volumes, interner);
         let cost = metadata.annotations.kept.get(names::DELETION_COST);
         Pod {
             namespace: known
@@ -229,7 +232,7 @@ impl WirePod {
                 None => (!spec.node_name.is_empty()).then(|| interner.text(&spec.node_name)),
             },
             placement,
-            protection: protection(&metadata, interner),
+            protection: protection(&metadata, status.start_time, interner),
             phase: phase(&status.phase),
             ready,
             startup_seconds,
@@ -242,10 +245,8 @@ impl WirePod {
             finalizers: texts(metadata.finalizers.iter(), interner),
             mirror: metadata.annotations.kept.contains_key(MIRROR),
             deletion_cost: cost.and_then(|cost| cost.parse().ok()).unwrap_or(0),
-            empty_dirs: texts(
-                spec.volumes.iter().filter(|volume| volume.empty_dir.is_some()).map(|volume| &volume.name),
-                interner,
-            ),
+            empty_dirs,
+            safe_empty_dirs,
             claims: claims(&metadata.name, &spec.volumes, known),
             restart_policy: restart_policy(&spec.restart_policy),
             trouble: trouble(&status, interner),
@@ -272,17 +273,32 @@ fn start(spec: &Spec, status: &Status) -> Option<(u16, Start)> {
 }
 
 /// Returns the first annotation that asks tools not to move the pod. Other values mean nothing to these tools.
-fn protection(metadata: &Meta, interner: &mut Interner) -> Option<Box<Protection>> {
+fn protection(metadata: &Meta, since: Option<Timestamp>, interner: &mut Interner) -> Option<Box<Protection>> {
     let written = |key: &'static str| Some((key, metadata.annotations.kept.get(key)?.as_str()));
     let (annotation, value, lasts) = match (written(names::DO_NOT_DISRUPT), written(SAFE_TO_EVICT)) {
         (Some((key, "true")), _) | (_, Some((key, "false"))) => {
             (key, if key == SAFE_TO_EVICT { "false" } else { "true" }, None)
         }
-        (Some((key, value)), _) => (key, value, Some(go_duration::parse(value)?)),
+        (Some((key, value)), _) => {
+            (key, value, Some(go_duration::parse(value).filter(SignedDuration::is_positive)?))
+        }
         _ => return None,
     };
     let (annotation, value) = (interner.text(annotation), interner.text(value));
-    Some(Box::new(Protection { annotation, value, lasts }))
+    Some(Box::new(Protection { annotation, value, lasts, since }))
+}
+
+/// Returns the names of the emptyDir volumes, and how many of the first ones are marked as safe to lose.
+fn empty_dirs(metadata: &Meta, volumes: &[Volume], interner: &mut Interner) -> (Box<[Text]>, u8) {
+    let annotation = |key: &str| metadata.annotations.kept.get(key).map_or("", SmolStr::as_str);
+    let is_safe = |name: &&SmolStr| {
+        annotation(SAFE_TO_EVICT) == "true"
+            || annotation(SAFE_VOLUMES).split(',').any(|safe| safe.trim() == *name)
+    };
+    let names = volumes.iter().filter(|volume| volume.empty_dir.is_some()).map(|volume| &volume.name);
+    let (safe, others): (Vec<_>, Vec<_>) = names.partition(is_safe);
+    let count = u8::try_from(safe.len()).unwrap_or(u8::MAX);
+    (texts(safe.into_iter().chain(others), interner), count)
 }
 
 fn texts<'a>(texts: impl Iterator<Item = &'a SmolStr>, interner: &mut Interner) -> Box<[Text]> {

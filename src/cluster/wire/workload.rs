@@ -91,6 +91,9 @@ struct Template {
 struct Status {
     #[serde(deserialize_with = "or_default")]
     conditions: Vec<Condition>,
+    /// Only for a Job: how many of its pods have failed.
+    #[serde(deserialize_with = "or_default")]
+    failed: i32,
 }
 
 impl WireWorkload {
@@ -189,6 +192,46 @@ struct JobSpec {
     parallelism: Option<i32>,
     completions: Option<i32>,
     suspend: Option<bool>,
+    backoff_limit: Option<i32>,
+    backoff_limit_per_index: Option<i32>,
+    #[serde(deserialize_with = "or_default")]
+    pod_failure_policy: FailurePolicy,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct FailurePolicy {
+    #[serde(deserialize_with = "or_default")]
+    rules: Vec<FailureRule>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct FailureRule {
+    action: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    on_pod_conditions: Vec<Condition>,
+}
+
+impl JobSpec {
+    /// Whether one more evicted pod makes the Job fail (`job_controller.go: syncJob`). An eviction sets the condition DisruptionTarget.
+    fn fails_by_eviction(&self, failed: i32) -> bool {
+        let is_disruption =
+            |wanted: &Condition| wanted.kind == "DisruptionTarget" && matches!(&*wanted.status, "" | "True");
+        let rule = self
+            .pod_failure_policy
+            .rules
+            .iter()
+            .find(|rule| rule.on_pod_conditions.iter().any(is_disruption));
+        match rule.map(|rule| rule.action.as_str()) {
+            Some("Ignore") => false,
+            Some("FailJob" | "FailIndex") => true,
+            _ => {
+                self.backoff_limit.is_some_and(|limit| failed >= limit)
+                    || self.backoff_limit_per_index == Some(0)
+            }
+        }
+    }
 }
 
 impl WireDaemonSet {
@@ -217,6 +260,7 @@ impl WireJob {
             finished: is_true("Complete") || is_true("Failed"),
             ttl_seconds: spec.ttl_seconds_after_finished,
             parallelism: if spec.suspend == Some(true) { 0 } else { at_once },
+            fails_by_eviction: spec.fails_by_eviction(status.failed),
         }
     }
 }

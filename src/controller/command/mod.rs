@@ -18,7 +18,7 @@ use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
 use crate::api::{DrainPlan, syntax};
-use crate::cluster::{Cluster, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds};
+use crate::cluster::{Cluster, Intermediaries, Kind, ObjectEvent, ObjectKind, Watched, WireObject, kinds};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::process::shutdown::{self, BackgroundTasks};
@@ -27,10 +27,12 @@ use crate::controller::runtime::command_plan::CommandPlan;
 use crate::controller::runtime::events::Publisher;
 use crate::controller::runtime::leadership::Leadership;
 use crate::controller::runtime::main_loop::MainLoop;
+use crate::controller::transport::call::with_timeout;
 use crate::controller::transport::connection::{Access, Pings, Target};
+use crate::controller::transport::intermediaries;
 use crate::controller::transport::observation::Observation;
 use crate::controller::transport::rate_limit::RateLimit;
-use crate::controller::transport::watch as watches;
+use crate::controller::transport::watch::{self as watches, Reach};
 use crate::planner::{Claim, Settings};
 use command_lock::CommandLock;
 
@@ -40,6 +42,8 @@ pub use crate::controller::runtime::command_plan::News;
 const MAX_SILENCE: Duration = Duration::from_mins(2);
 /// How often nodes are read that the user may get but not list.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
+/// How long the reading of the admission webhooks may take.
+const WEBHOOKS_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long an interrupted command tries to release its nodes.
 const MAX_RELEASE: Duration = Duration::from_secs(5);
 
@@ -65,22 +69,30 @@ impl Command {
         agent: &'static str,
         plan: DrainPlan,
     ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<News>)> {
-        Self::start_at(&access.target().await?, agent, plan).await
+        Self::start_at(&access.target().await?, agent, plan, &[]).await
     }
 
-    /// Does the same as [`Self::start`], for a cluster that is selected already.
+    /// Does the same as [`Self::start`], for a cluster and nodes that are selected already.
     pub(crate) async fn start_at(
         target: &Target,
         agent: &'static str,
         plan: DrainPlan,
+        nodes: &[String],
     ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<News>)> {
         let metrics = Metrics::new();
         let client = target.connect(agent, Pings::default(), None).await?;
         let watch_client = target.connect(agent, Pings::default(), None).await?;
         let health = Health::new(MAX_SILENCE, ObjectKind::ALL.map(ObjectKind::name));
         let mut tasks = BackgroundTasks::default();
+        let webhooks = with_timeout(WEBHOOKS_TIMEOUT, intermediaries::webhooks(&client));
+        let (reach, webhooks) = tokio::join!(Box::pin(Reach::of(&watch_client, nodes)), Box::pin(webhooks));
         let (observe, observations) =
-            watches::start_for_command(&watch_client, &metrics, &health, &mut tasks);
+            watches::start_for_command(&watch_client, &metrics, &health, reach, &mut tasks);
+        let webhooks =
+            webhooks.inspect_err(|error| tracing::debug!(%error, "cannot read the admission webhooks"));
+        let intermediaries =
+            Intermediaries { webhooks: webhooks.unwrap_or_default(), ..Intermediaries::default() };
+        observe.send(Observation::Intermediaries(intermediaries)).await?;
         let (leadership, receiver) = watch::channel(Leadership::of_command());
         let (plan, news) = CommandPlan::new(plan);
         let worker = ApiWorker::for_command(client.clone(), receiver.clone(), metrics.clone(), plan.clone());
@@ -131,7 +143,7 @@ impl Command {
     async fn read_daemon_sets(&self, nodes: &[String]) {
         let cluster = self.main_loop.cluster();
         let owners = nodes.iter().flat_map(|node| cluster.pods_on(node)).filter_map(|pod| {
-            let owner = pod.owner.as_ref().filter(|owner| &*owner.kind == "DaemonSet")?;
+            let owner = pod.daemon_set()?;
             // An owner reference may have any text, but no DaemonSet has another name.
             syntax::is_subdomain(&owner.name).then(|| (pod.namespace.to_string(), owner.name.to_string()))
         });

@@ -74,6 +74,16 @@ impl ApiWorker {
         Self { client, leadership, metrics, rate_limit, lease: None, own_plan: Some(plan) }
     }
 
+    /// Returns the plan of a command.
+    pub fn own_plan(&self) -> Option<&CommandPlan> {
+        self.own_plan.as_ref()
+    }
+
+    /// Whether a command deletes the pods that the planner wants evicted.
+    fn deletes_pods(&self) -> bool {
+        self.own_plan.as_ref().is_some_and(CommandPlan::deletes_pods)
+    }
+
     /// Sends one request within the rate limit.
     async fn send<T>(&self, request: impl Future<Output = Result<T, kube::Error>>) -> Result<T, CallError> {
         self.wait_for_rate_limit(1).await?;
@@ -193,6 +203,9 @@ impl ApiWorker {
             Err(error) => Err(CallError::Kube(Box::new(kube::Error::SerdeError(error)))),
         };
         self.metrics.node_patch(write_result(&result));
+        if let Some(plan) = self.own_plan.as_ref().filter(|_| change.is_claim() && result.is_ok()) {
+            plan.cordoned(&name);
+        }
         Outcome::Node {
             name,
             change,
@@ -255,16 +268,15 @@ impl ApiWorker {
     }
 
     async fn check_permission(self, right: Right, namespace: Option<Text>) -> Outcome {
-        let answer = self.send(permissions::check(&self.client, right, namespace.as_deref())).await;
+        let needed = if self.deletes_pods() { Right::Delete } else { right };
+        let answer = self.send(permissions::check(&self.client, needed, namespace.as_deref())).await;
         Outcome::Permission { right, namespace, answer: answer.map_err(Failure::from) }
     }
 
     /// Deletes exactly the pod that the decision was about, with its own grace period.
     async fn delete(self, deletion: Box<PodDeletion>) -> Outcome {
         let pods: Api<Pod> = Api::namespaced(self.client.clone(), &deletion.pod.namespace);
-        let uid = Some(deletion.uid.to_string());
-        let preconditions = Some(kube::api::Preconditions { uid, resource_version: None });
-        let params = DeleteParams { preconditions, ..DeleteParams::default() };
+        let params = exactly(&deletion.uid);
         let result = self.send(pods.delete(&deletion.pod.name, &params)).await.map(drop);
         Outcome::Deletion { deletion, result: result.map_err(Failure::from) }
     }
@@ -317,6 +329,15 @@ impl ApiWorker {
                 _ => return Ok(EvictionAnswer::PodNotFound),
             }
         }
+        if self.deletes_pods() {
+            let grace_period_seconds =
+                eviction.grace_period_seconds.map(|seconds| u32::try_from(seconds).unwrap_or(u32::MAX));
+            self.while_leader(
+                pods.delete(name, &DeleteParams { grace_period_seconds, ..exactly(&eviction.uid) }),
+            )
+            .await?;
+            return Ok(EvictionAnswer::Accepted);
+        }
         let body = Eviction {
             metadata: ObjectMeta {
                 name: Some(name.to_string()),
@@ -337,6 +358,12 @@ impl ApiWorker {
         self.while_leader(request).await?;
         Ok(EvictionAnswer::Accepted)
     }
+}
+
+/// Returns the parameters that delete only the pod with this uid.
+fn exactly(uid: &str) -> DeleteParams {
+    let preconditions = kube::api::Preconditions { uid: Some(uid.to_owned()), resource_version: None };
+    DeleteParams { preconditions: Some(preconditions), ..DeleteParams::default() }
 }
 
 fn is_still(pod: &ObjectMeta, eviction: &Evict) -> bool {

@@ -8,7 +8,7 @@ use tokio::sync::mpsc;
 use tokio_util::sync::CancellationToken;
 
 use crate::api::{DrainPlan, DrainPlanStatus, names};
-use crate::cluster::PodKey;
+use crate::cluster::{Cluster, PodKey, Text};
 use crate::planner::{Evict, Request, StatusWrite};
 use crate::reconciler::{Failure, ObservedPlan, Outcome};
 
@@ -19,6 +19,10 @@ pub enum News {
     Status(Box<DrainPlanStatus>),
     /// A pod was evicted from a node.
     Evicted { pod: PodKey, node: String },
+    /// An evicted pod is gone.
+    Gone(PodKey),
+    /// A node has the claim of the command, and is cordoned.
+    Cordoned(String),
 }
 
 /// The plan of a command. Clones share it.
@@ -26,6 +30,8 @@ pub enum News {
 pub struct CommandPlan {
     plan: Arc<Mutex<DrainPlan>>,
     news: mpsc::UnboundedSender<News>,
+    /// The evicted pods that may still exist, with their uids.
+    leaving: Arc<Mutex<Vec<(PodKey, Text)>>>,
     /// Cancelled when the plan has ended and holds no node.
     over: CancellationToken,
 }
@@ -34,7 +40,15 @@ impl CommandPlan {
     /// Returns a plan, and what happens to it.
     pub fn new(plan: DrainPlan) -> (Self, mpsc::UnboundedReceiver<News>) {
         let (news, receiver) = mpsc::unbounded_channel();
-        (Self { plan: Arc::new(Mutex::new(plan)), news, over: CancellationToken::new() }, receiver)
+        (
+            Self {
+                plan: Arc::new(Mutex::new(plan)),
+                news,
+                leaving: Arc::default(),
+                over: CancellationToken::new(),
+            },
+            receiver,
+        )
     }
 
     /// Returns the plan as it is now.
@@ -109,6 +123,28 @@ impl CommandPlan {
     /// Reports an accepted eviction.
     pub fn evicted(&self, eviction: &Evict) {
         let (pod, node) = (eviction.pod.clone(), eviction.node.to_string());
+        self.leaving.lock().unwrap_or_else(PoisonError::into_inner).push((pod.clone(), eviction.uid.clone()));
         let _ = self.news.send(News::Evicted { pod, node });
+    }
+
+    /// Reports the evicted pods that a cluster no longer has.
+    pub fn report_gone(&self, cluster: &Cluster) {
+        let mut leaving = self.leaving.lock().unwrap_or_else(PoisonError::into_inner);
+        for (pod, _) in
+            leaving.extract_if(.., |(key, uid)| cluster.pod(key).is_none_or(|pod| pod.uid != *uid))
+        {
+            let _ = self.news.send(News::Gone(pod));
+        }
+    }
+
+    /// Reports an accepted cordon.
+    pub fn cordoned(&self, node: &str) {
+        let _ = self.news.send(News::Cordoned(node.to_owned()));
+    }
+
+    /// Whether pods are deleted instead of evicted.
+    pub fn deletes_pods(&self) -> bool {
+        let plan = self.plan.lock().unwrap_or_else(PoisonError::into_inner);
+        plan.spec.pods.as_ref().is_some_and(|policy| policy.deletes_pods)
     }
 }

@@ -214,6 +214,9 @@ impl MainLoop {
     /// Decides on everything that has been observed, if this replica is the leader. Returns whether it did.
     fn decide(&mut self) -> bool {
         self.observe_queued();
+        if let Some(plan) = self.worker.own_plan() {
+            plan.report_gone(self.reconciler.cluster());
+        }
         self.is_idle.send_replace(self.reconciler.synced() && !self.reconciler.plans().any_in_progress());
         let started = Instant::now();
         let now = self.now();

@@ -1,12 +1,14 @@
 //! How do requests reach the API server, and how do its objects come back?
 //!
 //! [`connection`] creates the clients. [`watch`] turns the objects into [`observation`]s, and reads pods as [`protobuf`].
-//! A [`call`] has a timeout, and waits for the [`rate_limit`]. [`permissions`] and [`scales`] read what no watch shows.
+//! A [`call`] has a timeout, and waits for the [`rate_limit`]. [`permissions`], [`scales`] and `intermediaries` read what
+//! those watches do not show.
 
 pub(super) mod call;
 pub mod connection;
 #[cfg(test)]
 pub(super) mod fake;
+pub(super) mod intermediaries;
 pub(super) mod observation;
 pub mod permissions;
 pub mod protobuf;

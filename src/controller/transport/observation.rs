@@ -7,7 +7,7 @@ use kube::core::DeserializeGuard;
 use kube::runtime::watcher::Event;
 
 use crate::api::DrainPlan;
-use crate::cluster::{ObjectEvent, ObjectKind};
+use crate::cluster::{Intermediaries, ObjectEvent, ObjectKind};
 use crate::controller::process::metrics::{Metrics, PLAN_KIND};
 use crate::planner::UnreadablePlan;
 use crate::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
@@ -16,6 +16,7 @@ use crate::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
 pub enum Observation {
     Object { kind: ObjectKind, event: Box<ObjectEvent> },
     Plan(Box<Event<DeserializeGuard<DrainPlan>>>),
+    Intermediaries(Intermediaries),
 }
 
 impl Observation {
@@ -26,6 +27,7 @@ impl Observation {
                 matches!(**event, ObjectEvent::ListCompleted(_)).then(|| kind.name())
             }
             Self::Plan(event) => matches!(**event, Event::InitDone).then_some(PLAN_KIND),
+            Self::Intermediaries(_) => None,
         }
     }
 
@@ -36,6 +38,7 @@ impl Observation {
                 metrics.watch_event(PLAN_KIND);
                 reconciler.observe_plan(plan_change(*event, metrics), now);
             }
+            Self::Intermediaries(all) => drop(reconciler.observe(ObjectEvent::Intermediaries(all), now)),
             Self::Object { kind, event } => {
                 metrics.watch_event(kind.name());
                 let Some(observed) = reconciler.observe(*event, now) else { return };

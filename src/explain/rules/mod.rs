@@ -24,10 +24,10 @@ use crate::cluster::RestartPolicy;
 use case::Case;
 pub use never_allows::{counts_no_pod, never_allows, overlapping_budgets};
 pub use operators::after_timeout;
-pub use plan::{DRAIN_LABEL, action, treatment};
+pub use plan::{DRAIN_LABEL, action, is_of_custom_daemon_set, treatment};
 pub use returns_to_node::SKIP;
 pub use stale::unobserved_spec;
-pub use surge::is_moved as is_moved_by_surge;
+pub use surge::{is_moved as is_moved_by_surge, unmoved_singleton};
 pub use sync_failed::{WITHOUT_JOBS, cannot_be_computed};
 
 /// Explains the pods that it matches.
@@ -93,8 +93,7 @@ pub fn follows_from_namespace(case: &Case<'_, '_>) -> bool {
     // Such pods wait after earlier evictions, also after those of the last hours.
     let is_one_of_many = case.policy.one_at_a_time().is_some() && case.verdict.cause == Cause::NoBudget;
     // Other nodes decide whether such a pod returns.
-    let may_return = case.pod.placement.as_ref().is_some_and(|placement| placement.tolerates_cordon());
-    !is_one_of_many && !may_return
+    !is_one_of_many && !case.pod.tolerates_cordon()
 }
 
 /// Returns the first explanation among some reasons.

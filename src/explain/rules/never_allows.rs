@@ -69,7 +69,19 @@ pub fn overlapping_budgets(cluster: &Cluster, budget: &Pdb) -> Option<Explanatio
 
 /// The budget requires all pods that it can have.
 pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
-    never_allows(case.snapshot.cluster, case.budget()?)
+    let cluster = case.snapshot.cluster;
+    let mut found = never_allows(cluster, case.budget()?)?;
+    // Nothing says that the budget is an operator's, but one runs the workload.
+    let workload = cluster.workload_of(case.pod).and_then(|owner| cluster.workload(&owner.uid));
+    let direct = case.pod.owner.as_ref().and_then(|owner| cluster.workload(&owner.uid));
+    let above = workload.or(direct).and_then(|workload| workload.owner.as_ref());
+    if let Some(owner) = above.filter(|owner| owner.is_custom() && !case.policy.evicts_others()) {
+        found.remedy = format!(
+            "{}; or, if an operator of {} {} moves its pods when it sees the cordon, set spec.pods.whenBlocked: EvictOthers",
+            found.remedy, owner.kind, owner.name
+        );
+    }
+    Some(found)
 }
 
 /// Returns why a budget can never allow an eviction.

@@ -20,10 +20,10 @@ pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
         format!(", because the disruption controller cannot compute it: {}", messages::quote(why))
     });
     let how = if budget.operator.is_some() || owner.is_custom() {
-        format!("{} moves this pod itself", capitalized(&operator(owner)))
+        format!("{} probably moves this pod itself", capitalized(&operator(owner)))
     } else {
         format!(
-            "It selects a role among the pods of {} {}, and an operator gives that role to another pod",
+            "It selects a role among the pods of {} {}, and an operator probably gives that role to another pod",
             owner.kind, owner.name
         )
     };
@@ -48,8 +48,8 @@ pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
 pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<String> {
     let owner = budget::operator(cluster, cluster.budgets_of(pod).next()?, pod)?;
     Some(format!(
-        "find out why {} did not react: {}; once it is repaired, change the plan's spec (for example, raise \
-         spec.timeouts.operator) to try this node again at once",
+        "find out why {} did not react: {}; once it is repaired, or if it needs more time, raise spec.timeouts.operator to try \
+         this node again at once",
         operator(owner),
         where_to_look(owner, &pod.namespace)
     ))

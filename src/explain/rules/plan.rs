@@ -2,7 +2,7 @@
 //!
 //! The treatment of DaemonSet pods, mirror pods and pods with local data follows `kubectl drain` (`pkg/drain/filters.go`).
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::case::Case;
 use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, Protected};
@@ -28,9 +28,16 @@ pub fn action(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> (PodAction, i
     let action = match pod.labels.get(DRAIN_LABEL).map(AsRef::as_ref) {
         Some("skip") => PodAction::Skip,
         Some("wait-completed") => PodAction::AwaitCompletion,
+        // Where a budget selects the pod, the eviction is how it has its say.
+        _ if is_of_custom_daemon_set(pod) && cluster.budgets_of(pod).next().is_none() => PodAction::Skip,
         _ => PodAction::Evict,
     };
     (action, 0)
+}
+
+/// Whether the owner of a pod is a custom resource of the kind DaemonSet, such as that of OpenKruise.
+pub fn is_of_custom_daemon_set(pod: &Pod) -> bool {
+    pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "DaemonSet" && owner.is_custom())
 }
 
 fn matches(selector: &PodSelector, labels: &Labels) -> bool {
@@ -55,11 +62,10 @@ pub fn treatment(
     let refused = action == PodAction::AwaitCompletion
         || is_protected(pod, policy, clock)
         || (controller(cluster, pod).is_none() && refuses(policy.unmanaged))
-        || (!pod.empty_dirs.is_empty() && refuses(policy.empty_dir));
-    let of_daemon_set =
-        pod.owner.as_ref().is_some_and(|owner| is_daemon_set(owner)) && controller(cluster, pod).is_some();
+        || !kept_empty_dirs(pod, policy).is_empty();
+    let of_daemon_set = pod.daemon_set().is_some() && controller(cluster, pod).is_some();
     let is_finished = pod.finished_by_itself();
-    let stays = pod.mirror || (is_finished && !policy.is_command);
+    let stays = pod.mirror || (is_finished && !policy.is_command) || is_skipped(pod, policy, clock);
     if stays || of_daemon_set || action == PodAction::Skip {
         Treatment::Ignore
     } else if refused && !is_finished && !pod.terminating() {
@@ -70,18 +76,31 @@ pub fn treatment(
 }
 
 fn refuses(choice: Option<Eviction>) -> bool {
-    choice.unwrap_or_default() == Eviction::Refuse
+    choice != Some(Eviction::Evict)
+}
+
+/// Returns the emptyDir volumes whose data the plan does not delete.
+fn kept_empty_dirs<'p>(pod: &'p Pod, policy: &PodPolicy) -> &'p [Text] {
+    match policy.empty_dir.unwrap_or_default() {
+        Eviction::Refuse => &pod.empty_dirs,
+        Eviction::IfMarkedSafe => pod.unmarked_empty_dirs(),
+        Eviction::Evict => &[],
+    }
+}
+
+/// Whether a terminating pod is no longer awaited. kubectl counts whole seconds.
+fn is_skipped(pod: &Pod, policy: &PodPolicy, clock: &Clock) -> bool {
+    pod.deletion.zip(policy.skip_terminating_after).is_some_and(|(deletion, seconds)| {
+        let wait = SignedDuration::from_secs(i64::from(seconds) + 1);
+        clock.has_come(deletion.at.saturating_add(wait).unwrap_or(Timestamp::MAX))
+    })
 }
 
 /// Returns the controller that would create the pod again. Only DaemonSets are looked up; others count as existing.
 fn controller<'p>(cluster: &Cluster, pod: &'p Pod) -> Option<&'p OwnerRef> {
     let owner = pod.owner.as_deref()?;
     let exists = || cluster.daemon_set_exists(&pod.namespace, &owner.name);
-    (!is_daemon_set(owner) || exists()).then_some(owner)
-}
-
-fn is_daemon_set(owner: &OwnerRef) -> bool {
-    &*owner.kind == "DaemonSet" && &*owner.api_version == "apps/v1"
+    (pod.daemon_set().is_none() || exists()).then_some(owner)
 }
 
 /// Whether an annotation asks not to evict the pod now, and the plan honours that.
@@ -91,10 +110,10 @@ fn is_protected(pod: &Pod, policy: &PodPolicy, clock: &Clock) -> bool {
         && protected_until(pod).is_none_or(|until| !clock.has_come(until))
 }
 
-/// Returns when a protection with a duration ends.
+/// Returns when a protection with a duration ends. As in Karpenter it counts from the start of the pod, and holds until then.
 fn protected_until(pod: &Pod) -> Option<Timestamp> {
-    let lasts = pod.protection.as_ref()?.lasts?;
-    Some(pod.created?.saturating_add(lasts).unwrap_or(Timestamp::MAX))
+    let protection = pod.protection.as_ref()?;
+    Some(protection.since?.saturating_add(protection.lasts?).unwrap_or(Timestamp::MAX))
 }
 
 /// An annotation asks not to evict the pod.
@@ -112,6 +131,9 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
     let has_template = pod.owner.as_ref().is_some_and(|owner| &*owner.kind != "Job");
     let (outlook, until) = match protected_until(pod) {
         Some(until) => (Outlook::WillClear, format!(" until {}", messages::at(until))),
+        None if protection.lasts.is_some() => {
+            (Outlook::MayClear, " for that time after its start".to_owned())
+        }
         None => (Outlook::NeverClears, String::new()),
     };
     Some(Explanation {
@@ -162,14 +184,18 @@ pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
 /// An eviction deletes data of the pod.
 pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
-    let waits = case.treatment == Treatment::Refuse
-        && case.action == PodAction::Evict
-        && refuses(case.policy.empty_dir)
-        && !pod.empty_dirs.is_empty();
+    let kept = kept_empty_dirs(pod, case.policy);
+    let waits = case.treatment == Treatment::Refuse && case.action == PodAction::Evict && !kept.is_empty();
     let (refused, allow) = if case.policy.is_command {
         (
             "this drain does not do that without --delete-emptydir-data",
             "if all pods on its nodes may lose such data, run the drain again with --delete-emptydir-data",
+        )
+    } else if case.policy.empty_dir == Some(Eviction::IfMarkedSafe) {
+        (
+            "no annotation marks that as safe (spec.pods.emptyDir: IfMarkedSafe)",
+            "if the pod may lose this data, list each such volume in its annotation \
+             cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes, with commas between them",
         )
     } else {
         (
@@ -181,8 +207,8 @@ pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
         outlook: Outlook::NeverClears,
         message: format!(
             "An eviction deletes the data in this pod's emptyDir {} {}, and {refused}.",
-            if pod.empty_dirs.len() == 1 { "volume" } else { "volumes" },
-            messages::list(&pod.empty_dirs, ToString::to_string),
+            if kept.len() == 1 { "volume" } else { "volumes" },
+            messages::list(kept, ToString::to_string),
         ),
         remedy: allow.to_owned(),
     })

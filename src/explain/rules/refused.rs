@@ -35,14 +35,19 @@ fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
                 (format!("User {user}"), format!("user {user}"))
             };
             let why = if why.is_empty() { String::new() } else { format!(": {}", quote(why)) };
+            let (verb, resource, request) = if case.policy.deletes_pods {
+                ("delete", "pods", "deletion")
+            } else {
+                ("create", "pods/eviction", "eviction")
+            };
             Some(Explanation {
                 outlook: Outlook::NeverClears,
                 message: format!(
-                    "{who} may not create pods/eviction in namespace {} (SelfSubjectAccessReview{why}), so the server refuses \
-                     every eviction there (403).",
+                    "{who} may not {verb} {resource} in namespace {} (SelfSubjectAccessReview{why}), so the server refuses \
+                     every {request} there (403).",
                     pod.namespace
                 ),
-                remedy: format!("grant {whom} the verb create on pods/eviction (API group \"\")"),
+                remedy: format!("grant {whom} the verb {verb} on {resource} (API group \"\")"),
             })
         }
         Some(Permission::Granted | Permission::Unanswered) => surge::forbidden(case),

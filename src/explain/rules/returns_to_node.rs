@@ -12,16 +12,21 @@ pub const SKIP: &str = "if the pod belongs to its node, write a rule with action
 
 /// An evicted pod would return to its node: the pod tolerates the cordon, and no other node admits it. A full node counts as
 /// another node.
+///
+/// A custom controller may make another pod than this one, so the plan tries. A command tries too, as `kubectl drain` does.
 pub fn returns_to_node(case: &Case<'_, '_>) -> Option<Explanation> {
     let (cluster, pod) = (case.snapshot.cluster, case.pod);
     let (owner, node, placement) = (pod.owner.as_ref()?, pod.node.as_ref()?, pod.placement.as_ref()?);
-    let may_return = placement.tolerates_cordon() && cluster.knows_all_nodes();
+    let may_return = placement.tolerates_cordon()
+        && cluster.knows_all_nodes()
+        && !owner.is_custom()
+        && !case.policy.is_command;
     if case.treatment == Treatment::Ignore || pod.terminating() || !may_return {
         return None;
     }
     let others = || cluster.nodes().filter(|other| other.name != *node).map(AsRef::as_ref);
     // Most pods find such a node among the first.
-    if others().any(|other: &Node| &*other.ready == "True" && placement.admits(other)) {
+    if others().any(|other: &Node| other.is_ready() && placement.admits(other)) {
         return None;
     }
     let fitting: Vec<&Node> = others().filter(|other| placement.admits(other)).collect();

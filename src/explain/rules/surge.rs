@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::case::Case;
 use super::never_allows::{multiple_budgets, never_allows};
-use crate::api::{Outlook, Reason, names};
+use crate::api::{Outlook, PodPolicy, Reason, Surge, names};
 use crate::budget;
 use crate::cluster::{Cluster, Pod, PodKey, Startup, Text, Workload, WorkloadKind};
 use crate::explain::facts::{owners, unready};
@@ -12,7 +12,10 @@ use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 use crate::memory::Permission;
 
-/// The budget can never allow the eviction, and the plan moves the pod with an extra replica.
+/// An autoscaler looks every 15 s, and takes an extra replica back. A move beside one is tried only if pods are available so soon.
+const FASTER_THAN_AUTOSCALER: u32 = 5;
+
+/// The plan moves the pod with an extra replica, because its budget can never allow the eviction or because it is the only one.
 pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
     let why = blocker(case)?;
     let deployment = deployment(case.snapshot.cluster, case.pod).ok()?;
@@ -50,8 +53,9 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(Explanation {
         outlook: Outlook::NeverClears,
         message: format!(
-            "The plan moves this pod with an extra replica (spec.pods.surge: WhenBlocked), but {who} may not patch \
+            "The plan moves this pod with an extra replica (spec.pods.surge: {:?}), but {who} may not patch \
              deployments/scale and pods in namespace {}.",
+            case.policy.surge.unwrap_or_default(),
             case.pod.namespace
         ),
         remedy:
@@ -80,11 +84,32 @@ pub fn with_obstacle(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
     }
 }
 
-/// Returns which budget can never allow the eviction of a pod that the plan may move otherwise.
+/// Returns a sentence about the only pod of a Deployment, if the plan would like to move it with an extra replica and cannot.
+pub fn unmoved_singleton(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> Option<String> {
+    let why = is_singleton(cluster, pod, policy).then(|| deployment(cluster, pod).err()).flatten()?;
+    Some(format!(
+        "pod {}/{} is evicted, and its Deployment has no other; an extra replica does not help: {why}",
+        pod.namespace, pod.name
+    ))
+}
+
+/// Whether the plan moves such a pod: the only one of its Deployment, Ready and without a budget.
+fn is_singleton(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> bool {
+    let is_single = |of: &Arc<Workload>| of.kind == WorkloadKind::Deployment && of.lasting_replicas() == 1;
+    policy.surge == Some(Surge::Singletons)
+        && pod.ready
+        && cluster.workload_of(pod).and_then(|owner| cluster.workload(&owner.uid)).is_some_and(is_single)
+        && cluster.budgets_of(pod).next().is_none()
+}
+
+/// Returns why the plan does not just evict a pod that it may move otherwise.
 fn blocker(case: &Case<'_, '_>) -> Option<String> {
     let pod = case.pod;
     if !case.policy.surges() || case.treatment != Treatment::Evict || pod.terminating() {
         return None;
+    }
+    if is_singleton(case.snapshot.cluster, pod, case.policy) {
+        return Some("This is the only pod of its Deployment, and no budget selects it".to_owned());
     }
     if multiple_budgets(case).is_some() {
         let names = messages::list(&case.verdict.budgets, |name| format!("{}/{name}", pod.namespace));
@@ -135,8 +160,19 @@ fn deployment<'a>(cluster: &'a Cluster, pod: &Pod) -> Result<&'a Arc<Workload>, 
             names::DELETION_COST
         ));
     }
-    if pod.placement.as_ref().is_some_and(|placement| placement.tolerates_cordon()) {
+    if pod.tolerates_cordon() {
         return Err("the pod tolerates the cordon, so the new pod may run on the same node".to_owned());
+    }
+    if let Some(autoscaler) = cluster.autoscaler_of(deployment).filter(|_| !deployment.surge.extra_replica) {
+        let ready = Startup::of(cluster, pod).and_then(Startup::seen);
+        let available = ready.map(|seconds| u32::from(seconds).saturating_add(deployment.min_ready_seconds));
+        if available.is_none_or(|seconds| seconds > FASTER_THAN_AUTOSCALER) {
+            return Err(format!(
+                "HorizontalPodAutoscaler {autoscaler} would probably take it back before the new pod is available. Raise its \
+                 minReplicas to {} instead",
+                deployment.replicas.saturating_add(1)
+            ));
+        }
     }
     Ok(deployment)
 }

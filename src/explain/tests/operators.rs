@@ -27,7 +27,7 @@ fn an_operator_moves_the_pods_of_its_own_budget() {
         "db-0",
         Reason::AwaitingOperator,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Cluster db moves this pod itself \
+        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself \
          when it sees the cordon or the eviction request.",
         "wait for the operator of Cluster db; if the pod stays, run kubectl describe cluster.pg.example.dev db -n \
          shop",
@@ -101,7 +101,7 @@ fn an_operator_moves_the_role_that_a_budget_selects() {
         Reason::AwaitingOperator,
         Outlook::MayClear,
         "Budget shop/web (minAvailable 100% of 2 = 2) allows no eviction. It selects a role among the pods of \
-         StatefulSet web, and an operator gives that role to another pod when it sees the cordon or the eviction \
+         StatefulSet web, and an operator probably gives that role to another pod when it sees the cordon or the eviction \
          request.",
         "wait for the operator that assigns roles in StatefulSet web; if the pod stays, look at the log of that operator",
     );
@@ -134,7 +134,7 @@ fn an_operator_moves_pods_of_kinds_without_scale() {
         "im-0",
         Reason::AwaitingOperator,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Manager im moves this pod itself \
+        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Manager im probably moves this pod itself \
          when it sees the cordon or the eviction request.",
         "wait for the operator of Manager im; if the pod stays, run kubectl describe manager.storage.example.dev im \
          -n shop",
@@ -165,7 +165,7 @@ fn an_uncomputable_budget_of_an_operator_says_why() {
     assert_eq!(wait.reason, Reason::AwaitingOperator);
     let why = format!(
         "Budget shop/web (minAvailable 1 of 1) allows no eviction, because the disruption controller cannot compute it: \
-         “{sync_failed}”. The operator of Cluster db moves this pod itself"
+         “{sync_failed}”. The operator of Cluster db probably moves this pod itself"
     );
     assert!(wait.message.starts_with(&why), "{}", wait.message);
 }

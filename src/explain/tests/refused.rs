@@ -13,6 +13,7 @@ pub(super) fn refusal(code: u16, reason: &str, message: &str, causes: &[&str]) -
         causes: causes.iter().map(|cause| Text::from(*cause)).collect(),
         budgets: Vec::new(),
         signals_operator: false,
+        repeat: crate::memory::Repeat::Later,
         times: 1,
         retry_at: ago(-27),
     }

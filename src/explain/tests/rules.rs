@@ -52,7 +52,7 @@ fn the_cluster_api_label_decides_when_no_rule_matches() {
 
 fn protected(value: &str, lasts: Option<SignedDuration>) -> Protection {
     let annotation = "karpenter.sh/do-not-disrupt".into();
-    Protection { annotation, value: value.into(), lasts }
+    Protection { annotation, value: value.into(), lasts, since: None }
 }
 
 #[test]
@@ -75,19 +75,21 @@ fn an_annotation_protects_a_pod_unless_the_plan_ignores_it() {
 
 #[test]
 fn a_temporary_protection_ends() {
-    let hour = |created: i64| {
+    let hour = |started: Option<i64>| {
         World::new().stateful_set("web", 2).change("web-0", move |pod| {
-            pod.created = Some(ago(created));
-            pod.protection = Some(Box::new(protected("1h", Some(SignedDuration::from_hours(1)))));
+            pod.created = Some(ago(7200));
+            let protection = protected("1h", Some(SignedDuration::from_hours(1)));
+            pod.protection = Some(Box::new(Protection { since: started.map(ago), ..protection }));
         })
     };
-    let world = hour(600);
+    let world = hour(Some(600));
     let judgement = world.judge("web-0");
     let wait = judgement.wait.unwrap();
     assert_eq!((wait.reason, wait.outlook), (Reason::Protected, Outlook::WillClear));
     assert!(wait.message.contains("until 2026-12-01T10:50:00Z"), "{}", wait.message);
     assert_eq!(judgement.changes_at, Some(NOW + SignedDuration::from_mins(50)));
-    hour(3600).goes("web-0");
+    hour(Some(3600)).goes("web-0");
+    assert_eq!(hour(None).judge("web-0").wait.unwrap().outlook, Outlook::MayClear, "it has not started");
 }
 
 #[test]
@@ -175,10 +177,9 @@ fn unknown_nodes_may_admit_a_pod() {
 
 #[test]
 fn a_temporary_protection_does_not_hide_a_budget_that_never_allows() {
-    let hour = protected("1h", Some(SignedDuration::from_hours(1)));
-    let world = World::new().stateful_set("web", 2).change("web-0", |pod| {
-        (pod.created, pod.protection) = (Some(ago(60)), Some(Box::new(hour)));
-    });
+    let hour = Protection { since: Some(ago(60)), ..protected("1h", Some(SignedDuration::from_hours(1))) };
+    let world =
+        World::new().stateful_set("web", 2).change("web-0", |pod| pod.protection = Some(Box::new(hour)));
     let said = |world: &World| {
         let wait = world.judge("web-0").wait.expect("it waits");
         (wait.reason, wait.outlook, wait.remedy.contains("write maxUnavailable: 1"))

@@ -78,8 +78,11 @@ fn a_pod_whose_daemon_set_is_gone_is_unmanaged() {
 }
 
 #[test]
-fn a_daemon_set_of_another_group_counts_as_existing() {
-    World::new().pod("agent-x", Some(owner("apps.kruise.io/v1alpha1", "DaemonSet", "agent"))).goes("agent-x");
+fn a_pod_of_a_custom_daemon_set_stays_unless_a_rule_evicts_it() {
+    let mut world = World::new().pod("agent-x", Some(owner("apps.kruise.io/v1alpha1", "DaemonSet", "agent")));
+    assert_eq!(world.judge("agent-x").treatment, Treatment::Ignore);
+    world.policy = serde_json::from_value(serde_json::json!({"rules": [{"action": "Evict"}]})).unwrap();
+    world.goes("agent-x");
 }
 
 #[test]

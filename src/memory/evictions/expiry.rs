@@ -63,6 +63,7 @@ mod tests {
             causes: vec![],
             budgets: vec![],
             signals_operator: false,
+            repeat: crate::memory::Repeat::Later,
             times: 1,
             retry_at: start + SignedDuration::from_secs(1),
         };

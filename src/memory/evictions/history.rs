@@ -15,6 +15,10 @@ impl Evictions {
     pub fn owner_last_evicted(&self, owner_uid: &str) -> Option<Timestamp> {
         self.owners.get(owner_uid).copied()
     }
+    /// Returns those owners by their uids, each with that time.
+    pub fn evicted_owners(&self) -> impl Iterator<Item = (&Text, Timestamp)> {
+        self.owners.iter().map(|(owner, at)| (owner, *at))
+    }
     /// Records that the lease is handed over, so that another replica evicts the pod of this one.
     pub fn lease_handed_over(&mut self, uid: Text) {
         self.handed_over = Some(uid);

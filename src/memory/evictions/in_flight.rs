@@ -3,10 +3,13 @@
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 
 use foldhash::HashMap;
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
-use super::state::{Evictions, InFlight, Refusal, UnreportedEviction};
+use super::state::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 use crate::cluster::{BudgetKey, Pdb, Text};
+
+/// Minimum time between two evictions of a pod that a webhook refuses, however many pods become Ready.
+const MIN_PAUSE: SignedDuration = SignedDuration::from_secs(1);
 
 impl Evictions {
     /// Records that the request for an eviction was queued.
@@ -78,6 +81,15 @@ impl Evictions {
         });
         for refusal in self.refusals.values_mut().filter(|refusal| refusal.budgets.contains(&key)) {
             refusal.retry_at = Timestamp::MIN;
+        }
+    }
+    /// Records that a pod has become Ready. The pauses start anew, because a webhook may see that a moment later.
+    pub fn pod_ready(&mut self, namespace: &Text) {
+        let is_affected = |refusal: &&mut Refusal| {
+            refusal.repeat == Repeat::WhenPodIsReady && self.sent.get(&refusal.uid) == Some(namespace)
+        };
+        for refusal in self.refusals.values_mut().filter(is_affected) {
+            (refusal.retry_at, refusal.times) = (refusal.retry_at.min(refusal.at + MIN_PAUSE), 0);
         }
     }
     /// Records that the watch shows a pod as terminating or gone.

@@ -7,4 +7,4 @@ mod in_flight;
 mod state;
 mod unreported;
 
-pub use state::{Evictions, InFlight, Refusal, UnreportedEviction};
+pub use state::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};

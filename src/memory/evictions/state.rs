@@ -51,10 +51,23 @@ pub struct Refusal {
     pub budgets: Vec<BudgetKey>,
     /// The budget was known to allow no eviction. The request was a sign for the operator of the pod.
     pub signals_operator: bool,
+    /// What else decides about the next try.
+    pub repeat: Repeat,
     /// How many evictions of this pod were refused in a row.
     pub times: u32,
     /// The eviction is not tried again before, unless a budget of the pod changes.
     pub retry_at: Timestamp,
+}
+
+/// When a refused eviction is sent again.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Repeat {
+    /// After its pause.
+    Later,
+    /// Also when a pod of its namespace becomes Ready: a webhook does the work of a budget.
+    WhenPodIsReady,
+    /// After a long pause, as long as an operator moves the pod: each request may start work there.
+    Seldom,
 }
 
 /// The evictions in flight and the last refusal of each pod, by the uid of the pod.

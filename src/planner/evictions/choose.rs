@@ -10,6 +10,7 @@ use crate::api::{PodPolicy, Reason};
 use crate::budget::Cause;
 use crate::cluster::{BudgetKey, OwnerRef, Pod, Text};
 use crate::explain::{Treatment, Wait};
+use crate::memory::Repeat;
 use crate::planner::context::Context;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::nodes::moved_owners;
@@ -175,6 +176,7 @@ fn can_be_evicted(ctx: &mut Context<'_>, judged: &JudgedPod) -> bool {
         matches!(wait.reason, Reason::AwaitingOrder | Reason::AwaitingReplacement | Reason::ReturnsToNode)
     };
     if judgement.treatment != Treatment::Evict
+        || judgement.moved_by_surge
         || judgement.wait.as_ref().is_some_and(is_held_back)
         || pod.terminating()
         || (judgement.verdict.code != 201 && !by_operator)
@@ -188,7 +190,8 @@ fn can_be_evicted(ctx: &mut Context<'_>, judged: &JudgedPod) -> bool {
         return false;
     }
     // A refusal that was expected says nothing about a budget that allows evictions now.
-    let refusal = ctx.memory.evictions.refusal(&pod.uid).filter(|of| by_operator || !of.signals_operator);
+    let refusal =
+        ctx.memory.evictions.refusal(&pod.uid).filter(|of| by_operator || of.repeat != Repeat::Seldom);
     match refusal.map(|refusal| refusal.retry_at) {
         Some(retry_at) if retry_at > ctx.now => {
             ctx.wake(retry_at);

@@ -4,3 +4,4 @@ pub mod choose;
 pub mod controller_pod;
 pub mod deadlock;
 pub mod pending_taint;
+pub mod webhooks;

@@ -12,7 +12,7 @@ pub use words::*;
 
 use std::borrow::Cow;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{
     LastRun, NodeReason, Nodes, Outlook, PlanDuration, PlanPhase, Reason, WaitingPod, names, visible_line,
@@ -219,15 +219,47 @@ pub fn blocked(pods: usize, first: &str) -> String {
 }
 
 /// The node was uncordoned because an operator did not move its pod. `pod` is a sentence about that pod.
-pub fn operator_timed_out(pod: &str, at: Timestamp, timeout: &PlanDuration, is_final: bool) -> String {
-    let again = if is_final {
-        "That was the third time, so the node is started again only when the spec of the plan changes"
-    } else {
-        "The node is started again when this pod, its budget or the spec of the plan changes"
-    };
+pub fn operator_timed_out(
+    pod: &str,
+    at: Timestamp,
+    timeout: SignedDuration,
+    next: Option<Timestamp>,
+) -> String {
+    let again = next.map_or_else(
+        || {
+            "That was the third time, so the node is started again only when the spec of the plan changes"
+                .to_owned()
+        },
+        |next| format!("The next try is at {}, with twice the time", instant(next)),
+    );
     format!(
-        "uncordoned at {}: an operator did not move its pod within {timeout} (timeouts.operator). {again}; {pod}",
+        "uncordoned at {}: an operator did not move its pod within {timeout:#} (timeouts.operator). {again}; {pod}",
         instant(at)
+    )
+}
+
+/// A node is not started, because the operator of one of its pods has not moved a pod from another node.
+pub fn operator_is_busy(pod: &str, other_node: &str) -> String {
+    format!(
+        "an operator has not moved its pod from node {other_node} in time, and is probably the one that has to move a pod here. \
+         This node is started when that pod has moved, or with spec.pods.whenBlocked: EvictOthers; {pod}"
+    )
+}
+
+/// The evictions from a node end Jobs for good.
+pub fn jobs_fail(node: &str, jobs: &[String]) -> String {
+    format!(
+        "the drain of node {node} makes {} fail for good, because no retry is left (backoffLimit, podFailurePolicy): {}",
+        count(jobs.len(), "Job"),
+        list(jobs)
+    )
+}
+
+/// A command leaves pods on a drained node.
+pub fn came_back(node: &str, pods: &[String]) -> String {
+    format!(
+        "the cordon does not keep all pods away from node {node}; back and left there, as by kubectl drain: {}",
+        list(pods)
     )
 }
 

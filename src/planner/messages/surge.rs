@@ -41,9 +41,13 @@ pub fn surge_given_up(node: &str) -> String {
 }
 
 /// Somebody else has changed the scale meanwhile.
-pub fn scaled_by_others(deployment: &str, replicas: i32) -> String {
+pub fn scaled_by_others(autoscaler: Option<&str>, deployment: &str, replicas: i32) -> String {
+    let who = autoscaler.map_or_else(
+        || "somebody else".to_owned(),
+        |name| format!("HorizontalPodAutoscaler {name} probably"),
+    );
     format!(
-        "somebody else has scaled Deployment {deployment} to {}, and the plan does not change that",
+        "{who} has scaled Deployment {deployment} to {}, and the plan does not change that",
         count(usize::try_from(replicas).unwrap_or(0), "replica")
     )
 }

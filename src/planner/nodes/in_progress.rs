@@ -5,8 +5,10 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use super::node_pods::NodePods;
-use super::{deletions, judge, maintenance, operators, returning_pods, surge, volumes};
-use crate::api::{NodePhase, NodeReason};
+use super::{
+    accepted_returns, command_end, deletions, judge, maintenance, operators, returning_pods, surge, volumes,
+};
+use crate::api::{NodePhase, NodeReason, WarningReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{DrainingNode, PlanDraft};
@@ -130,6 +132,7 @@ fn step_claimed(
     let is_drained = is_empty && attached.is_none() && returning.is_none();
     let at_risk = if is_drained { maintenance::obstacle(draft, ctx, node) } else { None };
     if is_drained && at_risk.is_none() {
+        warn_of_returns(draft, ctx, name);
         maintenance::begin(draft, ctx, node, state);
     } else if now >= deadline && !is_drained && deletions::step(draft, ctx, node, state, pods) {
         state.message = Some(messages::deleting_pods(&draft.plan.spec.node_timeout()));
@@ -141,6 +144,8 @@ fn step_claimed(
             .or(at_risk.map(|(_, why)| why))
             .unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend));
         state.fail(NodeReason::TimedOut, message, now);
+    } else if let Some(why) = command_end::reason(ctx, since, pods) {
+        state.fail(NodeReason::Blocked, why, now);
     } else if draft.must_stop_for_window()
         || (draft.allows_evictions()
             && (operators::give_up(draft, ctx, node, state, pods) || surge::give_up(draft, state, pods)))
@@ -161,4 +166,16 @@ fn step_claimed(
         draft.draining.push(DrainingNode { node: name.clone(), since, is_prepared: true });
     }
     true
+}
+
+/// Names the pods that a command leaves on a drained node.
+fn warn_of_returns(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
+    let left = ctx
+        .cluster
+        .pods_on(node)
+        .filter(|pod| ctx.settings.is_command && accepted_returns::is_accepted(draft, ctx, pod));
+    let left: Vec<String> = left.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
+    if !left.is_empty() {
+        draft.state.warn(WarningReason::PodCameBack, messages::came_back(node, &left));
+    }
 }

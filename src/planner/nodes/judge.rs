@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::node_pods::{JudgedPod, NodePods};
-use super::{deletions, surge};
+use super::{accepted_returns, deletions, surge};
 use crate::api::{Outlook, PodPolicy, Reason};
 use crate::cluster::{Node, Pod};
 use crate::explain::{Treatment, Wait};
@@ -34,7 +34,10 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Node
     let judged: Vec<JudgedPod> = ctx.cluster.pods_on(&node.name).map(judge).collect();
     // Without another node, only these pods can go on with the plan after the maintenance.
     let keeps_controller = ctx.cluster.node_count() == 1 && draft.plan.spec.allows_control_plane_outage();
-    let stays = |pod: &Pod| keeps_controller && controller_pod::is_replica(ctx, pod);
+    let stays = |pod: &Pod| {
+        (keeps_controller && controller_pod::is_replica(ctx, pod))
+            || accepted_returns::is_accepted(draft, ctx, pod)
+    };
     let leaving =
         judged.iter().filter(|judged| judged.judgement.treatment != Treatment::Ignore && !stays(&judged.pod));
     let mut pods = NodePods::new(leaving.cloned().collect());

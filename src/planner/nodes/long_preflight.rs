@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use super::node_pods::NodePods;
+use crate::api::WarningReason;
 use crate::cluster::Text;
 use crate::planner::messages::Obstacle;
 
@@ -18,8 +19,7 @@ pub struct LongPreflight {
 pub struct CheckedNode {
     pub obstacle: Obstacle,
     pub pods: Option<NodePods>,
-    /// The budgets over DaemonSet pods that its maintenance would exceed, each as a sentence.
-    pub warnings: Vec<String>,
+    pub warnings: Vec<(WarningReason, String)>,
     /// Whether the API server has answered all questions about the pods.
     pub is_complete: bool,
 }

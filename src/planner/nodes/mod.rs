@@ -1,6 +1,8 @@
 //! The life of a node: pending, draining, in maintenance, done.
 
+pub mod accepted_returns;
 pub mod canary;
+pub mod command_end;
 pub mod control_plane;
 pub mod daemon_budgets;
 pub mod deletions;
@@ -24,3 +26,4 @@ pub mod staying_pods;
 pub mod surge;
 pub mod vanished;
 pub mod volumes;
+pub mod warnings;

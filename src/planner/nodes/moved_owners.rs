@@ -80,7 +80,7 @@ pub fn min_ready(cluster: &Cluster, uid: &str) -> SignedDuration {
 }
 
 /// Returns when the Ready pods of an owner become available, for those that are not yet.
-fn becoming_available(ctx: &Context<'_>, uid: &str) -> impl Iterator<Item = Timestamp> {
+pub fn becoming_available(ctx: &Context<'_>, uid: &str) -> impl Iterator<Item = Timestamp> {
     let (wait, now) = (min_ready(ctx.cluster, uid), ctx.now);
     let pods = (!wait.is_zero()).then(|| ctx.cluster.pods_of(uid)).into_iter().flatten();
     let ready_since = pods.filter(|pod| pod.ready && !pod.terminating()).map(|pod| pod.running.ready_since);
@@ -92,6 +92,12 @@ fn becoming_available(ctx: &Context<'_>, uid: &str) -> impl Iterator<Item = Time
 /// Returns how many pods of an owner have been Ready for its `minReadySeconds`.
 pub fn available(ctx: &Context<'_>, uid: &str) -> i32 {
     ready(ctx.cluster, uid) - i32::try_from(becoming_available(ctx, uid).count()).unwrap_or(0)
+}
+
+/// Whether a pod of an owner has been Ready for that time.
+pub fn is_available(ctx: &Context<'_>, pod: &Pod, owner: &str) -> bool {
+    let wait = i64::from(ctx.cluster.min_ready_seconds(owner));
+    pod.ready && (wait == 0 || i64::from(pod.running.ready_since) + wait <= ctx.now.as_second())
 }
 
 /// Asks for a decision when the next replacement becomes available. No object changes then.

@@ -46,15 +46,13 @@ impl NodePods {
 
     /// Whether the API server has answered all questions about these pods: permissions, and scales of owners.
     pub fn is_complete(&self, cluster: &Cluster, memory: &Memory) -> bool {
-        let is_evicted =
-            |judged: &&JudgedPod| judged.judgement.treatment == Treatment::Evict && !judged.pod.terminating();
         let was_read = |(_, owner): &(Text, OwnerRef)| cluster.scale(&owner.uid).is_some();
         let is_complete = |JudgedPod { pod, judgement, .. }: &JudgedPod| {
             memory.permissions.of(&pod.namespace).is_some()
                 && (!judgement.moved_by_surge || memory.surge_permissions.of(&pod.namespace).is_some())
                 && judgement.unread_scales.iter().all(was_read)
         };
-        self.pods.iter().filter(is_evicted).all(is_complete)
+        self.to_evict().all(is_complete)
     }
 
     /// Returns how many pods must leave.
@@ -66,6 +64,13 @@ impl NodePods {
     pub fn evictions(&self) -> usize {
         let is_evicted = |judged: &&JudgedPod| judged.judgement.treatment == Treatment::Evict;
         self.others.evicted + self.pods.iter().filter(is_evicted).count()
+    }
+
+    /// Returns the pods that the plan has yet to evict.
+    pub fn to_evict(&self) -> impl Iterator<Item = &JudgedPod> {
+        self.pods
+            .iter()
+            .filter(|judged| judged.judgement.treatment == Treatment::Evict && !judged.pod.terminating())
     }
 
     /// Counts the pods.
@@ -145,6 +150,7 @@ impl JudgedPod {
     /// Whether the pod moves with an extra replica.
     pub fn awaits_surge(&self) -> bool {
         self.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingSurge)
+            && !self.never_clears()
     }
 
     /// Whether the pod never leaves by itself.

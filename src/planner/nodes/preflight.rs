@@ -6,8 +6,8 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::long_preflight::{CheckedNode, LongPreflight};
 use super::node_pods::NodePods;
-use super::{control_plane, daemon_budgets, start};
-use crate::api::{NodeReason, WarningReason, condition};
+use super::{control_plane, daemon_budgets, start, warnings};
+use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Preflight};
@@ -44,8 +44,8 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     };
     draft.preflight = Preflight::Complete;
     for (name, CheckedNode { obstacle, pods, warnings, is_complete }) in checked {
-        for warning in warnings {
-            draft.state.warn(WarningReason::DaemonSetBudgetExceeded, warning);
+        for (reason, warning) in warnings {
+            draft.state.warn(reason, warning);
         }
         if !is_complete {
             draft.preflight = Preflight::Incomplete;
@@ -123,7 +123,7 @@ fn check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text) -> Optio
     Some(CheckedNode {
         obstacle: obstacle.or_else(can_be_drained)?,
         is_complete: pods.as_ref().is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory)),
-        warnings: daemon_budgets::warnings(draft, ctx, node),
+        warnings: warnings::of(draft, ctx, node, pods.as_ref()),
         pods,
     })
 }

@@ -5,7 +5,7 @@
 use std::sync::Arc;
 
 use super::surge;
-use crate::api::{DrainPlanStatus, Then};
+use crate::api::{DrainPlanStatus, NodeReason, Then};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::request::{NodeChange, Request};
@@ -22,7 +22,8 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         }
         let Some(node) = ctx.cluster.node(name) else { continue };
         let mut change = node_patch::release(draft.name(), &draft.plan.spec, node, state.as_deref());
-        let stays_cordoned = is_over && draft.plan.spec.then() == Some(Then::KeepCordoned);
+        let is_given_up = state.as_ref().is_some_and(|state| state.ended_by(NodeReason::Blocked));
+        let stays_cordoned = (is_over || is_given_up) && draft.plan.spec.then() == Some(Then::KeepCordoned);
         if ctx.settings.is_command && (stays_cordoned || matches!(change, NodeChange::KeepCordoned { .. })) {
             // As after `kubectl drain`: cordoned, and without an annotation.
             change = NodeChange::Release;

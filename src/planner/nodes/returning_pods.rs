@@ -12,6 +12,7 @@ use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::accepted_returns::{MAX_RETURNS, returns};
 use super::judge;
 use super::node_pods::NodePods;
 use crate::api::{NodePhase, NodeReason, Outlook, Reason, ReturnedPod, Then};
@@ -21,9 +22,6 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
-
-/// How many pods of one owner may come back.
-const MAX_RETURNS: usize = 2;
 
 /// How many pods that tolerate the cordon are listed for a node.
 const MAX_TOLERATING: usize = 20;
@@ -38,7 +36,7 @@ const PATIENCE: SignedDuration = SignedDuration::from_secs(30);
 ///
 /// Times have whole seconds. So only this list tells a pod from the second of the start from one that has come back in that second.
 pub fn begin(now: Timestamp, state: &mut NodeState, pods: &NodePods) {
-    for (pod, owner) in evicted(pods).filter(|(pod, _)| tolerates_cordon(pod)) {
+    for (pod, owner) in evicted(pods).filter(|(pod, _)| pod.tolerates_cordon()) {
         let is_new = pod.created.is_some_and(|created| created.as_second() >= now.as_second());
         if is_new || !has_owner(&state.tolerating, owner) {
             list_tolerating(state, pod, owner);
@@ -60,7 +58,9 @@ pub fn update(
         state.empty_since = None;
     }
     for (pod, owner) in evicted(pods) {
-        if tolerates_cordon(pod) && !has_owner(&state.tolerating, owner) && list_tolerating(state, pod, owner)
+        if pod.tolerates_cordon()
+            && !has_owner(&state.tolerating, owner)
+            && list_tolerating(state, pod, owner)
         {
             new.insert(pod.uid.clone());
         }
@@ -70,7 +70,7 @@ pub fn update(
             new.insert(pod.uid.clone());
         }
     }
-    if state.returned.is_empty() {
+    if state.returned.is_empty() || ctx.settings.is_command {
         return new;
     }
     for judged in &mut pods.pods {
@@ -142,9 +142,12 @@ fn name_of(cluster: &Cluster, owner: &str) -> Option<String> {
     Some(format!("{kind} {namespace}/{name}"))
 }
 
-/// Returns the pods that the plan evicts and a controller replaces, with the uid of that controller.
+/// Returns the pods that the plan evicts and a controller should replace elsewhere, with the uid of that controller.
 fn evicted(pods: &NodePods) -> impl Iterator<Item = (&Pod, &str)> {
-    let evicted = pods.pods.iter().filter(|judged| judged.judgement.treatment == Treatment::Evict);
+    let evicted = pods
+        .pods
+        .iter()
+        .filter(|judged| judged.judgement.treatment == Treatment::Evict && !judged.pod.is_pinned());
     evicted.filter_map(|judged| Some((&*judged.pod, &*judged.pod.owner.as_ref()?.uid)))
 }
 
@@ -174,17 +177,9 @@ fn is_weaker(wait: &Wait) -> bool {
     wait.outlook != Outlook::NeverClears && wait.reason > Reason::ReturnsToNode
 }
 
-fn returns(state: &NodeState, owner: &str) -> usize {
-    state.returned.iter().filter(|returned| returned.owner == owner).count()
-}
-
-fn tolerates_cordon(pod: &Pod) -> bool {
-    pod.placement.as_ref().is_some_and(|placement| placement.tolerates_cordon())
-}
-
 fn has_come_back(pod: &Pod, since: Timestamp, state: &NodeState) -> bool {
     let Some(created) = pod.created else { return false };
-    if !tolerates_cordon(pod) {
+    if !pod.tolerates_cordon() {
         return created > since.saturating_add(BINDING_DELAY).unwrap_or(Timestamp::MAX);
     }
     created > since || (created.as_second() == since.as_second() && !has_pod(&state.tolerating, pod))

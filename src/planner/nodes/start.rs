@@ -4,10 +4,8 @@ use std::sync::Arc;
 
 use super::gates::{self, CommonGates, InProgress};
 use super::vanished::REMOVAL_TAINTS;
-use super::{
-    canary, control_plane, daemon_budgets, deletions, judge, moved_owners, operators, returning_pods,
-};
-use crate::api::{CanaryPhase, NodePhase, NodeReason, WaitFor, WarningReason};
+use super::{canary, control_plane, deletions, judge, moved_owners, operators, returning_pods, warnings};
+use crate::api::{CanaryPhase, NodePhase, NodeReason, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{PlanDraft, Stall};
@@ -159,8 +157,8 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     let mut state = NodeState::started(&node.uid, ctx.now);
     state.canary = canary::is_needed(draft, ctx, &node.name).then_some(CanaryPhase::Observed);
     control_plane::warn_of_skew(draft, ctx, &node.name);
-    for warning in daemon_budgets::warnings(draft, ctx, node) {
-        draft.state.warn(WarningReason::DaemonSetBudgetExceeded, warning);
+    for (reason, warning) in warnings::of(draft, ctx, node, draft.pods.get(&node.name)) {
+        draft.state.warn(reason, warning);
     }
     ctx.going_down.extend((draft.plan.spec.wait_for() != WaitFor::Nothing).then(|| node.name.clone()));
     operators::begin(draft, ctx, node, &mut state);
@@ -266,7 +264,7 @@ pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Nod
 }
 
 /// No node is in progress and none can be started. After `timeouts.node` the pending nodes fail, and at once if
-/// only dead machines are left.
+/// only dead machines are left, or nodes that a command may not drain.
 fn idle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     if draft.obstacles().next().is_none() {
         return;
@@ -277,7 +275,10 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let until = draft.window.idle_until(idle_since, timeout);
     ctx.wake(until);
     let reasons = || draft.obstacles().map(|(_, (reason, _))| *reason);
-    if ctx.now >= until || reasons().all(|reason| reason == NodeReason::NodeNotReady) {
+    let is_final = |reason| {
+        reason == NodeReason::NodeNotReady || (ctx.settings.is_command && reason == NodeReason::Blocked)
+    };
+    if ctx.now >= until || reasons().all(is_final) {
         fail_pending(draft, ctx);
     } else if reasons().all(|reason| matches!(reason, NodeReason::Blocked | NodeReason::NodeNotReady)) {
         let message = messages::all_blocked(draft.obstacles().count(), until, &summary::pending(draft));

@@ -1,9 +1,9 @@
-//! Pods that move with an extra replica, because their budget can never allow an eviction.
+//! Pods that move with an extra replica, because their budget can never allow an eviction or because they are the only ones.
 //!
 //! 1. The status lists the Deployment and its number of replicas.
 //! 2. The pod gets the lowest deletion cost, so that its ReplicaSet deletes it first.
 //! 3. The Deployment gets an extra replica.
-//! 4. When the new pod is Ready, the status lists the Deployment no longer.
+//! 4. When the new pod has been Ready for `minReadySeconds`, the status lists the Deployment no longer.
 //! 5. A Deployment with an extra replica that no status lists gets its old number back, and the ReplicaSet deletes the pod.
 //!
 //! Every other ending is step 5 as well: a crash, a deleted plan, a closed window, a deadline. The Deployment itself says whether
@@ -20,6 +20,7 @@ use std::collections::BTreeSet;
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
+use super::moved_owners;
 use super::node_pods::{JudgedPod, NodePods};
 use crate::api::{DrainPlanStatus, Outlook, PodPolicy, Reason, SurgedDeployment, names};
 use crate::cluster::{Cluster, Pod, PodKey, Text, Workload};
@@ -133,7 +134,8 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, surge: &mut SurgedD
     if !has_extra && (surge.scaled || deployment.replicas > surge.replicas) {
         // The ReplicaSet may be about to delete this pod.
         if !has_surplus(ctx.cluster, deployment) {
-            fail(surge, messages::scaled_by_others(&surge.name, deployment.replicas), ctx.now);
+            let autoscaler = ctx.cluster.autoscaler_of(deployment).map(AsRef::as_ref);
+            fail(surge, messages::scaled_by_others(autoscaler, &surge.name, deployment.replicas), ctx.now);
         }
         return true;
     }
@@ -159,9 +161,12 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, surge: &mut SurgedD
         return true;
     }
     // Others may still be on the same node: they move later.
-    let others = ctx.cluster.pods_of(&surge.uid).filter(|other| other.uid != pod.uid && !other.terminating());
-    let ready = others.filter(|other| other.ready).count();
-    if i32::try_from(ready).is_ok_and(|ready| ready >= surge.replicas) {
+    let others = moved_owners::available(ctx, &surge.uid)
+        - i32::from(moved_owners::is_available(ctx, pod, &surge.uid));
+    if let Some(at) = moved_owners::becoming_available(ctx, &surge.uid).min() {
+        ctx.wake(at);
+    }
+    if others >= surge.replicas {
         count_move(draft, surge);
         return false;
     }
@@ -233,7 +238,8 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut Nod
             continue;
         }
         let without = PodPolicy { surge: None, ..draft.policy.clone() };
-        if let Some(mut wait) = ctx.explainer.judge(&judged.pod, &without).wait {
+        let by_budget = judged.judgement.has_budget.then(|| ctx.explainer.judge(&judged.pod, &without).wait);
+        if let Some(mut wait) = by_budget.unwrap_or_else(|| Some(ctx.explainer.stays_single(&judged.pod))) {
             wait.message = messages::surge_failed(&wait.message, surge.since.0, why, retry_at);
             // The extra replica is being removed. That must not look as if this pod was about to leave.
             wait.outlook = Outlook::NeverClears;

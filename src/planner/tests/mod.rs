@@ -35,6 +35,7 @@ mod surge;
 mod table;
 mod vanished;
 mod volumes;
+mod webhooks;
 mod windows;
 
 use std::collections::BTreeMap;

@@ -9,8 +9,13 @@ use crate::memory::Refusal;
 const DENIED: &str = "admission webhook \"vm.example.dev\" denied the request: it migrates";
 
 impl World {
-    /// A virtual machine on node a, under a budget without room that its operator owns.
-    fn machine(mut self, name: &str) -> Self {
+    /// A virtual machine with a disk on node a.
+    fn machine(self, name: &str) -> Self {
+        self.operated(name, "a", Box::new(["disk".into()]))
+    }
+
+    /// A pod under a budget without room that its operator owns.
+    fn operated(mut self, name: &str, node: &str, claims: Box<[Text]>) -> Self {
         let operator = Arc::new(OwnerRef {
             api_version: "vm.example.dev/v1".into(),
             kind: "Machine".into(),
@@ -20,7 +25,7 @@ impl World {
         let none = Scale::NoScale("machines.vm.example.dev does not implement the scale subresource".into());
         self.cluster.record_scale(operator.uid.clone(), none);
         let own = Some(Arc::clone(&operator));
-        self.cluster.apply_pod(Pod { owner: own.clone(), ..pod(name, name, Some("a")) });
+        self.cluster.apply_pod(Pod { owner: own.clone(), claims, ..pod(name, name, Some(node)) });
         self.cluster.apply_budget(Pdb { operator: own, ..pdb(name, "minAvailable", 1) });
         self.report_budgets();
         self
@@ -44,6 +49,7 @@ impl World {
             causes,
             budgets: Vec::new(),
             signals_operator,
+            repeat: crate::memory::Repeat::Seldom,
             times: 1,
             retry_at: self.now + SignedDuration::from_secs(30),
         });
@@ -165,7 +171,7 @@ fn uncordons_a_node_whose_operator_does_not_react() {
     assert!(!waits("vm").contains("ait for the operator"), "{}", waits("vm"));
     assert!(!world.cordoned("a") && !world.claimed("a"));
     assert_eq!(world.evicted, ["vm refused", "vm refused"]);
-    world.wait(600);
+    world.wait(59);
     world.steps(5);
     assert!(!world.cordoned("a"), "nothing has changed");
     // A change of the budget, or of the plan, is worth another try.
@@ -189,19 +195,14 @@ fn uncordons_a_node_whose_operator_does_not_react() {
     assert!(world.cordoned("a"));
 }
 
-/// A storage operator reacts when no volume is attached any more, so pods with volumes do not wait for it.
+/// A storage operator reacts when the other pods are gone, also those without a claim.
 #[test]
-fn pods_with_volumes_leave_before_a_storage_pod() {
-    let mut world = world(&json!({}));
-    let key = crate::cluster::PodKey { namespace: "shop".into(), name: "web-0".into() };
-    let with_volume = |world: &World| Pod {
-        claims: Box::new(["data".into()]),
-        ..Pod::clone(world.cluster.pod(&key).unwrap())
-    };
-    let pod = with_volume(&world);
-    world.cluster.apply_pod(pod);
+fn all_pods_leave_before_a_storage_pod() {
+    let world = World::new().node("a").node("b").service("web", &["a", "a"], None);
+    let spec = over(&["a"], &json!({"timeouts": {"node": "1h"}}));
+    let mut world = world.operated("engine", "a", Box::default()).plan("p", &spec);
     world.steps(5);
-    assert_eq!(world.evicted, ["vm refused", "web-0"]);
+    assert_eq!(world.evicted, ["engine refused", "web-0", "web-1"]);
     assert_eq!(world.node_status("p", "a").awaiting_operators_since, None, "it cannot have reacted yet");
     world.wait(301);
     world.steps(2);
@@ -216,7 +217,46 @@ fn pods_with_volumes_leave_before_a_storage_pod() {
     world.wait(2);
     world.steps(3);
     assert!(!world.cordoned("a"));
-    assert_eq!(world.evicted.iter().filter(|name| !name.ends_with("refused")).count(), 1);
+}
+
+#[test]
+fn a_slow_operator_gets_twice_the_time_and_no_other_node() {
+    let world = World::new().node("a").node("b").node("c").service("web", &["c"], None);
+    let world = world.operated("engine-a", "a", Box::default()).operated("engine-b", "b", Box::default());
+    let mut world = world.plan("p", &over(&["a", "b", "c"], &json!({"timeouts": {"node": "1h"}})));
+    world.steps(5);
+    world.wait(301);
+    world.run(Some("spare"));
+    assert_eq!((world.cordoned("a"), world.node_status("p", "c").phase), (false, NodePhase::Done));
+    let says = |world: &World, node: &str| world.node_status("p", node).message.clone().unwrap();
+    assert!(says(&world, "a").contains("The next try is at 2027-01-15T08:06:01Z"), "{}", says(&world, "a"));
+    assert!(says(&world, "b").contains("has not moved its pod from node a"), "{}", says(&world, "b"));
+    world.wait(60);
+    world.steps(5);
+    world.wait(599);
+    world.steps(5);
+    assert!(world.cordoned("a"));
+    assert!(
+        world.changes.iter().all(|(node, change)| node != "b" || !change.is_claim()),
+        "{:?}",
+        world.changes
+    );
+    world.cluster.delete_budget(&BudgetKey { namespace: "shop".into(), name: "engine-a".into() });
+    world.run(None);
+    assert_eq!((world.node_status("p", "a").phase, world.cordoned("b")), (NodePhase::Done, true));
+}
+
+#[test]
+fn a_node_that_has_failed_in_its_second_try_still_keeps_the_others_untouched() {
+    let world = World::new().node("a").node("b");
+    let world = world.operated("engine-a", "a", Box::default()).operated("engine-b", "b", Box::default());
+    let mut world = world.plan("p", &over(&["a", "b"], &json!({"timeouts": {"node": "8m"}})));
+    for _ in 0..25 {
+        world.steps(4);
+        world.wait(60);
+    }
+    let ended = ["a", "b"].map(|node| world.node_status("p", node).reason.clone().unwrap());
+    assert_eq!((world.phase("p"), ended), (PlanPhase::Failed, ["TimedOut", "Blocked"].map(String::from)));
 }
 
 #[test]
@@ -305,7 +345,7 @@ fn a_node_is_released_three_times_at_most() {
     for number in 1..=3 {
         replace(&mut world, number);
         assert!(world.cordoned("a"), "start {number}");
-        world.wait(600);
+        world.wait(300 << (number - 1));
         world.steps(5);
         assert_eq!((world.cordoned("a"), world.status("p").unanswered[0].times), (false, number));
     }

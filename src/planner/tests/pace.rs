@@ -138,6 +138,7 @@ fn retries_a_refused_pod_after_a_while_or_a_budget_change() {
         causes: vec![],
         budgets: vec![BudgetKey { namespace: "shop".into(), name: "web".into() }],
         signals_operator: false,
+        repeat: crate::memory::Repeat::Later,
         times: 1,
         retry_at: world.now + SignedDuration::from_secs(5),
     });
@@ -166,6 +167,7 @@ fn forgets_old_refusals() {
         causes: vec![],
         budgets: vec![],
         signals_operator: false,
+        repeat: crate::memory::Repeat::Later,
         times: 1,
         retry_at: world.now + SignedDuration::from_secs(1),
     });

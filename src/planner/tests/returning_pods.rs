@@ -191,3 +191,27 @@ fn the_pause_after_a_drained_node_lasts_although_it_fails() {
     );
     assert!(!world.cordoned("c"));
 }
+
+/// A budget over such pods has its say in the one eviction.
+#[test]
+fn a_pod_of_a_custom_daemon_set_stays_when_it_has_come_back() {
+    let set = OwnerRef {
+        api_version: "apps.kruise.io/v1alpha1".into(),
+        kind: "DaemonSet".into(),
+        ..owner("agent")
+    };
+    let agent = |name: &str| Pod { owner: Some(Arc::new(set.clone())), ..pod(name, "agent", Some("a")) };
+    let mut world = World::new().node("a").plan("p", &over(&["a"], &json!({})));
+    world.cluster.record_scale(set.uid.clone(), crate::cluster::Scale::NoScale("no scale".into()));
+    world.cluster.apply_pod(agent("agent-0"));
+    world.cluster.apply_budget(pdb("agent", "minAvailable", 0));
+    world.report_budgets();
+    while world.evicted.is_empty() {
+        assert!(world.now < START + SignedDuration::from_secs(10), "{:#?}", world.status("p"));
+        world.wait(1);
+        world.step();
+    }
+    world.cluster.apply_pod(Pod { created: Some(world.now), ..agent("agent-1") });
+    world.run(None);
+    assert_eq!((world.phase("p"), world.evicted), (PlanPhase::Completed, vec!["agent-0".to_owned()]));
+}

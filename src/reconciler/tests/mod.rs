@@ -291,12 +291,13 @@ fn respects_retry_after() {
 }
 
 #[test]
-fn retries_a_denied_eviction_rarely() {
+fn asks_the_webhook_of_an_operator_rarely() {
     let mut reconciler = leading();
     let mut refuse = |message: &str, time: u64| {
         let status: Status = serde_json::from_value(json!({"code": 429, "message": message})).unwrap();
         let answer = EvictionAnswer::Refused(Box::new(status));
-        reconciler.conclude(Outcome::Eviction { eviction: eviction(), answer }, at(time));
+        let eviction = Evict { signals_operator: true, ..eviction() };
+        reconciler.conclude(Outcome::Eviction { eviction, answer }, at(time));
         let refusal = reconciler.memory().evictions.refusal("uid-web-0").unwrap();
         refusal.retry_at.duration_since(at(time).wall).as_millis()
     };

@@ -93,10 +93,9 @@ impl Operators {
         let node = cluster.node(&eviction.node).map(|node| node.uid.to_string()).unwrap_or_default();
         let silent = self.silent.get(&(uid, node)).into_iter().flatten();
         let mut silent = silent.filter(|(pod, _)| **pod != eviction.pod);
-        // A storage operator waits until no other pod has a volume.
+        // A storage operator, whose pod has no claim, waits until the other pods are gone.
         let claims = |key: &PodKey| cluster.pod(key).is_some_and(|pod| !pod.claims.is_empty());
-        let volumes_go = claims(&eviction.pod);
-        let first = silent.find(|(pod, _)| !volumes_go || claims(pod));
+        let first = silent.find(|(pod, _)| claims(pod));
         hold(FIRST, eviction.signals_operator || first.is_none(), || {
             format!("{} is evicted from {}, and {first:?} is as it was", eviction.uid, eviction.node)
         })
@@ -127,7 +126,8 @@ fn in_time(
         node.unschedulable && claim.is_some_and(|claim| Some(claim.uid) == plan.metadata.uid.as_deref())
     });
     let stalled = status.conditions.iter().any(|found| found.type_ == condition::STALLED);
-    let late = now.duration_since(since.0) >= plan.spec.operator_timeout().value();
+    let late =
+        now.duration_since(since.0) >= plan.spec.operator_timeout().value() * (1 << node.times_unanswered);
     let answered = |uid: &String| memory.evictions.refusal(uid).is_some_and(|of| of.signals_operator);
     let known = node.awaiting_operators.iter().any(answered);
     hold(BOUNDED, !(claimed && late && known) || stalled || plan.spec.suspend, || {

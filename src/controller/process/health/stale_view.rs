@@ -15,6 +15,12 @@ impl Health {
         (!outage.is_zero()).then_some(outage)
     }
 
+    /// Returns the last error of a watch that does not work.
+    #[must_use]
+    pub fn watch_error(&self) -> Option<String> {
+        self.with_state(|state| state.watches.values().find_map(|watch| watch.error.clone()))
+    }
+
     /// Returns the age of the view of the cluster if it is too old for decisions.
     #[must_use]
     pub fn stale_view(&self) -> Option<Duration> {

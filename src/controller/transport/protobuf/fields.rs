@@ -158,6 +158,7 @@ const STATUS: &[Field] = &[
             field(6, "message", One(Text)),
         ])),
     ),
+    field(7, "startTime", One(Time)),
     field(8, "containerStatuses", List(Message(CONTAINER_STATUS))),
     field(10, "initContainerStatuses", List(Message(CONTAINER_STATUS))),
 ];

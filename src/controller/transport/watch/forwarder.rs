@@ -30,6 +30,8 @@ pub struct Forwarder {
     pub etcd_restores: watch::Receiver<u32>,
     /// Whether a person runs the watch, who may lack permissions.
     pub is_command: bool,
+    /// Whether events may arrive only when their watch ends.
+    pub is_held_back: bool,
 }
 
 impl Forwarder {
@@ -41,8 +43,10 @@ impl Forwarder {
     ) -> anyhow::Result<()> {
         let kind = self.kind;
         // The API server has the objects in memory. It reads each page of a list from etcd, except the first one.
-        let in_pages = watcher::Config::default().timeout(WATCH_SECONDS);
-        let begin = |is_streamed| {
+        let is_held_back = self.is_held_back;
+        let in_pages = watcher::Config::default().timeout(if is_held_back { 1 } else { WATCH_SECONDS });
+        let begin = |may_stream: bool| {
+            let is_streamed = may_stream && !is_held_back;
             let config = if is_streamed { in_pages.clone().streaming_lists() } else { in_pages.clone() };
             (is_streamed, start(config), ListProgress::new())
         };
@@ -134,7 +138,7 @@ impl Forwarder {
 }
 
 /// Whether the user has no permission.
-fn is_forbidden(error: &kube::Error) -> bool {
+pub fn is_forbidden(error: &kube::Error) -> bool {
     matches!(error, kube::Error::Api(status) if status.code == 403)
 }
 
@@ -259,6 +263,7 @@ mod tests {
             health: health.clone(),
             etcd_restores,
             is_command,
+            is_held_back: false,
         };
         let starts = Starts::default();
         let (scripts, log) = (Mutex::new(VecDeque::from(scripts)), Arc::clone(&starts));

@@ -9,27 +9,35 @@
 mod backoff;
 mod forwarder;
 mod objects;
+mod reach;
 mod requests;
 
-use futures::StreamExt as _;
+use std::time::Duration;
+
+use futures::{FutureExt as _, StreamExt as _};
 use kube::core::DeserializeGuard;
 use kube::runtime::watcher;
 use kube::{Api, Client, Resource};
 use tokio::sync::{mpsc, watch};
+use tokio_util::sync::CancellationToken;
 
+use super::intermediaries;
 use super::observation::Observation;
 use crate::api::DrainPlan;
-use crate::cluster::{Kind, kinds};
+use crate::cluster::{Kind, ObjectKind, Watched, WireObject, kinds};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::{Metrics, PLAN_KIND};
 use crate::controller::process::shutdown::BackgroundTasks;
 use forwarder::Forwarder;
 use objects::Events;
 pub use objects::{object_event, watch};
+pub use reach::Reach;
 pub use requests::{WATCH_SECONDS, client};
 
 /// Length of the queue to the main loop. When the queue is full, the watches wait.
 const QUEUE: usize = 1024;
+/// How long the plans wait for the first reading of webhooks and autoscalers.
+const INTERMEDIARIES_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Starts all watches. They end when the receiver is dropped, and list everything again when `etcd_restores` changes.
 pub fn start(
@@ -40,12 +48,16 @@ pub fn start(
     tasks: &mut BackgroundTasks,
 ) -> mpsc::Receiver<Observation> {
     let (sender, receiver) = mpsc::channel(QUEUE);
-    let mut watches = Watches { client, sender, metrics, health, etcd_restores, tasks, is_command: false };
-    watches.forward(
-        PLAN_KIND,
-        |plans: Api<DeserializeGuard<DrainPlan>>, config| watcher(plans, config).boxed(),
-        |event| Observation::Plan(Box::new(event)),
-    );
+    let were_read = CancellationToken::new();
+    let reader = intermediaries::watch(client.clone(), sender.clone(), were_read.clone());
+    tasks.spawn("the watch of webhooks and autoscalers", reader);
+    let mut watches = Watches { client, sender, metrics, health, etcd_restores, tasks, command: None };
+    let plans = move |plans: Api<DeserializeGuard<DrainPlan>>, config| {
+        // Nothing is decided before the plans are listed.
+        let first = tokio::time::timeout(INTERMEDIARIES_TIMEOUT, were_read.clone().cancelled_owned());
+        first.map(|_| watcher(plans, config)).flatten_stream().boxed()
+    };
+    watches.forward(PLAN_KIND, plans, |event| Observation::Plan(Box::new(event)));
     watch_objects(&mut watches);
     receiver
 }
@@ -56,11 +68,12 @@ pub fn start_for_command(
     client: &Client,
     metrics: &Metrics,
     health: &Health,
+    reach: Reach,
     tasks: &mut BackgroundTasks,
 ) -> (mpsc::Sender<Observation>, mpsc::Receiver<Observation>) {
     let (sender, receiver) = mpsc::channel(QUEUE);
     let (to_loop, etcd_restores) = (sender.clone(), watch::channel(0).1);
-    let mut watches = Watches { client, sender, metrics, health, etcd_restores, tasks, is_command: true };
+    let mut watches = Watches { client, sender, metrics, health, etcd_restores, tasks, command: Some(reach) };
     watch_objects(&mut watches);
     (to_loop, receiver)
 }
@@ -68,7 +81,13 @@ pub fn start_for_command(
 fn watch_objects(watches: &mut Watches<'_>) {
     watches.watch::<kinds::Node>();
     watches.watch::<kinds::Namespace>();
-    watches.watch::<kinds::Pod>();
+    match watches.command.as_ref().and_then(|reach| reach.only_pods_of.clone()) {
+        Some(nodes) => {
+            let list = move |pods: Api<Watched<kinds::Pod>>, _| reach::pods_of(pods, nodes.clone());
+            watches.forward(ObjectKind::Pod.name(), list, observation::<kinds::Pod>);
+        }
+        None => watches.watch::<kinds::Pod>(),
+    }
     watches.watch::<kinds::PodDisruptionBudget>();
     watches.watch::<kinds::ReplicationController>();
     watches.watch::<kinds::ReplicaSet>();
@@ -80,6 +99,10 @@ fn watch_objects(watches: &mut Watches<'_>) {
     watches.watch::<kinds::VolumeAttachment>();
 }
 
+fn observation<K: Kind>(event: watcher::Event<WireObject>) -> Observation {
+    Observation::Object { kind: K::KIND, event: Box::new(objects::object_event(K::KIND, event)) }
+}
+
 /// Starts watches with what they share.
 struct Watches<'a> {
     client: &'a Client,
@@ -88,22 +111,20 @@ struct Watches<'a> {
     health: &'a Health,
     etcd_restores: watch::Receiver<u32>,
     tasks: &'a mut BackgroundTasks,
-    is_command: bool,
+    /// `None` in the controller.
+    command: Option<Reach>,
 }
 
 impl Watches<'_> {
     fn watch<K: Kind>(&mut self) {
-        self.forward(K::KIND.name(), objects::watch::<K>, |event| {
-            let event = Box::new(objects::object_event(K::KIND, event));
-            Observation::Object { kind: K::KIND, event }
-        });
+        self.forward(K::KIND.name(), objects::watch::<K>, observation::<K>);
     }
 
     /// Starts the watch of all objects of a kind.
     fn forward<K, T>(
         &mut self,
         kind: &'static str,
-        watch: fn(Api<K>, watcher::Config) -> Events<T>,
+        watch: impl Fn(Api<K>, watcher::Config) -> Events<T> + Send + Sync + 'static,
         observation: impl Fn(watcher::Event<T>) -> Observation + Send + 'static,
     ) where
         K: Resource<DynamicType = ()> + Clone + Send + 'static,
@@ -116,7 +137,8 @@ impl Watches<'_> {
             metrics: self.metrics.clone(),
             health: self.health.clone(),
             etcd_restores: self.etcd_restores.clone(),
-            is_command: self.is_command,
+            is_command: self.command.is_some(),
+            is_held_back: self.command.as_ref().is_some_and(|reach| reach.is_held_back),
         };
         let start = move |config| watch(objects.clone(), config);
         self.tasks.spawn(format!("the {kind} watch"), forwarder.run(start, observation));

@@ -1,0 +1,170 @@
+//! The flags that all commands of kubectl have: which cluster, which user, and how to connect.
+
+use std::collections::HashMap;
+use std::ffi::OsString;
+use std::path::PathBuf;
+use std::time::Duration;
+
+use clap::Args;
+
+use super::go_flags::{Switch as _, given};
+use crate::api::shell_word;
+use crate::cluster::go_duration;
+use crate::controller::transport::connection::{Access, Overrides};
+
+/// kubectl's global flags. `-h` shows the usual ones, and `--help` all that have an effect.
+#[derive(Debug, Clone, Default, Args)]
+#[allow(clippy::struct_excessive_bools, reason = "these are flags")]
+pub struct Connection {
+    /// Path to the kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the service account of the pod].
+    #[arg(long, global = true, value_name = "FILE")]
+    kubeconfig: Option<OsString>,
+    /// Context of the kubeconfig.
+    #[arg(long, global = true, value_name = "NAME")]
+    context: Option<String>,
+    /// User to act as.
+    #[arg(long = "as", global = true, value_name = "USER")]
+    impersonate: Option<String>,
+    /// Group to act as; may be repeated.
+    #[arg(long = "as-group", global = true, value_name = "GROUP", requires = "impersonate")]
+    impersonate_groups: Vec<String>,
+    /// UID to act as.
+    #[arg(long, global = true, hide_short_help = true, value_name = "UID", requires = "impersonate")]
+    as_uid: Option<String>,
+    /// More about the user to act as; may be repeated.
+    #[arg(long, global = true, hide_short_help = true, value_name = "KEY=VALUE", requires = "impersonate", value_parser = pair)]
+    as_user_extra: Vec<(String, String)>,
+    /// Cluster of the kubeconfig, instead of that of the context.
+    #[arg(long, global = true, hide_short_help = true, value_name = "NAME")]
+    cluster: Option<String>,
+    /// User of the kubeconfig, instead of that of the context.
+    #[arg(long, global = true, hide_short_help = true, value_name = "NAME")]
+    user: Option<String>,
+    /// Address of the API server.
+    #[arg(short, long, global = true, hide_short_help = true, value_name = "URL")]
+    server: Option<String>,
+    /// Name in the certificate of the API server, if it is not the host.
+    #[arg(long, global = true, hide_short_help = true, value_name = "NAME")]
+    tls_server_name: Option<String>,
+    /// File with the authority of the API server's certificate.
+    #[arg(long, global = true, hide_short_help = true, value_name = "FILE")]
+    certificate_authority: Option<String>,
+    /// Accept any certificate of the API server.
+    #[arg(long, global = true, hide_short_help = true, switch = ())]
+    insecure_skip_tls_verify: bool,
+    /// File with your certificate.
+    #[arg(long, global = true, hide_short_help = true, value_name = "FILE")]
+    client_certificate: Option<String>,
+    /// File with the key of your certificate.
+    #[arg(long, global = true, hide_short_help = true, value_name = "FILE")]
+    client_key: Option<String>,
+    /// Bearer token.
+    #[arg(long, global = true, hide_short_help = true, allow_hyphen_values = true)]
+    token: Option<String>,
+    /// User name for basic authentication.
+    #[arg(long, global = true, hide_short_help = true, value_name = "NAME")]
+    username: Option<String>,
+    /// Password for basic authentication.
+    #[arg(long, global = true, hide_short_help = true, allow_hyphen_values = true)]
+    password: Option<String>,
+    /// How long one request may wait for its response, such as 30s.
+    #[arg(long, global = true, hide_short_help = true, value_name = "DURATION", value_parser = request_timeout)]
+    request_timeout: Option<Duration>,
+    /// Show the log: from 4 on each step, from 6 on each request.
+    #[arg(
+        short = 'v',
+        long = "v",
+        global = true,
+        hide_short_help = true,
+        value_name = "LEVEL",
+        default_value_t = 0
+    )]
+    pub verbosity: u32,
+    /// These are about kubectl's own cache, log and preferences.
+    #[arg(long = "cache-dir", global = true, hide = true, aliases = ["kuberc", "log-flush-frequency", "profile", "profile-output", "vmodule"])]
+    _without_effect: Option<OsString>,
+    #[arg(long = "disable-compression", global = true, hide = true, aliases = ["match-server-version", "warnings-as-errors"], switch = ())]
+    _switches_without_effect: bool,
+}
+
+impl Connection {
+    /// Returns the flags among some words that are being completed.
+    pub fn among(words: &[String]) -> Self {
+        let value = |flag: &str| words.iter().zip(words.iter().skip(1)).find(|(word, _)| *word == flag);
+        let value = |flag: &str| value(flag).map(|(_, value)| value.clone());
+        Self {
+            kubeconfig: value("--kubeconfig").map(OsString::from),
+            context: value("--context"),
+            impersonate: value("--as"),
+            ..Self::default()
+        }
+    }
+
+    /// Returns which kubeconfig and context to read.
+    pub fn access(&self) -> Access {
+        Access {
+            kubeconfig: self.kubeconfig.as_ref().filter(|path| !path.is_empty()).map(PathBuf::from),
+            context: given(self.context.as_ref()),
+            impersonate: given(self.impersonate.as_ref()),
+            impersonate_groups: self.impersonate_groups.clone(),
+        }
+    }
+
+    /// Returns the values that count instead of those in the kubeconfig.
+    pub fn overrides(&self) -> Overrides {
+        let mut impersonate_extra: HashMap<String, Vec<String>> = HashMap::new();
+        for (key, value) in self.as_user_extra.clone() {
+            impersonate_extra.entry(key).or_default().push(value);
+        }
+        Overrides {
+            cluster_name: given(self.cluster.as_ref()),
+            user_name: given(self.user.as_ref()),
+            server: given(self.server.as_ref()),
+            tls_server_name: given(self.tls_server_name.as_ref()),
+            certificate_authority: given(self.certificate_authority.as_ref()),
+            insecure_skip_tls_verify: self.insecure_skip_tls_verify,
+            client_certificate: given(self.client_certificate.as_ref()),
+            client_key: given(self.client_key.as_ref()),
+            token: given(self.token.as_ref()).map(Into::into),
+            username: given(self.username.as_ref()),
+            password: given(self.password.as_ref()).map(Into::into),
+            impersonate_uid: given(self.as_uid.as_ref()),
+            impersonate_extra,
+            request_timeout: self.request_timeout.filter(|timeout| !timeout.is_zero()),
+            ..Overrides::default()
+        }
+    }
+
+    /// Returns the flags that select the cluster, each behind a space. A suggested command needs them to reach the same cluster.
+    /// Tokens and passwords are left out.
+    pub fn cluster_flags(&self) -> String {
+        let kubeconfig = self.kubeconfig.as_ref().map(|path| path.display().to_string());
+        let server = self.server.as_ref().and_then(|url| url.rsplit('@').next().map(str::to_owned));
+        let flags = [
+            ("--kubeconfig", &kubeconfig),
+            ("--context", &self.context),
+            ("--cluster", &self.cluster),
+            ("--user", &self.user),
+            ("--server", &server),
+            ("--tls-server-name", &self.tls_server_name),
+            ("--certificate-authority", &self.certificate_authority),
+            ("--client-certificate", &self.client_certificate),
+            ("--client-key", &self.client_key),
+        ];
+        let flag = |(flag, value): (&str, &Option<String>)| {
+            Some(format!(" {flag} {}", shell_word(&given(value.as_ref())?)))
+        };
+        flags.into_iter().filter_map(flag).collect()
+    }
+}
+
+fn pair(text: &str) -> Result<(String, String), &'static str> {
+    text.split_once('=').map(|(key, value)| (key.to_owned(), value.to_owned())).ok_or("write KEY=VALUE")
+}
+
+/// Parses a duration, or a number of seconds.
+fn request_timeout(text: &str) -> Result<Duration, &'static str> {
+    let seconds = if text.is_empty() { Some(0) } else { text.parse().ok() };
+    let duration = || Duration::try_from(go_duration::parse(text)?).ok();
+    seconds.map(Duration::from_secs).or_else(duration).ok_or("write a duration such as 30s")
+}

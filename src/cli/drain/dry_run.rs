@@ -1,0 +1,69 @@
+//! `drain --dry-run`: shows what a drain would do and what is lost by it, and changes nothing.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+
+use super::flags::DryRun;
+use crate::api::{Outlook, PodPolicy};
+use crate::cli::args::Format;
+use crate::cli::explain_report::ExplainReport;
+use crate::cli::live::Live;
+use crate::cli::output::{Exit, Outcome};
+use crate::cli::{explain_table, table, verify};
+use crate::cluster::{Cluster, Pod};
+use crate::memory::Memory;
+
+/// Judges the pods of the nodes. `is_complete` is false if other nodes lack a flag.
+pub async fn run(
+    (format, how): (Format, DryRun),
+    live: &Live,
+    cluster: &Cluster,
+    nodes: &[String],
+    policy: &PodPolicy,
+    is_complete: bool,
+) -> anyhow::Result<Outcome> {
+    let mut memory = Memory::default();
+    let pods: Vec<_> = nodes.iter().flat_map(|node| cluster.pods_on(node)).cloned().collect();
+    let verified = match how {
+        DryRun::Server if !policy.deletes_pods => verify::all(live, &pods, &mut memory).await?,
+        _ => BTreeMap::new(),
+    };
+    let report = ExplainReport::new(cluster, &memory, &pods, verified, Timestamp::now(), policy);
+    let exit = if report.is_blocked() || !is_complete { Exit::Blocked } else { Exit::Success };
+    let note = if how == DryRun::Server { "(server dry run)" } else { "(dry run)" };
+    Outcome::of(format, &report, exit, || {
+        let mut text = String::new();
+        for node in nodes {
+            let is_cordoned = cluster.node(node).is_some_and(|node| node.unschedulable);
+            text.extend(["node/", node, if is_cordoned { " already" } else { "" }, " cordoned ", note, "\n"]);
+        }
+        let evicted = || pods.iter().zip(&report.pods).filter(|(_, report)| report.action == "Evict");
+        let lines = evicted().filter(|(pod, _)| !pod.terminating());
+        text.extend(lines.map(|(pod, report)| would_be_evicted(cluster, pod, report.reason, policy)));
+        for node in nodes {
+            let mut here = evicted().filter(|(pod, _)| pod.node.as_deref() == Some(node));
+            if here.all(|(_, report)| report.outlook.is_none_or(|outlook| outlook == Outlook::WillClear)) {
+                text.extend(["node/", node, " drained ", note, "\n"]);
+            }
+        }
+        text + "\n" + &explain_table::text(&report, false, table::width())
+    })
+}
+
+/// Says whether a pod can be evicted now, and what is lost then.
+fn would_be_evicted(cluster: &Cluster, pod: &Pod, waits_for: Option<&str>, policy: &PodPolicy) -> String {
+    let node = pod.node.as_deref().unwrap_or_default();
+    let evicted = match waits_for {
+        Some(reason) => format!("would wait on {node}, {reason}"),
+        None => format!("would be {} from {node}", if policy.deletes_pods { "deleted" } else { "evicted" }),
+    };
+    let lost = [
+        (pod.owner.is_none() && !pod.finished()).then(|| "nothing creates it again".to_owned()),
+        cluster.job_that_fails_with(pod).map(|job| format!("Job {} fails and is not tried again", job.name)),
+        (!pod.empty_dirs.is_empty()).then(|| "the data in its emptyDir volumes is deleted".to_owned()),
+    ];
+    let lost: Vec<String> = lost.into_iter().flatten().collect();
+    let lost = if lost.is_empty() { String::new() } else { format!(": {}", lost.join(", ")) };
+    format!("pod {}/{} {evicted} (dry run){lost}\n", pod.namespace, pod.name)
+}

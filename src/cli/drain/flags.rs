@@ -1,0 +1,92 @@
+//! The flags of `drain`. Names, defaults and meaning are those of `kubectl drain`.
+
+use clap::{Args, ValueEnum};
+
+use super::pod_labels::PodLabels;
+use super::timeout::Timeout;
+use crate::cli::go_flags::Switch as _;
+
+/// Arguments of `drain`.
+#[derive(Debug, Args)]
+#[allow(clippy::struct_excessive_bools, reason = "these are flags")]
+pub struct Drain {
+    /// Names of the nodes.
+    #[arg(value_name = "NODE", required_unless_present = "selector", value_parser = node_name)]
+    pub nodes: Vec<String>,
+    /// Drain the nodes with these labels, such as pool=workers.
+    #[arg(short = 'l', long, value_name = "SELECTOR")]
+    selector: Option<String>,
+    /// Drain nodes with pods of DaemonSets. These pods stay.
+    #[arg(long, switch = ())]
+    pub ignore_daemonsets: bool,
+    /// Evict pods with emptyDir volumes. Their data is deleted.
+    #[arg(long, switch = ())]
+    pub delete_emptydir_data: bool,
+    /// Evict pods without a controller. Nothing creates them again.
+    #[arg(long, switch = ())]
+    pub force: bool,
+    /// Seconds that each pod gets to end; -1 leaves that to the pod.
+    #[arg(long, value_name = "SECONDS", default_value_t = -1, allow_negative_numbers = true)]
+    pub grace_period: i64,
+    /// How long to try for each node, such as 10m; 0s is for ever.
+    #[arg(long, value_name = "DURATION", default_value = "0s")]
+    pub timeout: Timeout,
+    /// Evict only pods with these labels.
+    #[arg(long, value_name = "SELECTOR")]
+    pub pod_selector: Option<PodLabels>,
+    /// Do not wait for a terminating pod that should have been gone so many seconds ago; 0 waits for all.
+    #[arg(long, value_name = "SECONDS", default_value_t = 0, allow_negative_numbers = true)]
+    pub skip_wait_for_delete_timeout: i32,
+    /// Delete the pods instead of evicting them. This breaks PodDisruptionBudgets.
+    #[arg(long, switch = ())]
+    pub disable_eviction: bool,
+    /// Only show what would happen: client only reads the cluster, server also sends dry runs of the evictions.
+    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
+    pub dry_run: DryRun,
+    /// Uncordon each node when it is empty, or when the command ends before that.
+    #[arg(long, switch = ())]
+    pub uncordon: bool,
+    /// Drain so many nodes at once [default: all]. The others stay in service until it is their turn.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(i32).range(1..))]
+    pub concurrency: Option<i32>,
+    /// All commands read in pages of a good size.
+    #[arg(long = "chunk-size", hide = true, allow_negative_numbers = true)]
+    _chunk_size: Option<i64>,
+}
+
+/// What `drain --dry-run` does. Earlier versions of kubectl had a boolean here.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
+pub enum DryRun {
+    #[value(aliases = ["false", "False", "FALSE", "f", "F", "0"])]
+    None,
+    #[value(aliases = ["true", "True", "TRUE", "t", "T", "1"])]
+    Client,
+    Server,
+}
+
+impl Drain {
+    /// Returns the selector. An empty one is none.
+    pub fn selector(&self) -> Option<&str> {
+        self.selector.as_deref().filter(|selector| !selector.trim().is_empty())
+    }
+
+    /// Checks that either names or a selector say which nodes to drain.
+    pub fn check(&self) -> Result<(), &'static str> {
+        match (self.nodes.is_empty(), self.selector()) {
+            (true, None) => Err("--selector is empty, and would select every node of the cluster"),
+            (false, Some(_)) => Err("write either names of nodes or --selector"),
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Returns the name of a node, which may be written as `node/NAME`.
+fn node_name(text: &str) -> Result<String, String> {
+    let is_node = |kind: &str| matches!(kind.to_lowercase().as_str(), "node" | "nodes" | "no");
+    match text.rsplit_once('/') {
+        None if text.is_empty() => Err("the name of the node is empty".to_owned()),
+        None => Ok(text.to_owned()),
+        Some((kind, name)) if is_node(kind) && !name.is_empty() => Ok(name.to_owned()),
+        Some((kind, _)) => Err(format!("drain takes nodes, not {kind}")),
+    }
+}

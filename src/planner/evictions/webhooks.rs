@@ -1,0 +1,196 @@
+//! Pods that serve admission webhooks.
+//!
+//! While a webhook has no Ready pod, new pods are refused or start without what it adds, such as a sidecar. So its last Ready pod
+//! leaves when the other pods of its node are gone and their replacements exist. No other pod is evicted until it is replaced.
+//! Each wait for a replacement ends after two minutes.
+
+use std::sync::Arc;
+
+use foldhash::HashSet;
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::Reason;
+use crate::cluster::{Cluster, Pod, Text, Webhook};
+use crate::explain::{Treatment, Wait};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::nodes::node_pods::JudgedPod;
+
+/// How long a replacement is awaited.
+const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
+/// How long it takes until the API server reaches a pod that has become Ready. Its time has whole seconds.
+const ROUTING: SignedDuration = SignedDuration::from_secs(3);
+
+/// The pods that wait because of one webhook.
+enum Hold<'a> {
+    /// All but its own pods.
+    Others(&'a Webhook),
+    /// Its last pod, by its uid.
+    Last(&'a Webhook, Text),
+}
+
+/// Holds back the pods on the draining nodes of all plans.
+pub fn hold_back(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
+    let webhooks = &ctx.cluster.intermediaries().webhooks;
+    if webhooks.is_empty() || drafts.iter().all(|draft| draft.draining.is_empty()) {
+        return;
+    }
+    let on_nodes =
+        drafts.iter().flat_map(|draft| draft.draining.iter().filter_map(|node| draft.pods.get(&node.node)));
+    let leaving: Vec<&JudgedPod> =
+        on_nodes.flat_map(|pods| &pods.pods).filter(|judged| is_evicted(judged)).collect();
+    let serves_any = |judged: &&&JudgedPod| webhooks.iter().any(|webhook| serves(&judged.pod, webhook));
+    let servers: HashSet<&Text> = leaving.iter().filter(serves_any).map(|judged| &judged.pod.uid).collect();
+    let mut holds: Vec<Hold<'_>> = Vec::new();
+    // The last pods of two webhooks do not leave together.
+    let mut has_gap = false;
+    for webhook in webhooks {
+        if let Some(until) = gap(ctx, webhook) {
+            ctx.wake(until);
+            holds.push(Hold::Others(webhook));
+            has_gap = true;
+        }
+    }
+    let mut due = None;
+    for webhook in webhooks {
+        let Some(last) = last_server(ctx, webhook, &leaving) else { continue };
+        let goes_before = |other: &&JudgedPod| {
+            let is_here = other.pod.node == last.pod.node && !servers.contains(&other.pod.uid);
+            let is_peer = serves(&other.pod, webhook) && other.pod.ready && !other.pod.terminating();
+            let waits =
+                other.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder);
+            other.pod.uid != last.pod.uid && (is_here || is_peer) && !waits
+        };
+        let is_due =
+            !has_gap && !leaving.iter().any(goes_before) && due.is_none_or(|uid| uid == &last.pod.uid);
+        let replaced_at = starting_until(ctx, webhook).max(unreplaced_until(ctx)).filter(|at| *at > ctx.now);
+        ctx.wake(replaced_at.unwrap_or_default());
+        if !is_due || replaced_at.is_some() {
+            holds.push(Hold::Last(webhook, last.pod.uid.clone()));
+        }
+        if is_due && last.judgement.wait.is_none() {
+            due = Some(&last.pod.uid);
+            holds.push(Hold::Others(webhook));
+        }
+    }
+    for draft in drafts {
+        for node in &draft.draining {
+            let pods = draft.pods.get_mut(&node.node).into_iter().flat_map(|pods| &mut pods.pods);
+            for judged in pods.filter(|judged| may_be_held(ctx, judged)) {
+                if let Some(wait) = holds.iter().find_map(|hold| hold.of(ctx, &judged.pod)) {
+                    judged.set_wait(wait);
+                }
+            }
+        }
+    }
+}
+
+impl Hold<'_> {
+    fn of(&self, ctx: &Context<'_>, pod: &Pod) -> Option<Wait> {
+        match self {
+            Self::Others(webhook) => {
+                (!serves(pod, webhook)).then(|| ctx.explainer.behind_webhook(pod, &webhook.name))
+            }
+            Self::Last(webhook, uid) => {
+                (*uid == pod.uid).then(|| ctx.explainer.serves_webhook(pod, &webhook.name))
+            }
+        }
+    }
+}
+
+fn serves(pod: &Pod, webhook: &Webhook) -> bool {
+    pod.namespace == webhook.namespace && !pod.finished() && webhook.servers.matches(&pod.labels)
+}
+
+fn pods_of<'a>(cluster: &'a Cluster, webhook: &'a Webhook) -> impl Iterator<Item = &'a Arc<Pod>> {
+    cluster.pods_in(&webhook.namespace).filter(|pod| serves(pod, webhook))
+}
+
+fn is_serving(ctx: &Context<'_>, pod: &Pod) -> bool {
+    pod.ready && !pod.terminating() && !ctx.memory.evictions.is_in_flight(&pod.uid)
+}
+
+/// Whether a pod leaves by an eviction, and not by its operator or with an extra replica.
+fn is_evicted(judged: &JudgedPod) -> bool {
+    judged.judgement.treatment == Treatment::Evict
+        && !judged.never_clears()
+        && !judged.is_moved_by_operator()
+        && !judged.judgement.moved_by_surge
+}
+
+/// Whether a pod could be evicted in this decision. Any other wait says more.
+fn may_be_held(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
+    let wait = judged.judgement.wait.as_ref();
+    let is_held =
+        wait.is_some_and(|wait| wait.reason <= Reason::AwaitingOrder) || judged.judgement.verdict.code != 201;
+    is_evicted(judged)
+        && !is_held
+        && !judged.pod.terminating()
+        && !ctx.memory.evictions.is_in_flight(&judged.pod.uid)
+}
+
+fn after(time: Timestamp, wait: SignedDuration) -> Timestamp {
+    time.saturating_add(wait).unwrap_or(Timestamp::MAX)
+}
+
+/// Returns until when a webhook without a pod is awaited, if it has just lost its last one.
+fn gap(ctx: &Context<'_>, webhook: &Webhook) -> Option<Timestamp> {
+    let reached_at = |pod: &Arc<Pod>| {
+        let ready = Timestamp::from_second(pod.running.ready_since.into()).unwrap_or_default();
+        after(ready, ROUTING).min(after(pod.created.unwrap_or_default(), PATIENCE))
+    };
+    let serving = pods_of(ctx.cluster, webhook).filter(|pod| is_serving(ctx, pod)).map(reached_at).min();
+    let lost = || {
+        let left_at = |pod: &Arc<Pod>| {
+            let is_evicted = ctx.memory.evictions.is_in_flight(&pod.uid);
+            pod.deletion.map(|deletion| deletion.requested_at()).or(is_evicted.then_some(ctx.now))
+        };
+        // A StatefulSet has no pod at all for a moment.
+        let is_owner = |(uid, _): &(&Text, Timestamp)| {
+            let owner = ctx.cluster.workload(uid);
+            owner.is_some_and(|of| {
+                of.namespace == webhook.namespace && webhook.servers.matches(&of.template_labels)
+            })
+        };
+        let evicted = ctx.memory.evictions.evicted_owners().filter(is_owner).map(|(_, at)| at);
+        let left = pods_of(ctx.cluster, webhook).filter_map(left_at).chain(evicted).max();
+        left.map(|at| after(at, PATIENCE)).max(starting_until(ctx, webhook))
+    };
+    serving.or_else(lost).filter(|until| *until > ctx.now)
+}
+
+/// Returns until when a new pod of a webhook is awaited.
+fn starting_until(ctx: &Context<'_>, webhook: &Webhook) -> Option<Timestamp> {
+    let starting = pods_of(ctx.cluster, webhook).filter(|pod| !pod.ready && !pod.terminating());
+    starting.filter_map(|pod| pod.created).max().map(|created| after(created, PATIENCE))
+}
+
+/// Returns until when evicted pods are awaited whose replacements do not exist yet.
+fn unreplaced_until(ctx: &Context<'_>) -> Option<Timestamp> {
+    let is_unreplaced = |(uid, at): &(&Text, Timestamp)| {
+        let pods = || ctx.cluster.pods_of(uid).filter(|pod| !pod.finished_by_itself());
+        after(*at, PATIENCE) > ctx.now
+            && ctx.cluster.workload(uid).map_or_else(
+                || pods().any(|pod| pod.terminating()),
+                |owner| {
+                    pods().filter(|pod| !pod.terminating()).count()
+                        < usize::try_from(owner.replicas).unwrap_or(0)
+                },
+            )
+    };
+    let evictions = &ctx.memory.evictions;
+    let evicted = evictions.evicted_owners().filter(is_unreplaced).map(|(_, at)| at);
+    evicted.chain(evictions.any_in_flight().then_some(ctx.now)).max().map(|at| after(at, PATIENCE))
+}
+
+/// Returns the pod of a webhook that leaves last, if all its Ready pods have to leave. A rule with an order decides otherwise.
+fn last_server<'j>(ctx: &Context<'_>, webhook: &Webhook, leaving: &[&'j JudgedPod]) -> Option<&'j JudgedPod> {
+    let here: Vec<&JudgedPod> = leaving
+        .iter()
+        .copied()
+        .filter(|judged| serves(&judged.pod, webhook) && is_serving(ctx, &judged.pod))
+        .collect();
+    let last = here.iter().copied().max_by_key(|judged| judged.judgement.order)?;
+    let serving = pods_of(ctx.cluster, webhook).filter(|pod| is_serving(ctx, pod)).count();
+    (here.len() == serving && last.judgement.order == 0).then_some(last)
+}

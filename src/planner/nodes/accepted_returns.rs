@@ -1,0 +1,44 @@
+//! Pods that have come back to their node and may stay there, as after `kubectl drain`.
+//!
+//! A custom controller that binds a pod to one node keeps a pod there, like a DaemonSet. A command leaves every pod that has come
+//! back, and says so.
+
+use jiff::Timestamp;
+
+use crate::api::NodePhase;
+use crate::cluster::Pod;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::state::plan_state::NodeState;
+
+/// How many pods of one owner may come back.
+pub const MAX_RETURNS: usize = 2;
+
+/// Whether a pod has come back, and its node counts as empty with it.
+pub fn is_accepted(draft: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool {
+    let is_pinned = pod.is_pinned();
+    if !is_pinned && !ctx.settings.is_command {
+        return false;
+    }
+    let Some(state) = pod.node.as_ref().and_then(|node| draft.written.nodes.get(node)) else { return false };
+    let second = |time: Option<Timestamp>| time.map(Timestamp::as_second);
+    if state.started_at.is_none() || second(pod.created) < second(state.started_at) {
+        return false;
+    }
+    is_pinned || (state.phase == NodePhase::Draining && follows_eviction(ctx, state, pod))
+}
+
+/// The clock of a command may differ from that of the server. So the time of creation is not enough.
+fn follows_eviction(ctx: &Context<'_>, state: &NodeState, pod: &Pod) -> bool {
+    let Some(owner) = &pod.owner else { return false };
+    if pod.tolerates_cordon() {
+        let was_there = state.tolerating.iter().any(|listed| *listed.pod == *pod.uid);
+        return !was_there && ctx.memory.evictions.owner_last_evicted(&owner.uid).is_some();
+    }
+    returns(state, &owner.uid) >= MAX_RETURNS
+}
+
+/// Returns how many pods of an owner have come back.
+pub fn returns(state: &NodeState, owner: &str) -> usize {
+    state.returned.iter().filter(|returned| returned.owner == owner).count()
+}
