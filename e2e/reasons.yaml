@@ -67,6 +67,17 @@
     if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan
   case: 13
 
+- row: LocalData/NeverClears/unmarked
+  when: with IfMarkedSafe
+  message: >-
+    An eviction deletes the data in this pod's emptyDir volume data, and no annotation marks that as safe
+    (spec.pods.emptyDir: IfMarkedSafe).
+  remedy: >-
+    if the pod may lose this data, list each such volume in its annotation
+    cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes, with commas between them
+  case: 326
+  explain: otherwise
+
 - row: LocalData/MayClear
   when: a pod of a Job
   message: >-
@@ -122,12 +133,23 @@
   case: 131
   explain: otherwise
 
+- row: AwaitingOrder/WillClear/webhook
+  when: the last pod of an admission webhook
+  message: >-
+    This is the last Ready pod of the admission webhook sidecar.example.dev. It is evicted when the other pods of its
+    node are gone and their replacements exist, so that the webhook sees them.
+  remedy: "nothing to change: wait for the other pods; to avoid the wait, run this webhook on two nodes"
+  case: 325
+  explain: otherwise
+
 - row: AwaitingOrder/MayClear/operators
   when: operators have not reacted yet
   message: >-
     The operators that move db-0 and sql-0 have not reacted to the drain yet. The other pods of the node wait for them,
     at most for spec.timeouts.operator.
-  remedy: "nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned"
+  remedy: >-
+    nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned. If an operator
+    needs the other pods gone first, set spec.pods.whenBlocked: EvictOthers
   case: 155
   explain: otherwise
 
@@ -199,6 +221,16 @@
     FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair
   unit: simulated kubelets create no containers
 
+- row: AwaitingSurge/NeverClears
+  when: the move of a pod without a budget has failed
+  message: >-
+    This is the only pod of its Deployment, so the plan does not evict it (spec.pods.surge: Singletons). The move with
+    an extra replica (spec.pods.surge) failed at ‹2026-12-01T10:00:00Z›: somebody else has scaled Deployment solo to 1
+    replica, and the plan does not change that. The next try is at ‹2026-12-01T10:05:00Z›.
+  remedy: "remove the cause, or set spec.pods.surge: WhenBlocked, which evicts such pods"
+  case: 330
+  explain: otherwise
+
 - row: MultipleBudgets/NeverClears
   budgets: [gold, silver]
   message: >-
@@ -221,7 +253,7 @@
 - row: AwaitingOperator/MayClear
   budgets: [db]
   message: >-
-    Budget shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db moves this pod itself when it
+    Budget shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself when it
     sees the cordon or the eviction request.
   remedy: >-
     wait for the operator of Cluster db; if the pod stays, run kubectl describe cluster.silent.example.dev db -n shop
@@ -231,7 +263,7 @@
   when: a budget that nobody owns, over the pods of an operator
   budgets: [engine]
   message: >-
-    Budget shop/engine (minAvailable 1 of 1) allows no eviction. The operator of Manager engine moves this pod itself
+    Budget shop/engine (minAvailable 1 of 1) allows no eviction. The operator of Manager engine probably moves this pod itself
     when it sees the cordon or the eviction request.
   remedy: >-
     wait for the operator of Manager engine; if the pod stays, run kubectl describe manager.storage.example.dev engine
@@ -243,7 +275,7 @@
   budgets: [sql]
   message: >-
     Budget shop/sql (minAvailable 1 of 1) allows no eviction. It selects a role among the pods of StatefulSet sql, and
-    an operator gives that role to another pod when it sees the cordon or the eviction request.
+    an operator probably gives that role to another pod when it sees the cordon or the eviction request.
   remedy: >-
     wait for the operator that assigns roles in StatefulSet sql; if the pod stays, look at the log of that operator
   case: 155
@@ -252,7 +284,7 @@
   when: the webhook of the operator has denied the eviction
   budgets: [broker]
   message: >-
-    Budget shop/broker (minAvailable 3 of 3) allows no eviction. The operator of PodSet broker moves this pod itself
+    Budget shop/broker (minAvailable 3 of 3) allows no eviction. The operator of PodSet broker probably moves this pod itself
     when it sees the cordon or the eviction request. Its answer: “admission webhook "guard.example.dev" denied the
     request: the pod will be rolled by its operator”.
   remedy: >-
@@ -265,12 +297,12 @@
   when: the operator did not react in time
   budgets: [db]
   message: >-
-    Budget shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db moves this pod itself when it
+    Budget shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself when it
     sees the cordon or the eviction request. The operator did not react within spec.timeouts.operator, so the node
     was uncordoned.
   remedy: >-
     find out why the operator of Cluster db did not react: run kubectl describe cluster.silent.example.dev db -n shop;
-    once it is repaired, change the plan's spec (for example, raise spec.timeouts.operator) to try this node again at once
+    once it is repaired, or if it needs more time, raise spec.timeouts.operator to try this node again at once
   case: 155
   explain: otherwise
 

@@ -33,6 +33,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/drain-stuck.md", "A PDB blocks a drain or upgrade"),
             ("docs/find-blocking-budgets.md", "Find blocking budgets"),
             ("docs/blocked-pods.md", "Blocked pods"),
+            ("docs/careful-evictions.md", "Careful evictions"),
             ("docs/pod-gc.md", "Pods stuck in Terminating"),
             ("docs/reasons.md", "All reasons"),
         ],

@@ -72,7 +72,7 @@ async fn unblock(env: &CaseEnv) -> Result<()> {
 }
 
 /// Creates the service account `admin` with all permissions. Returns its kubeconfig when the permissions have taken effect.
-async fn administrator(env: &CaseEnv) -> Result<PathBuf> {
+pub(super) async fn administrator(env: &CaseEnv) -> Result<PathBuf> {
     env.namespace.add::<ServiceAccount>(json!({"metadata": {"name": "admin"}})).await?;
     let binding = json!({
         "metadata": {"name": env.name},

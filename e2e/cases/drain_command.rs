@@ -19,7 +19,6 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(180, drains_as_kubectl_drain_does),
         shared!(181, killed_drain_leaves_no_trace),
         shared!(182, commands_and_a_plan_share_nodes),
         shared!(183, drains_with_the_permissions_of_kubectl_drain),
@@ -30,9 +29,6 @@ pub fn cases() -> Vec<Case> {
         slow!(208, drains_300_nodes_by_selector),
     ]
 }
-
-/// Flags that allow the eviction of all pods.
-const ALL: [&str; 3] = ["--ignore-daemonsets", "--force", "--delete-emptydir-data"];
 
 /// Starts `kubectl drainplan` for a user.
 pub(super) fn start(kubeconfig: &Path, user: &str, arguments: &[&str]) -> Result<Child> {
@@ -68,100 +64,6 @@ fn evictions(env: &CaseEnv) -> Result<Vec<Request>> {
 pub(super) async fn node(env: &CaseEnv, name: &str) -> Result<Node> {
     Ok(Api::<Node>::all(env.client()).get(name).await?)
 }
-
-// --- the flags ---
-
-async fn drains_as_kubectl_drain_does(env: CaseEnv) -> Result<()> {
-    let with = |more: &[&'static str]| [ALL.as_slice(), more].concat();
-    // With a held pod, no eviction of the managed pod is allowed.
-    let rows = [
-        (vec![], false),
-        (vec!["--ignore-daemonsets"], false),
-        (vec!["--ignore-daemonsets", "--force"], false),
-        (with(&[]), false),
-        (vec!["--pod-selector=kind=managed"], false),
-        (with(&["--pod-selector=kind in (managed,lone),kind!=lone"]), false),
-        (with(&["--grace-period=1"]), false),
-        (with(&["--timeout=3s"]), true),
-        (with(&["--dry-run=client"]), false),
-        (with(&["--dry-run=server"]), false),
-    ];
-    env.namespace.daemon_set("agent", &Template::new().label("kind", "daemon")).await?;
-    let rows = rows.iter().enumerate().map(|(row, (flags, is_held))| compare(&env, row, flags, *is_held));
-    try_join_all(rows).await.map(drop)
-}
-
-/// Drains two nodes with the same pods, one with each command, and compares the results.
-async fn compare(env: &CaseEnv, row: usize, flags: &[&str], is_held: bool) -> Result<()> {
-    let suffixes = [format!("{row}-kubectl"), format!("{row}-drainplan")];
-    let [by_kubectl, by_drainplan] = &env.nodes([&*suffixes[0], &*suffixes[1]], 110).await?;
-    try_join_all([by_kubectl, by_drainplan].map(|node| fill(env, node, is_held))).await?;
-    let (theirs, ours) = (left(env, by_kubectl).await?, left(env, by_drainplan).await?);
-    ensure!(theirs == ours && ours.len() == 5, "{flags:?}: the nodes have {theirs:?} and {ours:?}");
-
-    let mut kubectl = Command::new(env.installation.testbed.dir().join("bin/kubectl"));
-    kubectl
-        .arg("--kubeconfig")
-        .arg(env.installation.testbed.kubeconfig())
-        .args(["drain", by_kubectl])
-        .args(flags);
-    let theirs = tokio::task::spawn_blocking(move || kubectl.output());
-    let arguments = [&["drain", by_drainplan], flags].concat();
-    let (theirs, ours) = tokio::try_join!(async { anyhow::Ok(theirs.await??) }, run(env, &arguments))?;
-    let both = || format!("{flags:?}: kubectl: {}\ndrainplan: {}", text(&theirs), text(&ours));
-    ensure!(theirs.status.success() == ours.status.success(), "one has failed: {}", both());
-
-    let (left_by_them, left_by_us) = (left(env, by_kubectl).await?, left(env, by_drainplan).await?);
-    ensure!(left_by_them == left_by_us, "left are {left_by_them:?} and {left_by_us:?}: {}", both());
-    let (their_node, our_node) = (node(env, by_kubectl).await?, node(env, by_drainplan).await?);
-    if ours.status.success() || is_held {
-        ensure!(cordoned(&their_node) == cordoned(&our_node), "only one is cordoned: {}", both());
-    } else {
-        ensure!(!cordoned(&our_node), "a node that is not drained is cordoned: {}", both());
-    }
-    ensure!(drainplan_keys(&our_node).is_empty(), "left on the node: {:?}", drainplan_keys(&our_node));
-    Ok(())
-}
-
-/// Creates one pod of each kind on a node.
-async fn fill(env: &CaseEnv, node: &str, is_held: bool) -> Result<()> {
-    let on = |kind: &str| Template::new().only_on(&[node]).label("kind", kind);
-    let name = |kind: &str| format!("{kind}-{node}");
-    if is_held {
-        env.namespace.budget(&name("managed"), &[&name("managed")], json!({"maxUnavailable": 0})).await?;
-    }
-    env.namespace.deployment(&name("managed"), 1, &on("managed")).await?;
-    env.namespace.pod(&name("lone"), &on("lone")).await?;
-    env.namespace.pod(&name("data"), &on("data").empty_dir("cache")).await?;
-    let finished = on("finished").never_restarted().sim("complete-after", "0s");
-    env.namespace.pod(&name("finished"), &finished).await?;
-    env.namespace.all_ready(&name("managed"), 1).await?;
-    env.namespace.all_ready(&name("lone"), 1).await?;
-    env.namespace.all_ready(&name("data"), 1).await?;
-    env.namespace
-        .pods_until(&name("finished"), "finished", |pods| {
-            let phase = |pod: &Pod| pod.status.as_ref().and_then(|status| status.phase.clone());
-            pods.iter().any(|pod| phase(pod).as_deref() == Some("Succeeded"))
-        })
-        .await?;
-    // Its DaemonSet has a pod there too.
-    env.namespace
-        .pods_until("agent", "a pod on the node", |pods| {
-            pods.iter().any(|pod| harness::node_of(pod) == node && harness::is_ready(pod))
-        })
-        .await?;
-    Ok(())
-}
-
-/// Returns the kinds of the pods on a node.
-async fn left(env: &CaseEnv, node: &str) -> Result<BTreeSet<String>> {
-    let on_node = ListParams::default().fields(&format!("spec.nodeName={node}"));
-    let pods = env.namespace.pods().list(&on_node).await?;
-    let staying = pods.items.iter().filter(|pod| pod.metadata.deletion_timestamp.is_none());
-    Ok(staying.filter_map(|pod| pod.labels().get("kind").cloned()).collect())
-}
-
-// --- crashes and others ---
 
 /// Creates pods that need a while to end, and a budget for them.
 async fn slow_service(env: &CaseEnv, replicas: u32) -> Result<Vec<Pod>> {
@@ -221,32 +123,39 @@ async fn commands_and_a_plan_share_nodes(env: CaseEnv) -> Result<()> {
     evictions(&env).map(drop)
 }
 
+/// Creates a service account with the permissions of `kubectl drain`, but with these verbs on nodes and on evictions.
+pub(super) async fn grant_drain(
+    env: &CaseEnv,
+    user: &str,
+    on_nodes: &[&str],
+    on_evictions: &[&str],
+) -> Result<()> {
+    env.namespace.add::<ServiceAccount>(json!({"metadata": {"name": user}})).await?;
+    let name = format!("{}-{user}", env.name);
+    let role = json!({"metadata": {"name": name}, "rules": [
+        {"apiGroups": [""], "resources": ["nodes"], "verbs": on_nodes},
+        {"apiGroups": [""], "resources": ["pods"], "verbs": ["get", "list"]},
+        {"apiGroups": [""], "resources": ["pods/eviction"], "verbs": on_evictions},
+        {"apiGroups": ["apps"], "resources": ["daemonsets"], "verbs": ["get"]},
+    ]});
+    let binding = json!({
+        "metadata": {"name": name},
+        "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": name},
+        "subjects": [{"kind": "ServiceAccount", "name": user, "namespace": env.name}],
+    });
+    let params = PostParams::default();
+    Api::<ClusterRole>::all(env.client()).create(&params, &serde_json::from_value(role)?).await?;
+    Api::<ClusterRoleBinding>::all(env.client()).create(&params, &serde_json::from_value(binding)?).await?;
+    harness::in_effect::rules(env.client()).await
+}
+
 async fn drains_with_the_permissions_of_kubectl_drain(env: CaseEnv) -> Result<()> {
     let [a] = &env.nodes(["a"], 110).await?;
     env.namespace.daemon_set("agent", &Template::new()).await?;
     slow_service(&env, 3).await?;
     env.nodes(["spare"], 110).await?;
-    for (user, on_nodes) in [("operator", ["get", "patch"].as_slice()), ("guest", &["get"])] {
-        env.namespace.add::<ServiceAccount>(json!({"metadata": {"name": user}})).await?;
-        let name = format!("{}-{user}", env.name);
-        let role = json!({"metadata": {"name": name}, "rules": [
-            {"apiGroups": [""], "resources": ["nodes"], "verbs": on_nodes},
-            {"apiGroups": [""], "resources": ["pods"], "verbs": ["get", "list"]},
-            {"apiGroups": [""], "resources": ["pods/eviction"], "verbs": ["create"]},
-            {"apiGroups": ["apps"], "resources": ["daemonsets"], "verbs": ["get"]},
-        ]});
-        let binding = json!({
-            "metadata": {"name": name},
-            "roleRef": {"apiGroup": "rbac.authorization.k8s.io", "kind": "ClusterRole", "name": name},
-            "subjects": [{"kind": "ServiceAccount", "name": user, "namespace": env.name}],
-        });
-        let params = PostParams::default();
-        Api::<ClusterRole>::all(env.client()).create(&params, &serde_json::from_value(role)?).await?;
-        Api::<ClusterRoleBinding>::all(env.client())
-            .create(&params, &serde_json::from_value(binding)?)
-            .await?;
-    }
-    harness::in_effect::rules(env.client()).await?;
+    grant_drain(&env, "operator", &["get", "patch"], &["create"]).await?;
+    grant_drain(&env, "guest", &["get"], &["create"]).await?;
 
     // Somebody who may not cordon the node is told so.
     let guest = env.installation.kubeconfig_of(&env.name, "guest").await?;
@@ -267,6 +176,12 @@ async fn drains_with_the_permissions_of_kubectl_drain(env: CaseEnv) -> Result<()
     ensure!(said.contains("no permission to list"), "it does not say what it cannot see: {said}");
     env.node_becomes(a, true, &[]).await?;
     ensure!(evictions(&env)?.len() == 3, "evictions: {:#?}", evictions(&env)?);
+    let user = format!("system:serviceaccount:{}:operator", env.name);
+    let lists = env
+        .audit()
+        .requests(|request| request.user == user && request.verb == "list" && request.resource == "pods")?;
+    let is_small = |list: &Request| list.uri.contains("spec.nodeName") || list.uri.ends_with("limit=1");
+    ensure!(!lists.is_empty() && lists.iter().all(is_small), "it has listed all pods: {lists:#?}");
 
     // The command cannot read the budget that blocks it, and shows what the API server says.
     let [b] = &env.nodes(["b"], 110).await?;

@@ -2,6 +2,7 @@
 
 mod answers;
 mod bounded;
+mod care;
 mod case;
 mod command_limits;
 mod dead_nodes;
@@ -9,6 +10,7 @@ mod deletions;
 mod drain_command;
 mod endings;
 mod explained;
+mod finishing;
 mod fleet;
 mod forecasts;
 mod gates;
@@ -40,6 +42,7 @@ mod storm;
 mod support;
 mod surge;
 mod together;
+mod twins;
 mod versions;
 mod windows;
 
@@ -90,6 +93,9 @@ pub fn tests() -> Result<Vec<Test>> {
         spellings::cases(),
         storm::cases(),
         surge::cases(),
+        care::cases(),
+        finishing::cases(),
+        twins::cases(),
     ];
     let mut all: Vec<Case> = themes.into_iter().flatten().collect();
     all.sort_by_key(|case| case.number);

@@ -6,11 +6,11 @@ use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
 use harness::{CaseEnv, PlanRun, Recorder, Template, cordoned, drainplan_keys, node_of, nodes, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};
-use kube::api::{Patch, PatchParams};
-use kube::{Api, ResourceExt as _};
+use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
 use super::case::{Case, shared};
+use super::fleet::label;
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
@@ -123,12 +123,6 @@ async fn drains_half_of_the_nodes_at_once(env: CaseEnv) -> Result<()> {
     ensure_moved_once(&env, &all, &uids).await
 }
 
-async fn label(env: &CaseEnv, node: &str, key: &str, value: &str) -> Result<()> {
-    let patch = Patch::Merge(json!({"metadata": {"labels": {key: value}}}));
-    Api::<Node>::all(env.client()).patch(node, &PatchParams::default(), &patch).await?;
-    Ok(())
-}
-
 /// Returns the nodes that were in progress at the same time in any status of the plan.
 fn together(plan: &PlanRun) -> BTreeSet<Vec<String>> {
     let of = |status: DrainPlanStatus| {
@@ -141,7 +135,7 @@ fn together(plan: &PlanRun) -> BTreeSet<Vec<String>> {
 async fn drains_one_zone_after_the_other(env: CaseEnv) -> Result<()> {
     let (all, uids) = eight_on_four(&env).await?;
     for (node, zone) in all.iter().zip(["one", "two", "two", "one"]) {
-        label(&env, node, "zone", zone).await?;
+        label(&env, node, "zone", Some(zone)).await?;
     }
     let mut spec = paced(&all, &json!(2));
     spec["pace"]["topologyKey"] = json!("zone");
@@ -159,7 +153,7 @@ async fn drains_one_zone_after_the_other(env: CaseEnv) -> Result<()> {
 async fn never_drains_two_control_plane_nodes_at_once(env: CaseEnv) -> Result<()> {
     let (all, uids) = eight_on_four(&env).await?;
     for node in &all[..2] {
-        label(&env, node, "node-role.kubernetes.io/control-plane", "").await?;
+        label(&env, node, "node-role.kubernetes.io/control-plane", Some("")).await?;
     }
     let plan = env.plan("plan", paced(&all, &json!("100%"))).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;

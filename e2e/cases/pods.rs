@@ -255,7 +255,7 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
         {"name": "log", "image": "any", "imageID": "", "ready": false, "restartCount": 0, "state": {"terminated": {"exitCode": 1, "finishedAt": since}}},
     ]);
     let status = json!({"status": {
-        "phase": "Running", "containerStatuses": statuses, "initContainerStatuses": [{"name": "first", "image": "any", "imageID": "", "ready": true, "restartCount": 1}],
+        "phase": "Running", "startTime": since, "containerStatuses": statuses, "initContainerStatuses": [{"name": "first", "image": "any", "imageID": "", "ready": true, "restartCount": 1}],
         "conditions": [{"type": "Ready", "status": "False", "reason": "ContainersNotReady", "message": "two of two", "lastTransitionTime": since}],
     }});
     let (pods, name) = (env.namespace.pods(), created.name_any());

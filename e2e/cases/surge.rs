@@ -273,7 +273,8 @@ async fn respects_the_scale_of_others(env: CaseEnv) -> Result<()> {
 
     for (app, replicas) in [("scaled", 1), ("applied", 1), ("edited", 3)] {
         scale_becomes(&scales, &env, app, replicas).await?;
-        let says = format!("somebody else has scaled Deployment {app} to {replicas} replica");
+        let who = if app == "scaled" { "HorizontalPodAutoscaler scaled probably" } else { "somebody else" };
+        let says = format!("{who} has scaled Deployment {app} to {replicas} replica");
         event(&events, "PodNotMoved", &says).await?;
     }
     plan.delete().await?;

@@ -21,6 +21,8 @@ pub struct Request {
     /// When the response was complete.
     pub answered: Timestamp,
     pub verb: String,
+    /// The path and the query.
+    pub uri: String,
     pub resource: String,
     pub subresource: String,
     pub namespace: String,
@@ -87,6 +89,7 @@ impl Request {
             received: at("/requestReceivedTimestamp")?,
             answered: at("/stageTimestamp")?,
             verb: text("/verb"),
+            uri: text("/requestURI"),
             resource: text("/objectRef/resource"),
             subresource: text("/objectRef/subresource"),
             namespace: text("/objectRef/namespace"),

@@ -19,6 +19,7 @@ mod custom;
 mod dump;
 pub mod gitops;
 mod gitops_check;
+mod https;
 pub mod in_effect;
 mod installation;
 pub mod large;
@@ -43,6 +44,7 @@ pub use controller::Controller;
 pub use custom::Custom;
 pub use dump::dump;
 pub use gitops_check::{GitOpsCheck, Recording};
+pub use https::Https;
 pub use installation::Installation;
 pub use nodes::{cordoned, drainplan_conditions, drainplan_keys};
 pub use objects::{

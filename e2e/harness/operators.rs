@@ -18,6 +18,8 @@ use super::{Recorder, Template, TestNamespace, cordoned, is_ready, node_of, owne
 
 /// The label of a pod's role in a database.
 pub const ROLE: &str = "role";
+/// The label `app` of pods that use a volume of [`Behavior::ReleaseNode`] without a claim.
+pub const FILE_SERVER: &str = "file-server";
 const PRIMARY: &str = "primary";
 const REPLICA: &str = "replica";
 
@@ -240,7 +242,10 @@ impl Pool {
     async fn release(&self, now: &Now, node: &str) -> Result<()> {
         let budget = self.namespace.budgets().get_opt(&self.name).await?;
         if now.cordoned.contains(node) {
-            let attached = now.all.iter().any(|pod| node_of(pod) == node && has_volume(pod));
+            let attached = now
+                .all
+                .iter()
+                .any(|pod| node_of(pod) == node && (has_volume(pod) || owned_by(pod, FILE_SERVER)));
             if budget.is_some() && !attached {
                 self.namespace.budgets().delete(&self.name, &DeleteParams::default()).await?;
             }

@@ -9,23 +9,17 @@ use anyhow::{Context as _, Result};
 use axum::Router;
 use axum::body::Bytes;
 use axum::routing::post;
-use axum::serve::Listener;
 use k8s_openapi::ByteString;
 use k8s_openapi::api::admissionregistration::v1::ValidatingWebhookConfiguration;
 use kube::api::{DeleteParams, PostParams};
 use kube::{Api, Client};
 use serde_json::{Value, json};
-use tokio::net::{TcpListener, TcpStream};
+use tokio::net::TcpListener;
 use tokio::sync::watch;
 use tokio::task::AbortHandle;
 use tokio::time::{sleep, timeout};
-use tokio_rustls::TlsAcceptor;
-use tokio_rustls::rustls::ServerConfig;
-use tokio_rustls::rustls::pki_types::pem::PemObject as _;
-use tokio_rustls::rustls::pki_types::{CertificateDer, PrivateKeyDer};
-use tokio_rustls::server::TlsStream;
 
-use super::{Testbed, account, in_effect};
+use super::{Https, Testbed, account, in_effect};
 
 /// A webhook that is served until this is dropped.
 pub struct Webhook {
@@ -35,6 +29,7 @@ pub struct Webhook {
     /// The names of the pods whose eviction was denied.
     denied: watch::Receiver<BTreeSet<String>>,
     task: Option<AbortHandle>,
+    _server: Option<Https>,
 }
 
 impl Drop for Webhook {
@@ -58,37 +53,43 @@ impl Webhook {
     }
 
     async fn answering(testbed: &Testbed, delay: Duration, response: Value) -> Result<Self> {
-        let listener = TcpListener::bind(("127.0.0.1", 0)).await?;
-        let address = listener.local_addr()?;
-        let (tell, denied) = watch::channel(BTreeSet::new());
-        let tell = Arc::new(tell);
-        let denies = response.get("allowed") == Some(&Value::Bool(false));
-        let answer = move |asked: Bytes| {
-            let review: Value = serde_json::from_slice(&asked).unwrap_or_default();
-            let of = |field: &str| review.pointer(&format!("/request/{field}")).cloned().unwrap_or_default();
-            if let (true, Value::String(pod), false) = (denies, of("name"), of("dryRun") == true) {
-                tell.send_modify(|pods: &mut BTreeSet<String>| {
-                    pods.insert(pod);
-                });
-            }
-            let mut response = response.clone();
-            if let Some(fields) = response.as_object_mut() {
-                fields.insert("uid".to_owned(), of("uid"));
-            }
-            let answer = json!({
-                "apiVersion": "admission.k8s.io/v1",
-                "kind": "AdmissionReview",
-                "response": response,
-            });
+        let decide = move |_| {
+            let response = response.clone();
             async move {
                 sleep(delay).await;
-                ([("content-type", "application/json")], answer.to_string())
+                response
             }
         };
-        let router = Router::new().route("/", post(answer));
-        let listener = Tls { listener, acceptor: acceptor(testbed)? };
-        let task = tokio::spawn(async move { axum::serve(listener, router).await }).abort_handle();
-        Ok(Self { address, connected: watch::channel(0).1, denied, task: Some(task) })
+        Self::deciding(testbed, decide).await
+    }
+
+    /// Starts a webhook that gives the `request` of each review to a function, which returns the `response`.
+    pub async fn deciding<F: Future<Output = Value> + Send + 'static>(
+        testbed: &Testbed,
+        decide: impl Fn(Value) -> F + Clone + Send + Sync + 'static,
+    ) -> Result<Self> {
+        let (tell, denied) = watch::channel(BTreeSet::new());
+        let tell = Arc::new(tell);
+        let answer = move |asked: Bytes| async move {
+            let request = serde_json::from_slice::<Value>(&asked).unwrap_or_default()["request"].take();
+            let mut response = decide(request.clone()).await;
+            let is_denied = response["allowed"] == false && request["dryRun"] != true;
+            if let Some(pod) = request["name"].as_str().filter(|_| is_denied) {
+                tell.send_modify(|pods: &mut BTreeSet<String>| pods.extend([pod.to_owned()]));
+            }
+            response["uid"] = request["uid"].clone();
+            let answer =
+                json!({"apiVersion": "admission.k8s.io/v1", "kind": "AdmissionReview", "response": response});
+            ([("content-type", "application/json")], answer.to_string())
+        };
+        let server = Https::start(testbed, |_| Router::new().route("/", post(answer))).await?;
+        Ok(Self {
+            address: server.address,
+            connected: watch::channel(0).1,
+            denied,
+            task: None,
+            _server: Some(server),
+        })
     }
 
     /// Starts a webhook that accepts connections but never responds.
@@ -104,14 +105,14 @@ impl Webhook {
             }
         });
         let denied = watch::channel(BTreeSet::new()).1;
-        Ok(Self { address, connected, denied, task: Some(task.abort_handle()) })
+        Ok(Self { address, connected, denied, task: Some(task.abort_handle()), _server: None })
     }
 
     /// Returns a webhook at an address where nothing listens.
     pub async fn nobody() -> Result<Self> {
         let address = TcpListener::bind(("127.0.0.1", 0)).await?.local_addr()?;
         let denied = watch::channel(BTreeSet::new()).1;
-        Ok(Self { address, connected: watch::channel(0).1, denied, task: None })
+        Ok(Self { address, connected: watch::channel(0).1, denied, task: None, _server: None })
     }
 
     /// Whether the webhook is called within that time.
@@ -191,40 +192,4 @@ impl Webhook {
 
 fn registrations(client: Client) -> Api<ValidatingWebhookConfiguration> {
     Api::all(client)
-}
-
-/// Uses the certificate of the testbed, which is valid for 127.0.0.1.
-fn acceptor(testbed: &Testbed) -> Result<TlsAcceptor> {
-    let pki = testbed.dir().join("pki");
-    let certificates: Result<Vec<_>, _> = CertificateDer::pem_file_iter(pki.join("admin.crt"))?.collect();
-    let key = PrivateKeyDer::from_pem_file(pki.join("admin.key"))?;
-    let provider = Arc::new(tokio_rustls::rustls::crypto::ring::default_provider());
-    let config = ServerConfig::builder_with_provider(provider)
-        .with_safe_default_protocol_versions()?
-        .with_no_client_auth()
-        .with_single_cert(certificates?, key)?;
-    Ok(TlsAcceptor::from(Arc::new(config)))
-}
-
-struct Tls {
-    listener: TcpListener,
-    acceptor: TlsAcceptor,
-}
-
-impl Listener for Tls {
-    type Io = TlsStream<TcpStream>;
-    type Addr = SocketAddr;
-
-    async fn accept(&mut self) -> (Self::Io, Self::Addr) {
-        loop {
-            let Ok((stream, peer)) = self.listener.accept().await else { continue };
-            if let Ok(stream) = self.acceptor.accept(stream).await {
-                return (stream, peer);
-            }
-        }
-    }
-
-    fn local_addr(&self) -> std::io::Result<Self::Addr> {
-        self.listener.local_addr()
-    }
 }

@@ -1,0 +1,14 @@
+//! Runs the same command line with `kubectl drain` and with `kubectl drainplan drain`, on two nodes with the same pods.
+
+mod flags;
+mod kubeconfigs;
+mod servers;
+mod twin;
+
+use super::case::{Case, own};
+use flags::drains_as_kubectl_drain_does;
+use kubeconfigs::connects_as_kubectl_does;
+
+pub fn cases() -> Vec<Case> {
+    vec![own!(180, drains_as_kubectl_drain_does), own!(320, connects_as_kubectl_does)]
+}
