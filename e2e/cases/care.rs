@@ -70,6 +70,15 @@ async fn no_pod_is_created_while_its_webhook_is_away(env: CaseEnv) -> Result<()>
     let output = run(&env, &["drain", &b]).await?;
     ensure!(output.status.success(), "{}", text(&output));
     all_ready().await?;
+    env.nodes(["d"], 110).await?;
+    let output = run(&env, &["drain", &env.named("c"), "--disable-eviction", "--uncordon"]).await?;
+    let (said, last) = (text(&output), format!("node/{} uncordoned", env.named("c")));
+    let mut deleted = said.lines().filter(|line| line.starts_with("deleting pod"));
+    ensure!(
+        deleted.next_back().is_some_and(|line| line.contains("/injector-")) && said.contains(&last),
+        "{said}"
+    );
+    all_ready().await?;
 
     let (mut known, mut created, mut unserved) = (BTreeSet::new(), 0, Vec::new());
     watched.with(|record| {
@@ -83,7 +92,7 @@ async fn no_pod_is_created_while_its_webhook_is_away(env: CaseEnv) -> Result<()>
         });
     });
     ensure!(
-        created == 6 && unserved.is_empty(),
+        created == 9 && unserved.is_empty(),
         "of {created} new pods, the webhook has missed {unserved:?}"
     );
     Ok(())

@@ -83,7 +83,7 @@ impl Play {
                 ensure!(output.status.success(), "{}", text(&output));
             }
             By::Kubectl => {
-                drop(env.installation.testbed.kubectl(&["drain", &self.node, "--timeout=2m"]).await?)
+                drop(env.installation.testbed.kubectl(&["drain", &self.node, "--timeout=2m"]).await?);
             }
         }
         eprintln!("{}: {:?} has drained its node in {:.1?}", env.name, self.by, start.elapsed());
@@ -126,7 +126,7 @@ async fn with_a_webhook_as_budget(play: &Play) -> Result<()> {
     let mut fewest = PODS;
     watched.with(|record| {
         record.replay(watched.listed(), |pods, _| {
-            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), "ingester"))
+            fewest = fewest.min(ready_pods(pods.values().map(AsRef::as_ref), "ingester"));
         });
     });
     ensure!(fewest == PODS - 1, "{:?}: {fewest} pods were Ready for a moment", play.by);

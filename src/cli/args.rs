@@ -286,7 +286,9 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         return Err(Cli::command().error(ErrorKind::InvalidValue, problem));
     }
     if let Command::Drain(drain) = &cli.command {
-        drain.check().map_err(|problem| Cli::command().error(ErrorKind::ArgumentConflict, problem))?;
+        drain
+            .check()
+            .map_err(|problem| clap::Error::raw(ErrorKind::ArgumentConflict, format!("{problem}\n")))?;
     }
     let problem = match &cli.command {
         Command::Drain(_) => "drain needs a cluster: remove --from",

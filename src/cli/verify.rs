@@ -71,20 +71,22 @@ pub(super) async fn all(
             memory.evictions.refused(refusal(&pod, &status));
         }
     }
-    check_permissions(live, memory, &verified).await?;
+    // A response 403 can also have another cause.
+    let refused = verified.iter().filter(|(_, response)| response.code == 403);
+    check_permissions(live, memory, Right::Evict, refused.map(|(key, _)| key.namespace.clone()).collect())
+        .await?;
     Ok(verified)
 }
 
-/// Checks the permission to evict in every namespace with a response 403, which can also have another cause.
-async fn check_permissions(
+/// Checks the permission that takes pods off their nodes, in some namespaces.
+pub(super) async fn check_permissions(
     live: &Live,
     memory: &mut Memory,
-    verified: &BTreeMap<PodKey, Verified>,
+    right: Right,
+    namespaces: BTreeSet<Text>,
 ) -> anyhow::Result<()> {
-    let refused = verified.iter().filter(|(_, response)| response.code == 403);
-    let namespaces: BTreeSet<Text> = refused.map(|(key, _)| key.namespace.clone()).collect();
     for namespace in namespaces {
-        let permission = permissions::check(&live.once(), Right::Evict, Some(&namespace)).await;
+        let permission = permissions::check(&live.once(), right, Some(&namespace)).await;
         let permission = permission
             .with_context(|| format!("cannot check the permission to evict pods in namespace {namespace}"))?;
         memory.permissions.record(Some(namespace), permission, Timestamp::now());

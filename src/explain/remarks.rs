@@ -14,7 +14,8 @@ pub fn remark(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> String {
     let job = cluster
         .job_that_fails_with(pod)
         .map(|job| format!(" Job {} then fails, and is not tried again.", job.name));
-    would_be_evicted(cluster, pod, judgement) + &job.unwrap_or_default()
+    let lone = if pod.owner.is_none() && !pod.finished() { " Nothing creates it again." } else { "" };
+    would_be_evicted(cluster, pod, judgement) + lone + &job.unwrap_or_default()
 }
 
 fn would_be_evicted(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> String {

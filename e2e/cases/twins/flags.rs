@@ -10,7 +10,7 @@ use serde_json::json;
 use super::twin::Ends::{self, Fails, FailsUntouched, Succeeds};
 use super::twin::{Twin, all, compare};
 use crate::cases::fleet::label;
-use With::{Cordon, Held, Nothing, Returning, Stuck, TwoBudgets};
+use With::{Cordon, Endless, Held, Nothing, Returning, Stuck, TwoBudgets};
 
 /// What else is the case on the nodes of a row.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,6 +26,8 @@ enum With {
     Returning,
     /// A finalizer keeps a terminating pod.
     Stuck,
+    /// The pod without a controller never ends.
+    Endless,
 }
 
 /// `ALL` stands for the three flags that allow the eviction of all pods. Each node has the label `twin=NODE`.
@@ -68,6 +70,7 @@ const ROWS: &[(&str, With, Ends)] = &[
     ("NODE ALL --timeout=15s", Held, Fails),
     ("NODE ALL --timeout=15s", Stuck, Fails),
     ("NODE ALL --skip-wait-for-delete-timeout=1", Stuck, Succeeds),
+    ("NODE ALL --skip-wait-for-delete-timeout=20 --grace-period=1", Endless, Succeeds),
     // Dry runs.
     ("NODE ALL --dry-run=client", Nothing, Succeeds),
     ("NODE ALL --dry-run=server", Nothing, Succeeds),
@@ -109,7 +112,8 @@ async fn fill(env: &CaseEnv, node: &str, with: With) -> Result<()> {
         on("managed")
     };
     namespace.deployment(&name("managed"), 1, &managed).await?;
-    namespace.pod(&name("lone"), &on("lone")).await?;
+    let lone = if with == Endless { on("lone").sim("terminate", "never") } else { on("lone") };
+    namespace.pod(&name("lone"), &lone).await?;
     namespace.pod(&name("data"), &on("data").empty_dir("cache")).await?;
     namespace.pod(&name("finished"), &on("finished").never_restarted().sim("complete-after", "0s")).await?;
     for kind in ["managed", "lone", "data"] {
@@ -138,7 +142,7 @@ async fn fill(env: &CaseEnv, node: &str, with: With) -> Result<()> {
             namespace.pods().delete(&name("stuck"), &DeleteParams::default().grace_period(0)).await?;
             namespace.pods_until(&name("stuck"), "terminating", |pods| pods.iter().any(terminating)).await?;
         }
-        Nothing | Returning => {}
+        Nothing | Returning | Endless => {}
     }
     Ok(())
 }

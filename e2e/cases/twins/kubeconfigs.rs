@@ -59,6 +59,12 @@ const ROWS: &[Row] = &[
     // Permissions.
     ("--as system:serviceaccount:$NAMESPACE:drainer", "config", "{}", Succeeds),
     ("--as system:serviceaccount:$NAMESPACE:cordoner", "config", "{}", FailsUntouched),
+    (
+        "--as system:serviceaccount:$NAMESPACE:drainer --disable-eviction --dry-run=server",
+        "config",
+        "{}",
+        Fails,
+    ),
     // Credentials.
     ("", "config", r#"{"user": {"token": null, "tokenFile": "token"}}"#, Succeeds),
     ("", "config", r#"{"user": {"token": null, "tokenFile": "absent"}}"#, Fails),

@@ -12,7 +12,7 @@ use crate::cli::live::Live;
 use crate::cli::output::{Exit, Outcome};
 use crate::cli::{explain_table, table, verify};
 use crate::cluster::{Cluster, Pod};
-use crate::memory::Memory;
+use crate::memory::{Memory, Right};
 
 /// Judges the pods of the nodes. `is_complete` is false if other nodes lack a flag.
 pub async fn run(
@@ -26,8 +26,13 @@ pub async fn run(
     let mut memory = Memory::default();
     let pods: Vec<_> = nodes.iter().flat_map(|node| cluster.pods_on(node)).cloned().collect();
     let verified = match how {
-        DryRun::Server if !policy.deletes_pods => verify::all(live, &pods, &mut memory).await?,
-        _ => BTreeMap::new(),
+        DryRun::Server if policy.deletes_pods => {
+            let namespaces = pods.iter().map(|pod| pod.namespace.clone()).collect();
+            verify::check_permissions(live, &mut memory, Right::Delete, namespaces).await?;
+            BTreeMap::new()
+        }
+        DryRun::Server => verify::all(live, &pods, &mut memory).await?,
+        DryRun::Client | DryRun::None => BTreeMap::new(),
     };
     let report = ExplainReport::new(cluster, &memory, &pods, verified, Timestamp::now(), policy);
     let exit = if report.is_blocked() || !is_complete { Exit::Blocked } else { Exit::Success };

@@ -43,7 +43,7 @@ pub struct Drain {
     /// Only show what would happen: client only reads the cluster, server also sends dry runs of the evictions.
     #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
     pub dry_run: DryRun,
-    /// Uncordon each node when it is empty, or when the command ends before that.
+    /// Uncordon each node when it is empty, or when the command ends before that. An earlier cordon stays.
     #[arg(long, switch = ())]
     pub uncordon: bool,
     /// Drain so many nodes at once [default: all]. The others stay in service until it is their turn.

@@ -1,8 +1,8 @@
 //! `kubectl drainplan drain`: empties nodes as `kubectl drain` does, without a controller in the cluster.
 
-mod broken_budgets;
 mod dry_run;
 pub(super) mod flags;
+mod losses;
 mod missing_flags;
 mod plan;
 mod pod_labels;
@@ -82,18 +82,23 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     };
     let cordoned: BTreeSet<String> = nodes.iter().filter(is_cordoned).cloned().collect();
     let nodes: Vec<String> = nodes.into_iter().filter(|node| !refused.contains_key(node)).collect();
+    let to_evict = |node: &String| (node.clone(), losses::leaving(command.cluster(), node, &policy).len());
+    let pods_before: BTreeMap<String, usize> = nodes.iter().chain(refused.keys()).map(to_evict).collect();
     let report = |nodes: &[String], status: Option<&DrainPlanStatus>| {
-        DrainReport::new(&refused, nodes, status, &cordoned, arguments.uncordon)
+        DrainReport::new(&refused, nodes, status, &cordoned, arguments.uncordon).with_untouched(&pods_before)
     };
     if nodes.is_empty() {
         return report(&[], None).outcome(global, false);
     }
     if arguments.disable_eviction {
-        warn(&broken_budgets::sentence(command.cluster(), &nodes, &policy, knows_budgets));
+        warn(&losses::broken_budgets(command.cluster(), &nodes, &policy, knows_budgets));
     }
     if arguments.dry_run != DryRun::None {
         let how = (global.output, arguments.dry_run);
         return dry_run::run(how, &live, command.cluster(), &nodes, &policy, refused.is_empty()).await;
+    }
+    for loss in losses::sentences(command.cluster(), &nodes, &policy) {
+        warn(&loss);
     }
     for node in cordoned.iter().filter(|node| arguments.uncordon && nodes.contains(node)) {
         let told = format!(
@@ -109,7 +114,7 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     }
     let interrupt = on_interrupt().context("cannot listen for signals")?;
     let (health, interrupted) = (command.health(), interrupt.clone());
-    let progress = Progress::new(table::width(), cordoned.clone(), arguments.disable_eviction);
+    let progress = Progress::new(table::width(), cordoned.clone(), &policy);
     let drain = command.run(nodes.clone(), interrupt);
     let show = show(global.output, news, progress, health, &arguments.timeout, &interrupted);
     let (plan, ()) = tokio::try_join!(drain, show)?;

@@ -6,7 +6,7 @@ use std::time::Duration;
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook};
+use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PodPolicy};
 use crate::cli::output::warn;
 use crate::cli::status::WaitingGroup;
 use crate::cli::table::Table;
@@ -35,10 +35,12 @@ pub struct Progress {
     leaving: BTreeMap<PodKey, String>,
     /// Whether pods are deleted instead of evicted.
     deletes: bool,
+    /// Whether a node can be drained while a pod is still terminating.
+    skips_pods: bool,
 }
 
 impl Progress {
-    pub fn new(width: usize, were_cordoned: BTreeSet<String>, deletes: bool) -> Self {
+    pub fn new(width: usize, were_cordoned: BTreeSet<String>, policy: &PodPolicy) -> Self {
         Self {
             width,
             status: DrainPlanStatus::default(),
@@ -48,7 +50,8 @@ impl Progress {
             cordoned: BTreeSet::new(),
             draining: BTreeSet::new(),
             leaving: BTreeMap::new(),
-            deletes,
+            deletes: policy.deletes_pods,
+            skips_pods: policy.skip_terminating_after.is_some(),
         }
     }
 
@@ -56,6 +59,11 @@ impl Progress {
     pub fn take_in(&mut self, news: News, now: Timestamp) -> String {
         match news {
             News::Cordoned(node) => self.cordon(&node),
+            News::Uncordoned(node) if self.were_cordoned.contains(&node) => String::new(),
+            News::Uncordoned(node) => {
+                self.cordoned.remove(&node);
+                format!("node/{node} uncordoned\n")
+            }
             News::Evicted { pod, node } => {
                 let verb = if self.deletes { "deleting" } else { "evicting" };
                 let line = format!("{verb} pod {}/{} from {node}\n", pod.namespace, pod.name);
@@ -104,7 +112,15 @@ impl Progress {
         for name in done {
             text += &self.cordon(&name);
             let left: Vec<_> = self.leaving.extract_if(.., |_, node| *node == name).collect();
-            text.extend(left.iter().map(|(pod, _)| self.gone(pod)));
+            let skipped = |pod: &PodKey| {
+                format!(
+                    "pod {}/{} is still terminating, and is skipped (--skip-wait-for-delete-timeout)\n",
+                    pod.namespace, pod.name
+                )
+            };
+            text.extend(
+                left.iter().map(|(pod, _)| if self.skips_pods { skipped(pod) } else { self.gone(pod) }),
+            );
             text.extend(["node/", &name, " drained\n"]);
         }
         let draining = self.status.nodes.iter().filter(|node| node.phase == NodePhase::Draining);

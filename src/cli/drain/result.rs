@@ -78,6 +78,14 @@ impl DrainReport {
         Self { nodes: refused.chain(of_plan).collect() }
     }
 
+    /// Adds how many pods the nodes have that were not touched.
+    pub fn with_untouched(mut self, pods: &BTreeMap<String, usize>) -> Self {
+        for node in self.nodes.iter_mut().filter(|node| !node.drained && node.state == State::Untouched) {
+            node.pods_left = pods.get(&node.name).map_or(0, |pods| i32::try_from(*pods).unwrap_or(i32::MAX));
+        }
+        self
+    }
+
     /// Reads what has become of the nodes that are not drained. A cordon may have been refused, and a node may be gone.
     pub async fn look_at_nodes(&mut self, nodes: &Api<Node>) {
         for node in self.nodes.iter_mut().filter(|node| !node.drained && node.state == State::Started) {

@@ -203,8 +203,8 @@ impl ApiWorker {
             Err(error) => Err(CallError::Kube(Box::new(kube::Error::SerdeError(error)))),
         };
         self.metrics.node_patch(write_result(&result));
-        if let Some(plan) = self.own_plan.as_ref().filter(|_| change.is_claim() && result.is_ok()) {
-            plan.cordoned(&name);
+        if let Some(plan) = self.own_plan.as_ref().filter(|_| result.is_ok()) {
+            plan.patched(&name, &change);
         }
         Outcome::Node {
             name,

@@ -9,7 +9,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::api::{DrainPlan, DrainPlanStatus, names};
 use crate::cluster::{Cluster, PodKey, Text};
-use crate::planner::{Evict, Request, StatusWrite};
+use crate::planner::{Evict, NodeChange, Request, StatusWrite};
 use crate::reconciler::{Failure, ObservedPlan, Outcome};
 
 /// What a command can tell its user.
@@ -23,6 +23,8 @@ pub enum News {
     Gone(PodKey),
     /// A node has the claim of the command, and is cordoned.
     Cordoned(String),
+    /// The command has taken back its cordon.
+    Uncordoned(String),
 }
 
 /// The plan of a command. Clones share it.
@@ -137,9 +139,14 @@ impl CommandPlan {
         }
     }
 
-    /// Reports an accepted cordon.
-    pub fn cordoned(&self, node: &str) {
-        let _ = self.news.send(News::Cordoned(node.to_owned()));
+    /// Reports an accepted patch of a node.
+    pub fn patched(&self, node: &str, change: &NodeChange) {
+        let news = match change {
+            NodeChange::Claim { .. } => News::Cordoned(node.to_owned()),
+            NodeChange::Uncordon => News::Uncordoned(node.to_owned()),
+            _ => return,
+        };
+        let _ = self.news.send(news);
     }
 
     /// Whether pods are deleted instead of evicted.

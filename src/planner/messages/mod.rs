@@ -255,6 +255,11 @@ pub fn jobs_fail(node: &str, jobs: &[String]) -> String {
     )
 }
 
+/// A command gives up a node that it has begun to drain.
+pub fn given_up(pods: usize, first: &str) -> String {
+    format!("{} cannot be evicted: {first}", count(pods, "pod"))
+}
+
 /// A command leaves pods on a drained node.
 pub fn came_back(node: &str, pods: &[String]) -> String {
     format!(

@@ -25,7 +25,7 @@ pub fn reason(ctx: &mut Context<'_>, since: Timestamp, pods: &NodePods) -> Optio
     let impatient_at = since.saturating_add(PATIENCE).unwrap_or(Timestamp::MAX);
     ctx.wake(impatient_at);
     let is_hopeless = |judged: &JudgedPod| is_hopeless(ctx, judged, ctx.now >= impatient_at);
-    pods.pods.iter().all(is_hopeless).then(|| messages::blocked(pods.pods.len(), &first.describe(true)))
+    pods.pods.iter().all(is_hopeless).then(|| messages::given_up(pods.pods.len(), &first.describe(true)))
 }
 
 fn is_hopeless(ctx: &Context<'_>, judged: &JudgedPod, is_impatient: bool) -> bool {
