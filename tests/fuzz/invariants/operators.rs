@@ -82,20 +82,21 @@ impl Operators {
             in_time((cluster, memory), plan, status, node, now)?;
         }
         for eviction in decision.requests.iter().filter_map(|action| action.evicts()) {
-            self.evicts(cluster, plan, eviction)?;
+            self.evicts((cluster, memory), plan, eviction)?;
         }
         Ok(())
     }
 
     /// Checks an ordinary eviction while an operator has not reacted.
-    fn evicts(&self, cluster: &Cluster, plan: &DrainPlan, eviction: &Evict) -> Verdict {
+    fn evicts(&self, (cluster, memory): (&Cluster, &Memory), plan: &DrainPlan, eviction: &Evict) -> Verdict {
         let uid = plan.metadata.uid.clone().unwrap_or_default();
         let node = cluster.node(&eviction.node).map(|node| node.uid.to_string()).unwrap_or_default();
         let silent = self.silent.get(&(uid, node)).into_iter().flatten();
         let mut silent = silent.filter(|(pod, _)| **pod != eviction.pod);
-        // A storage operator, whose pod has no claim, waits until the other pods are gone.
+        // A storage operator, whose pod has no claim, waits until the other pods are gone. It is asked before they go.
         let claims = |key: &PodKey| cluster.pod(key).is_some_and(|pod| !pod.claims.is_empty());
-        let first = silent.find(|(pod, _)| claims(pod));
+        let was_asked = |uid: &str| memory.evictions.refusal(uid).is_some_and(|of| of.signals_operator);
+        let first = silent.find(|(pod, (uid, ..))| claims(pod) || !was_asked(uid));
         hold(FIRST, eviction.signals_operator || first.is_none(), || {
             format!("{} is evicted from {}, and {first:?} is as it was", eviction.uid, eviction.node)
         })

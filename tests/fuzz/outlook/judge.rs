@@ -47,6 +47,8 @@ struct Asked {
     uncertain: bool,
     /// Number of pods that its budgets select and whose owners have no scale.
     unscaled: usize,
+    /// How many of these are not terminating.
+    staying: usize,
     /// Whether an owner of its budgets' pods has too many pods. Nobody knows which ones will be deleted, and when.
     surplus: bool,
 }
@@ -70,6 +72,7 @@ impl Watch {
             judgement: explainer.judge(pod, &self.policy),
             uncertain: unscaled(cluster, pod).any(Pod::terminating),
             unscaled: unscaled(cluster, pod).count(),
+            staying: unscaled(cluster, pod).filter(|pod| !pod.terminating()).count(),
             surplus: has_surplus(cluster, pod),
         });
         let judged: Vec<Asked> =
@@ -148,6 +151,10 @@ impl Look {
     pub fn came_true(&self, world: &World, free: &HashSet<Text>) -> Result<(), Confused> {
         for (asked, wait) in self.held().filter(|(_, wait)| wait.reason.is_about_budgets()) {
             let Now::There(pod) = now(world, asked) else { continue };
+            // Nobody could know that an owner without a scale wants fewer pods than it has.
+            if unscaled(world.store().cluster(), pod).count() < asked.staying {
+                continue;
+            }
             let rule = match wait.outlook {
                 Outlook::NeverClears => continue,
                 Outlook::WillClear | Outlook::MayClear if may_last(world, pod, wait) => continue,
