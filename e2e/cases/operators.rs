@@ -146,7 +146,11 @@ async fn storage_operator_releases_the_node(env: CaseEnv) -> Result<()> {
         let gone = record.events.iter().filter(|seen| seen.deleted && node_of(&seen.object) == a);
         gone.map(|seen| seen.object.labels().get("app").cloned().unwrap_or_default()).collect::<Vec<_>>()
     });
-    ensure!(order.first().is_some_and(|app| app == "db"), "they went in this order: {order:?}");
+    // The other two are evicted together, and either may be gone first.
+    let place = |app: &str| order.iter().position(|gone| gone == app).unwrap_or(usize::MAX);
+    ensure!(place("db") < place("engine"), "they went in this order: {order:?}");
+    let last = env.evictions()?.into_iter().rfind(|eviction| eviction.code == 201);
+    ensure!(last.is_some_and(|last| last.name == "engine-0"), "evictions: {:#?}", env.evictions()?);
     operator.stop().await?;
     MANAGERS.delete_definition(env.client()).await
 }
