@@ -1,7 +1,7 @@
 //! Runs the simulation, and records when each node starts and ends and what it waits for.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::ControlFlow;
+use std::ops::{ControlFlow, RangeInclusive};
 use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
@@ -18,6 +18,10 @@ use crate::cluster::{Cluster, Text};
 use crate::planner::{Settings, selects};
 use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, World};
 
+/// How long a decision takes for each pod of the cluster, and in all. A longer decision takes in more changes at once, which keeps
+/// the simulation of a large cluster fast. It also adds about six times its length to each node.
+const DECISION_PER_POD: Duration = Duration::from_micros(50);
+const DECISION: RangeInclusive<Duration> = Duration::from_millis(10)..=Duration::from_millis(200);
 /// How long a maintenance takes if none was seen.
 const MAINTENANCE: Duration = Duration::from_mins(5);
 /// A plan whose status has not changed for so long, although a window is open and its pauses are over, does not end.
@@ -176,7 +180,8 @@ fn world(question: &Question, cluster: Cluster) -> World {
     let learner = Learner::new(question);
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
     let settings = Settings { lookahead: 0, listed_done: 0, ..question.settings.clone() };
-    let mut world = World::of_cluster(question.now, timing(), settings, cluster, |pod| learner.times(pod));
+    let timing = timing(&cluster);
+    let mut world = World::of_cluster(question.now, timing, settings, cluster, |pod| learner.times(pod));
     // A preflight of another plan changes nothing, but never ends.
     let matters = |plan: &&DrainPlan| plan.name_any() == question.plan || !plan.spec.preflight_only;
     for plan in question.plans.iter().filter(matters) {
@@ -208,7 +213,8 @@ fn why_it_does_not_end(status: &DrainPlanStatus) -> Option<String> {
 }
 
 /// Returns the times of the control plane, without any chance in them. Changes that come together lead to one decision.
-fn timing() -> Timing {
+fn timing(cluster: &Cluster) -> Timing {
+    let pods = u32::try_from(cluster.pod_count_of_all()).unwrap_or(u32::MAX);
     let exactly = |millis| Span::millis(millis, millis);
     Timing {
         watch: exactly(2),
@@ -216,7 +222,7 @@ fn timing() -> Timing {
         controller: exactly(10),
         write: exactly(5),
         scheduler: exactly(20),
-        decision: Duration::from_millis(200),
+        decision: (DECISION_PER_POD * pods).clamp(*DECISION.start(), *DECISION.end()),
         ..Timing::default()
     }
 }

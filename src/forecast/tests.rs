@@ -88,6 +88,15 @@ fn over(nodes: &[&str]) -> Value {
     json!({"nodes": {"names": nodes}, "afterDrain": {"then": "Uncordon"}})
 }
 
+/// A real controller goes from one node to the next within a tenth of a second.
+#[test]
+fn a_node_of_a_small_cluster_takes_as_long_as_its_pods() {
+    let nodes = ["a", "b", "c", "d", "e", "f"];
+    let objects = Objects::nodes(&["a", "b", "c", "d", "e", "f", "spare"]).service("web", &nodes, 1);
+    let seconds = forecast(&objects.ask(&over(&nodes))).unwrap().seconds.unwrap();
+    assert!((12..=13).contains(&seconds), "six nodes whose pods stop in 2 s take {seconds} s");
+}
+
 #[test]
 fn six_replicas_on_three_nodes_take_five_waits() {
     let question = Objects::nodes(&["a", "b", "c", "spare"])

@@ -11,7 +11,8 @@ use super::state::State;
 use crate::api::DrainPlanStatus;
 use crate::simulate::{TraceEvent, World};
 
-/// What happens so soon after the beginning of a step belongs to it.
+/// What happens so soon after the beginning of a step belongs to it. The first eviction is an exception: it begins a step, so that
+/// the step before shows the budget that allows it.
 const STEP: SignedDuration = SignedDuration::from_millis(100);
 /// More steps are not recorded.
 const MAX_STEPS: usize = 500;
@@ -36,6 +37,8 @@ pub struct Recorder {
     steps: Vec<Step>,
     /// The latest state. It may differ from that of the last step: no step tells that a stopping pod is gone.
     latest: State,
+    /// The last step has an eviction.
+    has_evicted: bool,
     has_too_many_pods: bool,
 }
 
@@ -47,6 +50,7 @@ impl Recorder {
             status: DrainPlanStatus::default(),
             steps: Vec::new(),
             latest: State::default(),
+            has_evicted: false,
             has_too_many_pods: false,
         }
     }
@@ -69,13 +73,18 @@ impl Recorder {
             self.status = written;
         }
         let (now, is_full) = (world.now(), self.steps.len() >= MAX_STEPS);
+        let evicts = trace.iter().any(|event| matches!(event, TraceEvent::Evicted { code: 201, .. }));
+        let may_join = self.has_evicted || !evicts;
         match self.steps.last_mut() {
-            Some(last) if is_full || now.duration_since(last.at) < STEP => {
+            Some(last) if is_full || (may_join && now.duration_since(last.at) < STEP) => {
                 last.happenings.extend(happenings);
                 last.state.clone_from(&state);
             }
             Some(_) if happenings.is_empty() => {}
-            _ => self.steps.push(Step { at: now, happenings, state: state.clone() }),
+            _ => {
+                self.steps.push(Step { at: now, happenings, state: state.clone() });
+                self.has_evicted = evicts;
+            }
         }
         self.latest = state;
         ControlFlow::Continue(())
