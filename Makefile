@@ -19,7 +19,8 @@ E2E := cargo test --locked --test e2e --
 PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features planted --
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
-SLOW := bench-budgets site-check monitoring-check testbed-check install-check demo-selfcheck fidelity unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
+# Fidelity is first, because it needs an idle machine.
+SLOW := fidelity bench-budgets site-check monitoring-check testbed-check install-check demo-selfcheck unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
