@@ -210,7 +210,7 @@ test('a dump of 200 nodes gets the forecast of the command line', async () => {
 });
 
 test('a link holds a cluster, and its sliders say what would be faster', async () => {
-  const { page, expected } = await compare(12, 10);
+  const { page, expected } = await compare(10, 12);
   const { namespace, name } = expected.budgets.find((budget) => budget.fasterBy.length);
   const slider = page.getByRole('slider', { name: `${namespace}/${name} ` });
   await slider.press('End');
