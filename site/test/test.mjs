@@ -215,7 +215,7 @@ test('a link holds a cluster, and its sliders say what would be faster', async (
   const slider = page.getByRole('slider', { name: `${namespace}/${name} ` });
   await slider.press('End');
   const most = Number(await slider.getAttribute('max'));
-  const seconds = (of) => of.evaluate((most) => window.answers.find(({ budgets: [change] }) => change?.unavailable === most).forecast.seconds, most);
+  const seconds = (of) => of.evaluate(([name, most]) => window.answers.find(({ budgets: [change] }) => change?.name === name && change.unavailable === most).forecast.seconds, [name, most]);
   await page.getByText('With these budgets: ').waitFor({ timeout: 60_000 });
   await page.getByRole('button', { name: 'Copy a link with this cluster' }).click();
   await page.getByText(/^Copied/).waitFor();
