@@ -24,7 +24,7 @@ spec:
       jsonPath: .status.podCounts.waiting
       name: Waiting
       type: integer
-    - description: PodDisruptionBudgets that these pods wait on
+    - description: PodDisruptionBudgets or reasons that these pods wait on
       jsonPath: .status.blockedOn
       name: Blocked On
       type: string
@@ -949,7 +949,9 @@ spec:
             description: What the controller has done, and what it waits for.
             properties:
               blockedOn:
-                description: "PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others."
+                description: |-
+                  PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others. A reason such as LocalData stands
+                  first if it is worse.
                 type: string
               budgets:
                 description: PodDisruptionBudgets that select waiting pods, with recomputed numbers.
@@ -1343,6 +1345,13 @@ spec:
                       description: Since when only these operators are awaited. timeouts.operator counts from then.
                       format: date-time
                       type: string
+                    awaitingRoom:
+                      description: >-
+                        PodDisruptionBudgets whose pods leave this node first, because the other nodes
+                        have too little room. At most 10, such as shop/db.
+                      items:
+                        type: string
+                      type: array
                     bootID:
                       description: Boot ID of the node when its maintenance began.
                       type: string

@@ -153,6 +153,16 @@
   case: 155
   explain: otherwise
 
+- row: AwaitingOrder/MayClear/room
+  when: the other nodes have too little room
+  message: >-
+    The other nodes have no room for all pods of this node. So the pods of budget shop/db go first, and this pod runs on until
+    enough of their replacements have a node.
+  remedy: >-
+    add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers
+  case: 341
+  explain: otherwise
+
 - row: Forbidden/NeverClears
   message: >-
     User system:serviceaccount:drainplan-system:drainplan-controller may not create pods/eviction in namespace shop
@@ -512,6 +522,29 @@
     give web-‹6c9d7f8b54-x2k1p› a node: add one that fits, uncordon one that no plan drains, or relax the pod's
     affinity, topology spread, selector or requests
   case: 133
+
+- row: ReplacementPending/MayClear/preflight
+  when: a preflight finds no room
+  budgets: [db]
+  message: >-
+    Budget shop/db can do without 1 pod, but the replacements of 2 pods would find no other node: db-‹6c9d7f8b54-m4x9z› and
+    db-‹6c9d7f8b54-x2k1p›.
+  remedy: >-
+    add or uncordon a node that fits these pods, or let budget shop/db allow 2 unavailable pods; if an autoscaler adds a node,
+    the plan succeeds
+  case: 341
+  explain: otherwise
+
+- row: ReplacementPending/NeverClears
+  when: before the node is started
+  budgets: [db]
+  message: >-
+    Budget shop/db can do without 1 pod, but the replacements of 2 pods can run only on this node, because of their volumes or
+    their node selector: db-‹6c9d7f8b54-m4x9z› and db-‹6c9d7f8b54-x2k1p›.
+  remedy: >-
+    let budget shop/db allow 2 unavailable pods, or move these pods to other nodes
+  case: 340
+  explain: otherwise
 
 - row: BudgetUnhealthy/MayClear
   budgets: [web]

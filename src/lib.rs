@@ -2,7 +2,7 @@
 //!
 //! Users write and read the custom resource in [`api`]. Each folder uses those before it: [`cluster`] (what exists),
 //! [`memory`] (what the controller itself did and noticed lately), [`budget`] (what the Eviction API will allow),
-//! [`explain`] (why a pod waits), [`planner`] (what to do now), [`reconciler`] (when to decide, and which requests
+//! [`scheduler`] (where a pod can run), [`explain`] (why a pod waits), [`planner`] (what to do now), [`reconciler`] (when to decide, and which requests
 //! may go out). [`controller`] runs them against an API server, [`simulate`] on a virtual cluster, which [`forecast`]
 //! uses to say when a plan will be done, and [`cli`] prints their
 //! answers.
@@ -24,4 +24,5 @@ pub mod lab;
 pub mod memory;
 pub mod planner;
 pub mod reconciler;
+pub mod scheduler;
 pub mod simulate;

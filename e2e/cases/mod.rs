@@ -35,6 +35,7 @@ mod released;
 mod removal;
 mod restart;
 mod rights;
+mod room;
 mod rules;
 mod runs;
 mod spellings;
@@ -60,6 +61,7 @@ pub fn tests() -> Result<Vec<Test>> {
         gitops::cases(),
         explained::cases(),
         forecasts::cases(),
+        room::cases(),
         pods::cases(),
         lasting::cases(),
         own_pod::cases(),

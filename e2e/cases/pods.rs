@@ -212,9 +212,10 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
     let expression = json!({"key": "disk", "operator": "In", "values": ["ssd", "nvme"]});
     let selector = json!({"matchLabels": {"app": "web"}, "matchExpressions": [expression]});
     let near = json!({"requiredDuringSchedulingIgnoredDuringExecution": [
-        {"labelSelector": selector, "namespaces": ["a", "b"], "topologyKey": "zone"}]});
+        {"labelSelector": selector, "namespaces": ["a", "b"], "namespaceSelector": {}, "topologyKey": "zone"}]});
     let container = |name: &str| json!({"name": name, "image": "any", "env": [{"name": "A", "value": "b"}], "resources": {"requests": {"cpu": "1500m", "memory": "1Gi"}}});
     let sidecar = json!({"name": "sidecar", "image": "any", "restartPolicy": "Always",
+        "ports": [{"containerPort": 53, "hostPort": 5353, "protocol": "UDP", "hostIP": "10.0.0.1"}, {"containerPort": 80}],
         "readinessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7, "periodSeconds": 3},
         "lifecycle": {"preStop": {"exec": {"command": ["sleep", "4"]}}}});
     let pod = json!({
@@ -229,7 +230,8 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
         "spec": {
             // No scheduler and no kubelet changes this pod.
             "nodeName": env.named("unknown"),
-            "runtimeClassName": env.name,
+            "runtimeClassName": env.name, "priorityClassName": "system-cluster-critical", "schedulerName": "other",
+            "resourceClaims": [{"name": "gpu", "resourceClaimName": "gpu"}],
             "restartPolicy": "Always", "terminationGracePeriodSeconds": 0, "nodeSelector": {"pool": "any"},
             "volumes": [
                 {"name": "scratch", "emptyDir": {"sizeLimit": "1Gi"}},
@@ -245,7 +247,8 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
                 "podAffinity": near, "podAntiAffinity": near,
             },
             "tolerations": [{"key": "gpu", "operator": "Equal", "value": "yes", "effect": "NoSchedule"}],
-            "topologySpreadConstraints": [{"maxSkew": 2, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector, "matchLabelKeys": ["revision"]}],
+            "topologySpreadConstraints": [{"maxSkew": 2, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector, "matchLabelKeys": ["revision"],
+                "minDomains": 3, "nodeAffinityPolicy": "Ignore", "nodeTaintsPolicy": "Honor"}],
         },
     });
     let created: k8s_openapi::api::core::v1::Pod = env.namespace.add(pod).await?;

@@ -2,11 +2,12 @@
 
 // Kubernetes writes a lot that does not matter for a drain.
 const UNUSED = new Set(['args', 'containerID', 'env', 'envFrom', 'hostIP', 'hostIPs', 'image', 'imageID', 'imagePullPolicy', 'images',
-  'kubectl.kubernetes.io/last-applied-configuration', 'livenessProbe', 'podIP', 'podIPs', 'ports', 'securityContext',
+  'kubectl.kubernetes.io/last-applied-configuration', 'livenessProbe', 'podIP', 'podIPs', 'securityContext',
   'selfLink', 'startupProbe', 'terminationMessagePath', 'terminationMessagePolicy', 'volumeMounts', 'volumesInUse']);
 
-// Of probes and hooks only the times matter. Their commands and headers may be secret.
+// Of probes and hooks only the times matter, and of ports those of the node. Commands and headers may be secret.
 const TIMES = new Map([
+  ['ports', (ports) => (ports?.some?.(({ hostPort }) => hostPort) ? ports : undefined)],
   ['command', (command) => [command].flat().join(' ').match(/\b(sleep)\W+(\d+)s?\b/)?.slice(1)],
   ['lifecycle', (hooks) => (hooks?.preStop ? { preStop: { sleep: hooks.preStop.sleep, exec: hooks.preStop.exec } } : undefined)],
   ['readinessProbe', (probe) => probe && { initialDelaySeconds: probe.initialDelaySeconds, periodSeconds: probe.periodSeconds }],

@@ -30,7 +30,7 @@ use super::{
     printcolumn(name = "Phase", type_ = "string", json_path = ".status.phase"),
     printcolumn(name = "Nodes", type_ = "string", json_path = ".status.progress", description = "Nodes that are done, of all nodes of the plan"),
     printcolumn(name = "Waiting", type_ = "integer", json_path = ".status.podCounts.waiting", description = "Pods that cannot be evicted now"),
-    printcolumn(name = "Blocked On", type_ = "string", json_path = ".status.blockedOn", description = "PodDisruptionBudgets that these pods wait on"),
+    printcolumn(name = "Blocked On", type_ = "string", json_path = ".status.blockedOn", description = "PodDisruptionBudgets or reasons that these pods wait on"),
     printcolumn(name = "ETA", type_ = "string", json_path = ".status.expectedEnd", description = "When the plan will end if nothing changes"),
     printcolumn(name = "Age", type_ = "date", json_path = ".metadata.creationTimestamp"),
     printcolumn(name = "Next Window", type_ = "string", json_path = ".status.nextWindow", priority = 1),

@@ -79,7 +79,8 @@ pub struct DrainPlanStatus {
     /// Nodes that are done, of all nodes of the plan, such as 5/12.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub progress: Option<String>,
-    /// PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others.
+    /// PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others. A reason such as LocalData stands
+    /// first if it is worse.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
     /// Number of control-plane nodes when the run started. No member is started while there are fewer.
@@ -331,6 +332,9 @@ pub struct NodeStatus {
     /// Pods that were created again on this node although it was cordoned, at most two of an owner.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub returned: Vec<ReturnedPod>,
+    /// PodDisruptionBudgets whose pods leave this node first, because the other nodes have too little room. At most 10, such as shop/db.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub awaiting_room: Vec<String>,
     /// Pods of this node that tolerate the cordon, at most 20 and mostly one of an owner. Their replacements may come back.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tolerating: Vec<ReturnedPod>,

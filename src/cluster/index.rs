@@ -5,6 +5,7 @@ use std::sync::{Arc, OnceLock};
 
 use foldhash::{HashMap, HashSet};
 
+use super::avoiding_pods::AvoidingPods;
 use super::interner::Interner;
 use super::list_progress::ListProgress;
 use super::node_indexes::NodeIndexes;
@@ -49,6 +50,7 @@ pub struct Cluster {
     /// Built when it is first read. Commands that only look at budgets save its memory.
     pods_by_node: OnceLock<PodsByNode>,
     pods_by_owner: PodsByOwner,
+    avoiding: AvoidingPods,
     pub(super) pods_by_budget: PodsByBudget,
     /// By namespace and name.
     budgets: HashMap<Text, BTreeMap<Text, Arc<Pdb>>>,
@@ -283,6 +285,7 @@ impl Cluster {
     /// Replaces the old state of a pod by the new one in all indexes.
     fn update_indexes(&mut self, namespace: &str, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
         self.pods_by_owner.update_pod(old, new);
+        self.avoiding.update_pod(old, new);
         self.pods_by_budget.update_pod(self.budgets.get(namespace), old, new);
         if let Some(pods_by_node) = self.pods_by_node.get_mut() {
             pods_by_node.update_pod(old, new);
@@ -392,6 +395,17 @@ impl Cluster {
     #[must_use]
     pub fn pod_count_of_all(&self) -> usize {
         self.pods.values().map(BTreeMap::len).sum()
+    }
+    /// Returns the namespaces that have pods, in no order.
+    pub fn namespaces_with_pods(&self) -> impl Iterator<Item = &Text> {
+        self.pods.keys()
+    }
+    /// Returns the pods whose required anti-affinity may be about those of a namespace, in no order.
+    pub fn pods_that_may_avoid<'a>(
+        &'a self,
+        namespace: &str,
+    ) -> impl Iterator<Item = &'a Arc<Pod>> + use<'a> {
+        self.avoiding.of(namespace)
     }
     /// Returns the pods of a namespace, by name.
     pub fn pods_in(&self, namespace: &str) -> impl Iterator<Item = &Arc<Pod>> {

@@ -10,6 +10,7 @@
 //! | `observe.rs` | applies watch events to a [`Cluster`] |
 //! | `files/` | fills a [`Cluster`] from YAML and JSON files |
 
+mod avoiding_pods;
 mod files;
 mod index;
 mod intermediaries;
@@ -45,7 +46,7 @@ pub use node::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, OUT_OF_SERVICE, 
 pub use object::Object;
 pub use observe::{ObjectEvent, ObservedObject, is_older_version};
 pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
-pub use placement::{NodeTerm, Placement, PodTerm, Spread, Toleration};
+pub use placement::{HostPort, NodeTerm, Placement, PodTerm, Spread, Toleration, Unmodelled};
 pub use pod::{
     ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy, Running,
     Start,

@@ -1,5 +1,7 @@
 //! What a pod's spec says about the nodes it may run on. The pods of a template share it.
 
+use std::cmp::Ordering;
+
 use super::{Node, Resources, Selector, Text};
 
 /// The taint of a cordoned node (`plugins/nodeunschedulable`).
@@ -21,14 +23,53 @@ pub struct Placement {
     pub apart: Vec<PodTerm>,
     /// The topology spread constraints with `DoNotSchedule`.
     pub spread: Vec<Spread>,
+    /// The ports of its node that the containers use.
+    pub ports: Vec<HostPort>,
+    /// The scheduler deletes pods with a lower priority to make room.
+    pub priority: i32,
+    /// `preemptionPolicy: Never`.
+    pub never_preempts: bool,
+    /// The first thing in the spec that decides about its node, and that is not known here.
+    pub unmodelled: Option<Unmodelled>,
+}
+
+/// Something in the spec of a pod that only the real scheduler understands.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+pub enum Unmodelled {
+    OtherScheduler,
+    ResourceClaims,
+    Gates,
+    Group,
+    /// A toleration with the operator `Gt` or `Lt`.
+    ComparingToleration,
+}
+
+/// A port of a node.
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
+pub struct HostPort {
+    pub number: i32,
+    pub protocol: Text,
+    /// `None` for all addresses of the node.
+    pub address: Option<Text>,
+}
+
+impl HostPort {
+    /// Whether only one of the two can be used on a node.
+    #[must_use]
+    pub fn collides(&self, other: &Self) -> bool {
+        let addresses = self.address.as_ref().zip(other.address.as_ref());
+        (self.number, &self.protocol) == (other.number, &other.protocol)
+            && addresses.is_none_or(|(one, two)| one == two)
+    }
 }
 
 /// A term of a required pod affinity or anti-affinity.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct PodTerm {
     pub pods: Selector,
-    /// Empty for the namespace of the pod.
+    /// Without these and `namespace_selector`, the term is about the namespace of the pod.
     pub namespaces: Vec<Text>,
+    pub namespace_selector: Option<Selector>,
     /// The label whose value names the part of the cluster, such as a zone.
     pub topology_key: Text,
 }
@@ -41,13 +82,23 @@ pub struct Spread {
     pub topology_key: Text,
     /// By how many pods two parts may differ.
     pub max_skew: usize,
+    /// With fewer parts, one more counts that has no pods.
+    pub min_domains: usize,
+    /// Nodes count that the pod does not select (`nodeAffinityPolicy: Ignore`).
+    pub ignores_affinity: bool,
+    /// Nodes do not count whose taints the pod does not tolerate (`nodeTaintsPolicy: Honor`).
+    pub honors_taints: bool,
 }
 
 /// One term of a required node affinity.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct NodeTerm {
-    /// Requirements on labels. `Gt` and `Lt` are left out, as if the node met them.
+    /// Requirements on labels, without `Gt` and `Lt`.
     pub labels: Selector,
+    /// The requirements with `Gt` and `Lt`: the key of a label, and how its value compares with a number.
+    pub numbers: Vec<(Text, Ordering, i64)>,
+    /// Names of nodes that are not allowed (`matchFields`).
+    pub except: Vec<Text>,
     /// Names of allowed nodes (`matchFields`); `None` allows all names.
     pub names: Option<Vec<Text>>,
 }
@@ -68,7 +119,13 @@ impl Placement {
     /// Whether the labels and taints of the node allow the pod, apart from a cordon. Other pods on it, and volumes, may still not.
     #[must_use]
     pub fn admits(&self, node: &Node) -> bool {
-        self.selects(node) && self.tolerates_all(node, |key| key == CORDON)
+        self.selects(node) && self.tolerates_taints(node)
+    }
+
+    /// Whether no taint of the node keeps the pod away, apart from a cordon.
+    #[must_use]
+    pub fn tolerates_taints(&self, node: &Node) -> bool {
+        self.tolerates_all(node, |key| key == CORDON)
     }
 
     /// Whether no taint of the node keeps the pod away, apart from those with some keys.
@@ -104,7 +161,15 @@ impl NodeTerm {
     /// Whether the node meets the term.
     #[must_use]
     pub fn matches(&self, node: &Node) -> bool {
+        let holds = |(key, order, number): &(Text, Ordering, i64)| {
+            node.labels
+                .get(key)
+                .and_then(|value| value.parse::<i64>().ok())
+                .is_some_and(|value| value.cmp(number) == *order)
+        };
         self.labels.matches(&node.labels)
+            && self.numbers.iter().all(holds)
+            && !self.except.contains(&node.name)
             && self.names.as_ref().is_none_or(|names| names.contains(&node.name))
     }
 }

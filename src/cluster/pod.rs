@@ -268,6 +268,24 @@ impl Pod {
     pub fn unmarked_empty_dirs(&self) -> &[Text] {
         self.empty_dirs.get(usize::from(self.safe_empty_dirs)..).unwrap_or_default()
     }
+    /// Returns its priority for the scheduler.
+    #[must_use]
+    pub fn priority(&self) -> i32 {
+        self.placement.as_ref().map_or(0, |placement| placement.priority)
+    }
+    /// Returns the claims that its replacement has too. The claim of an ephemeral volume begins with the name of its pod.
+    pub fn lasting_claims(&self) -> impl Iterator<Item = PodKey> {
+        let is_own =
+            |claim: &&Text| claim.strip_prefix(&*self.name).is_some_and(|volume| volume.starts_with('-'));
+        let key = |claim: &Text| PodKey { namespace: self.namespace.clone(), name: claim.clone() };
+        self.claims.iter().filter(move |claim| !is_own(claim)).map(key)
+    }
+    /// Returns when a protection with a duration ends. As in Karpenter it counts from the start of the pod.
+    #[must_use]
+    pub fn protected_until(&self) -> Option<Timestamp> {
+        let protection = self.protection.as_ref()?;
+        Some(protection.since?.saturating_add(protection.lasts?).unwrap_or(Timestamp::MAX))
+    }
     /// Returns the namespace and name.
     #[must_use]
     pub fn key(&self) -> PodKey {

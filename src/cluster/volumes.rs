@@ -40,6 +40,8 @@ pub struct Volumes {
     nodes: HashMap<Text, Text>,
     /// By name.
     persistent: HashMap<Text, PersistentVolume>,
+    /// The names of the volumes that refer to each claim. A released volume still does.
+    by_claim: HashMap<PodKey, Vec<Text>>,
 }
 
 impl Volumes {
@@ -67,12 +69,22 @@ impl Volumes {
     /// Adds or replaces a volume. Returns whether something has changed.
     pub fn add(&mut self, volume: PersistentVolume) -> bool {
         let changed = self.persistent.get(&volume.name) != Some(&volume);
+        self.remove(&volume.name);
+        if let Some(claim) = &volume.claim {
+            self.by_claim.entry(claim.clone()).or_default().push(volume.name.clone());
+        }
         self.persistent.insert(volume.name.clone(), volume);
         changed
     }
     /// Removes a volume.
     pub fn remove(&mut self, name: &str) {
-        self.persistent.remove(name);
+        let Some(claim) = self.persistent.remove(name).and_then(|volume| volume.claim) else { return };
+        if let Some(names) = self.by_claim.get_mut(&claim) {
+            names.retain(|other| **other != *name);
+            if names.is_empty() {
+                self.by_claim.remove(&claim);
+            }
+        }
     }
     /// Returns the names of all volumes, in no order.
     pub fn names(&self) -> impl Iterator<Item = &Text> {
@@ -99,7 +111,15 @@ impl Volumes {
     /// Whether pods on several nodes can use the volume of a claim at the same time.
     #[must_use]
     pub fn is_shared(&self, claim: &PodKey) -> bool {
-        self.persistent.values().any(|volume| volume.shared && volume.claim.as_ref() == Some(claim))
+        let names = self.by_claim.get(claim).into_iter().flatten();
+        names.filter_map(|name| self.persistent.get(name)).any(|volume| volume.shared)
+    }
+
+    /// Returns the volume of a claim, if exactly one refers to it.
+    #[must_use]
+    pub fn of_claim(&self, claim: &PodKey) -> Option<&PersistentVolume> {
+        let [name] = self.by_claim.get(claim)?.as_slice() else { return None };
+        self.persistent.get(name)
     }
     /// Returns the claim that a volume is bound to.
     #[must_use]

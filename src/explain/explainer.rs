@@ -283,6 +283,18 @@ impl<'a> Explainer<'a> {
         node_waits::awaits_operators(self.snapshot.cluster, pod, silent)
     }
 
+    /// Explains pods of a budget whose replacements find no other node.
+    #[must_use]
+    pub fn stranded(&self, budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
+        node_waits::stranded(budget, pods, spare, tied)
+    }
+
+    /// Explains a pod that waits until the replacements of a budget have found room.
+    #[must_use]
+    pub fn behind_budget(&self, pod: &Pod, budget: &Pdb) -> Wait {
+        node_waits::awaits_room(self.snapshot.cluster, pod, budget)
+    }
+
     /// Returns why a pod waits until the new pods of others have found a node.
     #[must_use]
     pub fn behind_surge(&self, pod: &Pod, moved: &[&Pod]) -> Wait {

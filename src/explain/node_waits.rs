@@ -7,7 +7,7 @@ use super::judgement::Wait;
 use super::messages;
 use super::rules::{self, SKIP};
 use crate::api::{Outlook, Reason};
-use crate::cluster::{Cluster, Pod};
+use crate::cluster::{Cluster, Pdb, Pod};
 
 fn wait(
     cluster: &Cluster,
@@ -178,4 +178,37 @@ pub fn comes_back(cluster: &Cluster, pod: &Pod) -> Option<Wait> {
     let remedy = format!("{change}; {SKIP}");
     let what = (Reason::ReturnsToNode, Outlook::MayClear);
     Some(wait(cluster, pod, what, messages::shorten(message), remedy))
+}
+
+/// A budget has more pods without another node than it can `spare`. Pods that are `tied` to their node fit no new node either.
+pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
+    let (name, names) = (messages::budget(budget), messages::list(pods, |pod| pod.name.to_string()));
+    let allow = format!("let budget {name} allow {} unavailable pods", pods.len());
+    let (outlook, why, remedy) = if tied {
+        let why = "can run only on this node, because of their volumes or their node selector";
+        (Outlook::NeverClears, why, format!("{allow}, or move these pods to other nodes"))
+    } else {
+        let remedy = format!(
+            "add or uncordon a node that fits these pods, or {allow}; if an autoscaler adds a node, the plan succeeds"
+        );
+        (Outlook::MayClear, "would find no other node", remedy)
+    };
+    let message = format!(
+        "Budget {name} can do without {}, but the replacements of {} {why}: {names}.",
+        messages::count(spare, "pod"),
+        messages::count(pods.len(), "pod"),
+    );
+    let (reason, budgets) = (Reason::ReplacementPending, vec![budget.name.clone()]);
+    Wait { reason, outlook, budgets, message: messages::shorten(message), remedy }
+}
+
+/// The other nodes have too little room, so the pods of a budget go first.
+pub fn awaits_room(cluster: &Cluster, pod: &Pod, budget: &Pdb) -> Wait {
+    let message = format!(
+        "The other nodes have no room for all pods of this node. So the pods of budget {} go first, and this pod runs on until \
+         enough of their replacements have a node.",
+        messages::budget(budget)
+    );
+    let remedy = "add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers";
+    wait(cluster, pod, (Reason::AwaitingOrder, Outlook::MayClear), message, remedy.to_owned())
 }

@@ -49,6 +49,8 @@ pub struct Course {
     pub nodes: BTreeMap<String, NodeCourse>,
     /// The risks that the plan takes.
     pub warnings: Vec<PlanWarning>,
+    /// The pods that have waited for an operator or an extra replica: reason, namespace and name.
+    pub awaited: BTreeSet<(Reason, String, String)>,
     /// Why no node was in progress since the last one, one reason after the other.
     pauses: Vec<WaitCourse>,
     /// The nodes of which the last status had only the names: done, failed and skipped ones.
@@ -265,6 +267,14 @@ impl Course {
                 known.waits.extend(std::mem::take(&mut self.pauses).into_iter().map(ended));
             }
             known.record(node, now);
+            self.awaited.extend(node.waiting().filter_map(|pod| {
+                let mut reasons = [Reason::AwaitingOperator, Reason::AwaitingSurge].into_iter();
+                Some((
+                    reasons.find(|reason| reason.as_str() == pod.reason)?,
+                    pod.namespace.clone(),
+                    pod.pod.clone(),
+                ))
+            }));
         }
         let pause = pause(status, soaks, now).filter(|_| is_idle);
         if self.pauses.last().map(|last| &last.cause) != pause.as_ref().map(|pause| &pause.cause) {
@@ -385,7 +395,7 @@ fn pause(status: &DrainPlanStatus, soaks: bool, now: Timestamp) -> Option<WaitCo
 
 impl Unplaced {
     fn lasts(&self) -> bool {
-        self.until.is_none() || self.total >= SHORTEST_WAIT
+        self.until.is_none() || self.total >= SHORTEST_WAIT / 2
     }
 }
 

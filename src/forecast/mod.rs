@@ -10,12 +10,14 @@
 //! | `limits.rs` | how large a simulation may be, and how many steps it may take |
 //! | `course.rs` | runs the simulation, and records when each node starts and ends and what it waits for |
 //! | `faster.rs` | which change of a budget would save time |
+//! | `gaps.rs` | what the cluster has that the simulation does not know |
 //! | `overlay.rs` | lays manifests over the cluster, for "what if" |
 //! | `page.rs` `page.css` | the answer as a page with a timeline |
 //! | `report.rs` | the answer, as people and programs read it |
 
 mod course;
 mod faster;
+mod gaps;
 mod limits;
 mod overlay;
 mod page;
@@ -36,6 +38,7 @@ use crate::memory::ExpectedCourse;
 
 pub use course::Watch;
 pub use faster::Unavailable;
+pub use gaps::NotChecked;
 pub use limits::Limit;
 pub use overlay::{lay_over, new_plan};
 pub use page::{body, page};

@@ -13,6 +13,8 @@ const STYLE: &str = include_str!("page.css");
 const LENGTH: i64 = 10_000;
 /// How many colours there are for what nodes wait on. Each has a letter, too.
 const COLOURS: usize = 8;
+/// Fewer seconds after the last node need no explanation.
+const SHORTEST_IDLE: i64 = 5;
 
 /// Returns the page.
 #[must_use]
@@ -36,10 +38,15 @@ pub fn body(forecast: &Forecast) -> String {
     if let (Some(start), Some(end)) = (forecast.starts_at, last) {
         html += "<h2>Nodes</h2>\n";
         html += &timeline(forecast, &causes, start, end);
+        html += &legend(&causes);
+        html += &idle_end(forecast, end);
     }
     html += &blocked(forecast);
     html += &budgets(forecast, &causes);
     html += &no_room(forecast);
+    for gap in &forecast.not_checked {
+        let _ = writeln!(html, "<p>Note: {}.</p>", escape(&gap.message));
+    }
     let _ = writeln!(
         html,
         "<p class=\"note\">Simulated at {} on a copy of the cluster. {}</p>",
@@ -143,6 +150,38 @@ fn timeline(
         );
     }
     html + "</div>\n"
+}
+
+/// Says what the bars and letters of the timeline mean.
+fn legend(causes: &BTreeMap<String, usize>) -> String {
+    let by_number: BTreeMap<usize, &String> = causes.iter().map(|(cause, number)| (*number, cause)).collect();
+    let mut html = "<ul class=\"legend\"><li><span class=\"key busy\">&nbsp;</span> the node is cordoned: drain and maintenance</li>".to_owned();
+    for (number, cause) in by_number.iter().take(COLOURS) {
+        let what = if cause.contains('/') { "waits for budget" } else { "waits:" };
+        let _ = write!(html, "<li>{} {what} {}</li>", key(*number), escape(cause));
+    }
+    if by_number.len() > COLOURS {
+        html += "<li>more letters are in the table below</li>";
+    }
+    html + "<li>Times are in UTC. A wait can begin before its node does.</li></ul>\n"
+}
+
+/// Explains the time between the last drained node and the end of the plan.
+fn idle_end(forecast: &Forecast, last: Timestamp) -> String {
+    let idle = forecast.ends_at.map_or(0, |end| end.duration_since(last).as_secs());
+    if idle < SHORTEST_IDLE {
+        return String::new();
+    }
+    let why = if forecast.blocked_nodes() > 0 {
+        "It waits for the nodes below, in case somebody frees them, and then gives up (<code>timeouts.node</code>)."
+    } else {
+        "It waits until its last node and the moved pods have stayed well."
+    };
+    format!(
+        "<p>The last node is done at {}. The plan goes on for {} after that. {why}</p>\n",
+        time(last),
+        span(idle)
+    )
 }
 
 /// Returns how long a node takes, and how long it waits for what.

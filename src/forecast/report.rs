@@ -6,8 +6,10 @@ use serde::Serialize;
 
 use super::course::{Course, NodeCourse, WaitCourse, maintenance};
 use super::faster::Cost;
+use super::gaps::{self, NotChecked};
 use super::question::Question;
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning};
+use crate::explain::NOT_FORESEEN;
 use crate::planner::Calendar;
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
@@ -35,6 +37,9 @@ pub struct Forecast {
     pub no_room_for: Vec<NoRoom>,
     /// The risks that the plan takes in order to go on.
     pub warnings: Vec<PlanWarning>,
+    /// What the cluster has that may change the answer, and that the forecast cannot judge.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub not_checked: Vec<NotChecked>,
     pub assumed: Assumed,
     /// The other end of the range, unless the question says how long pods take to stop.
     pub slowest: Option<Slowest>,
@@ -114,7 +119,7 @@ impl Assumed {
             format!(" Other plans go on meanwhile, and may be in the way: {}.", self.other_plans.join(", "))
         });
         format!(
-            "Pods are taken to start as fast as before, and to stop {termination}.{}{}",
+            "A forecast cannot know {NOT_FORESEEN}. Pods are taken to start as fast as before, and to stop {termination}.{}{}",
             maintenance.unwrap_or_default(),
             others.unwrap_or_default()
         )
@@ -200,6 +205,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         other.name_any() != question.plan && !other.spec.suspend && !other.spec.preflight_only && !has_ended
     };
     let other_plans = question.plans.iter().filter(is_other).map(ResourceExt::name_any).collect();
+    let not_checked = gaps::of(&question.cluster, plan, &course);
     let (starts_at, ends_at) = (course.started_at, course.ended_at);
     let calendar = Calendar::of(&plan.spec).ok().filter(|calendar| !calendar.is_always_open());
     let window = calendar.and_then(|calendar| calendar.open_at(starts_at?));
@@ -214,6 +220,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         ends_at,
         message: course.message,
         warnings: course.warnings,
+        not_checked,
         seconds: ends_at.zip(starts_at).map(|(end, start)| end.duration_since(start).as_secs()),
         fits_window: window.map(|_| closes_at.is_none_or(|closes| ends_at.is_some_and(|end| end <= closes))),
         window_closes_at: closes_at,

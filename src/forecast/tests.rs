@@ -452,3 +452,71 @@ fn nodes_that_the_plan_never_starts_are_blocked() {
     let message = "the plan ends before this node is drained: it takes longer than 30m (timeouts.plan)";
     assert_eq!(forecast.nodes[2].message.as_deref(), Some(message));
 }
+
+impl Objects {
+    /// Changes the objects of a kind whose name begins like this.
+    fn change(mut self, kind: &str, name: &str, change: &Value) -> Self {
+        let is_meant = |of: &&mut Value| {
+            of["kind"] == kind && of["metadata"]["name"].as_str().unwrap().starts_with(name)
+        };
+        self.0.iter_mut().filter(is_meant).for_each(|object| json_patch::merge(object, change));
+        self
+    }
+}
+
+#[test]
+fn moves_a_pod_with_an_extra_replica() {
+    let owner = json!([{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "top", "controller": true}]);
+    let mut objects = Objects::nodes(&["a", "b"])
+        .service("web", &["a"], 40)
+        .budget("web", &json!({"minAvailable": 1}))
+        .change("ReplicaSet", "web", &json!({"metadata": {"ownerReferences": owner}}));
+    objects.0.push(json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"namespace": "shop", "name": "web", "uid": "top"},
+        "spec": {"replicas": 1, "strategy": {"type": "RollingUpdate"}, "template": {"metadata": {"labels": {"app": "web"}}}}}));
+    let mut spec = over(&["a", "b"]);
+    spec["pods"] = json!({"surge": "WhenBlocked"});
+    let forecast = forecast(&objects.ask(&spec)).unwrap();
+    assert!(forecast.blocked_nodes() == 0 && (84..=86).contains(&forecast.seconds.unwrap()), "{forecast:#?}");
+    assert_eq!(
+        forecast.not_checked.iter().map(|gap| (gap.reason, gap.pods)).collect::<Vec<_>>(),
+        [("Surge", 2)]
+    );
+}
+
+#[test]
+fn a_pod_with_a_higher_priority_makes_room() {
+    let blocked = |priority: i32| {
+        let objects = Objects::nodes(&["a", "b"])
+            .service("web", &["a", "a"], 10)
+            .service("filler", &["b"; 8], 10)
+            .budget("web", &json!({"maxUnavailable": 1}))
+            .change("Pod", "web", &json!({"spec": {"priority": priority}}));
+        forecast(&objects.ask(&over(&["a"]))).unwrap().blocked_nodes()
+    };
+    assert_eq!([blocked(0), blocked(1000)], [1, 0]);
+}
+
+#[test]
+fn says_what_it_ignores() {
+    let claims = json!({"spec": {"resourceClaims": [{"name": "gpu"}]}});
+    let objects =
+        Objects::nodes(&["a", "b"]).service("web", &["a", "a", "a", "b"], 10).change("Pod", "web", &claims);
+    let forecast = forecast(&objects.ask(&over(&["a"]))).unwrap();
+    let said = "3 pods (shop/web-0 and others) use resource claims, which this forecast ignores";
+    assert_eq!(forecast.not_checked.iter().map(|gap| &*gap.message).collect::<Vec<_>>(), [said]);
+    assert!(page(&forecast).contains(said));
+}
+
+#[test]
+fn the_page_explains_its_bars_and_the_time_after_the_last_node() {
+    let objects = Objects::nodes(&["a", "b", "spare"])
+        .service("web", &["a", "a"], 40)
+        .budget("web", &json!({"maxUnavailable": 1}))
+        .service("db", &["b"], 40)
+        .budget("db", &json!({"minAvailable": 1}));
+    let html = page(&forecast(&objects.ask(&over(&["a", "b"]))).unwrap());
+    assert!(
+        html.contains(">A</span> waits for budget shop/web") && html.contains("The plan goes on for 15m"),
+        "{html}"
+    );
+}

@@ -13,8 +13,8 @@ use crate::cluster::{BudgetKey, Cluster, Files, only_plan};
 use crate::forecast::{self, Assumptions, Forecast, Question, Unavailable, new_plan};
 use crate::planner::Settings;
 
-/// How many budgets get a slider: those that block a node, then those that cost the most time.
-const MAX_SLIDERS: usize = 5;
+/// How many of the budgets that only cost time get a slider. Each budget that blocks a node gets one.
+const MAX_SLOW_SLIDERS: usize = 5;
 
 /// A cluster, and the plans in it.
 #[derive(Debug, Clone, Default)]
@@ -126,16 +126,13 @@ fn respond(
     let blocked = forecast.nodes.iter().filter(|node| node.blocked).flat_map(|node| &node.waits);
     let blocking = blocked.filter_map(|wait| wait.budget.as_deref()?.split_once('/'));
     let slow = forecast.budgets.iter().map(|budget| (&*budget.namespace, &*budget.name));
-    let mut budgets: Vec<(&str, &str)> = Vec::new();
-    for budget in blocking.chain(slow) {
-        if !budgets.contains(&budget) {
-            budgets.push(budget);
-        }
-    }
+    let mut seen = std::collections::BTreeSet::new();
+    let mut budgets: Vec<(&str, &str)> = blocking.filter(|budget| seen.insert(*budget)).collect();
+    budgets.extend(slow.filter(|budget| seen.insert(*budget)).take(MAX_SLOW_SLIDERS));
     let sliders = budgets.into_iter().filter_map(|(namespace, name)| slider(&question, namespace, name));
     Ok(Answer {
         html: forecast::body(&forecast),
-        sliders: sliders.take(MAX_SLIDERS).collect(),
+        sliders: sliders.collect(),
         forecast,
         steps,
         plans: names,

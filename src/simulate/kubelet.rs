@@ -12,6 +12,8 @@ use crate::cluster::{Node, Pod, PodKey, PodPhase, Running, Taint, Text};
 
 /// The taint of a node whose kubelet does not report.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
+/// The taint of a node whose kubelet reports that it is not Ready.
+const NOT_READY: &str = "node.kubernetes.io/not-ready";
 /// How often to check whether the controller manager runs again.
 const AGAIN: Duration = Duration::from_secs(5);
 /// How long after a reboot a pod still shows its old status.
@@ -199,7 +201,7 @@ pub(super) fn revive_as(world: &mut WorldState, node: &Text, more: impl FnOnce(&
     }
     world.store.edit_node(node, |node| {
         node.ready = "True".into();
-        node.taints.retain(|taint| &*taint.key != UNREACHABLE);
+        node.taints.retain(|taint| ![UNREACHABLE, NOT_READY].contains(&&*taint.key));
         more(node);
     });
     resume_pods(world, node);

@@ -48,11 +48,6 @@ impl World {
             let kubelet = Kubelet { silent_since: is_silent.then_some(start), parked: Vec::new() };
             world.kubelets.insert(node.name.clone(), kubelet);
         }
-        for volume in cluster.volumes.persistent().filter(|volume| !volume.nodes.is_empty()) {
-            if let Some(claim) = &volume.claim {
-                world.volume_nodes.insert(claim.clone(), volume.nodes.clone());
-            }
-        }
         let mut templates: BTreeMap<Text, Arc<Template>> = BTreeMap::new();
         let mut pods: Vec<&Arc<Pod>> = cluster.pods().collect();
         pods.sort_by_key(|pod| pod.key());
@@ -140,10 +135,14 @@ fn add_owner(
     if is_operated {
         world.operators.entry(key.clone()).or_default();
     }
+    // In a rollout no ReplicaSet has all replicas of its Deployment.
+    let parent = workload.and_then(|set| cluster.workload(&set.owner.as_ref()?.uid));
+    let deployment =
+        parent.filter(|parent| parent.kind == WorkloadKind::Deployment && parent.replicas == replicas);
     let owner = Owner {
         setup,
         reference: Some(reference),
-        deployment: None,
+        deployment: deployment.map(|deployment| deployment.uid.clone()),
         template: Arc::clone(template),
         created: 0,
         model: Some(Arc::clone(pod)),

@@ -9,7 +9,7 @@ use super::components::{NodeStep, WorkStep};
 use super::kubelet::{comes_back, restart_pod, work_later};
 use super::nodes::apply_node_step;
 use super::setup::{Delay, NodeSetup, Work};
-use super::state::{Event, WorldState};
+use super::state::{Event, Origin, WorldState};
 use crate::api::{DrainPlan, NodeStatus, names};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::{Claim, is_announced};
@@ -41,7 +41,13 @@ pub(super) fn work(world: &mut WorldState, name: &Text, uid: &Text, step: WorkSt
         WorkStep::Begin(plan) => begin_work(world, &node, &plan, Duration::ZERO),
         WorkStep::Back { upgraded, well } => comes_back(world, &node, upgraded, well),
         WorkStep::Well => world.store.edit_node(name, |node| node.ready = "True".into()),
-        WorkStep::Release(plan) => apply_node_step(world, NodeStep::Release(name.to_string(), plan)),
+        WorkStep::Release(plan) => {
+            // A copied node may be down for its maintenance. Nobody releases it before it is back.
+            if world.origin == Origin::Copy && !node.is_ready() {
+                comes_back(world, &node, false, Delay::After(Duration::ZERO));
+            }
+            apply_node_step(world, NodeStep::Release(name.to_string(), plan));
+        }
     }
 }
 

@@ -5,12 +5,8 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use crate::cluster::{Node, Placement, Pod, Resources, Text};
-
-/// The resources that decide which node has the most room (`plugins/noderesources: LeastAllocated`).
-const WEIGHED: [&str; 2] = ["cpu", "memory"];
-/// The resource that each pod needs one of.
-const PODS: &str = "pods";
+use crate::cluster::{Node, Pod, Resources, Text};
+use crate::scheduler::Load;
 
 /// What the pods of each node request, with those that are about to be bound.
 #[derive(Debug, Default)]
@@ -20,6 +16,8 @@ pub struct Room {
     order: BTreeSet<(Rank, Text)>,
     /// The pods that count, by uid.
     placed: HashMap<Text, Placed>,
+    /// The lowest priority that a pod has had. Only pods with a higher one can preempt.
+    pub lowest_priority: Option<i32>,
 }
 
 /// A node with a lower rank is tried first: the number of its taints `PreferNoSchedule`, then its load.
@@ -30,15 +28,13 @@ struct NodeRoom {
     rank: Rank,
     avoided: usize,
     allocatable: Resources,
-    /// A single request may be the largest 64-bit number.
-    used: HashMap<Text, i128>,
-    pods: i64,
+    load: Load,
 }
 
 #[derive(Debug)]
 struct Placed {
     node: Text,
-    placement: Option<Arc<Placement>>,
+    pod: Arc<Pod>,
 }
 
 impl Room {
@@ -58,7 +54,7 @@ impl Room {
     }
 
     /// Counts a pod on a node, or no longer if it has finished.
-    pub fn update_pod(&mut self, pod: &Pod) {
+    pub fn update_pod(&mut self, pod: &Arc<Pod>) {
         match &pod.node {
             Some(node) if !pod.finished() => self.place(pod, node),
             Some(_) => self.remove_pod(&pod.uid),
@@ -67,68 +63,39 @@ impl Room {
     }
 
     /// Counts a pod on a node, unless it counts already.
-    pub fn place(&mut self, pod: &Pod, node: &Text) {
+    pub fn place(&mut self, pod: &Arc<Pod>, node: &Text) {
         if self.placed.contains_key(&pod.uid) {
             return;
         }
-        let placement = pod.placement.clone();
-        self.change(node, placement.as_deref(), 1);
-        self.placed.insert(pod.uid.clone(), Placed { node: node.clone(), placement });
+        self.change(node, pod, 1);
+        self.lowest_priority = Some(self.lowest_priority.unwrap_or(i32::MAX).min(pod.priority()));
+        self.placed.insert(pod.uid.clone(), Placed { node: node.clone(), pod: Arc::clone(pod) });
     }
 
     /// Counts a pod no longer.
     pub fn remove_pod(&mut self, uid: &str) {
-        if let Some(Placed { node, placement }) = self.placed.remove(uid) {
-            self.change(&node, placement.as_deref(), -1);
+        if let Some(Placed { node, pod }) = self.placed.remove(uid) {
+            self.change(&node, &pod, -1);
         }
     }
 
-    /// Returns the names of all nodes, those with the most room first.
-    pub fn roomiest(&self) -> impl Iterator<Item = &Text> {
-        self.order.iter().map(|(_, name)| name)
+    /// Returns the names of all nodes with their load, those with the most room first.
+    pub fn roomiest(&self) -> impl Iterator<Item = (&Text, &Load)> {
+        self.order.iter().filter_map(|(_, name)| Some((name, &self.nodes.get(name)?.load)))
     }
 
-    /// Whether a node has room for one more pod with these requests.
-    pub fn fits(&self, node: &str, placement: Option<&Placement>) -> bool {
-        let Some(room) = self.nodes.get(node) else { return false };
-        let limit = room.allocatable.amount(PODS);
-        let requests = placement.into_iter().flat_map(|placement| placement.requests.iter());
-        (limit == 0 || (room.pods + 1) * 1000 <= limit)
-            && requests.filter(|(_, amount)| *amount > 0).all(|(name, amount)| {
-                room.used.get(name).copied().unwrap_or(0) + i128::from(amount)
-                    <= room.allocatable.amount(name).into()
-            })
-    }
-
-    fn change(&mut self, node: &Text, placement: Option<&Placement>, sign: i64) {
-        let room = self.nodes.entry(node.clone()).or_default();
-        room.pods += sign;
-        for (name, amount) in placement.into_iter().flat_map(|placement| placement.requests.iter()) {
-            *room.used.entry(name.clone()).or_default() += i128::from(sign) * i128::from(amount);
-        }
+    fn change(&mut self, node: &Text, pod: &Pod, sign: i32) {
+        self.nodes.entry(node.clone()).or_default().load.count(pod, sign);
         self.sort(node);
     }
 
     fn sort(&mut self, node: &Text) {
         let Some(room) = self.nodes.get_mut(node) else { return };
-        let rank = (room.avoided, room.load());
+        let rank = (room.avoided, room.load.share(&room.allocatable));
         let old = (std::mem::replace(&mut room.rank, rank), node.clone());
         if old.0 != rank {
             self.order.remove(&old);
         }
         self.order.insert((rank, node.clone()));
-    }
-}
-
-impl NodeRoom {
-    /// Returns how full the node is, in thousandths.
-    fn load(&self) -> i64 {
-        let share = |name: &&str| {
-            let used = self.used.get(*name).copied().unwrap_or(0);
-            (used * 1000).checked_div(i128::from(self.allocatable.amount(name)))
-        };
-        let shares: Vec<i128> = WEIGHED.iter().filter_map(share).collect();
-        let mean = shares.iter().sum::<i128>().checked_div(i128::try_from(shares.len()).unwrap_or(1));
-        mean.and_then(|mean| i64::try_from(mean).ok()).unwrap_or(self.pods)
     }
 }

@@ -1,12 +1,14 @@
-//! The scheduler. It knows cordons, taints, requests, node affinity, pod affinity, topology spread and the nodes of volumes,
-//! and acts with a delay.
+//! The scheduler. It puts pods where [`crate::scheduler`] lets them fit, and acts with a delay.
 
+use std::cmp::Reverse;
 use std::sync::Arc;
 
-use foldhash::{HashMap, HashSet};
+use foldhash::HashSet;
 
+use super::owners::remove_pod;
 use super::state::{Event, WorldState};
-use crate::cluster::{Node, Placement, Pod, PodKey, PodTerm, Text};
+use crate::cluster::{Placement, Pod, PodKey, Text};
+use crate::scheduler::{Fit, Scene};
 
 /// Wakes the scheduler.
 pub(super) fn wake_scheduler(world: &mut WorldState) {
@@ -25,21 +27,25 @@ pub(super) fn schedule(world: &mut WorldState) {
     let cluster = world.store.cluster();
     let unbound = world.unbound.iter().filter_map(|key| cluster.pod(key));
     let mut waiting: Vec<Arc<Pod>> = unbound.filter(|pod| !pod.terminating()).cloned().collect();
-    waiting.sort_by_key(|pod| (pod.created, pod.key()));
-    // The pods of a template share their placement: if one finds no node, neither does the next.
-    let mut hopeless: HashSet<*const Placement> = HashSet::default();
+    waiting.sort_by_key(|pod| (Reverse(pod.priority()), pod.created, pod.key()));
+    // The pods of an owner are alike: if one finds no node, neither does the next.
+    let mut hopeless: HashSet<(Text, *const Placement)> = HashSet::default();
     for pod in waiting {
-        let shared = pod.placement.as_ref().filter(|_| pod.claims.is_empty()).map(Arc::as_ptr);
-        let known = shared.is_some_and(|placement| hopeless.contains(&placement));
-        if let Some(node) = if known { None } else { pick(world, &pod) } {
-            world.unbound.remove(&pod.key());
-            world.assumed.insert(pod.uid.clone(), node.clone());
-            world.room.place(&pod, &node);
-            let wait = world.random_delay("bind", world.timing.scheduler);
-            world.after(wait, Event::Bind { key: pod.key(), uid: pod.uid.clone(), node });
-            continue;
+        let alike = pod.owner.as_ref().zip(pod.placement.as_ref()).filter(|_| pod.claims.is_empty());
+        let alike = alike.map(|(owner, placement)| (owner.uid.clone(), Arc::as_ptr(placement)));
+        let is_hopeless = alike.as_ref().is_some_and(|alike| hopeless.contains(alike));
+        match if is_hopeless { Choice::Preempt(Vec::new()) } else { choose(world, &pod) } {
+            Choice::Node(node) => {
+                world.unbound.remove(&pod.key());
+                world.assumed.insert(pod.uid.clone(), Some(node.clone()));
+                world.room.place(&pod, &node);
+                let wait = world.random_delay("bind", world.timing.scheduler);
+                world.after(wait, Event::Bind { key: pod.key(), uid: pod.uid.clone(), node });
+                continue;
+            }
+            Choice::Preempt(victims) => victims.iter().for_each(|victim| remove_pod(world, victim)),
         }
-        hopeless.extend(shared);
+        hopeless.extend(alike);
         if pod.unschedulable.is_none() {
             let nodes = world.store.cluster().node_count();
             let message = format!("0/{nodes} nodes are available for this pod.");
@@ -48,113 +54,26 @@ pub(super) fn schedule(world: &mut WorldState) {
     }
 }
 
-/// Returns the best node: without a taint PreferNoSchedule if possible, and with the most room.
-fn pick(world: &WorldState, pod: &Pod) -> Option<Text> {
+/// What the scheduler does for a pod.
+enum Choice {
+    Node(Text),
+    /// No node fits. The pod waits, perhaps until these pods are gone.
+    Preempt(Vec<Arc<Pod>>),
+}
+
+/// Chooses the best node: without a taint PreferNoSchedule if possible, and with the most room.
+fn choose(world: &WorldState, pod: &Pod) -> Choice {
     let cluster = world.store.cluster();
-    let placement = pod.placement.as_deref();
-    let neighbours = Neighbours::find(world, pod);
-    let open = |node: &Node| {
-        &*node.ready == "True"
-            && (!node.unschedulable || placement.is_some_and(Placement::tolerates_cordon))
-            && placement.is_none_or(|placement| placement.admits(node))
-    };
-    let fits = |name: &&Text| {
-        world.room.fits(name, placement)
-            && cluster
-                .node(name)
-                .is_some_and(|node| open(node) && neighbours.allow(node) && volumes_allow(world, pod, node))
-    };
-    world.room.roomiest().find(fits).cloned()
-}
-
-/// Whether the volumes of the pod can be used on the node.
-fn volumes_allow(world: &WorldState, pod: &Pod, node: &Node) -> bool {
-    pod.claims.iter().all(|claim| {
-        let claim = PodKey { namespace: pod.namespace.clone(), name: claim.clone() };
-        let terms = world.volume_nodes.get(&claim);
-        terms.is_none_or(|terms| terms.iter().any(|term| term.matches(node)))
-    })
-}
-
-/// Where other pods allow a pod to run: how many of them are in each part of the cluster.
-struct Neighbours<'p> {
-    placement: Option<&'p Placement>,
-    near: Vec<HashMap<Text, usize>>,
-    apart: Vec<HashMap<Text, usize>>,
-    spread: Vec<HashMap<Text, usize>>,
-}
-
-impl<'p> Neighbours<'p> {
-    fn find(world: &WorldState, pod: &'p Pod) -> Self {
-        let cluster = world.store.cluster();
-        let placement = pod.placement.as_deref();
-        let count = |term: &PodTerm| {
-            let own = term.namespaces.is_empty().then_some(&pod.namespace);
-            let others = own.into_iter().chain(&term.namespaces).flat_map(|name| cluster.pods_in(name));
-            let others = others.filter(|other| other.uid != pod.uid && term.pods.matches(&other.labels));
-            parts(world, others, &term.topology_key)
-        };
-        let spread = |placement: &Placement| {
-            let count = |spread: &crate::cluster::Spread| {
-                let mut sizes = HashMap::default();
-                // A cordoned node counts as a part, too, although no pod can be added there (`nodeTaintsPolicy: Ignore`).
-                for node in cluster.nodes().filter(|node| placement.selects(node)) {
-                    if let Some(part) = node.labels.get(&spread.topology_key) {
-                        sizes.entry(part.clone()).or_insert(0);
-                    }
-                }
-                let others = cluster.pods_in(&pod.namespace).filter(|other| {
-                    other.uid != pod.uid && !other.terminating() && spread.pods.matches(&other.labels)
-                });
-                for (part, pods) in parts(world, others, &spread.topology_key) {
-                    sizes.entry(part).and_modify(|size| *size += pods);
-                }
-                sizes
-            };
-            placement.spread.iter().map(count).collect()
-        };
-        Self {
-            placement,
-            near: placement.map_or_else(Vec::new, |placement| placement.near.iter().map(count).collect()),
-            apart: placement.map_or_else(Vec::new, |placement| placement.apart.iter().map(count).collect()),
-            spread: placement.map_or_else(Vec::new, spread),
-        }
+    let mut fit = Fit::new(Scene { cluster, moves: &world.assumed, drained: None }, pod);
+    let nodes = || world.room.roomiest().filter_map(|(name, load)| Some((cluster.node(name)?, load)));
+    if let Some((node, _)) = nodes().find(|(node, load)| fit.misfit(node, load).is_none()) {
+        return Choice::Node(node.name.clone());
     }
-
-    fn allow(&self, node: &Node) -> bool {
-        let Some(placement) = self.placement else { return true };
-        let pods = |sizes: &HashMap<Text, usize>, key: &str| {
-            node.labels.get(key).map_or(0, |part| sizes.get(part).copied().unwrap_or(0))
-        };
-        // The first pod of a group may run anywhere.
-        let near = placement.near.iter().zip(&self.near);
-        let apart = placement.apart.iter().zip(&self.apart);
-        let spread = placement.spread.iter().zip(&self.spread);
-        near.into_iter().all(|(term, sizes)| sizes.is_empty() || pods(sizes, &term.topology_key) > 0)
-            && apart.into_iter().all(|(term, sizes)| pods(sizes, &term.topology_key) == 0)
-            && spread.into_iter().all(|(spread, sizes)| {
-                let least = sizes.values().min().copied().unwrap_or(0);
-                node.labels.get(&spread.topology_key).is_some()
-                    && pods(sizes, &spread.topology_key) < least.saturating_add(spread.max_skew)
-            })
+    if world.room.lowest_priority.is_none_or(|lowest| pod.priority() <= lowest) {
+        return Choice::Preempt(Vec::new());
     }
-}
-
-/// Counts pods by the value of a label of their nodes.
-fn parts<'a>(
-    world: &WorldState,
-    pods: impl Iterator<Item = &'a Arc<Pod>>,
-    topology_key: &str,
-) -> HashMap<Text, usize> {
-    let mut sizes = HashMap::default();
-    for pod in pods.filter(|pod| !pod.finished()) {
-        let node = pod.node.as_ref().or_else(|| world.assumed.get(&pod.uid));
-        let node = node.and_then(|name| world.store.cluster().node(name));
-        if let Some(part) = node.and_then(|node| node.labels.get(topology_key)) {
-            *sizes.entry(part.clone()).or_default() += 1;
-        }
-    }
-    sizes
+    let cheapest = nodes().filter_map(|(node, load)| fit.preemption(node, load)).min_by_key(|of| of.cost);
+    Choice::Preempt(cheapest.into_iter().flat_map(|of| of.victims).cloned().collect())
 }
 
 /// Binds a pod to the node that the scheduler has chosen, even if that was cordoned meanwhile.

@@ -13,10 +13,11 @@ use super::room::Room;
 use super::setup::{MaintenanceSetup, OperatorSetup, Span, Timing};
 use super::store::Store;
 use super::trace::TraceEvent;
-use crate::cluster::{BudgetKey, NodeTerm, OwnerRef, Pdb, Pod, PodKey, Text};
+use crate::cluster::{BudgetKey, OwnerRef, Pdb, Pod, PodKey, Text};
 use crate::memory::Permission;
 use crate::planner::Settings;
 use crate::reconciler::{Now, Random};
+use crate::scheduler::Moves;
 
 /// An event to come.
 #[derive(Debug)]
@@ -137,13 +138,11 @@ pub(super) struct WorldState {
     pub(super) scheduler_up: bool,
     pub(super) scheduling: bool,
     /// The nodes of pods that the scheduler has placed but not bound yet.
-    pub(super) assumed: BTreeMap<Text, Text>,
+    pub(super) assumed: Moves,
     pub(super) room: Room,
     /// The pods that the scheduler has to place.
     pub(super) unbound: BTreeSet<PodKey>,
     pub(super) origin: Origin,
-    /// Where the volumes of claims can be used. The node must match one of the terms.
-    pub(super) volume_nodes: BTreeMap<PodKey, Vec<NodeTerm>>,
     pub(super) budgets_due: BTreeSet<BudgetKey>,
     /// How many writes in a row had a conflict, by budget.
     pub(super) conflicts: BTreeMap<BudgetKey, u32>,
@@ -190,11 +189,10 @@ impl WorldState {
             permission: Permission::Granted,
             scheduler_up: true,
             scheduling: false,
-            assumed: BTreeMap::new(),
+            assumed: Moves::default(),
             room: Room::default(),
             unbound: BTreeSet::new(),
             origin: Origin::Empty,
-            volume_nodes: BTreeMap::new(),
             budgets_due: BTreeSet::new(),
             conflicts: BTreeMap::new(),
             owners_due: BTreeSet::new(),

@@ -11,7 +11,8 @@ use super::store::whole_second;
 use crate::api::names;
 use crate::cluster::{
     DaemonSet, Job, Labels, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase, PodTerm,
-    Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration, Workload, WorkloadKind,
+    Protection, Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration, Workload,
+    WorkloadKind,
 };
 use crate::planner::SurgeChange;
 use jiff::Timestamp;
@@ -317,7 +318,12 @@ fn like(model: &Pod, name: &str, uid: Text, now: Timestamp) -> Pod {
         deletion: None,
         trouble: None,
         unschedulable: None,
-        claims: model.claims.iter().map(claim).collect(),
+        deletion_cost: 0,
+        protection: model
+            .protection
+            .as_ref()
+            .map(|of| Box::new(Protection { since: Some(now), ..Protection::clone(of) })),
+        claims: model.lasting_claims().map(|key| claim(&key.name)).collect(),
         ..model.clone()
     }
 }
@@ -333,8 +339,8 @@ fn placement(template: &Template) -> Placement {
     let app = template.labels.iter().find(|(key, _)| key == "app").map_or("", |(_, app)| app);
     let siblings = PodTerm {
         pods: Selector { requirements: vec![one_of("app", &[app, &role(app)])] },
-        namespaces: Vec::new(),
         topology_key: "kubernetes.io/hostname".into(),
+        ..PodTerm::default()
     };
     let cordon = Toleration {
         key: "node.kubernetes.io/unschedulable".into(),

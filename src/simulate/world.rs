@@ -240,7 +240,7 @@ pub(super) fn react(world: &mut WorldState) {
     }
 }
 
-fn pod_changed(world: &mut WorldState, pod: &Pod, gone: bool) {
+fn pod_changed(world: &mut WorldState, pod: &Arc<Pod>, gone: bool) {
     disruption::wake_budget_of(world, pod);
     if let Some(owner) = world.pods.get(&pod.uid).and_then(|state| state.owner.clone()) {
         owners::wake_owner(world, &owner);

@@ -60,6 +60,7 @@ fn forecast() -> Forecast {
         }],
         warnings: Vec::new(),
         slowest_declined: None,
+        not_checked: Vec::new(),
         no_room_for: vec![NoRoom {
             namespace: "ml".to_owned(),
             owner: "Deployment train".to_owned(),
@@ -97,8 +98,9 @@ shop/web   3m 7s        maxUnavailable: 2   1m 33s
 NO ROOM FOR              PODS   HOW LONG
 Deployment train in ml   1      until another node fits
 
-Pods are taken to start as fast as before, and to stop soon after their preStop hook. Write
---termination 20s if your pods take that long.
+A forecast cannot know whether admission allows the evictions, evicted pods end, and their replacements
+are created and become Ready. Pods are taken to start as fast as before, and to stop soon after their
+preStop hook. Write --termination 20s if your pods take that long.
 ";
     assert_eq!(text(&forecast(), 104), expected);
 }

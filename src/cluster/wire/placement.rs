@@ -1,5 +1,6 @@
 //! Node selectors, affinity, topology spread and tolerations as the API server sends them.
 
+use std::cmp::Ordering;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -8,8 +9,8 @@ use smol_str::SmolStr;
 
 use crate::cluster::interner::Interner;
 use crate::cluster::{
-    Labels, NodeTerm, Operator, Placement, PodTerm, Requirement, Resources, Selector, Spread, Text,
-    Toleration,
+    HostPort, Labels, NodeTerm, Operator, Placement, PodTerm, Requirement, Resources, Selector, Spread, Text,
+    Toleration, Unmodelled,
 };
 
 use super::meta::or_default;
@@ -44,10 +45,10 @@ struct PodAffinity {
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 struct WirePodTerm {
-    #[serde(deserialize_with = "or_default")]
-    label_selector: WireSelector,
+    label_selector: Option<WireSelector>,
     #[serde(deserialize_with = "or_default")]
     namespaces: Vec<SmolStr>,
+    namespace_selector: Option<WireSelector>,
     topology_key: SmolStr,
 }
 
@@ -59,11 +60,15 @@ pub(super) struct WireSpread {
     topology_key: SmolStr,
     #[serde(deserialize_with = "or_default")]
     when_unsatisfiable: SmolStr,
-    #[serde(deserialize_with = "or_default")]
-    label_selector: WireSelector,
+    label_selector: Option<WireSelector>,
     /// Keys of labels whose value must be the one of the pod, such as `pod-template-hash`.
     #[serde(deserialize_with = "or_default")]
     match_label_keys: Vec<SmolStr>,
+    min_domains: Option<usize>,
+    #[serde(deserialize_with = "or_default")]
+    node_affinity_policy: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    node_taints_policy: SmolStr,
 }
 
 /// The terms of a required node affinity.
@@ -105,6 +110,10 @@ pub(super) struct Wanted<'a> {
     pub(super) tolerations: &'a [WireToleration],
     pub(super) spread: Vec<WireSpread>,
     pub(super) requests: Resources,
+    pub(super) ports: Vec<HostPort>,
+    pub(super) priority: i32,
+    pub(super) never_preempts: bool,
+    pub(super) unmodelled: Option<Unmodelled>,
 }
 
 impl Wanted<'_> {
@@ -115,7 +124,12 @@ impl Wanted<'_> {
         let selected = Selector { requirements: selected.collect() };
         let Affinity { nodes, near, apart } = self.affinity;
         let hard = self.spread.into_iter().filter(|spread| spread.when_unsatisfiable != "ScheduleAnyway");
+        let compares = self.tolerations.iter().any(|toleration| matches!(&*toleration.operator, "Gt" | "Lt"));
         let placement = Placement {
+            ports: self.ports,
+            priority: self.priority,
+            never_preempts: self.never_preempts,
+            unmodelled: self.unmodelled.or(compares.then_some(Unmodelled::ComparingToleration)),
             labels: selected,
             terms: nodes.required.read(interner),
             tolerations: self.tolerations.iter().map(|toleration| toleration.read(interner)).collect(),
@@ -134,11 +148,17 @@ impl RequiredTerms {
     }
 }
 
+/// Reads a selector of pods. A missing one selects none, and the API server refuses an invalid one.
+fn pods(selector: Option<WireSelector>, interner: &mut Interner) -> Selector {
+    let read = selector.and_then(|selector| selector.read(interner).ok());
+    read.unwrap_or_else(|| Selector { requirements: vec![requirement("", Operator::In, &[], interner)] })
+}
+
 impl WirePodTerm {
     fn read(self, interner: &mut Interner) -> PodTerm {
         PodTerm {
-            // The API server refuses invalid selectors.
-            pods: self.label_selector.read(interner).unwrap_or_default(),
+            pods: pods(self.label_selector, interner),
+            namespace_selector: self.namespace_selector.and_then(|selector| selector.read(interner).ok()),
             namespaces: self.namespaces.iter().map(|name| interner.text(name)).collect(),
             topology_key: interner.text(&self.topology_key),
         }
@@ -147,32 +167,48 @@ impl WirePodTerm {
 
 impl WireSpread {
     fn read(self, labels: &Labels, interner: &mut Interner) -> Spread {
-        let mut pods = self.label_selector.read(interner).unwrap_or_default();
+        let mut pods = pods(self.label_selector, interner);
         let own = self.match_label_keys.iter().filter_map(|key| Some((key, labels.get(key)?)));
         pods.requirements.extend(own.map(|(key, value)| Requirement {
             key: interner.text(key),
             operator: Operator::In,
             values: vec![value.clone()],
         }));
-        Spread { pods, topology_key: interner.text(&self.topology_key), max_skew: self.max_skew.max(1) }
+        Spread {
+            pods,
+            topology_key: interner.text(&self.topology_key),
+            max_skew: self.max_skew.max(1),
+            min_domains: self.min_domains.unwrap_or(1),
+            ignores_affinity: self.node_affinity_policy == "Ignore",
+            honors_taints: self.node_taints_policy == "Honor",
+        }
     }
 }
 
 impl Term {
     fn read(self, interner: &mut Interner) -> NodeTerm {
-        let mut requirements = Vec::new();
+        let is_empty = self.match_expressions.is_empty() && self.match_fields.is_empty();
+        // An empty term allows no node.
+        let mut term = NodeTerm { names: is_empty.then(Vec::new), ..NodeTerm::default() };
         for Expression { key, operator, values } in self.match_expressions {
-            // Gt and Lt compare numbers and are ignored.
-            if let Some(operator) = Operator::parse(&operator) {
-                requirements.push(requirement(&key, operator, &values, interner));
+            let order = if operator == "Gt" { Ordering::Greater } else { Ordering::Less };
+            match (Operator::parse(&operator), values.first().and_then(|value| value.parse().ok())) {
+                (Some(operator), _) => {
+                    term.labels.requirements.push(requirement(&key, operator, &values, interner));
+                }
+                (None, Some(number)) => term.numbers.push((interner.text(&key), order, number)),
+                (None, None) => term.names = Some(Vec::new()),
             }
         }
-        let names = self
-            .match_fields
-            .into_iter()
-            .find(|field| field.key == "metadata.name" && field.operator == "In")
-            .map(|field| field.values.iter().map(|name| Text::from(name.as_str())).collect());
-        NodeTerm { labels: Selector { requirements }, names }
+        for field in self.match_fields.iter().filter(|field| field.key == "metadata.name") {
+            let names: Vec<Text> = field.values.iter().map(|name| name.as_str().into()).collect();
+            match &mut term.names {
+                _ if field.operator != "In" => term.except.extend(names),
+                Some(allowed) => allowed.retain(|name| names.contains(name)),
+                None => term.names = Some(names),
+            }
+        }
+        term
     }
 }
 

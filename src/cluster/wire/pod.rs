@@ -10,14 +10,14 @@ use smol_str::{SmolStr, format_smolstr};
 use crate::api::names;
 use crate::cluster::interner::Interner;
 use crate::cluster::{
-    ContainerTrouble, Deletion, Pod, PodPhase, Protection, RestartPolicy, Running, Start, Text,
+    ContainerTrouble, Deletion, Pod, PodPhase, Protection, RestartPolicy, Running, Start, Text, Unmodelled,
 };
 
 use super::go_duration;
 use super::lifecycle::{Probe, short_seconds};
 use super::meta::{Condition, MIRROR, Meta, SAFE_TO_EVICT, SAFE_VOLUMES, condition, or_default, time};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
-use super::resources::{Amounts, ContainerSpec, Required, requests};
+use super::resources::{Amounts, ContainerSpec, Required, host_ports, requests};
 
 /// The grace period of a pod whose spec has none.
 const DEFAULT_GRACE_SECONDS: i64 = 30;
@@ -61,6 +61,17 @@ struct Spec {
     #[serde(deserialize_with = "or_default")]
     overhead: Amounts,
     termination_grace_period_seconds: Option<i64>,
+    #[serde(deserialize_with = "or_default")]
+    priority: i32,
+    #[serde(deserialize_with = "or_default")]
+    preemption_policy: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    scheduler_name: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    resource_claims: Vec<IgnoredAny>,
+    #[serde(deserialize_with = "or_default")]
+    scheduling_gates: Vec<IgnoredAny>,
+    scheduling_group: Option<IgnoredAny>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -82,6 +93,16 @@ struct ClaimSource {
 impl Spec {
     fn all_containers(&self) -> impl Iterator<Item = &ContainerSpec> {
         self.init_containers.iter().chain(&self.containers)
+    }
+
+    fn unmodelled(&self) -> Option<Unmodelled> {
+        let features = [
+            (!matches!(self.scheduler_name.as_str(), "" | "default-scheduler"), Unmodelled::OtherScheduler),
+            (!self.resource_claims.is_empty(), Unmodelled::ResourceClaims),
+            (!self.scheduling_gates.is_empty(), Unmodelled::Gates),
+            (self.scheduling_group.is_some(), Unmodelled::Group),
+        ];
+        features.into_iter().find_map(|(is_used, feature)| is_used.then_some(feature))
     }
 }
 
@@ -202,6 +223,10 @@ impl WirePod {
         } else {
             let requests = requests(&spec.containers, &spec.init_containers, &spec.resources, &spec.overhead);
             let wanted = Wanted {
+                ports: host_ports(&spec.containers, &spec.init_containers, interner),
+                priority: spec.priority,
+                never_preempts: spec.preemption_policy == "Never",
+                unmodelled: spec.unmodelled(),
                 node_selector: spec.node_selector,
                 affinity: spec.affinity,
                 tolerations: &spec.tolerations,

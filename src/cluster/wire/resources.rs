@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer};
 use smol_str::SmolStr;
 
 use crate::cluster::interner::Interner;
-use crate::cluster::{Resources, quantity};
+use crate::cluster::{HostPort, Resources, quantity};
 
 use super::lifecycle::{Lifecycle, Probe};
 use super::meta::or_default;
@@ -69,6 +69,35 @@ pub(super) struct ContainerSpec {
     pub(super) readiness_probe: Option<Probe>,
     #[serde(deserialize_with = "or_default")]
     pub(super) lifecycle: Lifecycle,
+    #[serde(deserialize_with = "or_default")]
+    ports: Vec<Port>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct Port {
+    #[serde(rename = "hostPort", deserialize_with = "or_default")]
+    number: i32,
+    #[serde(deserialize_with = "or_default")]
+    protocol: SmolStr,
+    #[serde(rename = "hostIP", deserialize_with = "or_default")]
+    address: SmolStr,
+}
+
+/// Returns the ports of the node that the containers and the sidecars use.
+pub(super) fn host_ports(
+    containers: &[ContainerSpec],
+    init: &[ContainerSpec],
+    interner: &mut Interner,
+) -> Vec<HostPort> {
+    let sidecars = init.iter().filter(|container| container.restart_policy == "Always");
+    let ports = containers.iter().chain(sidecars).flat_map(|container| &container.ports);
+    let read = |Port { number, protocol, address }: &Port| HostPort {
+        number: *number,
+        protocol: interner.text(if protocol.is_empty() { "TCP" } else { protocol }),
+        address: (!matches!(address.as_str(), "" | "0.0.0.0")).then(|| interner.text(address)),
+    };
+    ports.filter(|port| port.number > 0).map(read).collect()
 }
 
 impl Amounts {

@@ -107,13 +107,7 @@ fn controller<'p>(cluster: &Cluster, pod: &'p Pod) -> Option<&'p OwnerRef> {
 fn is_protected(pod: &Pod, policy: &PodPolicy, clock: &Clock) -> bool {
     policy.protected != Some(Protected::Ignore)
         && pod.protection.is_some()
-        && protected_until(pod).is_none_or(|until| !clock.has_come(until))
-}
-
-/// Returns when a protection with a duration ends. As in Karpenter it counts from the start of the pod, and holds until then.
-fn protected_until(pod: &Pod) -> Option<Timestamp> {
-    let protection = pod.protection.as_ref()?;
-    Some(protection.since?.saturating_add(protection.lasts?).unwrap_or(Timestamp::MAX))
+        && pod.protected_until().is_none_or(|until| !clock.has_come(until))
 }
 
 /// An annotation asks not to evict the pod.
@@ -129,7 +123,7 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
     let annotation = format!("{}: {}", protection.annotation, messages::quote(&protection.value));
     // The pod template of a Job cannot be changed.
     let has_template = pod.owner.as_ref().is_some_and(|owner| &*owner.kind != "Job");
-    let (outlook, until) = match protected_until(pod) {
+    let (outlook, until) = match pod.protected_until() {
         Some(until) => (Outlook::WillClear, format!(" until {}", messages::at(until))),
         None if protection.lasts.is_some() => {
             (Outlook::MayClear, " for that time after its start".to_owned())

@@ -284,10 +284,14 @@ pub fn taken_away(taint: &str) -> String {
 
 // --- nodes that are being drained ---
 
-/// Formats the pods that are left: `2 pods left, 1 waiting; first shop/web-0 (BudgetExhausted)`.
-pub fn left(pods: usize, waiting: i32, first: Option<&WaitingPod>) -> String {
+/// Formats the pods that are left: `2 pods left, 1 waiting; first shop/web-0 (BudgetExhausted)`. As in `podCounts`, terminating
+/// pods do not count as waiting.
+pub fn left(pods: usize, waiting: usize, first: Option<&WaitingPod>) -> String {
     let left = format!("{} left", count(pods, "pod"));
     match first {
+        Some(first) if waiting == 0 => {
+            format!("{left}; first {}/{} ({})", first.namespace, first.pod, first.reason)
+        }
         Some(first) => {
             format!("{left}, {waiting} waiting; first {}/{} ({})", first.namespace, first.pod, first.reason)
         }

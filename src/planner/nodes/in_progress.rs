@@ -6,7 +6,8 @@ use jiff::Timestamp;
 
 use super::node_pods::NodePods;
 use super::{
-    accepted_returns, command_end, deletions, judge, maintenance, operators, returning_pods, surge, volumes,
+    accepted_returns, command_end, deletions, judge, maintenance, operators, returning_pods, room, surge,
+    volumes,
 };
 use crate::api::{NodePhase, NodeReason, WarningReason};
 use crate::cluster::{Node, Text};
@@ -64,6 +65,9 @@ fn step_draining(
     let mut awaiting_status = operators::update(draft, ctx, &node, state, &mut pods);
     draft.pods_awaiting_status.append(&mut awaiting_status);
     surge::hold_back_others(draft, ctx, &mut pods);
+    if !draft.policy.evicts_others() {
+        room::hold_back_others(ctx, &node, state, &mut pods);
+    }
     for changes_at in pods.pods.iter().filter_map(|judged| judged.judgement.changes_at) {
         ctx.wake(changes_at);
     }

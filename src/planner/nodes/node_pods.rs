@@ -1,5 +1,6 @@
 //! The pods of one node, and why each waits.
 
+use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
 use crate::api::{Outlook, PodPolicy, Reason};
@@ -106,6 +107,11 @@ impl NodePods {
         self.pods.iter().filter(|judged| judged.judgement.wait.is_some())
     }
 
+    /// Returns the waiting pod that matters most.
+    pub fn worst(&self) -> Option<&JudgedPod> {
+        self.waiting().min_by_key(|judged| judged.rank())
+    }
+
     /// Returns waiting pods that time alone may not free.
     pub fn held(&self) -> impl Iterator<Item = (&Pod, &Wait)> {
         let waits =
@@ -129,18 +135,28 @@ impl NodePods {
 
     /// Describes the pods that block the start of the node.
     pub fn blocked(&self, policy: &PodPolicy) -> Option<String> {
-        let first = self.blocking(policy).next()?;
+        let first = self.blocking(policy).min_by_key(|judged| judged.rank())?;
         Some(messages::blocked(self.blocking(policy).count(), &first.describe(false)))
     }
 
     /// Describes the pods that are left at the deadline of the node.
     pub fn timed_out(&self, suspended: bool) -> String {
-        let first = self.waiting().next().map(|judged| judged.describe(true));
+        let first = self.worst().map(|judged| judged.describe(true));
         messages::timed_out(self.pods.len(), suspended, first)
     }
 }
 
+/// Returns a key that is lowest for the wait that matters most: by its outlook, then causes before their effects.
+pub fn rank(reason: Reason, outlook: Outlook) -> impl Ord + Copy {
+    (Reverse(outlook), reason == Reason::Terminating, reason == Reason::AwaitingOrder)
+}
+
 impl JudgedPod {
+    /// Returns the [`rank`] of its wait.
+    pub fn rank(&self) -> impl Ord + Copy + use<> {
+        self.judgement.wait.as_ref().map(|wait| rank(wait.reason, wait.outlook))
+    }
+
     /// Changes why the pod waits.
     pub fn set_wait(&mut self, wait: Wait) {
         let judgement = Arc::make_mut(&mut self.judgement);
@@ -151,6 +167,20 @@ impl JudgedPod {
     pub fn awaits_surge(&self) -> bool {
         self.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingSurge)
             && !self.never_clears()
+    }
+
+    /// Whether the pod waits until somebody repairs something, and the plan does not delete it.
+    pub fn needs_repair(&self) -> bool {
+        use Reason::{
+            BudgetStale, BudgetUnhealthy, KubeletUnreachable, ReplacementMissing, TerminatingOverdue,
+        };
+        let reason = self.judgement.wait.as_ref().map(|wait| wait.reason);
+        matches!(
+            reason,
+            Some(
+                BudgetStale | BudgetUnhealthy | KubeletUnreachable | ReplacementMissing | TerminatingOverdue
+            )
+        ) && !self.is_deleted_at_deadline
     }
 
     /// Whether the pod never leaves by itself.

@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::long_preflight::{CheckedNode, LongPreflight};
 use super::node_pods::NodePods;
-use super::{control_plane, daemon_budgets, start, warnings};
+use super::{control_plane, daemon_budgets, room, start, warnings};
 use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
 use crate::planner::context::Context;
@@ -114,7 +114,9 @@ fn check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text) -> Optio
     let obstacle = start::lasting_obstacle(draft, ctx, node)
         .or_else(|| control_plane::obstacle(draft, ctx, node))
         .or_else(|| daemon_budgets::obstacle(draft, ctx, node, &std::iter::empty()));
-    let pods = draft.pods.remove(name);
+    let mut pods = draft.pods.remove(name);
+    let obstacle =
+        obstacle.or_else(|| Some((NodeReason::Blocked, room::check(draft, ctx, node, pods.as_mut()?)?)));
     for changes_at in pods.iter().flat_map(|pods| &pods.pods).filter_map(|judged| judged.judgement.changes_at)
     {
         ctx.wake(changes_at);
@@ -147,11 +149,11 @@ fn next_check(
 /// Describes the pods of a node that could be drained.
 fn can_be_drained(pods: &NodePods) -> String {
     let count = messages::count(pods.left(), "pod");
-    let Some(first) = pods.waiting().next() else { return format!("can be drained: {count} to evict") };
+    let Some(first) = pods.worst() else { return format!("can be drained: {count} to evict") };
     let reason = first.judgement.wait.as_ref().map(|wait| wait.reason.as_str()).unwrap_or_default();
     format!(
         "can be drained: {count} to evict, {} waiting now; first {}/{} ({reason})",
-        pods.waiting().count(),
+        pods.waiting().filter(|judged| !judged.pod.terminating()).count(),
         first.pod.namespace,
         first.pod.name
     )

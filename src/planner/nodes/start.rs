@@ -4,7 +4,10 @@ use std::sync::Arc;
 
 use super::gates::{self, CommonGates, InProgress};
 use super::vanished::REMOVAL_TAINTS;
-use super::{canary, control_plane, deletions, judge, moved_owners, operators, returning_pods, warnings};
+use super::{
+    canary, control_plane, deletions, judge, moved_owners, operators, protection, returning_pods, room,
+    warnings,
+};
 use crate::api::{CanaryPhase, NodePhase, NodeReason, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
@@ -162,6 +165,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     }
     ctx.going_down.extend((draft.plan.spec.wait_for() != WaitFor::Nothing).then(|| node.name.clone()));
     operators::begin(draft, ctx, node, &mut state);
+    room::begin(draft, ctx, node, &mut state);
     if let Some(pods) = draft.pods.get(&node.name) {
         returning_pods::begin(ctx.now, &mut state, pods);
     }
@@ -243,7 +247,7 @@ fn other_order(draft: &PlanDraft<'_>, ctx: &Context<'_>, has_slot: bool) -> Opti
 
 /// Returns what blocks a node at any time: another plan, another tool, a dead machine, or its pods. Keeps the judged pods in
 /// `draft.pods` for the later steps.
-pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
+pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) -> Option<Obstacle> {
     if let Some(holder) = ctx.holders.get(&node.name).filter(|holder| holder.uid != draft.uid()) {
         return Some((NodeReason::ClaimedByOther, messages::held_by(&holder.name, holder.is_command)));
     }
@@ -258,7 +262,9 @@ pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Nod
     }
     let mut pods = judge::pods_of(node, ctx, draft);
     let unanswered = operators::obstacle(draft, ctx, node, &mut pods);
-    let blocked = pods.blocked(&draft.policy).or(unanswered);
+    let protected = protection::obstacle(draft, ctx, &mut pods);
+    room::mark_tied(draft, ctx, node, &mut pods);
+    let blocked = pods.blocked(&draft.policy).or(unanswered).or(protected);
     draft.pods.insert(node.name.clone(), pods);
     blocked.map(|message| (NodeReason::Blocked, message))
 }

@@ -4,10 +4,14 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 
 use super::summary;
-use crate::api::{DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, WaitingPod, condition};
+use crate::api::{
+    DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, WaitingPod, condition,
+};
+use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
 use crate::planner::draft::{PlanDraft, Preflight};
 use crate::planner::messages;
+use crate::planner::nodes::node_pods::{JudgedPod, rank};
 
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
@@ -177,7 +181,10 @@ fn nodes_healthy(draft: &PlanDraft<'_>) -> Option<NewCondition> {
 /// True if a pod waits for more than time, or did so when its node ended.
 fn drain_blocked(status: &DrainPlanStatus) -> NewCondition {
     let not_listed: i32 = status.nodes.iter().fold(0, |sum, node| sum.saturating_add(node.more_waiting));
-    let waiting: Vec<&WaitingPod> = status.nodes.iter().flat_map(NodeStatus::waiting).collect();
+    let mut waiting: Vec<&WaitingPod> = status.nodes.iter().flat_map(NodeStatus::waiting).collect();
+    waiting.sort_by_cached_key(|pod| {
+        rank(Reason::parse(&pod.reason).unwrap_or(Reason::ServerError), pod.outlook)
+    });
     let held: Vec<&WaitingPod> =
         waiting.iter().filter(|pod| pod.outlook != Outlook::WillClear).copied().collect();
     let (status, reason, pods) = match (held.is_empty(), waiting.is_empty()) {
@@ -195,7 +202,7 @@ fn drain_blocked(status: &DrainPlanStatus) -> NewCondition {
     NewCondition { type_: condition::DRAIN_BLOCKED, status, reason, message }
 }
 
-/// Absent until a preflight is complete. True if all nodes exist, were checked, and nothing blocks them for good.
+/// Absent until a preflight is complete. True if all nodes exist, were checked, and nothing blocks them for good or needs repair.
 fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     if !draft.is_preflight() || draft.stalled.is_some() || draft.preflight != Preflight::Complete {
         return None;
@@ -207,12 +214,21 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
         (false, "NodesBlocked")
     } else if !draft.selection.missing.is_empty() {
         (false, "NodesMissing")
+    } else if draft.pods.values().flat_map(|pods| &pods.pods).any(JudgedPod::needs_repair) {
+        (false, "RepairNeeded")
     } else if has_unchecked {
         (false, "NodesNotChecked")
     } else {
         (true, "NothingBlocks")
     };
-    let message = summary::preflight(draft);
+    let mut message = summary::preflight(draft);
+    if status {
+        message.extend([
+            "; a preflight cannot know ",
+            NOT_FORESEEN,
+            "; kubectl drainplan forecast checks that all of them find room",
+        ]);
+    }
     Some(NewCondition { type_: condition::PREFLIGHT_PASSED, status, reason, message })
 }
 

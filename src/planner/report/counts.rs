@@ -1,7 +1,9 @@
 //! The numbers in a status.
 
+use std::collections::BTreeMap;
+
 use crate::api::{
-    BudgetNumbers, BudgetStatus, NodeCounts, NodePhase, NodeReason, NodeStatus, PodCounts, Reason,
+    BudgetNumbers, BudgetStatus, NodeCounts, NodePhase, NodeReason, NodeStatus, Outlook, PodCounts, Reason,
 };
 use crate::budget::Numbers;
 use crate::cluster::{BudgetKey, Text};
@@ -126,13 +128,30 @@ fn convert(numbers: &Numbers) -> BudgetNumbers {
     }
 }
 
-/// Names the budget with the most waiting pods, and how many others there are: `shop/web +2`.
-pub fn blocked_on(budgets: &[BudgetStatus]) -> Option<String> {
-    let most = budgets
-        .iter()
-        .reduce(|most, budget| if budget.waiting_pods > most.waiting_pods { budget } else { most })?;
-    let name = format!("{}/{}", most.namespace, most.name);
-    Some(match budgets.len() - 1 {
+/// Names the budget with the most waiting pods, and how many other causes there are: `shop/web +2`. Another reason that needs more
+/// than time stands first if no budget is as bad: `LocalData +1`.
+pub fn blocked_on(budgets: &[BudgetStatus], nodes: &[NodeStatus]) -> Option<String> {
+    let mut reasons: BTreeMap<Reason, Outlook> = BTreeMap::new();
+    let mut of_budgets = None;
+    for pod in nodes.iter().flat_map(NodeStatus::waiting).filter(|pod| pod.outlook != Outlook::WillClear) {
+        match Reason::parse(&pod.reason) {
+            Some(reason) if reason.is_about_budgets() && !pod.budgets.is_empty() => {
+                of_budgets = of_budgets.max(Some(pod.outlook));
+            }
+            Some(Reason::AwaitingOrder) | None => {}
+            Some(reason) => {
+                let worst = reasons.entry(reason).or_insert(pod.outlook);
+                *worst = pod.outlook.max(*worst);
+            }
+        }
+    }
+    let worst = reasons.iter().rev().max_by_key(|(_, outlook)| **outlook);
+    let most = budgets.iter().rev().max_by_key(|budget| budget.waiting_pods);
+    let name = match worst.filter(|(_, outlook)| most.is_none() || Some(**outlook) > of_budgets) {
+        Some((reason, _)) => reason.to_string(),
+        None => most.map(|most| format!("{}/{}", most.namespace, most.name))?,
+    };
+    Some(match budgets.len() + reasons.len() - 1 {
         0 => name,
         more => format!("{name} +{more}"),
     })

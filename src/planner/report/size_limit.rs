@@ -120,6 +120,7 @@ fn node_size(node: &NodeStatus) -> usize {
     });
     NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()
+        + node.awaiting_room.iter().map(|budget| budget.len() + 3).sum::<usize>()
         + node.maintenance.as_ref().map_or(0, |maintenance| NODE + staying_pods::size(&maintenance.node_pods))
         + node.name.len()
         + node.message.as_ref().map_or(0, String::len)

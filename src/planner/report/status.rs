@@ -242,7 +242,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     };
     let node_counts = status.node_counts.clone().unwrap_or_default();
     status.progress = Some(format!("{}/{}", node_counts.done, node_counts.total));
-    status.blocked_on = counts::blocked_on(&status.budgets);
+    status.blocked_on = counts::blocked_on(&status.budgets, &status.nodes);
     size_limit::apply(&mut status, ctx.settings.listed_done);
     status.pod_counts = Some(counts::pods(draft, &status.nodes));
     if draft.repeats() {
@@ -353,6 +353,7 @@ fn started_node(
         pods_evicted: state.evicted,
         awaiting_operators: if in_progress { state.awaited.clone() } else { Vec::new() },
         awaiting_operators_since: state.awaited_since.filter(|_| in_progress).map(Time),
+        awaiting_room: if in_progress { state.awaiting_room.clone() } else { Vec::new() },
         deleting_since: state.deleting_since.filter(|_| in_progress).map(Time),
         returned: if in_progress { state.returned.clone() } else { Vec::new() },
         tolerating: if in_progress { state.tolerating.clone() } else { Vec::new() },
@@ -379,7 +380,8 @@ fn started_node(
         _ => {}
     }
     if state.phase == NodePhase::Draining {
-        let waiting = number(node.waiting.len()).saturating_add(node.more_waiting);
+        let waiting =
+            pods.into_iter().flat_map(NodePods::waiting).filter(|judged| !judged.pod.terminating()).count();
         let pods = pods.map_or(0, |pods| pods.pods.len());
         // The text about attached volumes says already that no pods are left.
         let left = (pods > 0 || state.message.is_none())
@@ -465,6 +467,7 @@ fn empty_node(name: &Text, phase: NodePhase) -> NodeStatus {
         more_waiting: 0,
         awaiting_operators: Vec::new(),
         awaiting_operators_since: None,
+        awaiting_room: Vec::new(),
         deleting_since: None,
         returned: Vec::new(),
         tolerating: Vec::new(),
@@ -494,7 +497,8 @@ fn list_waiting(
         Some((since(before), judged, wait, before))
     });
     let mut waiting: Vec<_> = waiting.collect();
-    waiting.sort_by_key(|(since, judged, ..)| (*since, &judged.pod.namespace, &judged.pod.name));
+    waiting
+        .sort_by_key(|(since, judged, ..)| (judged.rank(), *since, &judged.pod.namespace, &judged.pod.name));
     let listed = waiting.len().min(MAX_WAITING_OF_NODE).min(*space);
     node.more_waiting = number(waiting.len() - listed);
     *space -= listed;

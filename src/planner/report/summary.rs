@@ -29,7 +29,10 @@ pub fn pending(draft: &PlanDraft<'_>) -> String {
         let pods = draft.pods.get(name).filter(|_| *reason == NodeReason::Blocked);
         let blocker = pods.and_then(|pods| {
             let by_operator = || pods.pods.iter().find(|judged| judged.is_moved_by_operator());
-            pods.blocking(&draft.policy).next().or_else(by_operator)
+            pods.blocking(&draft.policy)
+                .min_by_key(|judged| judged.rank())
+                .or_else(by_operator)
+                .or_else(|| pods.worst().filter(|judged| !judged.awaits_surge()))
         });
         let why = blocker.and_then(|blocker| {
             let wait = blocker.judgement.wait.as_ref()?;

@@ -91,6 +91,8 @@ pub struct NodeState {
     pub evicted: i32,
     /// Pods that came back although the node is cordoned.
     pub returned: Vec<ReturnedPod>,
+    /// The budgets whose pods go first, because the other nodes have too little room.
+    pub awaiting_room: Vec<String>,
     /// Pods that tolerate the cordon.
     pub tolerating: Vec<ReturnedPod>,
     /// Since when the empty node waits for the replacements of these pods.
@@ -276,6 +278,7 @@ impl NodeState {
             finished_at: None,
             evicted: 0,
             returned: Vec::new(),
+            awaiting_room: Vec::new(),
             tolerating: Vec::new(),
             empty_since: None,
             times_unanswered: 0,
@@ -302,6 +305,7 @@ impl NodeState {
             finished_at: node.finished_at.as_ref().map(|time| time.0),
             evicted: node.pods_evicted,
             returned: node.returned.clone(),
+            awaiting_room: node.awaiting_room.clone(),
             tolerating: node.tolerating.clone(),
             empty_since: node.empty_since.as_ref().map(|time| time.0),
             times_unanswered: node.times_unanswered,

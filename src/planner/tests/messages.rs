@@ -213,7 +213,7 @@ fn does_not_advise_to_wait_after_the_end() {
     assert_eq!((node.phase, node.reason.as_deref()), (NodePhase::Failed, Some("TimedOut")));
     assert!(!waits(&world), "{:#?}", world.status("p"));
     let remedy = "More time may help: write longer timeouts in the next plan";
-    assert!(node.message.as_ref().unwrap().ends_with(remedy), "{node:#?}");
+    assert!(node.message.as_ref().unwrap().contains("pod shop/web-1 (ReplacementMissing)"), "{node:#?}");
     let going = node.waiting.iter().find(|pod| pod.reason == "Terminating").unwrap();
     assert!(going.message.ends_with(remedy), "{going:#?}");
 }

@@ -29,6 +29,7 @@ mod permissions;
 mod preflight;
 mod repeat;
 mod returning_pods;
+mod room;
 mod rules;
 mod status;
 mod surge;

@@ -52,7 +52,7 @@ fn preflight_checks_all_nodes_and_changes_nothing() {
     world.run(None);
     let (passed, message) = condition(&world, "PreflightPassed").unwrap();
     assert_eq!(
-        (passed.as_str(), message.as_str()),
+        (passed.as_str(), message.split_once("; a preflight cannot know whether").unwrap().0),
         ("True", "preflight: 3 of 3 nodes can be drained, with 6 evictions")
     );
 
@@ -83,7 +83,7 @@ fn preflight_lists_pods_that_wait_for_more_than_time() {
     assert_eq!(world.status("p").pod_counts.as_ref().unwrap().waiting, 2);
     let (passed, message) = condition(&world, "PreflightPassed").unwrap();
     assert!(
-        passed == "True" && message.contains("2 pods cannot be evicted now: shop/web-0 (BudgetUnhealthy)"),
+        passed == "False" && message.contains("2 pods cannot be evicted now: shop/web-0 (BudgetUnhealthy)"),
         "{message}"
     );
 }
@@ -244,4 +244,34 @@ fn preflight_does_not_pass_while_another_plan_holds_a_node() {
     assert_eq!(passed(&world), ("False".to_owned(), "NodesNotChecked".to_owned()));
     world.run(Some("b"));
     assert_eq!(passed(&world), ("True".to_owned(), "NothingBlocks".to_owned()));
+}
+
+#[test]
+fn a_protection_that_outlasts_the_deadline_blocks_the_node() {
+    let world = |seconds, more: &Value| {
+        let mut world =
+            World::new().node("a").node("b").service("web", &["a"], None).plan("p", &over(&["a"], more));
+        let (annotation, value) = (names::DO_NOT_DISRUPT.into(), "a duration".into());
+        let lasts = Some(SignedDuration::from_secs(seconds));
+        let protection =
+            Some(Box::new(crate::cluster::Protection { annotation, value, lasts, since: Some(START) }));
+        world.cluster.apply_pod(Pod { protection, ..pod("web-0", "web", Some("a")) });
+        world.run(Some("b"));
+        world
+    };
+    let (plan, preflight) =
+        (json!({"timeouts": {"node": "10m"}}), json!({"timeouts": {"node": "10m"}, "preflightOnly": true}));
+    assert_eq!(condition(&world(300, &preflight), "PreflightPassed").unwrap().0, "True");
+    let (passed, message) = condition(&world(900, &preflight), "PreflightPassed").unwrap();
+    assert!(passed == "False" && message.contains("a: Blocked (Protected)"), "{message}");
+
+    // The node starts when the protection ends within its time.
+    let mut world = world(900, &plan);
+    assert!(!world.cordoned("a") && world.status("p").blocked_on.as_deref() == Some("Protected"));
+    world.now = world.decide().wake_at.unwrap();
+    world.run(Some("b"));
+    assert!(world.cordoned("a") && world.evicted.is_empty());
+    world.now = START + SignedDuration::from_secs(900);
+    world.run(Some("b"));
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
 }

@@ -284,3 +284,24 @@ fn escapes_control_characters_in_foreign_text() {
     assert!(status.contains("plan x<U+001B>[2J<U+202E>y left this node cordoned"), "{status}");
     assert!(!status.contains('\u{202e}') && !status.contains("\\u001b"), "{status}");
 }
+
+#[test]
+fn names_the_pod_that_matters_most_and_counts_as_the_plan_does() {
+    let mut world = World::new()
+        .node("a")
+        .node("b")
+        .service("api", &["a", "a"], Some(("maxUnavailable", 1)))
+        .service("zoo", &["a"], None)
+        .plan("p", &over(&["a"], &json!({"pods": {"whenBlocked": "EvictOthers"}})));
+    world.cluster.apply_pod(Pod { empty_dirs: ["tmp".into()].into(), ..pod("zoo-0", "zoo", Some("a")) });
+    for _ in 0..6 {
+        world.step();
+    }
+    let status = world.status("p");
+    assert_eq!(
+        world.node_status("p", "a").message.as_deref(),
+        Some("3 pods left, 2 waiting; first shop/zoo-0 (LocalData)")
+    );
+    assert_eq!(status.pod_counts.as_ref().map(|pods| (pods.waiting, pods.terminating)), Some((2, 1)));
+    assert_eq!(status.blocked_on.as_deref(), Some("LocalData +1"));
+}

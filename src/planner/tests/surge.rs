@@ -466,3 +466,16 @@ fn a_rollout_has_to_end_before_its_pods_move() {
     assert_eq!((&*wait.reason, wait.outlook), ("BudgetNeverAllows", Outlook::NeverClears));
     assert!(wait.message.contains("Deployment queue is in a rollout"), "{}", wait.message);
 }
+
+#[test]
+fn a_preflight_looks_for_room_for_the_extra_replica() {
+    for (is_cordoned, passed) in [(false, "True"), (true, "False")] {
+        let mut world = world(&json!({"pods": {"surge": "WhenBlocked"}, "preflightOnly": true}));
+        world.set_node("spare", |node| node.unschedulable = is_cordoned);
+        world.run(None);
+        let found = world.status("p").conditions.iter().find(|of| of.type_ == "PreflightPassed").unwrap();
+        let says_so =
+            found.message.contains("the extra replica for pod shop/queue-0 would find no other node");
+        assert_eq!((&*found.status, says_so), (passed, is_cordoned), "{found:?}");
+    }
+}

@@ -80,6 +80,7 @@ const SPEC: &[Field] = &[
             field(3, "podAntiAffinity", One(Message(POD_AFFINITY))),
         ])),
     ),
+    field(19, "schedulerName", One(Text)),
     field(20, "initContainers", List(Message(CONTAINER))),
     field(
         22,
@@ -91,6 +92,8 @@ const SPEC: &[Field] = &[
             field(4, "effect", One(Text)),
         ])),
     ),
+    field(25, "priority", One(Number)),
+    field(31, "preemptionPolicy", One(Text)),
     field(32, "overhead", Map(Quantity)),
     field(
         33,
@@ -100,10 +103,16 @@ const SPEC: &[Field] = &[
             field(2, "topologyKey", One(Text)),
             field(3, "whenUnsatisfiable", One(Text)),
             field(4, "labelSelector", One(Message(SELECTOR))),
+            field(5, "minDomains", One(Number)),
+            field(6, "nodeAffinityPolicy", One(Text)),
+            field(7, "nodeTaintsPolicy", One(Text)),
             field(8, "matchLabelKeys", List(Text)),
         ])),
     ),
+    field(38, "schedulingGates", List(Message(&[]))),
+    field(39, "resourceClaims", List(Message(&[]))),
     field(40, "resources", One(Message(RESOURCES))),
+    field(43, "schedulingGroup", One(Message(&[]))),
 ];
 
 const VOLUME_SOURCE: &[Field] = &[
@@ -113,6 +122,15 @@ const VOLUME_SOURCE: &[Field] = &[
 ];
 
 const CONTAINER: &[Field] = &[
+    field(
+        6,
+        "ports",
+        List(Message(&[
+            field(2, "hostPort", One(Number)),
+            field(4, "protocol", One(Text)),
+            field(5, "hostIP", One(Text)),
+        ])),
+    ),
     field(8, "resources", One(Message(RESOURCES))),
     field(11, "readinessProbe", One(Message(PROBE))),
     field(12, "lifecycle", One(Message(&[field(2, "preStop", One(Message(HOOK)))]))),
@@ -142,6 +160,7 @@ const POD_AFFINITY: &[Field] = &[field(
         field(1, "labelSelector", One(Message(SELECTOR))),
         field(2, "namespaces", List(Text)),
         field(3, "topologyKey", One(Text)),
+        field(4, "namespaceSelector", One(Message(SELECTOR))),
     ])),
 )];
 

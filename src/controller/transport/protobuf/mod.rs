@@ -6,6 +6,8 @@
 
 mod fields;
 mod message;
+#[cfg(test)]
+mod properties;
 mod response;
 
 use std::time::Duration;

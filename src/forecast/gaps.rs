@@ -1,0 +1,100 @@
+//! What a forecast has found in the cluster, and cannot judge.
+
+use std::collections::BTreeMap;
+
+use serde::Serialize;
+
+use super::course::Course;
+use crate::api::{DrainPlan, Reason};
+use crate::cluster::{Cluster, Pod, Unmodelled};
+use crate::planner::selects;
+
+/// Something that the forecast ignores. Programs read its JSON, so its keys stay.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct NotChecked {
+    pub reason: &'static str,
+    /// How many pods it concerns.
+    pub pods: usize,
+    pub message: String,
+}
+
+/// Returns the gaps for the pods that a plan moves, and for those that wait for a node.
+pub fn of(cluster: &Cluster, plan: &DrainPlan, course: &Course) -> Vec<NotChecked> {
+    let nodes = cluster.nodes().filter(|node| selects(&plan.spec.nodes, node));
+    let pods = nodes
+        .flat_map(|node| cluster.pods_on(&node.name))
+        .chain(cluster.pods().filter(|pod| pod.node.is_none()));
+    let mut found: BTreeMap<Gap, (usize, &Pod)> = BTreeMap::new();
+    for pod in pods.filter(|pod| !pod.stays() && !pod.finished()) {
+        for gap in gaps_of(cluster, pod) {
+            let (count, first) = found.entry(gap).or_insert((0, pod));
+            *count += 1;
+            *first = std::cmp::min_by_key(*first, pod, |pod| pod.key());
+        }
+    }
+    let describe = |((reason, one, several), (pods, first)): (Gap, (usize, &Pod))| {
+        let name = format!("{}/{}", first.namespace, first.name);
+        let who = if pods == 1 {
+            format!("1 pod ({name}) {one}")
+        } else {
+            format!("{pods} pods ({name} and others) {several}")
+        };
+        NotChecked { reason, pods, message: format!("{who}, which this forecast ignores") }
+    };
+    found.into_iter().map(describe).chain(assumed_to_work(course)).collect()
+}
+
+/// The reason, and the words for one pod and for several.
+type Gap = (&'static str, &'static str, &'static str);
+
+fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
+    let of_spec =
+        pod.placement.as_ref().and_then(|placement| placement.unmodelled).map(|feature| match feature {
+            Unmodelled::OtherScheduler => {
+                ("OtherScheduler", "has another scheduler", "have another scheduler")
+            }
+            Unmodelled::ResourceClaims => ("ResourceClaims", "uses resource claims", "use resource claims"),
+            Unmodelled::Gates => ("SchedulingGates", "has scheduling gates", "have scheduling gates"),
+            Unmodelled::Group => ("SchedulingGroup", "is scheduled in a group", "are scheduled in groups"),
+            Unmodelled::ComparingToleration => {
+                ("Tolerations", "has a toleration with Gt or Lt", "have tolerations with Gt or Lt")
+            }
+        });
+    let lacks_volume = pod.lasting_claims().any(|claim| cluster.volumes.of_claim(&claim).is_none());
+    let volume =
+        ("UnknownVolumes", "has a claim without a known volume", "have claims without a known volume");
+    let finalizers = ("Finalizers", "has finalizers", "have finalizers");
+    // The Job controller removes its own.
+    let is_held = pod.finalizers.iter().any(|finalizer| &**finalizer != "batch.kubernetes.io/job-tracking");
+    let failing = (
+        "UnreadyPods",
+        "is not Ready, and its replacement may fail too",
+        "are not Ready, and their replacements may fail too",
+    );
+    let is_failing = pod.node.is_some() && !pod.ready && !pod.terminating();
+    of_spec
+        .into_iter()
+        .chain(is_failing.then_some(failing))
+        .chain(lacks_volume.then_some(volume))
+        .chain(is_held.then_some(finalizers))
+}
+
+/// Returns the programs and permissions that the simulation takes for granted.
+fn assumed_to_work(course: &Course) -> impl Iterator<Item = NotChecked> {
+    let needs = [
+        (
+            Reason::AwaitingOperator,
+            "Operators",
+            "operators move pods of this plan; the forecast assumes that they react",
+        ),
+        (
+            Reason::AwaitingSurge,
+            "Surge",
+            "pods move with an extra replica; the forecast assumes that the controller may scale Deployments",
+        ),
+    ];
+    needs.into_iter().filter_map(|(awaited, reason, message)| {
+        let pods = course.awaited.iter().filter(|(reason, ..)| *reason == awaited).count();
+        (pods > 0).then(|| NotChecked { reason, pods, message: message.to_owned() })
+    })
+}

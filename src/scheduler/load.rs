@@ -1,0 +1,71 @@
+//! What the pods of a node use together.
+
+use foldhash::HashMap;
+
+use crate::cluster::{HostPort, Pod, Resources, Text};
+
+/// The resources that decide which node has the most room (`noderesources: LeastAllocated`).
+const WEIGHED: [&str; 2] = ["cpu", "memory"];
+/// The resource that each pod needs one of.
+const PODS: &str = "pods";
+
+/// What some pods use together.
+#[derive(Debug, Clone, Default)]
+pub struct Load {
+    /// A single request may be the largest 64-bit number.
+    used: HashMap<Text, i128>,
+    pods: i64,
+    ports: Vec<HostPort>,
+}
+
+impl Load {
+    /// Returns the load of pods. Finished ones use nothing.
+    pub fn of<'p>(pods: impl Iterator<Item = &'p Pod>) -> Self {
+        let mut load = Self::default();
+        pods.filter(|pod| !pod.finished()).for_each(|pod| load.count(pod, 1));
+        load
+    }
+
+    /// Counts a pod (1), or no longer (-1).
+    pub fn count(&mut self, pod: &Pod, sign: i32) {
+        self.pods += i64::from(sign);
+        let Some(placement) = &pod.placement else { return };
+        for (name, amount) in placement.requests.iter() {
+            *self.used.entry(name.clone()).or_default() += i128::from(sign) * i128::from(amount);
+        }
+        for port in &placement.ports {
+            if sign > 0 {
+                self.ports.push(port.clone());
+            } else if let Some(at) = self.ports.iter().position(|used| used == port) {
+                self.ports.swap_remove(at);
+            }
+        }
+    }
+
+    /// Whether one of these ports is in use.
+    pub(super) fn uses_any(&self, ports: &[HostPort]) -> bool {
+        ports.iter().any(|port| self.ports.iter().any(|used| used.collides(port)))
+    }
+
+    /// Whether one more pod with these requests fits. A node without a number of pods takes any number.
+    pub(super) fn leaves_room(&self, allocatable: &Resources, requests: &Resources) -> bool {
+        let limit = allocatable.amount(PODS);
+        (limit == 0 || (self.pods + 1) * 1000 <= limit)
+            && requests.iter().filter(|(_, amount)| *amount > 0).all(|(name, amount)| {
+                self.used.get(name).copied().unwrap_or(0) + i128::from(amount)
+                    <= allocatable.amount(name).into()
+            })
+    }
+
+    /// Returns how full a node is, in thousandths. Without amounts it is the number of pods.
+    #[must_use]
+    pub fn share(&self, allocatable: &Resources) -> i64 {
+        let share = |name: &&str| {
+            let used = self.used.get(*name).copied().unwrap_or(0);
+            (used * 1000).checked_div(i128::from(allocatable.amount(name)))
+        };
+        let shares: Vec<i128> = WEIGHED.iter().filter_map(share).collect();
+        let mean = shares.iter().sum::<i128>().checked_div(i128::try_from(shares.len()).unwrap_or(1));
+        mean.and_then(|mean| i64::try_from(mean).ok()).unwrap_or(self.pods)
+    }
+}
