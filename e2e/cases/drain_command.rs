@@ -311,9 +311,14 @@ async fn forecast_refuses_what_the_server_refuses(env: CaseEnv) -> Result<()> {
 
     let deployment = |replicas: i32| json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"}, "spec": {"replicas": replicas}});
     let typo = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "web"}, "spec": {"maxUnavailble": 1}});
-    for (object, wanted) in
-        [(typo, "refuses PodDisruptionBudget web: "), (deployment(-3), "refuses Deployment web: ")]
-    {
+    // The reader of files does not check this field.
+    let mut never_ready = deployment(4);
+    never_ready["spec"]["minReadySeconds"] = json!(-1);
+    for (object, wanted) in [
+        (typo, "PodDisruptionBudget web is refused: spec.maxUnavailble: unknown field"),
+        (deployment(-3), "Deployment web is refused: spec.replicas: "),
+        (never_ready, "the API server refuses Deployment web: "),
+    ] {
         let output = forecast(&good, Some(&write("with.json", object)?)).await?;
         ensure!(output.status.code() == Some(1) && text(&output).contains(wanted), "{}", text(&output));
     }

@@ -54,7 +54,8 @@ async fn explains_pods_that_may_finish(env: CaseEnv) -> Result<()> {
     }
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", with_pods(&nodes, "2m", json!({"rules": [last("web")]}))).await?;
+    // The protection ends before the deadline.
+    let plan = env.plan("plan", with_pods(&nodes, "2h", json!({"rules": [last("web")]}))).await?;
     for (row, pod) in [
         ("Protected/MayClear", "report-"),
         ("Protected/WillClear", "model-"),

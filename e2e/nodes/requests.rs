@@ -102,7 +102,10 @@ pub async fn surge_and_drain_lose_no_request(cluster: &Cluster) -> Result<()> {
     // The exit code of doctor is 0 although it has a remark.
     let report: Value = serde_json::from_str(&cluster.sh("kubectl drainplan doctor -o json").await?)?;
     let remark = json!({"namespace": "default", "kind": "Deployment", "name": "abrupt", "remark": "NoPreStopPause", "services": ["abrupt"]});
-    ensure!(report == json!({"findings": [], "remarks": [remark]}), "doctor reports {report:#}");
+    ensure!(
+        report["findings"] == json!([]) && report["remarks"] == json!([remark]),
+        "doctor reports {report:#}"
+    );
 
     let drain = cluster.sh("kubectl drainplan drain n1 --ignore-daemonsets --timeout=4m");
     let ((_, paused), abrupt) = during(cluster, "abrupt", during(cluster, "web", drain)).await?;

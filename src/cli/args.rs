@@ -43,7 +43,7 @@ pub struct Global {
     /// Read all namespaces.
     #[arg(short = 'A', long, global = true, conflicts_with = "namespace")]
     pub all_namespaces: bool,
-    /// Read objects from YAML or JSON files instead of a cluster; - reads the standard input.
+    /// Read objects from YAML or JSON files and folders instead of a cluster; - reads the standard input.
     #[arg(long, global = true, value_name = "FILE", num_args = 1.., conflicts_with_all = ["kubeconfig", "context", "impersonate", "server", "cluster"], action = clap::ArgAction::Append)]
     pub from: Vec<PathBuf>,
     #[command(flatten)]
@@ -181,6 +181,9 @@ pub struct Doctor {
     /// Take back the changes of --fix, with the file that it has written.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["fix", "from"])]
     pub restore: Option<PathBuf>,
+    /// Exit with 3 also when a budget cannot be checked, for example because its pods are not in the files.
+    #[arg(long, conflicts_with = "restore")]
+    pub strict: bool,
 }
 
 /// Arguments of `forecast`.

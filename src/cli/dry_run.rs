@@ -7,9 +7,9 @@ use kube::discovery::{self, Scope};
 use kube::{Api, ResourceExt as _};
 use serde::Deserialize as _;
 
-use super::doctor::manifests::Manifest;
 use super::live::Live;
 use crate::api::names::COMMAND_FIELD_MANAGER;
+use crate::cluster::Manifest;
 use crate::controller::transport::connection::url_path::{is_api_version, segment};
 
 /// The name of the objects in question, so that existing ones do not matter.

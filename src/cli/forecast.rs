@@ -8,15 +8,16 @@ use kube::api::ListParams;
 use kube::{Api, ResourceExt as _};
 
 use super::args::{self, Format, Global, Scope};
-use super::doctor::manifests::{self, Manifest};
+use super::doctor::manifests;
 use super::dry_run;
 use super::output::{Exit, Outcome, warn};
 use super::source::{self, Source};
 use super::table::{self, Table, instant};
 use crate::api::{DrainPlan, visible_line};
-use crate::cluster::{Cluster, Files, only_plan};
+use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes, only_plan};
+use crate::controller::transport::intermediaries;
 use crate::forecast::{
-    Assumptions, Forecast, NodeForecast, Question, forecast, lay_over, new_plan, page, span,
+    Assumptions, Forecast, NodeForecast, NotChecked, Question, forecast, lay_over, new_plan, page, span,
 };
 use crate::planner::Settings;
 
@@ -78,7 +79,14 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         ..Assumptions::default()
     };
     let question = Question { cluster, plans, plan: name, now, settings: Settings::default(), assumptions };
-    let report = forecast(&question)?;
+    let mut report = forecast(&question)?;
+    if let Source::Files { warnings, .. } = source {
+        report.not_checked.extend(warnings.into_iter().map(|message| NotChecked {
+            reason: "Files",
+            pods: 0,
+            message,
+        }));
+    }
     let fits = report.ends_at.is_some() && report.fits_window != Some(false);
     let exit =
         if fits && report.nodes.iter().all(|node| !node.blocked) { Exit::Success } else { Exit::Blocked };
@@ -94,6 +102,7 @@ pub(super) async fn load(source: &Source) -> anyhow::Result<(Cluster, Vec<DrainP
     match source {
         Source::Live(live) => {
             live.read_volumes(&mut cluster).await?;
+            cluster.set_intermediaries(intermediaries::read(&live.once()).await);
             let listed = Api::<DrainPlan>::all(live.once()).list(&ListParams::default()).await;
             // Without the controller, there are no other plans.
             Ok((cluster, listed.map(|list| list.items).unwrap_or_default()))
@@ -107,10 +116,14 @@ pub(super) async fn load(source: &Source) -> anyhow::Result<(Cluster, Vec<DrainP
 }
 
 /// Returns the objects in the text of a file.
-fn objects(file: &str, text: &str) -> anyhow::Result<Vec<Manifest>> {
-    let mut unreadable = Vec::new();
-    let objects = manifests::of_text(file, text, &mut unreadable);
-    ensure!(unreadable.is_empty(), "{}", unreadable.join("; "));
+pub(super) fn objects(file: &str, text: &str) -> anyhow::Result<Vec<Manifest>> {
+    let mut notes = Notes::default();
+    let objects = cluster::manifests(file, text, Accept::Valid, &mut notes);
+    ensure!(
+        notes.skipped.is_empty(),
+        "{}",
+        source::skipped(&notes).join("; ").replace(" is skipped: ", " is refused: ")
+    );
     Ok(objects)
 }
 
@@ -124,7 +137,6 @@ fn lay_file_over(cluster: &mut Cluster, file: &str, objects: &[Manifest]) -> any
     for warning in source::skipped(&notes) {
         warn(&warning);
     }
-    check_budgets(file, &manifests)?;
     if lay_over(cluster, &manifests).is_empty() {
         bail!(
             "{file} changes nothing: --with takes PodDisruptionBudgets, nodes, and workloads that exist with another number of replicas"
@@ -135,21 +147,6 @@ fn lay_file_over(cluster: &mut Cluster, file: &str, objects: &[Manifest]) -> any
             "{file}: budget {}/{} selects no pod; check its namespace and selector",
             budget.namespace, budget.name
         ));
-    }
-    Ok(())
-}
-
-/// Refuses budgets that the API server would refuse.
-pub(super) fn check_budgets(file: &str, manifests: &Cluster) -> anyhow::Result<()> {
-    for budget in manifests.budgets() {
-        let why = match &budget.invalid_selector {
-            Some(problem) => problem.to_string(),
-            None if budget.min_available.is_some() && budget.max_unavailable.is_some() => {
-                "it has minAvailable and maxUnavailable; write one of them".to_owned()
-            }
-            None => continue,
-        };
-        bail!("{file}: the API server refuses budget {}/{}: {why}", budget.namespace, budget.name);
     }
     Ok(())
 }
@@ -210,6 +207,9 @@ pub(super) fn text(forecast: &Forecast, width: usize) -> String {
         .into_iter()
         .chain(warnings)
         .chain(tables)
+        .chain(
+            forecast.not_checked.iter().map(|gap| wrapped(&format!("Note: {}.", visible_line(&gap.message)))),
+        )
         .chain([wrapped(&assumption)]);
     texts.collect::<Vec<_>>().join("\n")
 }

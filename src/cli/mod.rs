@@ -12,6 +12,7 @@ mod explain;
 mod explain_report;
 mod explain_table;
 mod failure;
+mod folders;
 mod forecast;
 mod go_flags;
 mod lab;

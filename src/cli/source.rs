@@ -1,15 +1,13 @@
 //! Reads the cluster from the API server or from files.
 
 use std::collections::BTreeSet;
-use std::io::Read as _;
-use std::path::Path;
-
-use anyhow::Context as _;
+use std::path::{Path, PathBuf};
 
 use super::args::{Global, Scope};
+use super::folders;
 use super::live::Live;
 use super::output::warn;
-use crate::cluster::{Cluster, Files, Notes};
+use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes};
 
 /// How to create a complete dump.
 const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,nodes,namespaces,pv,volumeattachments,crd -A -o \
@@ -46,11 +44,23 @@ pub(super) fn skipped(notes: &Notes) -> Vec<String> {
 /// Returns the name of a file for messages, and its text; - is the standard input.
 pub(super) fn read(path: &Path) -> anyhow::Result<(String, String)> {
     if path == Path::new("-") {
-        let mut text = String::new();
-        std::io::stdin().read_to_string(&mut text).context("cannot read the standard input")?;
-        return Ok(("standard input".to_owned(), text));
+        let name = "standard input";
+        return Ok((name.to_owned(), cluster::text_of(name, std::io::stdin().lock())?));
     }
-    Ok((path.display().to_string(), crate::cluster::read_text(path)?))
+    Ok((path.display().to_string(), cluster::read_text(path)?))
+}
+
+/// Returns the objects of files and folders, and notes what cannot be read. Fails if a file that is named cannot be read.
+pub(super) fn manifests(paths: &[PathBuf], notes: &mut Notes) -> anyhow::Result<Vec<Manifest>> {
+    let mut manifests = Vec::new();
+    for file in folders::files(paths, notes)? {
+        match read(&file) {
+            Ok((name, text)) => manifests.extend(cluster::manifests(&name, &text, Accept::Valid, notes)),
+            Err(error) if paths.contains(&file) => return Err(error),
+            Err(error) => notes.skip(|| error.to_string()),
+        }
+    }
+    Ok(manifests)
 }
 
 /// A source of objects.
@@ -60,6 +70,8 @@ pub(super) enum Source {
         cluster: Box<Cluster>,
         /// The DrainPlans, as JSON.
         plans: Vec<String>,
+        /// What was skipped or is missing.
+        warnings: Vec<String>,
     },
 }
 
@@ -69,14 +81,17 @@ impl Source {
         if global.from.is_empty() {
             return Ok(Self::Live(Box::new(Live::connect(global).await?)));
         }
-        let mut files = Files::default();
-        for path in &global.from {
-            let (name, text) = read(path)?;
+        let (mut files, mut of_folders) = (Files::default(), Notes::default());
+        let paths = folders::files(&global.from, &mut of_folders)?;
+        anyhow::ensure!(of_folders.skipped.is_empty(), "{}", skipped(&of_folders).join("; "));
+        for path in paths {
+            let (name, text) = read(&path)?;
             files.add_text(&name, &text)?;
         }
         let (cluster, notes) = files.finish();
-        for warning in skipped(&notes) {
-            warn(&warning);
+        let mut warnings = skipped(&notes);
+        for warning in &warnings {
+            warn(warning);
         }
         let others = notes.other_kinds;
         if !others.is_empty() && cluster.pods().next().is_none() && cluster.budgets().next().is_none() {
@@ -88,8 +103,9 @@ impl Source {
         }
         for missing in missing(&cluster) {
             warn(&format!("{missing}; {DUMP}"));
+            warnings.push(missing);
         }
-        Ok(Self::Files { cluster: Box::new(cluster), plans: notes.plans })
+        Ok(Self::Files { cluster: Box::new(cluster), plans: notes.plans, warnings })
     }
 
     /// Returns the selected namespaces. The default is the context's namespace in a cluster, and everything in files.

@@ -36,7 +36,9 @@ mod volumes;
 mod wire;
 mod workload;
 
-pub use files::{FileError, Files, Notes, only_plan, read_text, yaml_documents};
+pub use files::{
+    Accept, FileError, Files, Manifest, Notes, manifests, only_plan, read_text, text_of, yaml_documents,
+};
 pub use index::{Cluster, News};
 pub use intermediaries::{Intermediaries, Webhook};
 pub use kind::ObjectKind;

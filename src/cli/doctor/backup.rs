@@ -10,12 +10,14 @@ use kube::Api;
 use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 
-use super::manifests::{self, Budgets, key};
+use super::manifests::{Budgets, key};
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::visible_line;
 use crate::cli::live::Live;
 use crate::cli::output::{Outcome, warn};
+use crate::cli::source;
 use crate::cluster::BudgetKey;
+use crate::cluster::{Accept, Notes, manifests};
 use crate::controller::transport::connection::url_path::segment;
 
 /// The annotation of a kept budget that has the merge patch of `doctor --fix`.
@@ -43,8 +45,10 @@ pub fn write(changes: &BTreeMap<&BudgetKey, &Value>, budgets: &Budgets) -> anyho
 
 /// Takes back the changes of the budgets in a backup. A budget that somebody has changed since then stays as it is.
 pub async fn restore(live: &Live, file: &Path) -> anyhow::Result<Outcome> {
-    let (manifests, unreadable) = manifests::read(&[file.to_owned()])?;
-    ensure!(unreadable.is_empty(), "nothing was changed: {}", unreadable.join("; "));
+    let ((name, text), mut notes) = (source::read(file)?, Notes::default());
+    // The API server may have stored a budget that it would refuse today.
+    let manifests = manifests(&name, &text, Accept::All, &mut notes);
+    ensure!(notes.skipped.is_empty(), "nothing was changed: {}", notes.skipped.join("; "));
     let kept: Option<Vec<(Value, Value)>> = manifests
         .into_iter()
         .map(|manifest| {

@@ -1,14 +1,11 @@
-//! Reads manifests without a cluster: the pods that their workloads will have are made from the templates.
+//! Makes a cluster of manifests: the pods that their workloads will have are made from the templates.
 
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
 
-use anyhow::Context as _;
 use foldhash::{HashMap, HashSet};
 use serde_json::{Value, json};
 
-use crate::cli::source;
-use crate::cluster::{BudgetKey, Cluster, Files, Notes, yaml_documents};
+use crate::cluster::{BudgetKey, Cluster, Files, Manifest, Notes, ObjectKind, Scale, Text};
 
 /// The budgets as the API server or a file has them.
 pub type Budgets = BTreeMap<BudgetKey, Value>;
@@ -19,122 +16,100 @@ const MAX_REPLICAS: i64 = 1000;
 const MAX_PODS: i64 = 20_000;
 const MIN_REPLICAS: i64 = 10;
 
-/// The kinds that have pods in a cluster, and none in manifests. A DaemonSet is missing: its pods stay on drained nodes.
-const WORKLOADS: [&str; 4] = ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"];
-
-/// An object of a file.
-#[derive(Clone)]
-pub struct Manifest {
-    pub object: Value,
-    pub file: String,
-    /// The number of its document in the file.
-    pub document: usize,
-}
-
 /// The namespace, kind and name of a workload.
-type WorkloadName = (String, String, String);
+pub type WorkloadName = (String, String, String);
 
-/// Reads all objects of files and directories. Lists are taken apart. Returns also what could not be read.
-pub fn read(paths: &[PathBuf]) -> anyhow::Result<(Vec<Manifest>, Vec<String>)> {
-    let (mut manifests, mut unreadable) = (Vec::new(), Vec::new());
-    for path in paths {
-        for file in files(path, &mut unreadable)? {
-            let (name, text) = source::read(&file)?;
-            manifests.extend(of_text(&name, &text, &mut unreadable));
-        }
-    }
-    Ok((manifests, unreadable))
+/// How an object gets its pods.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Maker {
+    /// A StatefulSet, ReplicaSet or ReplicationController.
+    Itself,
+    Deployment,
+    /// A custom resource with a pod template, such as a Rollout. It is taken to have a scale, unless its definition is known.
+    Custom,
+    DaemonSet,
+    Job,
+    CronJob,
 }
 
-/// Returns the objects in the text of a file.
-pub fn of_text(name: &str, text: &str, unreadable: &mut Vec<String>) -> Vec<Manifest> {
-    let mut manifests = Vec::new();
-    for (number, document) in yaml_documents(text).enumerate() {
-        let value =
-            document.and_then(|json| serde_json::from_str(&json).map_err(|problem| problem.to_string()));
-        let document = number + 1;
-        match value {
-            Ok(value) => {
-                let mut objects = Vec::new();
-                flatten(value, &mut objects);
-                let of_file = |object| Manifest { object, file: name.to_owned(), document };
-                manifests.extend(objects.into_iter().map(of_file));
-            }
-            Err(problem) => unreadable.push(format!("{name}, document {document}: {problem}")),
+impl Maker {
+    fn of(object: &Value) -> Option<Self> {
+        let api_version = text(object, "/apiVersion");
+        match (ObjectKind::of(api_version, kind(object)), kind(object)) {
+            (Some(_), "StatefulSet" | "ReplicaSet" | "ReplicationController") => Some(Self::Itself),
+            (Some(_), "Deployment") => Some(Self::Deployment),
+            (Some(_), "DaemonSet") => Some(Self::DaemonSet),
+            (Some(_), "Job") => Some(Self::Job),
+            (None, "CronJob") if api_version == "batch/v1" => Some(Self::CronJob),
+            (None, _) => object.pointer("/spec/template/spec/containers").map(|_| Self::Custom),
+            _ => None,
         }
     }
-    // A kustomization, for example, is no object.
-    manifests.retain(|manifest| !kind(&manifest.object).is_empty());
-    manifests
-}
 
-/// Returns the manifests in a directory, or the file itself. Helm charts are templates, so they are unreadable.
-fn files(path: &Path, unreadable: &mut Vec<String>) -> anyhow::Result<Vec<PathBuf>> {
-    if !path.is_dir() {
-        return Ok(vec![path.to_owned()]);
-    }
-    if path.join("Chart.yaml").exists() {
-        let chart = path.display();
-        unreadable.push(format!(
-            "{chart} is a Helm chart: helm template {chart} | kubectl drainplan doctor --from -"
-        ));
-        return Ok(Vec::new());
-    }
-    let entries =
-        std::fs::read_dir(path).with_context(|| format!("cannot read the directory {}", path.display()))?;
-    let mut entries: Vec<PathBuf> = entries.map(|entry| Ok(entry?.path())).collect::<std::io::Result<_>>()?;
-    entries.sort();
-    let mut found = Vec::new();
-    for entry in entries {
-        let is_manifest = entry.extension().is_some_and(|end| end == "yaml" || end == "yml" || end == "json");
-        if entry.is_dir() {
-            found.extend(files(&entry, unreadable)?);
-        } else if is_manifest {
-            found.push(entry);
+    /// Returns how many pods an object has when it has the fewest. `least` is what its autoscaler allows.
+    fn pods(self, object: &Value, least: Option<i64>) -> Option<i64> {
+        let number = |pointer| object.pointer(pointer).and_then(Value::as_i64);
+        match self {
+            Self::Itself | Self::Deployment => Some(least.or(number("/spec/replicas")).unwrap_or(1)),
+            // Only its definition has the default. That of Argo Rollouts is known.
+            Self::Custom => least.or(number("/spec/replicas")).or((kind(object) == "Rollout").then_some(1)),
+            Self::DaemonSet => Some(1),
+            // In a dump, a Job without pods has ended or not begun.
+            Self::Job | Self::CronJob => text(object, "/metadata/uid").is_empty().then_some(1),
         }
-    }
-    Ok(found)
-}
-
-fn flatten(value: Value, objects: &mut Vec<Value>) {
-    match value {
-        Value::Object(mut list) if list.get("items").is_some_and(Value::is_array) => {
-            if let Some(Value::Array(items)) = list.remove("items") {
-                for item in items {
-                    flatten(item, objects);
-                }
-            }
-        }
-        Value::Object(object) => objects.push(Value::Object(object)),
-        // An empty document.
-        _ => {}
     }
 }
 
-/// Returns the cluster that has these objects, and what is skipped. A workload without pods gets those that it will have.
-pub fn cluster(mut manifests: Vec<Manifest>) -> (Cluster, Notes) {
-    let with_pods = owners(&manifests);
-    let scaled_to = least_replicas(&manifests);
+/// Whether an object makes pods.
+pub fn has_pods(object: &Value) -> bool {
+    Maker::of(object).is_some()
+}
+
+/// Returns the cluster that has these objects, and notes what is skipped. A workload without pods gets those that it will have.
+pub fn cluster(manifests: &[&Manifest], notes: &mut Notes) -> Cluster {
+    let with_pods = owners(manifests);
+    let scaled_to = least_replicas(manifests);
     let wanted = |object: &Value| {
-        let name = name(object, kind(object));
-        let needs_pods = WORKLOADS.contains(&kind(object)) && !with_pods.contains(&name);
-        let written = object.pointer("/spec/replicas").and_then(Value::as_i64);
-        needs_pods.then(|| scaled_to.get(&name).copied().or(written).unwrap_or(1))
+        let (maker, name) = (Maker::of(object)?, name(object));
+        Some((
+            maker,
+            maker.pods(object, scaled_to.get(&name).copied()).filter(|_| !with_pods.contains(&name))?,
+        ))
     };
-    let most =
-        most_pods(&manifests.iter().filter_map(|manifest| wanted(&manifest.object)).collect::<Vec<_>>());
-    let mut files = Files::default();
-    for Manifest { object, file, document } in &mut manifests {
-        if kind(object) == "Pod" {
-            become_ready(object);
-        }
-        let made = wanted(object).map(|replicas| made_by(object, replicas, most));
-        files.add_object_of(file, *document, &object.to_string());
-        for object in made.into_iter().flatten() {
-            files.add_object_of(file, *document, &object.to_string());
+    let all: Vec<i64> = manifests.iter().filter_map(|manifest| Some(wanted(&manifest.object)?.1)).collect();
+    let most = most_pods(&all);
+    let (mut files, mut scales) = (Files::default(), Vec::new());
+    for Manifest { object, file, document } in manifests {
+        let mut add = |object: &Value| files.add_object_of(file, *document, &object.to_string());
+        match wanted(object) {
+            Some((maker, replicas)) => {
+                made_by(maker, object, replicas, most).for_each(|made| add(&made));
+                scales.extend((maker == Maker::Custom).then(|| (Text::from(uid(object)), replicas)));
+            }
+            // A pod in a manifest was never started. In the cluster it will be Ready.
+            None if kind(object) == "Pod" && text(object, "/status/phase").is_empty() => {
+                add(&with(object, &json!({"status": ready()})));
+            }
+            None => add(object),
         }
     }
-    files.finish()
+    let (mut cluster, of_cluster) = files.finish();
+    scales.retain(|(uid, _)| cluster.scale(uid).is_none());
+    for (uid, replicas) in scales {
+        cluster.record_scale(
+            uid.clone(),
+            Scale::Replicas { uid, replicas: i32::try_from(replicas).unwrap_or(0) },
+        );
+    }
+    of_cluster.skipped.into_iter().for_each(|message| notes.skip(|| message));
+    notes.more_skipped += of_cluster.more_skipped;
+    cluster
+}
+
+fn with(object: &Value, changes: &Value) -> Value {
+    let mut object = object.clone();
+    json_patch::merge(&mut object, changes);
+    object
 }
 
 /// Returns how many pods a workload gets at most, if the workloads want these numbers.
@@ -154,18 +129,26 @@ pub fn set_namespace(manifests: &mut [Manifest], namespace: &str) {
     }
 }
 
+fn of_budgets<'m>(manifests: &[&'m Manifest]) -> impl Iterator<Item = &'m Manifest> {
+    let is_budget =
+        |object: &Value| kind(object) == "PodDisruptionBudget" && text(object, "/apiVersion") == "policy/v1";
+    manifests.iter().copied().filter(move |manifest| is_budget(&manifest.object))
+}
+
 /// Returns the budgets among the objects.
-pub fn budgets(manifests: &[Manifest]) -> Budgets {
-    let budgets = manifests
-        .iter()
-        .map(|manifest| &manifest.object)
-        .filter(|object| kind(object) == "PodDisruptionBudget" && text(object, "/apiVersion") == "policy/v1");
-    budgets.map(|budget| (key(budget), budget.clone())).collect()
+pub fn budgets(manifests: &[&Manifest]) -> Budgets {
+    of_budgets(manifests).map(|budget| (key(&budget.object), budget.object.clone())).collect()
+}
+
+/// Returns the file of each budget.
+pub fn budget_files<'m>(manifests: &[&'m Manifest]) -> BTreeMap<BudgetKey, &'m str> {
+    of_budgets(manifests).map(|budget| (key(&budget.object), &*budget.file)).collect()
 }
 
 /// Returns the workloads that own an object: those have their pods in the files, or get them by a ReplicaSet.
-fn owners(manifests: &[Manifest]) -> HashSet<WorkloadName> {
-    let owned = manifests.iter().flat_map(|Manifest { object, .. }| {
+fn owners(manifests: &[&Manifest]) -> HashSet<WorkloadName> {
+    let of_pods = manifests.iter().filter(|of| kind(&of.object) == "Pod" || has_pods(&of.object));
+    let owned = of_pods.flat_map(|Manifest { object, .. }| {
         let owners = object.pointer("/metadata/ownerReferences").and_then(Value::as_array);
         let namespace = text(object, "/metadata/namespace");
         owners.into_iter().flatten().map(move |owner| {
@@ -173,13 +156,6 @@ fn owners(manifests: &[Manifest]) -> HashSet<WorkloadName> {
         })
     });
     owned.collect()
-}
-
-/// A pod in a manifest was never started. In the cluster it will be Ready.
-fn become_ready(pod: &mut Value) {
-    if pod.get("status").is_none() {
-        json_patch::merge(pod, &json!({"status": ready()}));
-    }
 }
 
 fn ready() -> Value {
@@ -192,13 +168,16 @@ pub fn key(budget: &Value) -> BudgetKey {
     BudgetKey { namespace: of("/metadata/namespace"), name: of("/metadata/name") }
 }
 
-/// Returns namespace, kind and name of a workload.
-fn name(object: &Value, kind: &str) -> WorkloadName {
-    (
-        text(object, "/metadata/namespace").to_owned(),
-        kind.to_owned(),
-        text(object, "/metadata/name").to_owned(),
-    )
+pub fn name(object: &Value) -> WorkloadName {
+    let of = |pointer| text(object, pointer).to_owned();
+    (of("/metadata/namespace"), of("/kind"), of("/metadata/name"))
+}
+
+/// Returns the uid of an object, or makes one of its name.
+fn uid(object: &Value) -> String {
+    let (namespace, kind, name) = name(object);
+    let own = text(object, "/metadata/uid");
+    if own.is_empty() { format!("{kind}/{namespace}/{name}") } else { own.to_owned() }
 }
 
 pub fn kind(object: &Value) -> &str {
@@ -210,45 +189,80 @@ pub fn text<'v>(object: &'v Value, pointer: &str) -> &'v str {
     object.pointer(pointer).and_then(Value::as_str).unwrap_or_default()
 }
 
-/// Returns the fewest replicas that a HorizontalPodAutoscaler may choose, by namespace, kind and name of the workload.
-fn least_replicas(manifests: &[Manifest]) -> HashMap<WorkloadName, i64> {
-    let objects = manifests.iter().map(|manifest| &manifest.object);
-    let autoscalers = objects.filter(|object| kind(object) == "HorizontalPodAutoscaler");
-    let target = |scaler: &Value| {
-        let of = |pointer| text(scaler, pointer).to_owned();
-        let least = scaler.pointer("/spec/minReplicas").and_then(Value::as_i64).unwrap_or(1);
-        ((of("/metadata/namespace"), of("/spec/scaleTargetRef/kind"), of("/spec/scaleTargetRef/name")), least)
+/// Returns the workload that a HorizontalPodAutoscaler or a ScaledObject of KEDA scales, and its fewest replicas. A workload that
+/// is scaled to zero blocks nothing, so the number is at least 1.
+pub fn scaled(object: &Value) -> Option<(WorkloadName, i64)> {
+    let least = match kind(object) {
+        "HorizontalPodAutoscaler" => object.pointer("/spec/minReplicas"),
+        "ScaledObject" => object.pointer("/spec/minReplicaCount"),
+        _ => return None,
     };
-    autoscalers.map(target).collect()
+    Some((referred(object, "/spec/scaleTargetRef")?, least.and_then(Value::as_i64).unwrap_or(1).max(1)))
 }
 
-/// Returns the ReplicaSet that a workload will have, and up to `most` of its pods.
-fn made_by(workload: &mut Value, replicas: i64, most: i64) -> impl Iterator<Item = Value> + use<> {
-    let (namespace, kind, name) = name(workload, kind(workload));
-    let uid = |kind: &str| format!("{kind}/{namespace}/{name}");
-    json_patch::merge(workload, &json!({"metadata": {"uid": uid(&kind)}, "spec": {"replicas": replicas}}));
-    let owner = |kind: &str| {
-        let api_version = if kind == "ReplicationController" { "v1" } else { "apps/v1" };
-        json!([{"apiVersion": api_version, "kind": kind, "name": name, "uid": uid(kind), "controller": true}])
+/// Returns the workload that a field of an object refers to.
+fn referred(object: &Value, pointer: &str) -> Option<WorkloadName> {
+    let reference = object.pointer(pointer)?;
+    let kind = Some(kind(reference)).filter(|kind| !kind.is_empty()).unwrap_or("Deployment");
+    Some((
+        text(object, "/metadata/namespace").to_owned(),
+        kind.to_owned(),
+        text(reference, "/name").to_owned(),
+    ))
+}
+
+/// Returns the fewest replicas of the workloads that others scale. A Rollout with `workloadRef` runs the pods of a Deployment.
+fn least_replicas(manifests: &[&Manifest]) -> HashMap<WorkloadName, i64> {
+    let objects = || manifests.iter().map(|manifest| &manifest.object);
+    let mut least: HashMap<WorkloadName, i64> = objects().filter_map(scaled).collect();
+    for rollout in objects().filter(|object| kind(object) == "Rollout") {
+        let replicas = Maker::Custom.pods(rollout, least.get(&name(rollout)).copied());
+        least.extend(referred(rollout, "/spec/workloadRef").zip(replicas));
+    }
+    least
+}
+
+/// Returns a workload, the ReplicaSet or Job that it will have, and up to `most` of its pods.
+fn made_by(maker: Maker, workload: &Value, replicas: i64, most: i64) -> impl Iterator<Item = Value> + use<> {
+    let (namespace, kind, name) = name(workload);
+    let uid = |part: &str| format!("{kind}/{namespace}/{name}/{part}");
+    let reference = |of: &Value| {
+        let uid = text(of, "/metadata/uid");
+        json!([{"apiVersion": text(of, "/apiVersion"), "kind": text(of, "/kind"), "name": name, "uid": uid, "controller": true}])
     };
-    let template = workload.pointer("/spec/template").cloned().unwrap_or_default();
-    let set = (kind == "Deployment").then(|| {
+    let workload =
+        with(workload, &json!({"metadata": {"uid": self::uid(workload)}, "spec": {"replicas": replicas}}));
+    let spec = if maker == Maker::CronJob { "/spec/jobTemplate/spec" } else { "/spec" };
+    let template = workload.pointer(&format!("{spec}/template")).cloned().unwrap_or_default();
+    let between = match maker {
+        Maker::Deployment => Some(("apps/v1", "ReplicaSet")),
+        Maker::CronJob => Some(("batch/v1", "Job")),
+        Maker::Itself | Maker::Custom | Maker::DaemonSet | Maker::Job => None,
+    };
+    let between = between.map(|(api_version, kind)| {
         json!({
-            "apiVersion": "apps/v1", "kind": "ReplicaSet",
-            "metadata": {"namespace": namespace, "name": name, "uid": uid("ReplicaSet"), "ownerReferences": owner(&kind)},
+            "apiVersion": api_version, "kind": kind,
+            "metadata": {"namespace": namespace, "name": name, "uid": uid(kind), "ownerReferences": reference(&workload)},
             "spec": {"replicas": replicas, "template": template},
         })
     });
-    let (uid, owner) = (uid("Pod"), owner(if set.is_some() { "ReplicaSet" } else { &kind }));
-    set.into_iter().chain((0..replicas.min(most)).map(move |number| {
+    let mut labels = template.pointer("/metadata/labels").cloned().unwrap_or_default();
+    if matches!(maker, Maker::Job | Maker::CronJob) {
+        json_patch::merge(&mut labels, &json!({"batch.kubernetes.io/job-name": name, "job-name": name}));
+    }
+    let (uid, owner) = (uid("Pod"), reference(between.as_ref().unwrap_or(&workload)));
+    // Workloads of different kinds may have the same name.
+    let prefix = if kind == "StatefulSet" { name } else { format!("{name}-{}", kind.to_lowercase()) };
+    let pod = move |number| {
         json!({
             "apiVersion": "v1", "kind": "Pod",
             "metadata": {
-                "namespace": namespace, "name": format!("{name}-{number}"), "uid": format!("{uid}/{number}"),
-                "labels": template.pointer("/metadata/labels"), "ownerReferences": owner,
+                "namespace": namespace, "name": format!("{prefix}-{number}"), "uid": format!("{uid}/{number}"),
+                "labels": labels, "ownerReferences": owner,
             },
             "spec": template.get("spec"),
             "status": ready(),
         })
-    }))
+    };
+    std::iter::once(workload).chain(between).chain((0..replicas.min(most)).map(pod))
 }

@@ -1,8 +1,11 @@
 //! `kubectl drainplan doctor`: which budgets will block the next drain, and how to correct them.
 
 mod backup;
+mod environments;
 pub(super) mod manifests;
+pub(super) mod offline;
 pub(super) mod pauses;
+mod present;
 pub(super) mod repairs;
 mod report;
 
@@ -22,12 +25,12 @@ use super::args::{Doctor, Global, Scope};
 use super::failure::{self, sentence};
 use super::live::Live;
 use super::output::{Outcome, warn};
-use super::source;
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{Finding, visible};
 use crate::cluster::{BudgetKey, Cluster};
 use crate::controller::transport::connection::url_path::segment;
 use manifests::{Budgets, key};
+use present::Present;
 use repairs::Diagnosis;
 use report::DoctorReport;
 
@@ -39,7 +42,7 @@ const COMPUTE_AGAIN: &str = "drainplan.dev/compute-again";
 
 pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     if !global.from.is_empty() {
-        return check_manifests(global);
+        return offline::run(global, arguments);
     }
     let live = Live::connect(global).await?;
     if arguments.fix || arguments.restore.is_some() {
@@ -55,12 +58,12 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     let cluster = live.read(&scope).await?;
     let (found, budgets) = examine(&live, &scope, &cluster).await?;
     let remarks = pauses::of_live(&live, &scope, &cluster).await?;
-    drop(cluster);
     let changes: BTreeMap<&BudgetKey, &Value> =
         found.iter().filter_map(|of| Some((&of.budget, of.patch.as_ref()?))).collect();
     if !arguments.fix || changes.is_empty() {
-        return DoctorReport::new(&found, &[], remarks).outcome(global.output, budgets.len());
+        return report_of(&cluster, &found, &budgets, remarks).outcome(global.output, arguments.strict);
     }
+    drop(cluster);
     if !confirm(&changes, &found, &budgets, arguments.yes)? {
         return Ok(Outcome::success("nothing was changed\n".to_owned()));
     }
@@ -83,39 +86,27 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     for key in changes.keys() {
         await_computed(&live, key).await?;
     }
-    let (left, budgets) = examine(&live, &scope, &live.read(&scope).await?).await?;
+    let cluster = live.read(&scope).await?;
+    let (left, budgets) = examine(&live, &scope, &cluster).await?;
     let is_left = |of: &Diagnosis| {
         left.iter().any(|left| left.budget == of.budget && left.problem.finding == of.problem.finding)
     };
     let fixed: Vec<Diagnosis> = found.into_iter().filter(|of| !is_left(of)).collect();
-    DoctorReport::new(&left, &fixed, remarks).outcome(global.output, budgets.len())
+    report_of(&cluster, &left, &budgets, remarks).with_fixed(&fixed).outcome(global.output, arguments.strict)
 }
 
-/// Finds the budgets in manifests that would block a drain. What cannot be read makes the command fail.
-fn check_manifests(global: &Global) -> anyhow::Result<Outcome> {
-    let (mut manifests, mut skipped) = manifests::read(&global.from)?;
-    manifests::set_namespace(&mut manifests, global.namespace.as_deref().unwrap_or("default"));
-    let mut budgets = manifests::budgets(&manifests);
-    let mut services = pauses::services(&manifests);
-    let is_empty = manifests.is_empty();
-    let (cluster, notes) = manifests::cluster(manifests);
-    skipped.extend(source::skipped(&notes));
-    for problem in &skipped {
-        warn(problem);
-    }
-    ensure!(!is_empty, "there is no Kubernetes object to check in these files");
-    if let Some(namespace) = &global.namespace {
-        services.retain(|service| service.metadata.namespace.as_ref() == Some(namespace));
-        budgets.retain(|key, _| *key.namespace == **namespace);
-        ensure!(!budgets.is_empty(), "no PodDisruptionBudget of these files is in namespace {namespace}");
-    }
-    let mut found = repairs::diagnose(&cluster, &budgets, Timestamp::now());
-    // No controller has seen these budgets.
-    found.retain(|diagnosis| diagnosis.problem.finding != Finding::Stale);
-    let remarks = pauses::remarks(&cluster, &services);
-    let outcome =
-        DoctorReport::new(&found, &[], remarks).outcome_of_manifests(global.output, budgets.len())?;
-    Ok(if skipped.is_empty() { outcome } else { outcome.failed() })
+/// Returns the report about a cluster whose budgets have these mistakes.
+fn report_of(
+    cluster: &Cluster,
+    found: &[Diagnosis],
+    budgets: &Budgets,
+    remarks: Vec<pauses::Unpaused>,
+) -> DoctorReport {
+    let known = budgets.keys().filter_map(|key| cluster.budget(key));
+    let mut report = DoctorReport::default();
+    report.budgets = budgets.len();
+    report.add(found, Present::of(cluster, known, found, Timestamp::now()), remarks, &BTreeMap::new());
+    report
 }
 
 /// Reads the budgets as they are written, and finds the problems that block drains.

@@ -10,16 +10,16 @@ use kube::api::ListParams;
 use kube::{Api, ResourceExt as _};
 use serde::Serialize;
 
-use super::manifests::{self, Manifest};
+use super::manifests;
 use crate::cli::args::Scope;
 use crate::cli::failure;
 use crate::cli::live::Live;
 use crate::cli::output::warn;
-use crate::cluster::{Cluster, Labels, Pod, PreStop};
+use crate::cluster::{Cluster, Labels, Manifest, Pod, PreStop};
 use crate::controller::transport::connection::url_path::segment;
 
 /// A workload that may lose requests in a drain. It blocks nothing. Scripts read its JSON, so its keys stay.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Unpaused {
     pub namespace: String,
     pub kind: String,
@@ -52,7 +52,7 @@ pub async fn of_live(live: &Live, scope: &Scope, cluster: &Cluster) -> anyhow::R
 }
 
 /// Returns the Services among the objects of files.
-pub fn services(manifests: &[Manifest]) -> Vec<Service> {
+pub fn services(manifests: &[&Manifest]) -> Vec<Service> {
     let objects = manifests.iter().map(|manifest| &manifest.object);
     let services = objects.filter(|object| manifests::kind(object) == "Service");
     services.filter_map(|object| serde_json::from_value(object.clone()).ok()).collect()

@@ -1,27 +1,47 @@
 //! The report of `doctor`.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use serde_json::Value;
 
 use super::pauses::Unpaused;
+use super::present::{Present, Statement};
 use super::repairs::Diagnosis;
 use crate::api::{kubectl_object, shell_word, visible_line};
 use crate::cli::args::Format;
 use crate::cli::output::{Exit, Outcome};
 use crate::cli::table::{self, Table};
 use crate::cluster::BudgetKey;
+use crate::explain::NOT_FORESEEN;
 
-/// How many remarks the table names.
+/// How many remarks and unchecked budgets the table names.
 const MAX_REMARKS: usize = 10;
 
 /// The report. Scripts read its JSON, so its keys stay.
-#[derive(Debug, Serialize)]
+#[derive(Debug, Default, Serialize)]
+#[serde(rename_all = "camelCase")]
 pub struct DoctorReport {
+    /// Budgets that block by their configuration.
     findings: Vec<Found>,
+    /// Budgets that block until something is repaired.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    blocked_now: BTreeSet<Statement>,
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub not_checked: BTreeSet<Statement>,
+    /// How many pods wait for something else than a budget, by reason.
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    other_waits: BTreeMap<&'static str, usize>,
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    remarks: BTreeSet<Unpaused>,
+    /// How the files were read.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    remarks: Vec<Unpaused>,
+    pub notes: Vec<String>,
+    /// How many budgets there are, and how many files and objects cannot be read.
+    #[serde(skip)]
+    pub budgets: usize,
+    #[serde(skip)]
+    pub unreadable: usize,
 }
 
 #[derive(Debug, Serialize)]
@@ -35,6 +55,8 @@ struct Found {
     fixed: bool,
     /// What to know before the budget is changed.
     notes: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    file: Option<String>,
     #[serde(skip)]
     remedy: String,
     /// Whether the patches of all budgets together correct this problem.
@@ -42,49 +64,98 @@ struct Found {
     is_correctable: bool,
 }
 
-impl DoctorReport {
-    pub fn new(left: &[Diagnosis], fixed: &[Diagnosis], remarks: Vec<Unpaused>) -> Self {
-        let found = |of: &Diagnosis, fixed| Found {
+impl Found {
+    fn new(of: &Diagnosis, file: Option<String>) -> Self {
+        Self {
             namespace: of.budget.namespace.to_string(),
             name: of.budget.name.to_string(),
             finding: of.problem.finding.as_str(),
             message: of.problem.message.clone(),
             patch: of.patch.clone(),
-            fixed,
+            fixed: false,
             notes: of.notes.clone(),
             remedy: of.problem.remedy.clone(),
-            is_correctable: of.is_correctable,
-        };
-        let left = left.iter().map(|of| found(of, false));
-        Self { findings: left.chain(fixed.iter().map(|of| found(of, true))).collect(), remarks }
-    }
-
-    /// Returns the outcome for manifests: nobody can patch them.
-    pub fn outcome_of_manifests(mut self, format: Format, budgets: usize) -> anyhow::Result<Outcome> {
-        if format == Format::Table {
-            for found in &mut self.findings {
-                (found.patch, found.is_correctable) = (None, false);
-            }
+            // Nobody can patch a manifest.
+            is_correctable: of.is_correctable && file.is_none(),
+            file,
         }
-        self.outcome(format, budgets)
     }
 
-    /// Returns the outcome of the command. `budgets` is how many were examined.
-    pub fn outcome(&self, format: Format, budgets: usize) -> anyhow::Result<Outcome> {
-        let is_blocked = self.findings.iter().any(|found| !found.fixed);
+    fn budget(&self) -> (&str, &str, Option<&str>) {
+        (&self.namespace, &self.name, self.file.as_deref())
+    }
+}
+
+impl DoctorReport {
+    /// Adds what was found in one cluster. `files` has the file of each budget that is from one.
+    pub fn add(
+        &mut self,
+        found: &[Diagnosis],
+        present: Present,
+        remarks: Vec<Unpaused>,
+        files: &BTreeMap<BudgetKey, &str>,
+    ) {
+        let file = |key: &BudgetKey| files.get(key).map(|file| (*file).to_owned());
+        // Environments may share a budget.
+        let known: BTreeSet<_> = self.findings.iter().map(|of| (of.budget(), &of.message)).collect();
+        let found = found.iter().map(|of| Found::new(of, file(&of.budget)));
+        let new: Vec<Found> = found.filter(|of| !known.contains(&(of.budget(), &of.message))).collect();
+        self.findings.extend(new);
+        let with_file = |of: Statement| {
+            let key = BudgetKey { namespace: of.namespace.as_str().into(), name: of.name.as_str().into() };
+            Statement { file: file(&key), ..of }
+        };
+        self.blocked_now.extend(present.blocked_now.into_iter().map(with_file));
+        self.not_checked.extend(present.not_checked.into_iter().map(with_file));
+        for (reason, pods) in present.other_waits {
+            *self.other_waits.entry(reason).or_default() += pods;
+        }
+        self.remarks.extend(remarks);
+    }
+
+    /// Adds the mistakes that were corrected.
+    pub fn with_fixed(mut self, fixed: &[Diagnosis]) -> Self {
+        self.findings.extend(fixed.iter().map(|of| Found { fixed: true, ..Found::new(of, None) }));
+        self
+    }
+
+    /// Returns the outcome of the command. With `is_strict`, a budget that is not checked counts as one that blocks.
+    pub fn outcome(&self, format: Format, is_strict: bool) -> anyhow::Result<Outcome> {
+        let is_blocked = self.has_findings() || !self.blocked_now.is_empty();
+        let is_blocked = is_blocked || (is_strict && !self.not_checked.is_empty());
         let exit = if is_blocked { Exit::Blocked } else { Exit::Success };
-        Outcome::of(format, self, exit, || self.table(budgets, table::width()))
+        let outcome = Outcome::of(format, self, exit, || self.table(table::width()))?;
+        Ok(if self.unreadable == 0 { outcome } else { outcome.failed() })
     }
 
-    pub fn table(&self, budgets: usize, width: usize) -> String {
+    /// Whether a budget blocks by its configuration.
+    pub fn has_findings(&self) -> bool {
+        self.left().next().is_some()
+    }
+
+    fn left(&self) -> impl Iterator<Item = &Found> {
+        self.findings.iter().filter(|found| !found.fixed)
+    }
+
+    pub fn table(&self, width: usize) -> String {
+        let parts = [
+            self.remarks(width),
+            statements(&self.not_checked, "NOT CHECKED", MAX_REMARKS, width),
+            self.mistakes(width),
+            statements(&self.blocked_now, "BLOCKS NOW", usize::MAX, width),
+            self.limits(width) + &self.summary(),
+        ];
+        parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n")
+    }
+
+    fn mistakes(&self, width: usize) -> String {
         let mut table = Table::new(&["NAMESPACE", "BUDGET", "FINDING"], width);
         let mut corrected = BTreeSet::new();
-        let (fixed, left): (Vec<&Found>, Vec<&Found>) = self.findings.iter().partition(|found| found.fixed);
-        for found in &left {
+        for found in self.left() {
             table.row(vec![found.namespace.clone(), found.name.clone(), found.finding.to_owned()]);
-            table.sentence(&found.message);
-            match &found.patch {
-                Some(_) if !corrected.insert((&found.namespace, &found.name)) => {
+            table.sentence(&in_file(found.file.as_deref(), &found.message));
+            match found.patch.as_ref().filter(|_| found.is_correctable) {
+                Some(_) if !corrected.insert(found.budget()) => {
                     table.remedy("the same change corrects this too");
                 }
                 Some(patch) => {
@@ -104,26 +175,56 @@ impl DoctorReport {
                 table.sentence(&format!("Note: {note}."));
             }
         }
-        let names = |found: &[&Found]| {
-            let names: BTreeSet<String> =
-                found.iter().map(|found| format!("{}/{}", found.namespace, found.name)).collect();
-            names.into_iter().collect::<Vec<_>>()
+        table.render()
+    }
+
+    /// Says what else may keep a drain from ending.
+    fn limits(&self, width: usize) -> String {
+        let reasons: Vec<String> =
+            self.other_waits.iter().map(|(reason, pods)| format!("{pods} {reason}")).collect();
+        let others = (!reasons.is_empty()).then(|| {
+            let reasons = reasons.join(", ");
+            format!("Some pods wait for other things than budgets: {reasons}. `kubectl drainplan explain --all` names them.")
+        });
+        let passes =
+            !self.has_findings() && self.blocked_now.is_empty() && self.budgets > self.not_checked.len();
+        let unknown = passes.then(|| {
+            format!("Budgets do not show {NOT_FORESEEN}. `kubectl drainplan forecast` checks that replacements find room.")
+        });
+        let texts = self.notes.iter().chain(&others).chain(&unknown);
+        texts.map(|text| table::lines_of(&visible_line(text), width).join("\n") + "\n").collect()
+    }
+
+    /// Returns the last lines: what was corrected, and how many budgets block.
+    fn summary(&self) -> String {
+        let fixed = self.findings.iter().filter(|found| found.fixed);
+        let fixed: BTreeSet<String> =
+            fixed.map(|found| format!("{}/{}", found.namespace, found.name)).collect();
+        let fixed = Some(Vec::from_iter(fixed).join(", ")).filter(|names| !names.is_empty());
+        let fixed = fixed.map(|names| format!("corrected: {}\n", visible_line(&names))).unwrap_or_default();
+        let now = self.blocked_now.iter().map(|of| (&*of.namespace, &*of.name, of.file.as_deref()));
+        let blocking = self.left().map(Found::budget).chain(now).collect::<BTreeSet<_>>().len();
+        let fixable = self
+            .left()
+            .filter(|found| found.is_correctable)
+            .map(Found::budget)
+            .collect::<BTreeSet<_>>()
+            .len();
+        let unchecked = self.not_checked.len();
+        let all = count(self.budgets, "budget");
+        let result = match (blocking, self.budgets.saturating_sub(unchecked)) {
+            (1.., _) => format!("{blocking} of {all} will block a drain"),
+            (0, _) if unchecked + self.unreadable == 0 => format!("none of {all} blocks a drain"),
+            (0, 0) => "no budget was checked".to_owned(),
+            (0, checked) => format!("none of {} blocks a drain", count(checked, "checked budget")),
         };
-        let mut text = table.render();
-        if !fixed.is_empty() {
-            text.extend(["corrected: ", &visible_line(&names(&fixed).join(", ")), "\n"]);
-        }
-        let blocking = names(&left).len();
-        let fixable: Vec<&Found> = left.iter().filter(|found| found.is_correctable).copied().collect();
-        let summary = match (blocking, names(&fixable).len()) {
-            (0, _) => format!("none of {} blocks a drain\n", count(budgets, "budget")),
-            (blocking, 0) => format!("{} of {} will block a drain\n", blocking, count(budgets, "budget")),
-            (blocking, fixable) => format!(
-                "\n{blocking} of {} will block a drain; `kubectl drainplan doctor --fix` corrects {fixable} of them\n",
-                count(budgets, "budget")
-            ),
-        };
-        self.remarks(width) + &text + &summary
+        let more = [
+            (fixable > 0).then(|| format!("; `kubectl drainplan doctor --fix` corrects {fixable} of them")),
+            (unchecked > 0).then(|| format!("; {} not checked", count(unchecked, "budget"))),
+            (self.unreadable > 0)
+                .then(|| format!("; {} in the files (see above)", count(self.unreadable, "error"))),
+        ];
+        format!("{fixed}{result}{}\n", more.into_iter().flatten().collect::<String>())
     }
 
     /// Names the workloads that may lose requests. They come first, so that the last line is about the budgets.
@@ -143,8 +244,26 @@ impl DoctorReport {
         table.remedy(
             "unless the program waits itself, give a container lifecycle: {preStop: {sleep: {seconds: 5}}}",
         );
-        table.render() + "\n"
+        table.render()
     }
+}
+
+fn in_file(file: Option<&str>, message: &str) -> String {
+    file.map_or_else(|| message.to_owned(), |file| format!("{file}: {message}"))
+}
+
+/// Lists at most `most` statements about budgets.
+fn statements(all: &BTreeSet<Statement>, title: &'static str, most: usize, width: usize) -> String {
+    let mut table = Table::new(&["NAMESPACE", "BUDGET", title], width);
+    for Statement { namespace, name, reason, message, remedy, file } in all.iter().take(most) {
+        table.row(vec![namespace.clone(), name.clone(), (*reason).to_owned()]);
+        table.sentence(&in_file(file.as_deref(), message));
+        table.remedy(remedy);
+    }
+    if let Some(more) = all.len().checked_sub(most).filter(|more| *more > 0) {
+        table.sentence(&format!("and {more} more (-o json lists all)"));
+    }
+    table.render()
 }
 
 /// Shows why and how a patch changes a budget, and what to know before.

@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::NOW;
 use crate::api::Finding;
-use crate::cli::doctor::manifests::{self, Manifest};
-use crate::cli::doctor::{pauses, repairs};
+use crate::cli::doctor::{manifests, pauses, repairs};
+use crate::cluster::{Manifest, Notes};
 
 fn budget(name: &str, app: &str, field: &str, value: &Value) -> Value {
     json!({
@@ -28,8 +28,9 @@ fn diagnose(objects: Vec<Value>) -> Vec<(String, Finding, Option<Value>)> {
     let manifest = |object| Manifest { object, file: "web.yaml".to_owned(), document: 1 };
     let mut manifests: Vec<Manifest> = objects.into_iter().map(manifest).collect();
     manifests::set_namespace(&mut manifests, "shop");
+    let manifests: Vec<&Manifest> = manifests.iter().collect();
     let budgets = manifests::budgets(&manifests);
-    let found = repairs::diagnose(&manifests::cluster(manifests).0, &budgets, NOW);
+    let found = repairs::diagnose(&manifests::cluster(&manifests, &mut Notes::default()), &budgets, NOW);
     found.into_iter().map(|of| (of.budget.name.to_string(), of.problem.finding, of.patch)).collect()
 }
 
@@ -157,8 +158,9 @@ fn remarks_on_pods_behind_a_service_that_stop_at_once() {
     let mut manifests =
         objects.map(|object| Manifest { object, file: "web.yaml".to_owned(), document: 1 }).to_vec();
     manifests::set_namespace(&mut manifests, "shop");
+    let manifests: Vec<&Manifest> = manifests.iter().collect();
     let services = pauses::services(&manifests);
-    let remarks = pauses::remarks(&manifests::cluster(manifests).0, &services);
+    let remarks = pauses::remarks(&manifests::cluster(&manifests, &mut Notes::default()), &services);
     let web = json!({"namespace": "shop", "kind": "Deployment", "name": "web", "remark": "NoPreStopPause", "services": ["front", "web"]});
     assert_eq!(json!(remarks), json!([web]));
 }

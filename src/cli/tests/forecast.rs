@@ -2,8 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::cli::forecast::{check_budgets, text};
-use crate::cluster::Files;
+use crate::cli::forecast::{objects, text};
 use crate::forecast::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait};
 
 const START: Timestamp = Timestamp::constant(1_798_322_400, 0);
@@ -115,14 +114,15 @@ fn shows_days_in_long_plans() {
 #[test]
 fn refuses_budgets_that_the_server_would_refuse() {
     let check = |spec: &str| {
-        let mut files = Files::default();
         let budget = "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {namespace: shop, name: web}\nspec: ";
-        files.add_text("budget.yaml", &format!("{budget}{spec}\n")).unwrap();
-        check_budgets("budget.yaml", &files.finish().0).map_err(|error| error.to_string())
+        objects("budget.yaml", &format!("{budget}{spec}\n")).map(drop).map_err(|error| error.to_string())
     };
     assert_eq!(check("{maxUnavailable: 1, selector: {matchLabels: {app: web}}}"), Ok(()));
     let both = check("{maxUnavailable: 1, minAvailable: 1, selector: {}}").unwrap_err();
-    assert!(both.contains("refuses budget shop/web: it has minAvailable and maxUnavailable"), "{both}");
+    assert!(
+        both.contains("shop/web") && both.contains("refuses a budget with minAvailable and maxUnavailable"),
+        "{both}"
+    );
     let wrong =
         check("{maxUnavailable: 1, selector: {matchExpressions: [{key: app, operator: Foo}]}}").unwrap_err();
     assert!(wrong.contains("Foo"), "{wrong}");

@@ -35,7 +35,7 @@ fn near(kind: &str, known: ObjectKind) -> bool {
 }
 
 /// Returns the edit distance: how many letters must be inserted, removed or replaced.
-fn distance(a: &str, b: &str) -> usize {
+pub(super) fn distance(a: &str, b: &str) -> usize {
     let b: Vec<char> = b.chars().collect();
     let mut row: Vec<usize> = (0..=b.len()).collect();
     for (number, from) in a.chars().enumerate() {

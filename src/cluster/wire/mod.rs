@@ -27,4 +27,5 @@ mod workload;
 
 pub(super) use meta::uid_or_name;
 pub use object::WireObject;
+pub(crate) use selector::{label_problem, selector_of};
 pub use watched::{Kind, Watched, kinds};

@@ -62,6 +62,22 @@ impl WireSelector {
     }
 }
 
+/// Reads a selector of a manifest, or returns why it is invalid.
+pub(crate) fn selector_of(written: &serde_json::Value) -> Result<Selector, String> {
+    WireSelector::deserialize(written).map_err(|error| error.to_string())?.read(&mut Interner::default())
+}
+
+/// Returns why the API server refuses a label.
+pub(crate) fn label_problem(key: &str, value: &str) -> Option<String> {
+    let rule = "use up to 63 letters, digits, -, _ and ., with a letter or digit at both ends";
+    match valid(key, &[]) {
+        Err(_) => Some(format!("{key:?} is no key of a label; {rule}")),
+        Ok(()) => {
+            valid(key, &[value.into()]).err().map(|_| format!("{value:?} is no value of a label; {rule}"))
+        }
+    }
+}
+
 pub(super) fn requirement(
     key: &str,
     operator: Operator,

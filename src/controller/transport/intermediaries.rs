@@ -29,6 +29,18 @@ const INTERVAL: Duration = Duration::from_mins(1);
 /// How long changes are collected.
 const COALESCE: Duration = Duration::from_millis(50);
 
+/// Reads webhooks and autoscalers once. What cannot be read is left out.
+pub async fn read(client: &Client) -> Intermediaries {
+    let (api, all) = (Api::<HorizontalPodAutoscaler>::all(client.clone()), ListParams::default());
+    let (webhooks, autoscalers) = tokio::join!(
+        with_timeout(REQUEST_TIMEOUT, webhooks(client)),
+        with_timeout(REQUEST_TIMEOUT, api.list(&all))
+    );
+    let entry = |of: HorizontalPodAutoscaler| Some((target(&of)?, of.name_any().into()));
+    let autoscalers = autoscalers.into_iter().flatten().filter_map(entry).collect();
+    Intermediaries { webhooks: webhooks.unwrap_or_default(), autoscalers }
+}
+
 /// Returns the webhooks that see new pods or evictions, one for each Service.
 ///
 /// # Errors

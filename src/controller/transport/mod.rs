@@ -8,7 +8,7 @@ pub(super) mod call;
 pub mod connection;
 #[cfg(test)]
 pub(super) mod fake;
-pub(super) mod intermediaries;
+pub(crate) mod intermediaries;
 pub(super) mod observation;
 pub mod permissions;
 pub mod protobuf;

@@ -178,7 +178,7 @@ fn store(stored: &Stored, settings: &Settings) -> anyhow::Result<()> {
 
 fn write_changed(mut copy: File, path: &Path, user: &str, settings: &Settings) -> anyhow::Result<()> {
     copy.set_permissions(fs::metadata(path)?.permissions())?;
-    let text = crate::cluster::read_text(path)?;
+    let text = std::fs::read_to_string(path).context("it cannot be read as UTF-8")?;
     let mut config: Value = serde_saphyr::from_str(&text).ok().context("it is not one YAML document")?;
     let users = config.get_mut("users").and_then(Value::as_array_mut).into_iter().flatten();
     let named = users.into_iter().find(|named| named.get("name").is_some_and(|name| name == user));

@@ -1,3 +1,7 @@
+mod spellings;
+
+use std::path::Path;
+
 use crate::cluster::{DaemonSet, PodKey, WorkloadKind};
 
 use super::*;
@@ -111,24 +115,24 @@ fn skips_and_names_an_object_that_cannot_be_read() {
     };
     assert_eq!(
         with("kind: Pod\nmetadata: {name: b}"),
-        "x.yaml, document 2, Pod b is skipped: it has no apiVersion; add it"
+        "x.yaml, line 5, Pod b is skipped: it has no apiVersion; add it"
     );
     assert_eq!(
         with("apiVersion: v1\nkind: Pod\nmetadata: {namespace: shop}"),
-        "x.yaml, document 2, Pod is skipped: it has no metadata.name; add it"
+        "x.yaml, line 5, Pod is skipped: it has no metadata.name; add it"
     );
     for (bad, told) in [
         (
             "apiVersion: apps/v1\nkind: Deployment\nmetadata: {namespace: shop, name: web}\nspec: {replicas: many}",
-            "Deployment shop/web is skipped: invalid type: string \"many\"",
+            "x.yaml, line 8, Deployment shop/web is skipped: spec.replicas: \"many\" is no number of pods",
         ),
         (
             "apiVersion: v1\nkind: Pod\nmetadata: {namespace: shop, name: c, creationTimestamp: 9999-12-31T23:59:59Z}",
-            "Pod shop/c is skipped: ",
+            "Pod shop/c is skipped: metadata.creationTimestamp: ",
         ),
         (
             "apiVersion: example.com/v1\nkind: Fleet\nmetadata: {name: 7}",
-            "is skipped: invalid type: integer `7`",
+            "line 7 is skipped: metadata.name: invalid type: integer `7`",
         ),
     ] {
         let message = with(bad);
@@ -138,15 +142,15 @@ fn skips_and_names_an_object_that_cannot_be_read() {
     assert_eq!(
         skipped("x.json", list),
         [
-            format!("x.json, document 1, item 1 is skipped: {NO_OBJECT}"),
-            "x.json, document 1, item 2, Pod is skipped: it has no apiVersion; add it".to_owned()
+            format!("x.json, line 1, item 1 is skipped: {NO_OBJECT}"),
+            "x.json, line 1, item 2, Pod is skipped: it has no apiVersion; add it".to_owned()
         ]
     );
 }
 
 #[test]
 fn lists_bad_objects_as_for_a_live_cluster() {
-    let bad = "apiVersion: v1\nkind: Pod\nmetadata: {namespace: shop, name: c, labels: 7}\n";
+    let bad = "apiVersion: v1\nkind: Pod\nmetadata: {namespace: shop, name: c, uid: c, labels: 7}\n";
     let (cluster, _) = read(&[("x.yaml", bad)]).expect("valid YAML");
     let known: Vec<_> = cluster.bad_objects().map(|bad| (bad.kind, &*bad.namespace, &*bad.name)).collect();
     assert_eq!(known, [(ObjectKind::Pod, "shop", "c")]);
@@ -174,11 +178,11 @@ fn skips_deeply_nested_lists() {
         assert_eq!(cluster.pods().count(), 0);
         assert_eq!(
             notes.skipped,
-            ["x.json, document 1, item 1, List is skipped: it is nested in more than 16 lists"]
+            ["x.json, line 1, item 1, List is skipped: it is nested in more than 16 lists"]
         );
     }
     let deep = |depth: usize| format!("a: {}{}\n", "[".repeat(depth), "]".repeat(depth));
-    assert!(failure("x.yaml", &deep(10_000)).contains("recursion limit"), "as JSON has one");
+    assert!(failure("x.yaml", &deep(10_000)).contains("nested more than 64 levels"));
 }
 
 #[test]
@@ -190,14 +194,14 @@ fn names_mistyped_pods_and_budgets() {
     };
     assert_eq!(
         of("policy/v1beta1", "PodDisruptionBudget"),
-        ["x.json, document 1, item 1, PodDisruptionBudget shop/web is skipped: its apiVersion is \
+        ["x.json, line 2, item 1, PodDisruptionBudget shop/web is skipped: its apiVersion is \
           policy/v1beta1, but drainplan reads PodDisruptionBudget as policy/v1; write it again with kubectl get -o yaml, or \
           correct its apiVersion"]
     );
     assert_eq!(
         of("policy/v1", "PodDisruptionBudgets"),
         [
-            "x.json, document 1, item 1, PodDisruptionBudgets shop/web is skipped: its kind is PodDisruptionBudgets; if \
+            "x.json, line 2, item 1, PodDisruptionBudgets shop/web is skipped: its kind is PodDisruptionBudgets; if \
           PodDisruptionBudget of policy/v1 is meant, correct its kind"
         ]
     );
@@ -208,7 +212,7 @@ fn names_mistyped_pods_and_budgets() {
     assert_eq!(skipped("x.json", &typed.replace("BudgetList", "Budgetlist")).len(), 1);
     assert_eq!(
         skipped("x.json", r#"{"apiVersion": "v1", "kind": "list", "items": []}"#),
-        ["x.json, document 1, list is skipped: it has items, but list is not a List; correct its kind"]
+        ["x.json, line 1, list is skipped: it has items, but list is not a List; correct its kind"]
     );
 }
 
@@ -355,4 +359,93 @@ fn notices_missing_owners() {
     });
     assert!(!cluster.daemon_set_exists("shop", "agent"));
     assert!(!may_exist(&Cluster::new(), "web-2"), "a server has all");
+}
+
+#[test]
+fn names_line_and_field_of_what_the_api_server_refuses() {
+    let budget = "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata:\n  name: web\nspec:\n  maxUnavailable: 1\n  \
+                  selector:\n    matchLabels:\n      app: web\n";
+    let deployment = "apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: web\nspec:\n  replicas: 2\n  selector:\n    \
+                      matchLabels: {app: web}\n  template:\n    metadata:\n      labels:\n        app: web\n    spec:\n      \
+                      containers:\n      - name: a\n      - resources:\n          requests: {cpu: 1}\n";
+    let one = "maxUnavailable: 1";
+    for (valid, written, instead, line, told) in [
+        (
+            budget,
+            one,
+            "minAvailable: 1\n  maxUnavailable: 1",
+            7,
+            "spec.maxUnavailable: the API server refuses",
+        ),
+        (budget, one, "maxUnavailable: \"1\"", 6, "spec.maxUnavailable: \"1\" is neither"),
+        (budget, one, "minAvailable: 101%", 6, "spec.minAvailable: \"101%\" is neither"),
+        (budget, one, "minAvailable: -1", 6, "spec.minAvailable: -1 is neither"),
+        (budget, one, "minAvailabe: 1", 6, "spec.minAvailabe: unknown field"),
+        (budget, one, "unhealthyPodEvictionPolicy: Always", 6, "spec.unhealthyPodEvictionPolicy: \"Always\""),
+        (budget, "matchLabels:\n      app", "app", 8, "spec.selector.app: unknown field"),
+        (budget, "app: web", "app: yes", 9, "spec.selector.matchLabels.app: true is no string"),
+        (budget, "app: web", "app: ${APP}", 9, "spec.selector.matchLabels.app: \"${APP}\" is no value"),
+        (deployment, "replicas: 2", "replicas: ${N}", 6, "spec.replicas: \"${N}\" is no number"),
+        (deployment, "replicas: 2", "replicas: -1", 6, "spec.replicas: -1 is no number"),
+        (deployment, "replicas: 2", "replica: 2", 6, "spec.replica: unknown field; write replicas"),
+        (deployment, "name: web", "name: Web", 4, "metadata.name: \"Web\" is no name"),
+        (
+            deployment,
+            "  app: web",
+            "  app: api",
+            11,
+            "spec.template.metadata.labels: spec.selector does not match",
+        ),
+        (
+            deployment,
+            "cpu: 1",
+            "cpu: 1 core",
+            17,
+            "spec.template.spec.containers[1].resources.requests.cpu: \"1 core\"",
+        ),
+        (
+            deployment,
+            "- name: a",
+            "- restartPolicy: 17",
+            15,
+            "spec.template.spec.containers[0].restartPolicy: invalid type",
+        ),
+    ] {
+        assert_eq!(skipped("x.yaml", valid), [""; 0]);
+        let found =
+            skipped("x.yaml", &format!("# two lines before\n---\n{}", valid.replacen(written, instead, 1)));
+        let [message] = found.as_slice() else { panic!("{instead}: {found:?}") };
+        assert!(message.starts_with(&format!("x.yaml, line {}, ", line + 2)), "{message}");
+        assert!(message.contains(&format!(" is skipped: {told}")), "{message}");
+    }
+    let message = failure("x.yaml", &format!("{budget}---\na: b\n c: d\n"));
+    assert!(message.contains("line 12"), "{message}");
+}
+
+#[test]
+fn reads_yaml_as_kubernetes_does() {
+    let text = "a: yes\nb: Off\nc: 0755\nd: 1_000\ne: 1\ne: 2\nf: &f {g: 1}\nh: {<<: *f, i: 2}\n1: ~\n";
+    let json: Vec<_> = yaml_documents(text).collect();
+    let expected = r#"{"1":null,"a":true,"b":false,"c":493,"d":1000,"e":2,"f":{"g":1},"h":{"g":1,"i":2}}"#;
+    let value = |json: &str| serde_json::from_str::<Value>(json).expect("JSON");
+    assert_eq!(value(json[0].as_ref().expect("YAML")), value(expected));
+    assert_eq!(text_of("x", &b"# caf\xe9\na: b"[..]).expect("Latin-1"), "# caf\u{fffd}\na: b");
+}
+
+#[test]
+fn refuses_an_endless_stream_of_zeros_at_once() {
+    assert!(matches!(text_of("x", std::io::repeat(0)), Err(FileError::NotText { .. })));
+}
+
+#[test]
+fn says_when_a_budget_replaces_another() {
+    let budget = |uid| {
+        format!("apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {{name: web, uid: {uid}}}\n")
+    };
+    let notes = |uid| read(&[("a.yaml", &budget("one")), ("b.yaml", &budget(uid))]).expect("valid").1.skipped;
+    assert_eq!(notes("one"), [""; 0]);
+    assert_eq!(
+        notes("two"),
+        ["b.yaml, line 1, PodDisruptionBudget web replaces the budget with this name in a.yaml"]
+    );
 }

@@ -1,0 +1,268 @@
+//! `doctor --from`: checks manifests and dumps. A budget whose pods are not in the files is never passed unseen.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use anyhow::ensure;
+use jiff::Timestamp;
+use serde_json::json;
+
+use super::environments::{self, Environment};
+use super::manifests::{self, Budgets};
+use super::pauses;
+use super::present::{Present, Statement};
+use super::repairs::{self, Diagnosis};
+use super::report::DoctorReport;
+use crate::api::{Finding, Reason, shell_word};
+use crate::budget;
+use crate::cli::args::{Doctor, Global};
+use crate::cli::output::{Outcome, warn};
+use crate::cli::{source, table};
+use crate::cluster::{BudgetKey, Cluster, Manifest, Notes, OwnerRef, Pdb};
+use crate::explain::BudgetProblem;
+
+/// Finds the budgets in files that would block a drain. What cannot be read makes the command fail.
+pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
+    let mut notes = Notes::default();
+    let mut manifests = source::manifests(&global.from, &mut notes)?;
+    let namespace = global.namespace.as_deref();
+    manifests::set_namespace(&mut manifests, namespace.unwrap_or("default"));
+    let report = check(&manifests, namespace, Timestamp::now(), &mut notes);
+    for problem in source::skipped(&notes) {
+        warn(&problem);
+    }
+    let mut report = report?;
+    ensure!(!manifests.is_empty(), "there is no Kubernetes object to check in these files");
+    report.unreadable = notes.skipped.len() + notes.more_skipped;
+    if let Some(namespace) = namespace.filter(|_| report.budgets == 0) {
+        anyhow::bail!("no PodDisruptionBudget of these files is in namespace {namespace}");
+    }
+    report.outcome(global.output, arguments.strict)
+}
+
+/// Checks each environment by itself.
+pub fn check(
+    manifests: &[Manifest],
+    namespace: Option<&str>,
+    now: Timestamp,
+    notes: &mut Notes,
+) -> anyhow::Result<DoctorReport> {
+    let environments = environments::split(manifests, notes)?;
+    let names: Vec<String> = environments.iter().map(|of| of.name.clone()).collect();
+    let mut report = DoctorReport::default();
+    if names.len() > 1 {
+        let names = table::names(&names).replace(',', ", ");
+        report.notes.push(format!(
+            "Several files define the same objects, so these environments are checked one by one: {names}."
+        ));
+    }
+    // Whether each budget is checked in at least one environment, by its file.
+    let mut checked: BTreeMap<(String, BudgetKey), bool> = BTreeMap::new();
+    let mut by_status = BTreeSet::new();
+    for Environment { name, manifests } in environments {
+        let is_selected = |of: &str| namespace.is_none_or(|namespace| namespace == of);
+        let mut files = manifests::budget_files(&manifests);
+        files.retain(|key, _| is_selected(&key.namespace));
+        let mut budgets = manifests::budgets(&manifests);
+        budgets.retain(|key, _| files.contains_key(key));
+        let mut services = pauses::services(&manifests);
+        services.retain(|service| service.metadata.namespace.as_deref().is_some_and(is_selected));
+        let cluster = manifests::cluster(&manifests, notes);
+        let (mut found, present) = examine(&cluster, &budgets, now);
+        for diagnosis in found.iter_mut().filter(|_| !name.is_empty()) {
+            diagnosis.notes.push(format!("found in the environment {name}"));
+        }
+        let unchecked: BTreeSet<_> =
+            present.not_checked.iter().map(|of| (&*of.namespace, &*of.name)).collect();
+        for (key, file) in &files {
+            let is_checked = !unchecked.contains(&(&*key.namespace, &*key.name));
+            *checked.entry(((*file).to_owned(), key.clone())).or_default() |= is_checked;
+            let has_no_pods = |budget: &&Arc<Pdb>| budget::selected(&cluster, budget).next().is_none();
+            by_status.extend(
+                cluster.budget(key).filter(has_no_pods).filter(|of| has_status(of)).map(|_| key.clone()),
+            );
+        }
+        report.add(&found, present, pauses::remarks(&cluster, &services), &files);
+    }
+    if report.has_findings() && manifests.iter().any(|manifest| manifests::scaled(&manifest.object).is_some())
+    {
+        report.notes.push(
+            "A workload with an autoscaler counts with the fewest replicas that the autoscaler allows."
+                .to_owned(),
+        );
+    }
+    report.budgets = checked.len();
+    report.not_checked.retain(|of| {
+        let key = BudgetKey { namespace: of.namespace.as_str().into(), name: of.name.as_str().into() };
+        checked.get(&(of.file.clone().unwrap_or_default(), key)) != Some(&true)
+    });
+    if !by_status.is_empty() {
+        let budgets = super::report::count(by_status.len(), "budget");
+        report.notes.push(format!(
+            "The files have only the status of {budgets}. It does not show whether different selectors match the same pods."
+        ));
+    }
+    Ok(report)
+}
+
+/// Whether the disruption controller has computed the present spec. `kubectl create --dry-run` writes a status of zeros.
+fn has_status(budget: &Pdb) -> bool {
+    budget.status.observed_generation > 0 && !budget.behind()
+}
+
+fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnosis>, Present) {
+    let mut found = repairs::diagnose(cluster, budgets, now);
+    // No controller has seen the pods that are made from templates.
+    found.retain(|diagnosis| diagnosis.problem.finding != Finding::Stale);
+    let mistaken: foldhash::HashSet<BudgetKey> = found.iter().map(|of| of.budget.clone()).collect();
+    let is_running = |budget: &&Arc<Pdb>| {
+        has_status(budget) && budget::selected(cluster, budget).any(|pod| pod.node.is_some())
+    };
+    let (running, others): (Vec<_>, Vec<_>) =
+        budgets.keys().filter_map(|key| cluster.budget(key)).partition(is_running);
+    let mut present = Present::of(cluster, running.into_iter(), &found, now);
+    for budget in others.into_iter().filter(|budget| !mistaken.contains(&budget.key())) {
+        match without_pods(cluster, budget, now) {
+            Verdict::Passes => {}
+            Verdict::Blocks(problem) => found.push(diagnosis(budget, problem)),
+            Verdict::BlocksNow(statement) => present.blocked_now.push(statement),
+            Verdict::Unknown(statement) => present.not_checked.push(statement),
+        }
+    }
+    found.sort_by(|one, two| (one.problem.finding, &one.budget).cmp(&(two.problem.finding, &two.budget)));
+    (found, present)
+}
+
+/// What the files show of a budget whose running pods they do not have.
+enum Verdict {
+    Passes,
+    Blocks(BudgetProblem),
+    BlocksNow(Statement),
+    Unknown(Statement),
+}
+
+const ONE_AT_A_TIME: &str = "write maxUnavailable: 1, and no minAvailable";
+
+fn diagnosis(budget: &Pdb, problem: BudgetProblem) -> Diagnosis {
+    let patch = (problem.remedy == ONE_AT_A_TIME)
+        .then(|| json!({"spec": {"maxUnavailable": 1, "minAvailable": null}}));
+    Diagnosis { budget: budget.key(), problem, is_correctable: patch.is_some(), patch, notes: Vec::new() }
+}
+
+fn blocks(budget: &Pdb, finding: Finding, why: &str, remedy: &str) -> Verdict {
+    let message = format!("Budget {}/{} {why}.", budget.namespace, budget.name);
+    Verdict::Blocks(BudgetProblem { finding, message, remedy: remedy.to_owned() })
+}
+
+fn unknown(budget: &Pdb, reason: &'static str, why: &str) -> Verdict {
+    let remedy = "add the workloads of its pods to the files, or run doctor on the cluster";
+    Verdict::Unknown(Statement::new(budget, reason, format!("{why}."), remedy))
+}
+
+fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Verdict {
+    let mut pods = budget::selected(cluster, budget).peekable();
+    let has_templates = pods.peek().is_some();
+    // A drain leaves the pods of DaemonSets where they are.
+    if budget.selector.is_none() || (has_templates && pods.all(|pod| pod.stays())) {
+        return Verdict::Passes;
+    }
+    let by_pods =
+        budget::selected(cluster, budget).next().and_then(|pod| budget::operator(cluster, budget, pod));
+    if let Some(operator) = budget.operator.as_deref().or(by_pods) {
+        let why = format!(
+            "The operator of {} {} manages it, and may move its pods itself",
+            operator.kind, operator.name
+        );
+        return Verdict::Unknown(Statement::new(
+            budget,
+            Reason::AwaitingOperator.as_str(),
+            why + ".",
+            "check that this operator runs",
+        ));
+    }
+    let selects_nothing = has_status(budget)
+        && budget.status.sync_failed.is_none()
+        && budget.status.expected_pods == 0
+        && budget.status.current_healthy == 0;
+    let is_twin = |other: &&Arc<Pdb>| other.name != budget.name && other.selector == budget.selector;
+    if let Some(twin) = cluster.budgets_in(&budget.namespace).find(is_twin).filter(|_| !selects_nothing) {
+        let why = format!(
+            "has the same selector as budget {}, so the API server evicts none of their pods",
+            twin.name
+        );
+        return blocks(budget, Finding::Overlaps, &why, "delete one of the two budgets");
+    }
+    if has_status(budget) {
+        return if selects_nothing { Verdict::Passes } else { by_status(budget) };
+    }
+    if has_templates {
+        let unread = budget::recompute(cluster, budget, now).unread_scales;
+        let why = |(_, owner): &(_, OwnerRef)| format!("{} {} is not in the files", owner.kind, owner.name);
+        return unread.first().map_or(Verdict::Passes, |owner| unknown(budget, "ScaleUnknown", &why(owner)));
+    }
+    if budget.min_available.is_none() && budget.max_unavailable.is_none() {
+        return blocks(
+            budget,
+            Finding::NeverAllows,
+            "has neither minAvailable nor maxUnavailable, so it allows no eviction",
+            ONE_AT_A_TIME,
+        );
+    }
+    if budget::requires_all(budget) {
+        return blocks(
+            budget,
+            Finding::NeverAllows,
+            "requires all its pods, so it blocks whatever it selects",
+            ONE_AT_A_TIME,
+        );
+    }
+    unknown(budget, "NoPods", "No workload in the files has a pod that it selects")
+}
+
+fn by_status(budget: &Pdb) -> Verdict {
+    let status = &budget.status;
+    let (expected, healthy) = (status.expected_pods, status.current_healthy);
+    // Somebody may have edited the spec in the file.
+    let desired = budget::desired_of(budget, expected).unwrap_or(status.desired_healthy);
+    let details = format!(
+        "kubectl drainplan doctor -n {} on the cluster says what to change",
+        shell_word(&budget.namespace)
+    );
+    match &status.sync_failed {
+        Some(why) if why.contains("daemonsets.apps") => unknown(
+            budget,
+            "NoPods",
+            "It selects pods of a DaemonSet, which stay. The status does not show whether it has others",
+        ),
+        Some(why) => blocks(
+            budget,
+            Finding::SyncFailed,
+            &format!("allows no eviction, because it cannot be computed: “{why}”"),
+            &details,
+        ),
+        None if expected > 0 && healthy > desired => Verdict::Passes,
+        None if expected == 0 => blocks(
+            budget,
+            Finding::CountsNone,
+            "expects none of its pods, so it allows no eviction",
+            &details,
+        ),
+        None if desired >= expected => {
+            let why = format!(
+                "can never allow an eviction: it requires {desired} of the {expected} pods in its status"
+            );
+            blocks(budget, Finding::NeverAllows, &why, ONE_AT_A_TIME)
+        }
+        None => {
+            let message = format!(
+                "By its status, budget {}/{} allows no eviction now: {healthy} of {expected} pods are healthy, and it requires {desired}.",
+                budget.namespace, budget.name
+            );
+            let remedy = format!(
+                "repair its pods that are not Ready; kubectl drainplan doctor -n {} on the cluster names them",
+                shell_word(&budget.namespace)
+            );
+            Verdict::BlocksNow(Statement::new(budget, Reason::BudgetUnhealthy.as_str(), message, remedy))
+        }
+    }
+}

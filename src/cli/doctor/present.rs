@@ -1,0 +1,118 @@
+//! What blocks a drain now although the configuration is right, and what cannot be checked.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use serde::Serialize;
+
+use super::repairs::Diagnosis;
+use crate::api::{Eviction, Finding, Outlook, PodPolicy, Protected, Reason};
+use crate::budget;
+use crate::cluster::{Cluster, Pdb, Pod};
+use crate::explain::{Clock, Explainer, Thresholds, Wait};
+use crate::memory::Memory;
+
+/// How many Ready and unready pods of a budget are judged. The others wait for the same reason.
+const MAX_JUDGED: usize = 3;
+
+/// A sentence about a budget. Scripts read its JSON, so its keys stay.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct Statement {
+    pub namespace: String,
+    pub name: String,
+    /// The reason of the pods that wait, or why the budget is not checked.
+    pub reason: &'static str,
+    pub message: String,
+    pub remedy: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub file: Option<String>,
+}
+
+impl Statement {
+    pub fn new(budget: &Pdb, reason: &'static str, message: String, remedy: impl Into<String>) -> Self {
+        let (namespace, name) = (budget.namespace.to_string(), budget.name.to_string());
+        Self { namespace, name, reason, message, remedy: remedy.into(), file: None }
+    }
+}
+
+/// The state of budgets and pods now.
+#[derive(Debug, Default)]
+pub struct Present {
+    pub blocked_now: Vec<Statement>,
+    pub not_checked: Vec<Statement>,
+    /// How many pods wait for something else than a budget, by reason.
+    pub other_waits: BTreeMap<&'static str, usize>,
+}
+
+impl Present {
+    /// Judges the pods of these budgets as a plan does, and the other pods of the cluster. `found` has the mistakes in budgets.
+    pub fn of<'c>(
+        cluster: &'c Cluster,
+        budgets: impl Iterator<Item = &'c Arc<Pdb>>,
+        found: &[Diagnosis],
+        now: Timestamp,
+    ) -> Self {
+        let (memory, thresholds, clock) = (Memory::default(), Thresholds::default(), Clock::new(now));
+        let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
+        // Healthy pods may be blocked still when the unready ones can go.
+        let mistaken = found.iter().filter(|of| of.problem.finding != Finding::BlocksUnhealthy);
+        let mistaken: foldhash::HashSet<_> = mistaken.map(|of| &of.budget).collect();
+        let mut present = Self::default();
+        for budget in budgets.filter(|budget| !mistaken.contains(&budget.key())) {
+            present.judge(cluster, &explainer, budget);
+        }
+        let policy = PodPolicy::default();
+        let waits = cluster
+            .pods()
+            .filter(|pod| pod.node.is_some())
+            .filter_map(|pod| explainer.judge(pod, &policy).wait);
+        for wait in waits.filter(|wait| !wait.reason.is_about_budgets() && wait.reason != Reason::Terminating)
+        {
+            *present.other_waits.entry(wait.reason.as_str()).or_default() += 1;
+        }
+        present
+    }
+
+    fn judge(&mut self, cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) {
+        let statement = |wait: Wait| Statement::new(budget, wait.reason.as_str(), wait.message, wait.remedy);
+        match worst_wait(cluster, explainer, budget) {
+            // Nobody knows whether the operator acts, or the new pods become Ready.
+            Some(wait) if wait.reason == Reason::AwaitingOperator || wait.outlook == Outlook::WillClear => {
+                self.not_checked.push(statement(wait));
+            }
+            Some(wait) => self.blocked_now.push(statement(wait)),
+            None if budget.status.disruptions_allowed > 0 => {}
+            None => {
+                let state = explainer.budget_state(budget);
+                self.not_checked.extend(state.best_case.unread_scales.first().map(|(_, owner)| {
+                    let message =
+                        format!("The number of replicas of {} {} is unknown.", owner.kind, owner.name);
+                    Statement::new(
+                        budget,
+                        "ScaleUnknown",
+                        message,
+                        "get the permission to read its scale, or add it to the files",
+                    )
+                }));
+            }
+        }
+    }
+}
+
+/// Returns the worst reason why pods wait for a budget, in a plan that refuses no pod itself.
+fn worst_wait(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) -> Option<Wait> {
+    let policy = PodPolicy {
+        unmanaged: Some(Eviction::Evict),
+        empty_dir: Some(Eviction::Evict),
+        protected: Some(Protected::Ignore),
+        ..PodPolicy::default()
+    };
+    let is_evicted =
+        |pod: &&Arc<Pod>| pod.node.is_some() && !pod.stays() && !pod.terminating() && !pod.finished();
+    let pods =
+        |ready| budget::selected(cluster, budget).filter(is_evicted).filter(move |pod| pod.ready == ready);
+    let pods = pods(false).take(MAX_JUDGED).chain(pods(true).take(MAX_JUDGED));
+    let waits = pods.filter_map(|pod| explainer.judge(pod, &policy).wait);
+    waits.filter(|wait| wait.reason.is_about_budgets()).min_by_key(|wait| std::cmp::Reverse(wait.outlook))
+}

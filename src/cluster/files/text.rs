@@ -1,0 +1,65 @@
+//! Turns the bytes of a file into text, in the encodings that kubectl reads.
+
+use std::fs::File;
+use std::io::Read;
+use std::path::Path;
+
+use super::error::FileError;
+
+/// The size of the largest file. A dump of 150,000 pods has about 2 GB.
+const MAX_BYTES: u64 = 4 << 30;
+/// So many bytes at the beginning show whether a file is text.
+const SAMPLE_BYTES: u64 = 4096;
+
+/// Reads the text of a file.
+///
+/// # Errors
+/// The file cannot be read, is too large, or is no text.
+pub fn read_text(path: &Path) -> Result<String, FileError> {
+    let file = path.display().to_string();
+    let unreadable = |source| FileError::Unreadable { file: file.clone(), source };
+    let opened = File::open(path).map_err(unreadable)?;
+    if opened.metadata().map_err(unreadable)?.len() > MAX_BYTES {
+        return Err(too_large(&file));
+    }
+    text_of(&file, opened)
+}
+
+/// Reads a stream as text; `file` is its name in messages. As in kubectl, bytes that are no characters become U+FFFD. So a comment
+/// in Latin-1 does no harm.
+///
+/// # Errors
+/// The stream cannot be read, is too long, or is no text.
+pub fn text_of(file: &str, mut stream: impl Read) -> Result<String, FileError> {
+    let mut bytes = Vec::new();
+    let mut read = |limit, bytes: &mut Vec<u8>| {
+        let read = stream.by_ref().take(limit).read_to_end(bytes);
+        read.map_err(|source| FileError::Unreadable { file: file.to_owned(), source })
+    };
+    read(SAMPLE_BYTES, &mut bytes)?;
+    let unit: Option<fn([u8; 2]) -> u16> = match bytes.as_slice() {
+        // UTF-32 begins like UTF-16.
+        [0xff, 0xfe, 0, 0, ..] => None,
+        [0xff, 0xfe, ..] => Some(u16::from_le_bytes),
+        [0xfe, 0xff, ..] => Some(u16::from_be_bytes),
+        _ => None,
+    };
+    if unit.is_none() && bytes.contains(&0) {
+        return Err(FileError::NotText { file: file.to_owned() });
+    }
+    read(MAX_BYTES, &mut bytes)?;
+    if !u64::try_from(bytes.len()).is_ok_and(|length| length <= MAX_BYTES) {
+        return Err(too_large(file));
+    }
+    let Some(unit) = unit else {
+        let lossy =
+            |error: std::string::FromUtf8Error| String::from_utf8_lossy(error.as_bytes()).into_owned();
+        return Ok(String::from_utf8(bytes).unwrap_or_else(lossy));
+    };
+    let units = bytes.as_chunks().0.iter().skip(1).copied().map(unit);
+    Ok(char::decode_utf16(units).map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)).collect())
+}
+
+fn too_large(file: &str) -> FileError {
+    FileError::TooLarge { file: file.to_owned(), limit: "4 GiB", remedy: "write one file for each kind" }
+}

@@ -1,0 +1,271 @@
+//! `doctor --from` on files and folders, as people keep them.
+
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
+
+use std::fs;
+use std::os::unix::fs::symlink;
+use std::path::PathBuf;
+use std::process::Command;
+
+use serde_json::{Value, json};
+
+/// A folder for one test.
+struct Folder(PathBuf);
+
+impl Folder {
+    fn new(name: &str, files: &[(&str, &str)]) -> Self {
+        let folder = Self(PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(format!("doctor-{name}")));
+        let _ = fs::remove_dir_all(&folder.0);
+        for (file, text) in files {
+            let path = folder.0.join(file);
+            fs::create_dir_all(path.parent().unwrap()).unwrap();
+            fs::write(path, text).unwrap();
+        }
+        folder
+    }
+
+    /// Returns the exit code, and all that was printed as one line.
+    fn doctor(&self, flags: &[&str]) -> (i32, String) {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"));
+        let output =
+            command.current_dir(&self.0).arg("doctor").args(flags).args(["--from", "."]).output().unwrap();
+        let printed = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
+        (output.status.code().unwrap(), printed.split_whitespace().collect::<Vec<_>>().join(" "))
+    }
+
+    #[track_caller]
+    fn says(&self, code: i32, texts: &[&str]) {
+        let (exit, printed) = self.doctor(&[]);
+        assert!(exit == code && texts.iter().all(|text| printed.contains(text)), "exit {exit}: {printed}");
+    }
+}
+
+const TEMPLATE: &str =
+    "template: {metadata: {labels: {app: web}}, spec: {containers: [{name: c, image: x}]}}";
+
+fn workload(api_version: &str, kind: &str, spec: &str) -> String {
+    format!(
+        "---\napiVersion: {api_version}\nkind: {kind}\nmetadata: {{name: web}}\nspec:\n  {spec}\n  {TEMPLATE}\n"
+    )
+}
+
+fn deployment(replicas: u8) -> String {
+    workload("apps/v1", "Deployment", &format!("replicas: {replicas}"))
+}
+
+fn budget(spec: &str) -> String {
+    format!(
+        "---\napiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {{name: web}}\nspec:\n  {spec}\n  selector: {{matchLabels: {{app: web}}}}\n"
+    )
+}
+
+fn app(replicas: u8) -> String {
+    deployment(replicas) + &budget("minAvailable: 2")
+}
+
+#[test]
+fn knows_all_kinds_that_make_pods() {
+    let (two, one) = (budget("minAvailable: 2"), budget("maxUnavailable: 1"));
+    let job = |name: &str, spec: &str| {
+        format!("---\napiVersion: batch/v1\nkind: Job\nmetadata: {{{name}}}\nspec: {{{spec}}}\n")
+    };
+    let cron = format!(
+        "---\napiVersion: batch/v1\nkind: CronJob\nmetadata: {{name: c}}\nspec: {{jobTemplate: {{spec: {{{TEMPLATE}}}}}}}\n"
+    );
+    let keda = |least: &str| {
+        let scaler = "---\napiVersion: keda.sh/v1alpha1\nkind: ScaledObject\nmetadata: {name: web}\nspec:\n  scaleTargetRef: {name: web}\n";
+        format!("{}{scaler}  {least}\n{two}", workload("apps/v1", "Deployment", ""))
+    };
+    let typed = format!(
+        "apiVersion: apps/v1\nkind: DeploymentList\nitems: [{{metadata: {{name: web}}, spec: {{replicas: 2, {TEMPLATE}}}}}]\n"
+    );
+    let by_reference = "---\napiVersion: argoproj.io/v1alpha1\nkind: Rollout\nmetadata: {name: r}\nspec: {replicas: 2, workloadRef: {name: web}}\n";
+    let rollout = |spec| workload("argoproj.io/v1alpha1", "Rollout", spec) + &two;
+    for (text, code, said) in [
+        (rollout("replicas: 2"), 3, "Rollout web (2 replicas)"),
+        (rollout("replicas: 3"), 0, "none of 1 budget blocks"),
+        (rollout(""), 3, "Rollout web (1 replica)"),
+        (workload("example.com/v1", "Fleet", "") + &two, 0, "1 budget not checked"),
+        (app(3) + by_reference, 3, "(2 replicas)"),
+        (budget("minAvailable: {{ .Values.least }}"), 1, "line 6 has a template"),
+        (deployment(3) + &one + &job("name: web", TEMPLATE), 3, "SyncFailed"),
+        (deployment(3) + &one + &cron, 3, "SyncFailed"),
+        (app(3) + &job("generateName: migrate-", "template: {}"), 0, "none of 1 budget blocks"),
+        (workload("apps/v1", "DaemonSet", "") + &budget("maxUnavailable: 0"), 0, "none of 1 budget blocks"),
+        (keda("minReplicaCount: 3"), 0, "none of 1 budget blocks"),
+        (keda(""), 3, "Deployment web (1 replica)"),
+        (typed + &two, 3, "Deployment web (2 replicas)"),
+        (
+            app(3).replace("replicas: 3", "replicas: ${N}"),
+            1,
+            "app.yaml, line 6, Deployment web is skipped: spec.replicas",
+        ),
+        (
+            deployment(3) + &budget("minAvailable: 1\n  maxUnavailable: 1"),
+            1,
+            "no budget was checked; 1 error",
+        ),
+        (app(2) + &deployment(3), 1, "defines Deployment default/web twice"),
+    ] {
+        Folder::new("kinds", &[("app.yaml", &text)]).says(code, &[said]);
+    }
+}
+
+#[test]
+fn never_passes_a_budget_without_its_pods() {
+    for spec in ["maxUnavailable: 0", "minAvailable: 100%", ""] {
+        Folder::new("alone", &[("pdb.yaml", &budget(spec))]).says(3, &["NeverAllows"]);
+    }
+    let folder = Folder::new("alone", &[("pdb.yaml", &budget("minAvailable: 2"))]);
+    folder.says(0, &["NOT CHECKED default web NoPods", "no budget was checked; 1 budget not checked"]);
+    assert_eq!(folder.doctor(&["--strict"]).0, 3);
+    assert_eq!(Folder::new("alone", &[("app.yaml", &app(3))]).doctor(&["--strict"]).0, 0);
+}
+
+#[test]
+fn uses_the_status_of_budgets() {
+    let stored = |name: &str, [expected, healthy, desired, allowed]: [u8; 4]| {
+        json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": name, "uid": name, "generation": 1},
+            "spec": {"minAvailable": desired, "selector": {"matchLabels": {"app": name}}},
+            "status": {"observedGeneration": 1, "expectedPods": expected, "currentHealthy": healthy, "desiredHealthy": desired,
+                "disruptionsAllowed": allowed}})
+    };
+    let mut failed = stored("failed", [0, 0, 1, 0]);
+    failed["status"]["conditions"] =
+        json!([{"type": "DisruptionAllowed", "status": "False", "reason": "SyncFailed", "message": "no"}]);
+    let mut edited = stored("edited", [3, 3, 2, 1]);
+    edited["spec"]["minAvailable"] = json!(3);
+    let items = [
+        edited,
+        stored("well", [3, 3, 2, 1]),
+        stored("empty", [0, 0, 1, 0]),
+        stored("never", [2, 2, 2, 0]),
+        stored("crashing", [3, 2, 2, 0]),
+        failed,
+    ];
+    let folder = Folder::new(
+        "status",
+        &[("pdb.json", &json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())],
+    );
+    folder.says(3, &["4 of 6 budgets will block a drain", "only the status of 6 budgets"]);
+    let report: Value = serde_json::from_str(&folder.doctor(&["-o", "json"]).1).unwrap();
+    let pairs = |list: &str, key: &str| -> Value {
+        report[list].as_array().unwrap().iter().map(|of| json!([of["name"], of[key]])).collect()
+    };
+    assert_eq!(
+        pairs("findings", "finding"),
+        json!([["edited", "NeverAllows"], ["never", "NeverAllows"], ["failed", "SyncFailed"]])
+    );
+    assert_eq!(pairs("blockedNow", "reason"), json!([["crashing", "BudgetUnhealthy"]]));
+}
+
+#[test]
+fn checks_environments_one_by_one() {
+    let (two, three) = (app(2), app(3));
+    for files in
+        [[("a/app.yaml", &*two), ("b/app.yaml", &*three)], [("a/app.yaml", &*three), ("b/app.yaml", &*two)]]
+    {
+        let blocking = files.iter().find(|(_, text)| *text == two).unwrap().0;
+        Folder::new("environments", &files)
+            .says(3, &[&format!("{blocking}: Budget"), "1 of 2 budgets", "one by one: a, b"]);
+    }
+    let (prod, staging, shared) = (deployment(3), deployment(1), budget("minAvailable: 2"));
+    let files = [
+        ("eu/prod.yaml", &*prod),
+        ("us/prod.yaml", &*prod),
+        ("us/staging.yaml", &*staging),
+        ("pdb.yaml", &*shared),
+    ];
+    Folder::new("environments", &files).says(3, &["(1 replica)", "1 of 1 budget will"]);
+}
+
+#[test]
+fn reads_a_kustomization_only_if_it_changes_nothing() {
+    let with = |more: &str| Folder::new("kustomize", &[("app.yaml", &app(3)), ("kustomization.yaml", more)]);
+    with("resources: [app.yaml]\nimages: []\n").says(0, &["none of 1 budget"]);
+    with("resources: [app.yaml]\nreplicas: [{name: web, count: 2}]\n")
+        .says(1, &["(replicas): kubectl kustomize . |"]);
+    with("resources: [../base]\n").says(1, &["includes \"../base\""]);
+}
+
+#[test]
+fn ends_in_loops_of_links_and_names_dangling_ones() {
+    let folder = Folder::new("links", &[("a/app.yaml", &app(2)), ("b/values.yaml", "replicas: 3\n")]);
+    for (target, link) in [(".", "again"), ("../..", "a/up"), ("../a", "b/a"), ("../b", "a/b")] {
+        symlink(target, folder.0.join(link)).unwrap();
+    }
+    folder.says(3, &["NeverAllows"]);
+    symlink("nowhere", folder.0.join("gone.yaml")).unwrap();
+    folder.says(1, &["cannot follow the link ./gone.yaml", "NeverAllows"]);
+}
+
+/// The crashing pod may be evicted, so the budget has no mistake. The two others wait.
+#[test]
+fn reports_a_budget_that_blocks_because_a_pod_crashes() {
+    let metadata = |name: &str| json!({"name": name, "uid": name, "generation": 1, "labels": {"app": "web"}});
+    let pod = |name: &str, ready: &str, state: Value| {
+        let mut metadata = metadata(name);
+        metadata["ownerReferences"] = json!([{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "set", "uid": "set", "controller": true}]);
+        json!({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": {"nodeName": "a", "volumes": [{"name": "tmp", "emptyDir": {}}]},
+            "status": {"phase": "Running", "conditions": [{"type": "Ready", "status": ready}], "containerStatuses": [{"state": state}]}})
+    };
+    let items = [
+        json!({"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": metadata("set"), "spec": {"replicas": 3, "template": {"metadata": {"labels": {"app": "web"}}}}}),
+        json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": metadata("web"),
+            "spec": {"minAvailable": 2, "selector": {"matchLabels": {"app": "web"}}},
+            "status": {"observedGeneration": 1, "expectedPods": 3, "currentHealthy": 2, "desiredHealthy": 2, "disruptionsAllowed": 0}}),
+        pod("web-1", "True", json!({})),
+        pod("web-2", "True", json!({})),
+        pod("web-3", "False", json!({"waiting": {"reason": "CrashLoopBackOff"}})),
+    ];
+    let folder = Folder::new(
+        "crash",
+        &[("dump.json", &json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())],
+    );
+    folder.says(
+        3,
+        &[
+            "BLOCKS NOW default web BudgetUnhealthy",
+            "repair web-3",
+            "3 LocalData",
+            "1 of 1 budget will block",
+        ],
+    );
+}
+
+fn autoscaler(least: u8) -> String {
+    let head = "apiVersion: autoscaling/v2\nkind: HorizontalPodAutoscaler\nmetadata: {name: web}";
+    format!("{head}\nspec: {{minReplicas: {least}, scaleTargetRef: {{kind: Deployment, name: web}}}}\n")
+}
+
+#[test]
+fn an_environment_may_be_spread_over_several_places() {
+    let (two, three, one_up, three_up) = (app(2), app(3), autoscaler(1), autoscaler(3));
+    let files = [
+        ("apps/prod/web.yaml", &*three),
+        ("apps/dev/web.yaml", &*three),
+        ("hpa/prod/web.yaml", &*one_up),
+        ("hpa/dev/web.yaml", &*three_up),
+    ];
+    Folder::new("spread", &files).says(3, &["1 of 2 budgets", "environment prod", "fewest replicas"]);
+    let files = [("web-prod.yaml", &*two), ("web-dev.yaml", &*two), ("hpa-prod.yaml", &*three_up)];
+    Folder::new("spread", &files).says(3, &["1 of 2 budgets", "environment dev"]);
+    let files = [
+        ("web-prod.yaml", &*three),
+        ("web-dev.yaml", &*three),
+        ("hpa-live.yaml", &*one_up),
+        ("hpa-test.yaml", &*one_up),
+    ];
+    Folder::new("spread", &files)
+        .says(1, &["hpa-live.yaml scales Deployment web in an environment that is unknown"]);
+}
+
+#[test]
+fn a_kustomization_has_only_the_files_that_it_lists() {
+    let files = [
+        ("app.YAML", &*app(2)),
+        ("hpa.yaml", &*autoscaler(3)),
+        ("kustomization.yaml", "resources: [./app.YAML]"),
+    ];
+    Folder::new("unlisted", &files).says(3, &["NeverAllows"]);
+}
