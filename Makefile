@@ -159,7 +159,7 @@ cases: situations
 durations: # Keeps the durations of the last run in e2e/durations.txt, so that the longest tests start first.
 	@cp $(DEBUG)/../durations/e2e.txt e2e/durations.txt
 
-.PHONY: parity parity-quick parity-errors fidelity
+.PHONY: parity parity-quick parity-errors scheduler-parity agreement fidelity
 parity: testbed # Compares the model of budgets with the real control plane. [N=360 SEED=n MUTATE=1…12|all KEEP=1]
 	@$(STAGE) "parity" env N=$(or $(N),360) SEED=$(or $(SEED),random) MUTATE=$(MUTATE) $(if $(MUTATE),$(PLANTED_E2E),$(E2E)) parity
 
@@ -168,6 +168,12 @@ parity-quick: testbed # Runs parity on 30 namespaces.
 
 parity-errors: testbed # Checks that parity notices each of 12 deliberate errors.
 	@$(STAGE) "deliberate errors" env N=360 SEED=random MUTATE=all $(PLANTED_E2E) parity
+
+scheduler-parity: testbed # Compares the model of the scheduler with the real one. Part of e2e-slow. [PODS=2000 SEED=1]
+	@$(STAGE) "scheduler" $(E2E) --slow kube_scheduler
+
+agreement: testbed # Compares doctor, preflight and forecast with the end of real plans. Part of e2e-slow. [ONLY=agreement_C01 PLANES=5]
+	@$(STAGE) "answers and real plans" $(E2E) --slow $(or $(ONLY),agreement_) $(ON_PLANES)
 
 fidelity: testbed build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
 	@$(STAGE) "fidelity" cargo test --locked --test fidelity -- $(ONLY)

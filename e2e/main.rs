@@ -6,6 +6,7 @@
 mod cases;
 mod parity;
 mod runner;
+mod scheduler;
 mod situations;
 
 use std::process::{Command, ExitCode};
@@ -18,9 +19,10 @@ use runner::Test;
 fn main() -> Result<ExitCode> {
     let mut tests = cases::tests()?;
     tests.extend(situations::tests()?);
-    // These two create their control planes themselves.
+    // These three create their control planes themselves.
     tests.push(Test::new("parity", Need::Own, |_| Box::pin(parity::run())));
     tests.push(Test::new("demo", Need::Own, |_| Box::pin(demo())));
+    tests.push(Test { slow: true, ..Test::new("kube_scheduler", Need::Own, |_| Box::pin(scheduler::run())) });
     runner::run(tests)
 }
 

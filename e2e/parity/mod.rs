@@ -42,7 +42,7 @@ const PAUSE: Duration = Duration::from_millis(2500);
 /// Maximum number of printed differences.
 const MAX_SHOWN: usize = 10;
 
-fn number<T: std::str::FromStr>(name: &str, default: T) -> Result<T> {
+pub fn number<T: std::str::FromStr>(name: &str, default: T) -> Result<T> {
     match std::env::var(name) {
         Ok(text) if !text.is_empty() => {
             text.parse().ok().with_context(|| format!("{name}={text} is not a number that can be used"))

@@ -25,7 +25,7 @@ const RELEASE_TIMEOUT: Duration = Duration::from_secs(30);
 /// Returns the spec: the defaults in the README of the situations, changed by the situation. A plan that must complete has more
 /// time, because the disruption controller may count a replaced StatefulSet pod as evicted for two minutes.
 /// A plan that must touch no node has less: it only waits for its deadline.
-fn spec(nodes: &[String], plan: &Map<String, Value>, during: &[String], end: &End) -> Value {
+pub fn spec(nodes: &[String], plan: &Map<String, Value>, during: &[String], end: &End) -> Value {
     let is_untouched = |node| end.nodes.get(node).is_some_and(|node| node.touched == Some(false));
     let timeout = match end.plan {
         Some(PlanPhase::Completed) => "3m",

@@ -1,6 +1,7 @@
 //! Plays situations from public bug reports on real control planes. Compares the explanations of waiting pods, and the end
 //! of a plan over the nodes, with the expected ones (`README.md`).
 
+mod agreement;
 mod ask;
 mod clean;
 mod compare;
@@ -13,6 +14,7 @@ mod mention;
 mod offline;
 mod plane;
 mod play;
+mod random;
 mod report;
 mod steps;
 mod subject;
@@ -30,7 +32,10 @@ use expect::Expected;
 use plane::Plane;
 use play::{Part, Situation};
 
-/// Returns a test for each part of each situation. `SITUATIONS` names another directory than this one.
+/// In so many random clusters the answers before a plan are compared with its end.
+const RANDOM_CLUSTERS: u64 = 30;
+
+/// Returns a test for each part of each situation, and a slow one for each plan. `SITUATIONS` names another directory than this one.
 pub fn tests() -> Result<Vec<Test>> {
     let directory =
         std::env::var_os("SITUATIONS").map_or_else(|| in_repository("e2e/situations"), PathBuf::from);
@@ -38,7 +43,24 @@ pub fn tests() -> Result<Vec<Test>> {
         group: "situations",
         ..Test::new(part.title(), Need::Empty, |seat| Box::pin(run(part, seat)))
     };
-    Ok(read(&directory)?.iter().flat_map(Situation::parts).map(test).collect())
+    let situations = read(&directory)?;
+    let mut tests: Vec<Test> = situations.iter().flat_map(Situation::parts).map(test).collect();
+    let random = (1..=RANDOM_CLUSTERS)
+        .map(|seed| random::draw(seed).map(|(expect, waves)| Arc::new(Situation { expect, waves })));
+    let all = [situations, random.collect::<Result<_>>()?].concat();
+    let agreement = |part: Part| Test {
+        slow: true,
+        ..Test::new(format!("agreement_{}", part.title()), Need::Empty, |seat| Box::pin(agree(part, seat)))
+    };
+    tests.extend(
+        all.iter().flat_map(Situation::parts).filter(|part| part.undisturbed_plan().is_some()).map(agreement),
+    );
+    Ok(tests)
+}
+
+async fn agree(part: Part, seat: &Seat) -> Result<()> {
+    println!("{}: {}", part.title(), part.agree(&Plane::on(seat.installation().await?).await?).await?);
+    Ok(())
 }
 
 /// Reads all situations.
@@ -52,8 +74,7 @@ fn read(directory: &Path) -> Result<Vec<Arc<Situation>>> {
         if path.join("expect.yaml").exists() || cluster.exists() {
             let expect = Expected::read(&path)?;
             // A wrong file is reported before any control plane starts.
-            load::read(&cluster)?;
-            found.push(Arc::new(Situation { expect, cluster }));
+            found.push(Arc::new(Situation { expect, waves: load::read(&cluster)? }));
         }
     }
     ensure!(!found.is_empty(), "there are no situations in {}", directory.display());

@@ -2,11 +2,11 @@
 //! with another plan.
 
 use std::collections::BTreeMap;
-use std::path::PathBuf;
 use std::sync::Arc;
 
 use anyhow::Context as _;
 use kube::ResourceExt as _;
+use kube::api::DynamicObject;
 use serde_json::{Map, Value};
 
 use super::compare::{self, Answers};
@@ -14,12 +14,13 @@ use super::expect::{End, Expected, PodExpectation};
 use super::plane::Plane;
 use super::report::Report;
 use super::world::World;
-use super::{ask, clean, end, falsify, load, offline, steps, subject};
+use super::{agreement, ask, clean, end, falsify, load, offline, steps, subject};
 
 /// The expectations of a situation, and the file with its objects.
 pub struct Situation {
     pub expect: Expected,
-    pub cluster: PathBuf,
+    /// The objects, by their wave.
+    pub waves: BTreeMap<u32, Vec<DynamicObject>>,
 }
 
 /// A test: one part of a situation, for which all objects are created anew.
@@ -71,9 +72,36 @@ impl Part {
         Ok(report)
     }
 
+    /// Returns the plan of this part, its end, and the steps before it, if nobody interferes while it runs.
+    pub fn undisturbed_plan(&self) -> Option<(&Map<String, Value>, &End, &[String])> {
+        let expect = &self.situation.expect;
+        match self.what {
+            What::AtRest => Some((&expect.plan, expect.end.as_ref()?, &[])),
+            What::Later => None,
+            What::Variant(number) => {
+                let variant = expect.variants.get(number).filter(|variant| variant.during.is_empty())?;
+                Some((&variant.plan, &variant.end, &variant.before))
+            }
+        }
+    }
+
+    /// Compares the answers before the plan with its end, then deletes everything.
+    pub async fn agree(&self, plane: &Plane) -> anyhow::Result<String> {
+        let (expect, mut world) = (&self.situation.expect, World::new(plane));
+        let (plan, end, before) = self.undisturbed_plan().context("the part has no plan")?;
+        let checked = async {
+            load::all(&mut world, self.situation.waves.clone(), expect).await?;
+            steps::run(&mut world, &[&expect.before, before].concat()).await?;
+            agreement::check(&world, expect, plan, end).await
+        };
+        let checked = checked.await;
+        clean::all(world).await.context("removing everything")?;
+        checked
+    }
+
     async fn play_in(&self, world: &mut World<'_>, report: &mut Report) -> anyhow::Result<()> {
         let expect = &self.situation.expect;
-        load::all(world, load::read(&self.situation.cluster)?, expect).await?;
+        load::all(world, self.situation.waves.clone(), expect).await?;
         steps::run(world, &expect.before).await?;
         match self.what {
             What::AtRest => {
