@@ -11,6 +11,7 @@ mod report;
 
 use std::collections::BTreeMap;
 use std::io::{IsTerminal as _, Write as _};
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
@@ -27,7 +28,8 @@ use super::live::Live;
 use super::output::{Outcome, warn};
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{Finding, visible};
-use crate::cluster::{BudgetKey, Cluster};
+use crate::budget::{self, Numbers};
+use crate::cluster::{BudgetKey, Cluster, Pdb};
 use crate::controller::transport::connection::url_path::segment;
 use manifests::{Budgets, key};
 use present::Present;
@@ -80,13 +82,16 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
         apply(&live, key, patch, false).await?;
     }
     let overlaps = |of: &&Diagnosis| of.problem.finding == Finding::Overlaps && of.is_correctable;
-    for of in found.iter().filter(overlaps).filter(|of| !changes.contains_key(&of.budget)) {
-        compute_again(&live, &of.budget).await?;
+    let neglected =
+        found.iter().filter(overlaps).map(|of| &of.budget).filter(|key| !changes.contains_key(key));
+    let neglected: Vec<&BudgetKey> = neglected.collect();
+    for key in &neglected {
+        compute_again(&live, key).await?;
     }
     for key in changes.keys() {
-        await_computed(&live, key).await?;
+        await_computed(&live, key, "").await?;
     }
-    let cluster = live.read(&scope).await?;
+    let cluster = read_when_computed(&live, &scope, &neglected).await?;
     let (left, budgets) = examine(&live, &scope, &cluster).await?;
     let is_left = |of: &Diagnosis| {
         left.iter().any(|left| left.budget == of.budget && left.problem.finding == of.problem.finding)
@@ -167,7 +172,7 @@ async fn apply(live: &Live, key: &BudgetKey, patch: &Value, dry_run: bool) -> an
 }
 
 /// Has the disruption controller compute a budget that it may have neglected for another one of the same pods
-/// (`disruption.go: getPdbForPod`). Any change of the budget does that. This one leaves nothing behind.
+/// (`disruption.go: getPdbForPod`, before Kubernetes 1.38). Any change of the budget does that. This one leaves nothing behind.
 async fn compute_again(live: &Live, key: &BudgetKey) -> anyhow::Result<()> {
     for value in [json!("true"), Value::Null] {
         apply(live, key, &json!({"metadata": {"annotations": {COMPUTE_AGAIN: value}}}), false).await?;
@@ -175,8 +180,27 @@ async fn compute_again(live: &Live, key: &BudgetKey) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Waits until the disruption controller has computed the present spec of a budget.
-async fn await_computed(live: &Live, key: &BudgetKey) -> anyhow::Result<()> {
+/// Reads the cluster when these budgets report the right numbers. Their spec is as before, so no generation shows that.
+async fn read_when_computed(live: &Live, scope: &Scope, keys: &[&BudgetKey]) -> anyhow::Result<Cluster> {
+    let cluster = live.read(scope).await?;
+    let is_outdated = |budget: &&Arc<Pdb>| {
+        let computed = budget::recompute(&cluster, budget, Timestamp::now());
+        computed.sync_error.is_none()
+            && computed.unread_scales.is_empty()
+            && computed.numbers != Numbers::reported(budget)
+    };
+    let outdated: Vec<_> = keys.iter().filter_map(|key| cluster.budget(key)).filter(is_outdated).collect();
+    if outdated.is_empty() {
+        return Ok(cluster);
+    }
+    for budget in outdated {
+        await_computed(live, &budget.key(), &budget.resource_version).await?;
+    }
+    live.read(scope).await
+}
+
+/// Waits until the disruption controller has computed the present spec of a budget, in another version than `outdated`.
+async fn await_computed(live: &Live, key: &BudgetKey, outdated: &str) -> anyhow::Result<()> {
     let api: Api<PodDisruptionBudget> = Api::namespaced(live.once(), &key.namespace);
     let deadline = Instant::now() + COMPUTED_WITHIN;
     loop {
@@ -187,7 +211,9 @@ async fn await_computed(live: &Live, key: &BudgetKey) -> anyhow::Result<()> {
             }
         };
         let observed = budget.status.as_ref().and_then(|status| status.observed_generation);
-        if observed >= budget.metadata.generation {
+        if observed >= budget.metadata.generation
+            && budget.metadata.resource_version.as_deref() != Some(outdated)
+        {
             return Ok(());
         }
         if Instant::now() > deadline {
