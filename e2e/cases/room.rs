@@ -87,7 +87,9 @@ async fn forecasts_a_surge_and_a_maintenance_in_progress(env: CaseEnv) -> Result
     let manifest = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": env.named("surge")}, "spec": spec});
     std::fs::write(&file, manifest.to_string())?;
     let forecast = ensure_forecast_is_good(&env, &["-f", &file.to_string_lossy()]).await?;
-    ensure!(forecast["notChecked"][0]["reason"] == "Surge", "{forecast:#}");
+    // Other cases may have left pods that are named, too.
+    let mut gaps = forecast["notChecked"].as_array().into_iter().flatten();
+    ensure!(gaps.any(|gap| gap["reason"] == "Surge"), "{forecast:#}");
 
     // The second node can only be drained when the first is back, and takes pods again.
     env.namespace.budgets().delete("single", &kube::api::DeleteParams::default()).await?;

@@ -64,7 +64,8 @@ pub(super) fn wake_budget(world: &mut WorldState, key: &BudgetKey) {
     }
 }
 
-/// Wakes the disruption controller for the first budget of a pod, even if several select it (`getPdbForPod`).
+/// Wakes the disruption controller for the first budget of a pod, even if several select it (`getPdbForPod`, before
+/// Kubernetes 1.38). That is the harder case.
 pub(super) fn wake_budget_of(world: &mut WorldState, pod: &Pod) {
     let key = world.store.cluster().budgets_of(pod).next().map(|budget| budget.key());
     if let Some(key) = key {

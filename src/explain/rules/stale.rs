@@ -63,7 +63,7 @@ fn wrong_status(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
         budget_numbers::list(&details.state.computed.numbers),
     );
     let (why, remedy) = match overlapping_budgets(case.snapshot.cluster, budget) {
-        // The controller updates only one of the budgets of a pod (`disruption.go: getPdbForPod`).
+        // Before Kubernetes 1.38 the controller updates only one of the budgets of a pod (`disruption.go: getPdbForPod`).
         Some(overlap) => (
             format!(
                 " The disruption controller updates only one of the budgets of a pod. {}",
