@@ -93,10 +93,10 @@ fn answer(forecast: &Forecast) -> String {
     html
 }
 
-/// Returns the number of each budget or reason that nodes wait on, the most expensive budgets first.
+/// Returns the number of each budget or reason that drained nodes wait on, the most expensive budgets first.
 fn causes(forecast: &Forecast) -> BTreeMap<String, usize> {
     let budgets = forecast.budgets.iter().map(|budget| format!("{}/{}", budget.namespace, budget.name));
-    let waits = forecast.nodes.iter().flat_map(|node| &node.waits);
+    let waits = forecast.nodes.iter().filter(|node| !node.blocked).flat_map(|node| &node.waits);
     let others = waits.map(|wait| wait.budget.clone().unwrap_or_else(|| wait.reason.clone()));
     let mut numbers = BTreeMap::new();
     for cause in budgets.chain(others) {

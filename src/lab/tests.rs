@@ -141,3 +141,14 @@ fn declines_a_cluster_that_wants_too_many_pods() {
         "the steps of DrainPlan p are shown only for clusters with at most 1000 pods"
     );
 }
+
+#[test]
+fn every_blocking_budget_gets_a_slider() {
+    let one = cluster(&json!({"minAvailable": 2})).to_string();
+    let copy = |number| {
+        one.replace("shop", &format!("shop{number}")).replace("\"uid\":\"", &format!("\"uid\":\"{number}"))
+    };
+    let copies: Vec<Value> = (0..8).map(|number| serde_json::from_str(&copy(number)).unwrap()).collect();
+    let answer = ask(&json!({"apiVersion": "v1", "kind": "List", "items": copies}), PLAN, &json!({}));
+    assert_eq!(answer["sliders"].as_array().unwrap().len(), 8, "{answer}");
+}
