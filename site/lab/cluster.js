@@ -107,7 +107,7 @@ async function start() {
   choice.append(...answer.plans.filter((name) => !known.includes(name)).map((name) => element('option', { value: name }, name)));
   find('#loaded').replaceChildren(...answer.warnings.map((warning) => element('span', { className: 'bad' }, `${warning}. `)));
   sliders = answer.sliders.map((budget) => ({ ...budget, input: element('input', { type: 'range', min: 0, max: budget.pods, value: budget.unavailable }) }));
-  const title = element('p', {}, 'How many pods may be unavailable at once? These budgets cost the most time:');
+  const title = element('p', {}, 'How many pods may be unavailable at once? These budgets block a node or cost the most time:');
   find('#sliders').replaceChildren(...(sliders.length ? [title, ...sliders.map(label)] : []));
   find('#cluster-actions').hidden = isLocal;
   // Says what would save time, which takes longer.

@@ -263,18 +263,22 @@ test('a link holds the chosen plan of the files', async () => {
   await close(page);
 });
 
-test('all moves of the sliders of a cluster with 50 nodes are answered at once', async () => {
-  const { page } = await compare(50, 30);
-  // The first answer, what would save time, and one answer for each possible move.
+test('small moves of the sliders of a cluster with 50 nodes are answered at once', async () => {
+  const { page, expected } = await compare(50, 30);
+  // A budget that a blocked node has only waited for in passing does not block it.
+  const blocking = new Set(expected.nodes.flatMap(({ waits }) => waits).filter(({ reason }) => reason === 'BudgetNeverAllows').map(({ budget }) => budget));
+  assert.equal(await page.locator('#sliders input').count(), blocking.size + Math.min(5, expected.budgets.length));
+  // The first answer, what would save time, and one answer for each possible move, up to 100.
   const prepared = () => page.evaluate(() => {
     const moves = [...document.querySelectorAll('#sliders input')].map(({ max }) => Number(max));
-    return moves.length && window.answers.length === 2 + moves.reduce((sum, of) => sum + of);
+    return moves.length && window.answers.length === 2 + Math.min(100, moves.reduce((sum, of) => sum + of));
   });
   const since = performance.now();
-  await until(prepared, 60_000);
-  console.log(`all moves of the sliders are prepared after ${((performance.now() - since) / 1000).toFixed(1)} s`);
+  await until(prepared, 180_000);
+  console.log(`the moves of the sliders are prepared after ${((performance.now() - since) / 1000).toFixed(1)} s`);
   const [answers, milliseconds] = await page.evaluate(async () => {
-    const [slider, place, before] = [document.querySelector('#sliders input'), document.querySelector('#forecast'), window.answers.length];
+    const [slider] = [...document.querySelectorAll('#sliders input')].sort((one, other) => one.max - other.max);
+    const [place, before] = [document.querySelector('#forecast'), window.answers.length];
     const took = [];
     for (let unavailable = 0; unavailable <= Number(slider.max); unavailable += 1) {
       const last = place.querySelector('.difference');

@@ -122,8 +122,11 @@ fn respond(
         }
     };
     let forecast = forecast.map_err(|error| error.to_string())?;
-    // A budget that blocks a node matters more than one that costs time.
-    let blocked = forecast.nodes.iter().filter(|node| node.blocked).flat_map(|node| &node.waits);
+    // A budget that a blocked node still waits for at its end matters more than one that costs time.
+    let blocked = forecast.nodes.iter().filter(|node| node.blocked).flat_map(|node| {
+        let end = node.waits.iter().map(|wait| wait.until).max();
+        node.waits.iter().filter(move |wait| Some(wait.until) == end)
+    });
     let blocking = blocked.filter_map(|wait| wait.budget.as_deref()?.split_once('/'));
     let slow = forecast.budgets.iter().map(|budget| (&*budget.namespace, &*budget.name));
     let mut seen = std::collections::BTreeSet::new();
