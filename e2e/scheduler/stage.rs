@@ -124,7 +124,7 @@ impl Stage {
         self.until(&pod, "is bound", |pod| pod.filter(|pod| !node_of(pod).is_empty()).map(drop)).await?;
         self.delete(&pod).await?;
         let mut nodes = Api::<Node>::all(self.client.clone()).list(&ListParams::default()).await?;
-        nodes.types.kind = "NodeList".to_owned();
+        "NodeList".clone_into(&mut nodes.types.kind);
         self.listed_nodes = serde_json::to_string(&nodes)?;
         Ok(())
     }
