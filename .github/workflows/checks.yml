@@ -26,7 +26,7 @@ jobs:
           ~/.cache/go-build
         key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
     - run: make scripts-check
-    - run: make test
+    - run: make test PLANES=3
 
   nodes:
     runs-on: ubuntu-24.04

@@ -10,7 +10,7 @@ use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
-use super::support::{TIMEOUT, over, report};
+use super::support::{SOON, TIMEOUT, over, report};
 use super::surge::{event, install};
 
 pub fn cases() -> Vec<Case> {
@@ -57,7 +57,7 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
     let nodes = env.nodes(["a"], 110).await?;
     let [a] = &nodes;
     let spec = |changes: Value| {
-        let mut spec = with_deletion(&nodes, "5s");
+        let mut spec = with_deletion(&nodes, SOON);
         spec["pods"] = changes;
         spec
     };

@@ -8,7 +8,7 @@ use harness::{CaseEnv, Check, Template};
 use serde_json::json;
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, over, report};
+use super::support::{SOON, TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
     vec![shared!(21, other_nodes_are_drained_beside_a_stuck_one), shared!(22, evicts_nothing_while_suspended)]
@@ -29,7 +29,7 @@ async fn other_nodes_are_drained_beside_a_stuck_one(env: CaseEnv) -> Result<()> 
     }
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, "5s", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, SOON, "Uncordon")).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     for node in &nodes {
         let report = report(&status, node)?;

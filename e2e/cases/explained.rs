@@ -14,6 +14,7 @@ use kube::{Api, ResourceExt};
 use serde_json::{Map, Value, json};
 
 use super::case::{Case, alone, shared};
+use super::network::BUSY_MARGIN;
 use super::support::{TIMEOUT, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
@@ -47,7 +48,7 @@ async fn fails_untouched(env: &CaseEnv, nodes: &[String; 1]) -> Result<NodeStatu
         "it ended after {took:?}, before its timeout of {NODE_TIMEOUT:?}"
     );
     ensure!(
-        took <= NODE_TIMEOUT + Duration::from_secs(3),
+        took <= NODE_TIMEOUT + BUSY_MARGIN,
         "it ended after {took:?}, with a timeout of {NODE_TIMEOUT:?}"
     );
 

@@ -23,10 +23,11 @@ async fn kubectl_wait_sees_ready_and_stalled(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("db", 1, 0).await?;
     env.nodes(["spare"], 110).await?;
     let testbed = &env.installation.testbed;
-    for (suffix, node, condition, phase) in
-        [("free", free, "Ready", PlanPhase::Completed), ("held", held, "Stalled", PlanPhase::Failed)]
-    {
-        let plan = env.plan(suffix, over(&[node], "5s", "Uncordon")).await?;
+    for (suffix, node, timeout, condition, phase) in [
+        ("free", free, "2m", "Ready", PlanPhase::Completed),
+        ("held", held, "5s", "Stalled", PlanPhase::Failed),
+    ] {
+        let plan = env.plan(suffix, over(&[node], timeout, "Uncordon")).await?;
         let (object, wanted) = (format!("drainplan/{}", plan.name), format!("--for=condition={condition}"));
         let output = testbed.kubectl(&["wait", &object, &wanted, "--timeout=120s"]).await?;
         ensure!(output.contains("condition met"), "kubectl wait printed {output}");

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, over, report};
+use super::support::{SOON, TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -306,7 +306,7 @@ async fn evict_others_empties_a_failing_machine(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("db", 1, 0).await?;
     env.nodes(["spare"], 110).await?;
 
-    let mut spec = over(&nodes, "5s", "KeepCordoned");
+    let mut spec = over(&nodes, SOON, "KeepCordoned");
     spec["pods"] = json!({"whenBlocked": "EvictOthers"});
     spec["onNodeTimeout"] = json!("KeepCordoned");
     let plan = env.plan("plan", spec).await?;

@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, over, report, waiting};
+use super::support::{SOON, TIMEOUT, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -93,7 +93,7 @@ async fn finalizer_blocks_a_node_until_its_deadline(env: CaseEnv) -> Result<()> 
     let pods = env.namespace.all_ready("web", 1).await?;
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, "5s", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, SOON, "KeepCordoned")).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let report = report(&status, node)?;
     let failed_as = report.reason.as_deref();

@@ -13,7 +13,7 @@ use serde_json::{Map, json};
 use tokio::time::{Instant, sleep};
 
 use super::case::{Case, alone, slow};
-use super::support::{TIMEOUT, over, report, waiting};
+use super::support::{SOON, TIMEOUT, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -79,7 +79,7 @@ async fn uncordons_when_permission_to_evict_is_removed(env: CaseEnv) -> Result<(
     env.nodes(["spare"], 110).await?;
 
     let watched = env.record_nodes().await?;
-    let plan = env.plan("plan", over(&nodes, "8s", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, SOON, "Uncordon")).await?;
     plan.shows_waiting("its first pod evicted", TIMEOUT, |it, _| it.pods_evicted > 0).await?;
     TO_EVICT.take(&env).await?;
     let tried = async {

@@ -11,6 +11,10 @@ use serde_json::{Value, json};
 /// Timeout for everything that a case waits for.
 pub const TIMEOUT: Duration = Duration::from_mins(2);
 
+/// The `timeouts.node` of a case that waits for a deadline, and needs writes or evictions to happen before it. On a busy machine
+/// these take several seconds.
+pub const SOON: &str = "20s";
+
 /// Returns the spec of a plan over these nodes.
 pub fn over(nodes: &[String], node_timeout: &str, then: &str) -> Value {
     json!({"nodes": {"names": nodes}, "timeouts": {"node": node_timeout}, "afterDrain": {"then": then}})

@@ -1,7 +1,5 @@
 //! Plans and resource definitions of other versions, and manual changes.
 
-use std::time::Duration;
-
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase};
 use harness::{CaseEnv, Check, Installation, Recorder, Template, cordoned, drainplan_keys};
@@ -120,13 +118,12 @@ async fn apply_crd(installation: &Installation) -> Result<()> {
 async fn recovers_when_the_crd_is_deleted(env: CaseEnv) -> Result<()> {
     let controller = &env.installation.controller;
     let nodes = env.nodes(["a"], 10).await?;
-    for plan in plans(env.client()).list(&ListParams::default()).await? {
-        plans(env.client()).delete(&plan.metadata.name.unwrap_or_default(), &DeleteParams::default()).await?;
-    }
+    // Earlier cases have left plans, which may be about to vanish.
+    plans(env.client()).delete_collection(&DeleteParams::default(), &ListParams::default()).await?;
     env.installation.testbed.kubectl(&["delete", "crd", CRD]).await?;
-    controller.says("/readyz", "not in sync: DrainPlan for ", Duration::from_secs(30)).await?;
+    controller.says("/readyz", "not in sync: DrainPlan for ", TIMEOUT).await?;
     apply_crd(&env.installation).await?;
-    controller.says("/readyz", "HTTP/1.1 200", Duration::from_secs(15)).await?;
+    controller.says("/readyz", "HTTP/1.1 200", TIMEOUT).await?;
     let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }

@@ -8,15 +8,16 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, bail};
 use futures::StreamExt as _;
 use kube::api::{ListParams, WatchEvent, WatchParams};
+use kube::core::Status;
 use kube::{Api, Resource, ResourceExt as _};
 use serde::de::DeserializeOwned;
 use tokio::sync::watch;
 use tokio::task::AbortHandle;
 use tokio::time::{Instant, timeout_at};
 
-/// For how long, and how often, a list is repeated while the server says that it is not ready for it.
-const LIST_TIMEOUT: Duration = Duration::from_secs(30);
-const LIST_RETRY: Duration = Duration::from_millis(200);
+/// For how long, and how often, a request is repeated while the server says that it is not ready for it.
+const NOT_READY_TIMEOUT: Duration = Duration::from_secs(30);
+const NOT_READY_RETRY: Duration = Duration::from_millis(200);
 
 /// Result of a check of a record.
 pub enum Check<T> {
@@ -101,12 +102,11 @@ where
     pub async fn start(api: Api<K>, fields: Option<&str>) -> Result<Self> {
         let list_params =
             ListParams { field_selector: fields.map(ToOwned::to_owned), ..ListParams::default() };
-        // After a change of a CRD the server answers 429 until it has filled its cache again.
-        let deadline = Instant::now() + LIST_TIMEOUT;
+        let deadline = Instant::now() + NOT_READY_TIMEOUT;
         let list = loop {
             match api.list(&list_params).await {
-                Err(kube::Error::Api(status)) if status.code == 429 && Instant::now() < deadline => {
-                    tokio::time::sleep(LIST_RETRY).await;
+                Err(kube::Error::Api(status)) if is_not_ready(&status) && Instant::now() < deadline => {
+                    tokio::time::sleep(NOT_READY_RETRY).await;
                 }
                 list => break list.with_context(|| format!("cannot list {}", kind::<K>()))?,
             }
@@ -167,6 +167,11 @@ where
     }
 }
 
+/// Whether the server is filling its cache, as after a change of a CRD. It then refuses lists and watches.
+fn is_not_ready(status: &Status) -> bool {
+    status.code == 429
+}
+
 fn kind<K: Resource<DynamicType = ()>>() -> String {
     K::plural(&()).into_owned()
 }
@@ -180,11 +185,17 @@ async fn follow<K>(
 ) where
     K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
 {
+    let deadline = Instant::now() + NOT_READY_TIMEOUT;
+    let is_repeated = |status: &Status| is_not_ready(status) && Instant::now() < deadline;
     let broken = loop {
         // The server ends each watch after a while. The next one starts at the last version, so that no event is
         // missed.
         let stream = match api.watch(&params, &version).await {
             Ok(stream) => stream,
+            Err(kube::Error::Api(status)) if is_repeated(&status) => {
+                tokio::time::sleep(NOT_READY_RETRY).await;
+                continue;
+            }
             Err(error) => break error.to_string(),
         };
         let mut stream = std::pin::pin!(stream);
@@ -196,6 +207,10 @@ async fn follow<K>(
                 Ok(WatchEvent::Bookmark(bookmark)) => {
                     version = bookmark.metadata.resource_version;
                     continue;
+                }
+                Ok(WatchEvent::Error(status)) | Err(kube::Error::Api(status)) if is_repeated(&status) => {
+                    tokio::time::sleep(NOT_READY_RETRY).await;
+                    break;
                 }
                 Ok(WatchEvent::Error(status)) => {
                     failed = Some(status.to_string());

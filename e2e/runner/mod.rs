@@ -8,7 +8,7 @@ mod test;
 use std::cmp::Reverse;
 use std::panic::AssertUnwindSafe;
 use std::process::ExitCode;
-use std::sync::Arc;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Instant;
 
 use anyhow::{Result, anyhow, ensure};
@@ -35,7 +35,12 @@ pub fn run(mut tests: Vec<Test>) -> Result<ExitCode> {
     let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;
     let needs: Vec<Need> = tests.iter().map(|test| test.need).collect();
     let (pool, seats) = Pool::new(command_line.planes(), &needs);
-    let suite = Arc::new(Suite { pool, durations, left: watch::Sender::new(tests.len()) });
+    let suite = Arc::new(Suite {
+        pool,
+        durations,
+        left: watch::Sender::new(tests.len()),
+        failures: Mutex::default(),
+    });
 
     let trial = |(test, seat): (Test, _)| {
         let (suite, runtime) = (Arc::clone(&suite), runtime.handle().clone());
@@ -48,6 +53,10 @@ pub fn run(mut tests: Vec<Test>) -> Result<ExitCode> {
         trials.push(Trial::test("gitops_tools_agree", check));
     }
     let conclusion = libtest_mimic::run(&command_line.for_all_of(trials.len()), trials);
+    // The end of a long log may be all that a reader gets.
+    for failure in suite.failures.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+        println!("{failure}");
+    }
     if conclusion.num_passed > 0 {
         suite.durations.save()?;
     }
@@ -65,11 +74,14 @@ struct Suite {
     durations: Durations,
     /// Number of tests that have not ended.
     left: watch::Sender<usize>,
+    /// The name of each failed test, with the beginning of its error.
+    failures: Mutex<Vec<String>>,
 }
 
 impl Suite {
     /// Runs a test when its seat arrives.
     async fn run(&self, test: Test, seat: oneshot::Receiver<Seat>) -> Result<()> {
+        let name = test.name.clone();
         let result = match unless_interrupted(async { Ok(seat.await?) }).await {
             Ok(seat) => {
                 let result = unless_interrupted(self.run_on(test, &seat)).await;
@@ -77,6 +89,14 @@ impl Suite {
             }
             Err(interrupted) => Err(interrupted),
         };
+        if let Err(error) = &result {
+            let why: String =
+                format!("{error:#}").chars().take_while(|char| *char != '\n').take(500).collect();
+            self.failures
+                .lock()
+                .unwrap_or_else(PoisonError::into_inner)
+                .push(format!("{name} failed: {why}"));
+        }
         self.left.send_modify(|left| *left -= 1);
         result
     }
