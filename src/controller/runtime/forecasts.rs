@@ -35,11 +35,13 @@ pub struct Forecaster {
     settings: Settings,
     running: Option<oneshot::Receiver<(Courses, Duration)>>,
     next: Instant,
+    /// How long the youngest run had lasted when the last simulation began.
+    youngest_run: Duration,
 }
 
 impl Forecaster {
     pub fn new(settings: Settings) -> Self {
-        Self { settings, running: None, next: Instant::now() }
+        Self { settings, running: None, next: Instant::now(), youngest_run: Duration::MAX }
     }
 
     /// Starts a simulation if plans have work to do and the last one was long enough ago.
@@ -49,13 +51,16 @@ impl Forecaster {
             return;
         }
         let plans = reconciler.plans().view().readable;
-        let asked = plans.iter().filter(|plan| is_interesting(plan));
+        let active = || plans.iter().filter(|plan| is_interesting(plan));
         let asked: Vec<(String, String)> =
-            asked.filter_map(|plan| Some((plan.uid()?, plan.name_any()))).collect();
+            active().filter_map(|plan| Some((plan.uid()?, plan.name_any()))).collect();
         if asked.is_empty() {
             return;
         }
         self.next = Instant::now() + MIN_PAUSE;
+        let started = active().filter_map(|plan| Some(plan.status.as_ref()?.started_at.as_ref()?.0)).max();
+        self.youngest_run =
+            started.map_or(Duration::MAX, |at| Timestamp::now().duration_since(at).unsigned_abs());
         let (done, running) = oneshot::channel();
         self.running = Some(running);
         if reconciler.cluster().pod_count_of_all() > MAX_PODS {
@@ -93,7 +98,9 @@ impl Forecaster {
         let Some(running) = &mut self.running else { return std::future::pending().await };
         let (courses, took) = running.await.unwrap_or_default();
         self.running = None;
-        self.next = self.next.max(Instant::now() + (took * PAUSE_FACTOR).min(MAX_PAUSE));
+        // A young run shows how long its pods and nodes take, which the last simulation had to guess.
+        let pause = (took * PAUSE_FACTOR).min(MAX_PAUSE).min(self.youngest_run.saturating_add(took));
+        self.next = self.next.max(Instant::now() + pause);
         courses
     }
 }
@@ -207,6 +214,21 @@ mod tests {
         let declined = |limit| course_within(&question, limit).unwrap().declined;
         assert_eq!(declined(Duration::ZERO).as_deref(), Some("its simulation takes longer than 0 s"));
         assert_eq!(declined(Duration::from_hours(1)), None);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn the_guess_at_the_start_of_a_run_is_soon_corrected() {
+        for (age, pause) in [(0, 2), (30, 32), (3600, 100)] {
+            let (done, running) = oneshot::channel();
+            let mut forecaster = Forecaster {
+                running: Some(running),
+                youngest_run: Duration::from_secs(age),
+                ..Forecaster::new(Settings::default())
+            };
+            done.send((Courses::default(), Duration::from_secs(2))).unwrap();
+            forecaster.result().await;
+            assert_eq!(forecaster.next - Instant::now(), Duration::from_secs(pause));
+        }
     }
 
     #[tokio::test(start_paused = true)]
