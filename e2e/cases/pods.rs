@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::case::{Case, shared};
-use super::support::{SOON, TIMEOUT, over, report, waiting};
+use super::support::{SOON, TIMEOUT, blocked_plan, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -59,7 +59,7 @@ async fn bare_pods_and_local_data_need_permission(env: CaseEnv) -> Result<()> {
     let cache = env.namespace.all_ready("cache", 1).await?;
     let watched = env.record_nodes().await?;
 
-    let refusing = env.plan("refusing", over(&nodes, "3s", "KeepCordoned")).await?;
+    let refusing = blocked_plan(&env, "refusing", over(&nodes, "3s", "KeepCordoned")).await?;
     let status = refusing.ends(PlanPhase::Failed, TIMEOUT).await?;
     for (node, pods, row) in [(a, &bare, "Unmanaged/NeverClears"), (b, &cache, "LocalData/NeverClears")] {
         let report = report(&status, node)?;

@@ -10,7 +10,7 @@ use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -92,7 +92,7 @@ async fn safe_to_evict_false_protects_a_pod(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     let watched = env.record_nodes().await?;
 
-    let honouring = env.plan("honouring", over(&nodes, "3s", "Uncordon")).await?;
+    let honouring = blocked_plan(&env, "honouring", over(&nodes, "3s", "Uncordon")).await?;
     let status = honouring.ends(PlanPhase::Failed, TIMEOUT).await?;
     let failed = report(&status, node)?;
     ensure!(failed.reason.as_deref() == Some(NodeReason::Blocked.as_str()), "failed as {:?}", failed.reason);

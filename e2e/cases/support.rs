@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use drainplan::api::{DrainPlanStatus, NodeStatus, WaitingPod, condition};
-use harness::PlanRun;
+use harness::{CaseEnv, PlanRun};
 use serde_json::{Value, json};
 
 /// Timeout for everything that a case waits for.
@@ -18,6 +18,18 @@ pub const SOON: &str = "20s";
 /// Returns the spec of a plan over these nodes.
 pub fn over(nodes: &[String], node_timeout: &str, then: &str) -> Value {
     json!({"nodes": {"names": nodes}, "timeouts": {"node": node_timeout}, "afterDrain": {"then": then}})
+}
+
+/// Starts a plan when its preflight finds all nodes blocked. The controller may see a new plan before it sees the newest pods.
+pub async fn blocked_plan(env: &CaseEnv, suffix: &str, mut spec: Value) -> Result<PlanRun> {
+    spec["preflightOnly"] = json!(true);
+    let plan = env.plan(suffix, spec).await?;
+    let are_blocked = |status: &DrainPlanStatus| {
+        status.node_counts.as_ref().is_some_and(|counts| counts.total > 0 && counts.blocked == counts.total)
+    };
+    plan.shows("only blocked nodes", TIMEOUT, are_blocked).await?;
+    plan.change(json!({"preflightOnly": false})).await?;
+    Ok(plan)
 }
 
 /// Returns the status of a node.

@@ -11,7 +11,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::json;
 
 use super::case::{Case, alone, shared};
-use super::support::{TIMEOUT, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![alone!(82, max_cordoned_nodes_limits_all_plans), shared!(83, leaves_a_pod_that_would_return)]
@@ -100,7 +100,7 @@ async fn leaves_a_pod_that_would_return(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     let watched = env.record_nodes().await?;
 
-    let plan = env.plan("plan", over(std::slice::from_ref(&node), "5s", "Uncordon")).await?;
+    let plan = blocked_plan(&env, "plan", over(std::slice::from_ref(&node), "5s", "Uncordon")).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     env.ensure_untouched(&watched, &node)?;
     let of_node = report(&status, &node)?;
