@@ -122,6 +122,20 @@ fn respond(
         }
     };
     let forecast = forecast.map_err(|error| error.to_string())?;
+    let sliders =
+        adjustable(&forecast).into_iter().filter_map(|(namespace, name)| slider(&question, namespace, name));
+    Ok(Answer {
+        html: forecast::body(&forecast),
+        sliders: sliders.collect(),
+        forecast,
+        steps,
+        plans: names,
+        warnings: warnings.clone(),
+    })
+}
+
+/// Returns the budgets that get a slider, by namespace and name.
+fn adjustable(forecast: &Forecast) -> Vec<(&str, &str)> {
     // A budget that a blocked node still waits for at its end matters more than one that costs time.
     let blocked = forecast.nodes.iter().filter(|node| node.blocked).flat_map(|node| {
         let end = node.waits.iter().map(|wait| wait.until).max();
@@ -132,15 +146,7 @@ fn respond(
     let mut seen = std::collections::BTreeSet::new();
     let mut budgets: Vec<(&str, &str)> = blocking.filter(|budget| seen.insert(*budget)).collect();
     budgets.extend(slow.filter(|budget| seen.insert(*budget)).take(MAX_SLOW_SLIDERS));
-    let sliders = budgets.into_iter().filter_map(|(namespace, name)| slider(&question, namespace, name));
-    Ok(Answer {
-        html: forecast::body(&forecast),
-        sliders: sliders.collect(),
-        forecast,
-        steps,
-        plans: names,
-        warnings: warnings.clone(),
-    })
+    budgets
 }
 
 impl Loaded {
