@@ -323,6 +323,11 @@ spec:
                   allowControlPlaneOutage:
                     description: "Take the only control-plane node, although the API server is down during its maintenance. Default: false."
                     type: boolean
+                  awaitCapacity:
+                    description: |-
+                      Start no node while its pods would find no room, but will when the nodes in progress are back. So maxConcurrentNodes
+                      is only a ceiling. Default: false; with order: Fastest it is true.
+                    type: boolean
                   awaitReplacements:
                     description: |-
                       Start no node while a Deployment or another owner of pods that the plan evicted has fewer available pods than before.
@@ -367,6 +372,17 @@ spec:
                     x-kubernetes-validations:
                     - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
+                  order:
+                    description: |-
+                      Which node is next. Default: ByName.
+
+                      Possible enum values:
+                       - `ByName`: In the order of nodes.names, or of the names that the selector matches.
+                       - `Fastest`: The node that its budgets let become empty soonest. A replacement that starts as usual holds back only its own owner.
+                    enum:
+                    - ByName
+                    - Fastest
+                    type: string
                   soak:
                     description: "Minimum time between the end of a node that is done and the start of the next node. Default: 0s."
                     maxLength: 20

@@ -676,6 +676,27 @@
   case: 136
   explain: otherwise
 
+- row: AwaitingReplacement/WillClear/fastest
+  when: the node was started early, in the fastest order
+  message: >-
+    The plan has moved another pod of the same owner from an earlier node. This pod runs on until that replacement is available
+    (spec.pace.awaitReplacements): web-‹6c9d7f8b54-x2k1p› on node-spare.
+  remedy: >-
+    nothing to change: wait for the replacement
+  case: 351
+  explain: otherwise
+
+- row: AwaitingReplacement/MayClear/fastest
+  when: that replacement fails
+  message: >-
+    The plan has moved another pod of the same owner from an earlier node. This pod runs on until that replacement is available
+    (spec.pace.awaitReplacements): web-‹6c9d7f8b54-x2k1p› on node-spare (CrashLoopBackOff, 3 restarts, not Ready since
+    ‹2026-12-01T10:02:00Z›).
+  remedy: >-
+    repair web-‹6c9d7f8b54-x2k1p› on node-spare
+  case: 351
+  explain: otherwise
+
 - row: ReturnsToNode/NeverClears
   message: >-
     This pod tolerates the cordon (node.kubernetes.io/unschedulable), and its node selector, node affinity and

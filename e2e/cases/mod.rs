@@ -10,6 +10,7 @@ mod deletions;
 mod drain_command;
 mod endings;
 mod explained;
+mod fastest;
 mod finishing;
 mod fleet;
 mod forecasts;
@@ -62,6 +63,7 @@ pub fn tests() -> Result<Vec<Test>> {
         explained::cases(),
         forecasts::cases(),
         room::cases(),
+        fastest::cases(),
         pods::cases(),
         lasting::cases(),
         own_pod::cases(),

@@ -165,6 +165,8 @@ fn wrong_plans() -> Vec<Wrong> {
         wrong(json!({"pace": {"topologyKey": "not a label"}}), "must be the key of a node label"),
         wrong(json!({"pace": {"maxConcurrentNodes": "0%"}}), "pace.maxConcurrentNodes must be at least 1"),
         wrong(json!({"pace": {"awaitReplacements": "no"}}), "must be of type boolean"),
+        wrong(json!({"pace": {"awaitCapacity": "no"}}), "must be of type boolean"),
+        wrong(json!({"pace": {"order": "fastest"}}), r#"supported values: "ByName", "Fastest""#),
         wrong(json!({"pace": {"soak": "a while"}}), MAY_BE_ZERO),
         wrong(json!({"pace": {"soak": "99999h99999h99999h99999h"}}), "may not be more than 20"),
         wrong(json!({"suspend": "yes"}), "must be of type boolean"),

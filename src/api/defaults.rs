@@ -3,8 +3,8 @@
 use jiff::SignedDuration;
 
 use super::{
-    Canary, DrainPlanSpec, DurationOrZero, OnNodeTimeout, OnWindowEnd, PlanDuration, PodPolicy, Repeat, Then,
-    WaitFor,
+    Canary, DrainPlanSpec, DurationOrZero, NodeOrder, OnNodeTimeout, OnWindowEnd, PlanDuration, PodPolicy,
+    Repeat, Then, WaitFor,
 };
 
 impl DrainPlanSpec {
@@ -87,6 +87,18 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn awaits_replacements(&self) -> bool {
         self.pace.as_ref().and_then(|pace| pace.await_replacements).unwrap_or(true)
+    }
+
+    /// Whether the budgets decide which node is next.
+    #[must_use]
+    pub fn is_fastest(&self) -> bool {
+        self.pace.as_ref().and_then(|pace| pace.order) == Some(NodeOrder::Fastest)
+    }
+
+    /// Whether a node waits while its pods would find room only on the nodes in progress.
+    #[must_use]
+    pub fn awaits_capacity(&self) -> bool {
+        self.pace.as_ref().and_then(|pace| pace.await_capacity).unwrap_or_else(|| self.is_fastest())
     }
 
     /// Returns the nodes that go first and alone.

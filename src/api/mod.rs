@@ -30,7 +30,7 @@ pub use int_or_percent::IntOrPercent;
 pub use maintenance_status::{CanaryPhase, MaintenanceStatus, PlanWarning};
 pub use node_counts::NodeCounts;
 pub use node_names::{NodeNames, except};
-pub use pace::{Canary, Pace};
+pub use pace::{Canary, NodeOrder, Pace};
 pub use pods::{
     Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Protected, Surge, Unbudgeted,
     WhenBlocked,

@@ -2,6 +2,7 @@
 
 use jiff::SignedDuration;
 use kube::KubeSchema;
+use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
 use super::{DurationOrZero, IntOrPercent};
@@ -35,12 +36,28 @@ pub struct Pace {
     /// A pod is available when it has been Ready for minReadySeconds. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_replacements: Option<bool>,
+    /// Start no node while its pods would find no room, but will when the nodes in progress are back. So maxConcurrentNodes
+    /// is only a ceiling. Default: false; with order: Fastest it is true.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub await_capacity: Option<bool>,
+    /// Which node is next. Default: ByName.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub order: Option<NodeOrder>,
     /// Nodes that go first and alone. The others start when these have stayed well for a time. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub canary: Option<Canary>,
     /// Take the only control-plane node, although the API server is down during its maintenance. Default: false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_control_plane_outage: Option<bool>,
+}
+
+/// Which node is next.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub enum NodeOrder {
+    /// In the order of nodes.names, or of the names that the selector matches.
+    ByName,
+    /// The node that its budgets let become empty soonest. A replacement that starts as usual holds back only its own owner.
+    Fastest,
 }
 
 /// Nodes that go first and alone.

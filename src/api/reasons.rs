@@ -96,7 +96,7 @@ reasons! {
         BudgetExhausted,
         /// The API server refused the eviction because of the budget's status (403, cause DisruptionBudget).
         BudgetRefused,
-        /// No budget selects the pod, and a replacement for another pod of its owner is not Ready yet.
+        /// No budget holds the pod, and the plan waits until the replacement for another pod of its owner is Ready.
         AwaitingReplacement,
         /// The pod has ended, and finalizers keep its object.
         FinalizerHolds,
@@ -125,6 +125,12 @@ impl Reason {
             self,
             Self::FinalizerHolds | Self::KubeletUnreachable | Self::Terminating | Self::TerminatingOverdue
         )
+    }
+
+    /// Whether the plan, the pod's spec or a wrong budget keeps the pod on its node, whatever becomes of the budget's other pods.
+    #[must_use]
+    pub fn keeps_pod(self) -> bool {
+        self <= Self::ReturnsToNode
     }
 
     /// Whether the pod waits because of a budget.
@@ -163,6 +169,8 @@ reasons! {
         AwaitingHealth,
         /// Owners of evicted pods have fewer available pods than before.
         AwaitingReplacements,
+        /// Pods of the node would find no room before the nodes in progress are back.
+        AwaitingCapacity,
         /// The previous node has been done for less than pace.soak.
         AwaitingSoak,
         /// The canaries have not stayed well for pace.canary.soak yet.
@@ -236,6 +244,8 @@ reasons! {
         SingletonEvicted,
         /// `kubectl drainplan drain` leaves a pod on its node that has come back.
         PodCameBack,
+        /// More nodes are in progress than the cluster can spare, and `pace.awaitCapacity` is not set.
+        CapacityExceeded,
     }
 }
 

@@ -207,6 +207,7 @@ pub(super) fn text(forecast: &Forecast, width: usize) -> String {
         .into_iter()
         .chain(warnings)
         .chain(tables)
+        .chain(forecast.describe_pace().map(|advice| wrapped(&advice)))
         .chain(
             forecast.not_checked.iter().map(|gap| wrapped(&format!("Note: {}.", visible_line(&gap.message)))),
         )

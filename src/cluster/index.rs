@@ -71,7 +71,10 @@ pub struct Cluster {
     pub(super) lists: ListProgress,
     /// Uids of pods that the API server does not find (404), while the watch still shows them.
     pub(super) pods_not_found: HashSet<Text>,
+    /// By namespace.
     revisions: Revisions,
+    /// The changes that matter to the scheduler, by node. Others count under the empty name.
+    room_revisions: Revisions,
     surges: SurgeIndex,
     /// `None` when nobody calls [`Self::take_news`].
     news: Option<Vec<News>>,
@@ -131,6 +134,9 @@ impl Cluster {
         if old.as_ref().is_none_or(|old| (&old.labels, old.created) != (&node.labels, node.created)) {
             self.node_revision += 1;
         }
+        if old.as_ref().is_none_or(|old| !old.takes_same_pods(&node)) {
+            self.room_revisions.changed(&node.name);
+        }
         let state = |node: &Node| (node.ready.clone(), node.is_out_of_service());
         if old.is_none_or(|old| state(&old) != state(&node)) {
             self.node_changed(&node.name);
@@ -140,6 +146,7 @@ impl Cluster {
     pub fn delete_node(&mut self, name: &str) {
         if self.nodes.remove(name).is_some() {
             self.node_indexes.remove(name);
+            self.room_revisions.forget(name);
             self.node_revision += 1;
             self.node_changed(name);
         }
@@ -154,12 +161,14 @@ impl Cluster {
     /// Adds or replaces a namespace.
     pub fn apply_namespace(&mut self, namespace: Namespace) {
         self.revisions.changed(&namespace.name);
+        self.room_changed(None);
         self.namespaces.insert(namespace.name.clone(), Arc::new(namespace));
     }
     /// Removes a namespace.
     pub fn delete_namespace(&mut self, name: &str) {
         self.namespaces.remove(name);
         self.revisions.forget(name);
+        self.room_changed(None);
     }
     /// Adds or replaces a pod. A new pod with the name of an old one replaces it.
     pub fn apply_pod(&mut self, pod: impl Into<Arc<Pod>>) {
@@ -286,10 +295,20 @@ impl Cluster {
     fn update_indexes(&mut self, namespace: &str, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
         self.pods_by_owner.update_pod(old, new);
         self.avoiding.update_pod(old, new);
+        if old.zip(new).is_none_or(|(old, new)| !old.takes_same_room(new)) {
+            for pod in old.into_iter().chain(new.map(AsRef::as_ref)) {
+                self.room_changed(pod.node.as_ref());
+            }
+        }
         self.pods_by_budget.update_pod(self.budgets.get(namespace), old, new);
         if let Some(pods_by_node) = self.pods_by_node.get_mut() {
             pods_by_node.update_pod(old, new);
         }
+    }
+
+    fn room_changed(&mut self, node: Option<&Text>) {
+        let known = node.filter(|name| self.nodes.contains_key(*name));
+        self.room_revisions.changed(&known.cloned().unwrap_or_default());
     }
 
     fn pods_by_node(&self) -> &PodsByNode {
@@ -303,6 +322,7 @@ impl Cluster {
         let claims = [self.volumes.claim_of(&volume.name).cloned(), volume.claim.clone()];
         let changed = self.volumes.add(volume);
         if changed {
+            self.room_changed(None);
             claims.iter().flatten().for_each(|claim| self.revisions.changed(&claim.namespace));
         }
         changed
@@ -313,12 +333,23 @@ impl Cluster {
             self.revisions.changed(&claim.namespace);
         }
         self.volumes.remove(name);
+        self.room_changed(None);
     }
 
     /// Returns a number that changes with every object in a namespace, and with the nodes that its pods run on.
     #[must_use]
     pub fn revision(&self, namespace: &str) -> u64 {
         self.revisions.of(namespace)
+    }
+    /// Returns a number that changes with everything that decides where a pod fits.
+    #[must_use]
+    pub fn room_revision(&self) -> u64 {
+        self.room_revisions.last()
+    }
+    /// Returns a number that changes with the room on a node.
+    #[must_use]
+    pub fn room_revision_of(&self, node: &str) -> u64 {
+        self.room_revisions.of(node)
     }
     /// Returns a number that changes when a node appears or disappears, or when its labels change.
     #[must_use]

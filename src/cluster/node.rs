@@ -77,6 +77,16 @@ impl Node {
     pub fn is_cordoned_by_others(&self) -> bool {
         self.unschedulable && (self.cordon.applied || self.annotations.contains_key(names::WAS_CORDONED))
     }
+    /// Returns how many of its taints have the effect `PreferNoSchedule`.
+    #[must_use]
+    pub fn avoiding_taints(&self) -> usize {
+        self.taints.iter().filter(|taint| &*taint.effect == "PreferNoSchedule").count()
+    }
+    /// Whether the scheduler sees no difference between the two.
+    pub(super) fn takes_same_pods(&self, other: &Self) -> bool {
+        (&self.labels, &self.taints, self.unschedulable, &self.ready, &self.allocatable)
+            == (&other.labels, &other.taints, other.unschedulable, &other.ready, &other.allocatable)
+    }
     /// Whether somebody has marked the machine as off.
     #[must_use]
     pub fn is_out_of_service(&self) -> bool {

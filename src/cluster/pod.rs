@@ -307,6 +307,12 @@ impl Pod {
     pub fn finished_by_itself(&self) -> bool {
         self.finished() && self.deletion.is_none_or(|deletion| !deletion.cut_short)
     }
+    /// Whether the scheduler sees no difference between the two.
+    pub(super) fn takes_same_room(&self, other: &Self) -> bool {
+        (&self.uid, &self.node, &self.labels, &self.placement, &self.claims)
+            == (&other.uid, &other.node, &other.labels, &other.placement, &other.claims)
+            && (self.finished(), self.terminating()) == (other.finished(), other.terminating())
+    }
     /// Whether the scheduler finds no node for the pod.
     #[must_use]
     pub fn finds_no_node(&self) -> bool {

@@ -1,45 +1,50 @@
-//! Counts changes, so that what was found out about a namespace can be reused until something in it changes.
+//! Counts changes, so that what was found out about a namespace or a node can be reused until something in it changes.
 
 use foldhash::HashMap;
 
 use super::Text;
 
-/// The number of the last change in each namespace.
+/// The number of the last change under each name.
 #[derive(Debug, Default, Clone)]
 pub(super) struct Revisions {
     last: u64,
-    namespaces: HashMap<Text, u64>,
-    /// The same for all other namespaces.
+    names: HashMap<Text, u64>,
+    /// The same for all other names.
     everywhere: u64,
 }
 
 impl Revisions {
-    /// Counts a change in a namespace.
-    pub(super) fn changed(&mut self, namespace: &Text) {
+    /// Counts a change under a name.
+    pub(super) fn changed(&mut self, name: &Text) {
         self.last += 1;
-        match self.namespaces.get_mut(namespace) {
+        match self.names.get_mut(name) {
             Some(revision) => *revision = self.last,
-            None => drop(self.namespaces.insert(namespace.clone(), self.last)),
+            None => drop(self.names.insert(name.clone(), self.last)),
         }
     }
 
-    /// Counts a change that concerns all namespaces.
+    /// Counts a change that concerns all names.
     pub(super) fn changed_everywhere(&mut self) {
         self.last += 1;
         self.everywhere = self.last;
-        self.namespaces.clear();
+        self.names.clear();
     }
 
-    /// Forgets a namespace that was deleted.
-    pub(super) fn forget(&mut self, namespace: &str) {
-        self.namespaces.remove(namespace);
-        // Otherwise a namespace that is forgotten twice would seem unchanged.
+    /// Forgets a name whose object was deleted.
+    pub(super) fn forget(&mut self, name: &str) {
+        self.names.remove(name);
+        // Otherwise a name that is forgotten twice would seem unchanged.
         self.last += 1;
         self.everywhere = self.last;
     }
 
-    /// Returns the number of the last change in a namespace.
-    pub(super) fn of(&self, namespace: &str) -> u64 {
-        self.namespaces.get(namespace).copied().unwrap_or(self.everywhere)
+    /// Returns the number of the last change.
+    pub(super) fn last(&self) -> u64 {
+        self.last
+    }
+
+    /// Returns the number of the last change under a name.
+    pub(super) fn of(&self, name: &str) -> u64 {
+        self.names.get(name).copied().unwrap_or(self.everywhere)
     }
 }

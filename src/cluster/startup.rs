@@ -3,6 +3,8 @@
 //! A status only says since when a pod is Ready. That time is renewed whenever the pod was not Ready for a moment. A kubelet
 //! that restarts does that to most of its pods with a readiness probe, so the other pods of the node show whether it happened.
 
+use jiff::SignedDuration;
+
 use super::{Cluster, Pod, Start};
 
 /// A pod that was Ready so many seconds later than it could have been has probably been Ready before.
@@ -13,6 +15,8 @@ const IMPOSSIBLE_SECONDS: u16 = 3600;
 const PROMPT_SECONDS: u16 = 10;
 /// Times in a status have whole seconds, and a kubelet writes one status after the other.
 const TOLERANCE_SECONDS: i64 = 3;
+/// How many pods show what is usual.
+const SAMPLE: usize = 5;
 
 /// The seconds from the binding of a pod until it was Ready.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -48,6 +52,15 @@ impl Startup {
         };
         let is_renewed = took.saturating_sub(start.first_probe()) > limit;
         Some(if is_renewed { Self::AtLeast(start.first_probe()) } else { Self::Seen(took) })
+    }
+
+    /// Returns how long such pods usually take to start, if one was seen Ready.
+    pub fn usual<'p>(cluster: &Cluster, pods: impl Iterator<Item = &'p Pod>) -> Option<SignedDuration> {
+        let sample = pods.filter_map(|pod| Self::of(cluster, pod)).take(SAMPLE);
+        let mut seconds: Vec<u16> =
+            sample.map(|(Self::Seen(seconds) | Self::AtLeast(seconds))| seconds).collect();
+        seconds.sort_unstable();
+        seconds.get(seconds.len() / 2).map(|seconds| SignedDuration::from_secs((*seconds).into()))
     }
 
     /// Returns the seconds, if the status shows them.

@@ -289,6 +289,12 @@ impl<'a> Explainer<'a> {
         node_waits::stranded(budget, pods, spare, tied)
     }
 
+    /// Explains a pod that waits for the replacement of a pod from an earlier node.
+    #[must_use]
+    pub fn behind_replacement(&self, pod: &Pod, replacement: &Pod) -> Wait {
+        node_waits::awaits_replacement(self.snapshot.cluster, pod, replacement, self.is_starting(replacement))
+    }
+
     /// Explains a pod that waits until the replacements of a budget have found room.
     #[must_use]
     pub fn behind_budget(&self, pod: &Pod, budget: &Pdb) -> Wait {
@@ -364,6 +370,12 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn problem(&self, pod: &Pod) -> String {
         unready::problem(self.snapshot.cluster, pod)
+    }
+
+    /// Whether a pod is young, and nothing is wrong with it or its node.
+    #[must_use]
+    pub fn is_starting(&self, pod: &Pod) -> bool {
+        unready::Unready::of(&self.snapshot, pod) == unready::Unready::Starting
     }
 
     /// Whether time alone gives an owner this many Ready pods.

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::facts::owners;
+use super::facts::{owners, unready};
 use super::judgement::Wait;
 use super::messages;
 use super::rules::{self, SKIP};
@@ -211,4 +211,26 @@ pub fn awaits_room(cluster: &Cluster, pod: &Pod, budget: &Pdb) -> Wait {
     );
     let remedy = "add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers";
     wait(cluster, pod, (Reason::AwaitingOrder, Outlook::MayClear), message, remedy.to_owned())
+}
+
+/// The node was started while the replacement of another pod of the owner was starting.
+pub fn awaits_replacement(cluster: &Cluster, pod: &Pod, replacement: &Pod, is_starting: bool) -> Wait {
+    let (outlook, awaited, remedy) = if is_starting {
+        (
+            Outlook::WillClear,
+            messages::pod(replacement),
+            "nothing to change: wait for the replacement".to_owned(),
+        )
+    } else {
+        (
+            Outlook::MayClear,
+            unready::with_problem(cluster, replacement),
+            unready::repair(cluster, &[replacement]),
+        )
+    };
+    let message = format!(
+        "The plan has moved another pod of the same owner from an earlier node. This pod runs on until that replacement is \
+         available (spec.pace.awaitReplacements): {awaited}."
+    );
+    wait(cluster, pod, (Reason::AwaitingReplacement, outlook), messages::shorten(message), remedy)
 }

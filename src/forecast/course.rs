@@ -47,6 +47,8 @@ pub struct Course {
     /// Why the plan does not end.
     pub message: Option<String>,
     pub nodes: BTreeMap<String, NodeCourse>,
+    /// The largest number of nodes in progress.
+    pub most_nodes: usize,
     /// The risks that the plan takes.
     pub warnings: Vec<PlanWarning>,
     /// The pods that have waited for an operator or an extra replica: reason, namespace and name.
@@ -259,7 +261,9 @@ impl Course {
     fn record(&mut self, status: &DrainPlanStatus, soaks: bool, now: Timestamp) {
         self.started_at = self.started_at.or(status.started_at.as_ref().map(|at| at.0));
         self.warnings.clone_from(&status.warnings);
-        let is_idle = !status.nodes.iter().any(|node| node.phase.is_in_progress());
+        let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
+        self.most_nodes = self.most_nodes.max(in_progress);
+        let is_idle = in_progress == 0;
         for node in &status.nodes {
             let known = self.nodes.entry(node.name.clone()).or_default();
             if !is_idle && node.phase == NodePhase::Draining && known.phase != Some(NodePhase::Draining) {

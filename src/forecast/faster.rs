@@ -67,10 +67,10 @@ fn seconds_of(mut times: Vec<(Timestamp, Timestamp)>) -> i64 {
     seconds
 }
 
-/// Returns the budget with room for one more eviction, and the field to write for that.
+/// Returns the budget with room for one more eviction, and the field to write for that. It still keeps one pod.
 fn looser(question: &Question, budget: &Pdb) -> Option<(String, Pdb)> {
     let unavailable = Unavailable::of(&question.cluster, budget, question.now)?;
-    (unavailable.allowed < unavailable.pods).then(|| unavailable.allow(budget, unavailable.allowed + 1))
+    (unavailable.allowed < unavailable.pods - 1).then(|| unavailable.allow(budget, unavailable.allowed + 1))
 }
 
 /// How many pods of a budget may be unavailable at once.

@@ -10,6 +10,7 @@
 //! | `limits.rs` | how large a simulation may be, and how many steps it may take |
 //! | `course.rs` | runs the simulation, and records when each node starts and ends and what it waits for |
 //! | `faster.rs` | which change of a budget would save time |
+//! | `pace.rs` | which change of the plan would save time |
 //! | `gaps.rs` | what the cluster has that the simulation does not know |
 //! | `overlay.rs` | lays manifests over the cluster, for "what if" |
 //! | `page.rs` `page.css` | the answer as a page with a timeline |
@@ -20,6 +21,7 @@ mod faster;
 mod gaps;
 mod limits;
 mod overlay;
+mod pace;
 mod page;
 mod pod_times;
 mod question;
@@ -61,7 +63,8 @@ pub fn forecast(question: &Question) -> Result<Forecast, NoForecast> {
     let plan = find(question)?;
     let course = course::run(question, plan).map_err(|limit| beyond(question, limit))?;
     let faster = faster::changes(question, plan, &course);
-    let expected = report::report(plan, question, course, faster);
+    let pace::Advice { faster_by, enough_nodes } = pace::advice(question, plan, &course);
+    let expected = Forecast { faster_by, enough_nodes, ..report::report(plan, question, course, faster) };
     if question.assumptions.termination.is_some() || expected.ends_at.is_none() {
         return Ok(expected);
     }

@@ -43,6 +43,9 @@ pub fn body(forecast: &Forecast) -> String {
     }
     html += &blocked(forecast);
     html += &budgets(forecast, &causes);
+    if let Some(advice) = forecast.describe_pace() {
+        let _ = writeln!(html, "<h2>The pace of the plan</h2>\n<p>{}</p>", escape(&advice));
+    }
     html += &no_room(forecast);
     for gap in &forecast.not_checked {
         let _ = writeln!(html, "<p>Note: {}.</p>", escape(&gap.message));

@@ -34,6 +34,11 @@ pub struct Forecast {
     pub nodes: Vec<NodeForecast>,
     /// The budgets that nodes wait on, those that cost the most time first.
     pub budgets: Vec<BudgetForecast>,
+    /// Changes of the plan that save time. Each saving counts from the plan as it is.
+    pub faster_by: Vec<FasterBy>,
+    /// With `pace.order: Fastest`, more nodes at once than these do not make the plan end earlier.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub enough_nodes: Option<usize>,
     pub no_room_for: Vec<NoRoom>,
     /// The risks that the plan takes in order to go on.
     pub warnings: Vec<PlanWarning>,
@@ -64,6 +69,19 @@ impl Forecast {
     #[must_use]
     pub fn blocked_nodes(&self) -> usize {
         self.nodes.iter().filter(|node| node.blocked).count()
+    }
+
+    /// Says which changes of the plan save time, and which do not.
+    #[must_use]
+    pub fn describe_pace(&self) -> Option<String> {
+        let faster =
+            self.faster_by.iter().map(|faster| format!("{} saves {}.", faster.change, span(faster.seconds)));
+        let enough = self.enough_nodes.map(|nodes| match nodes {
+            1 => "In the fastest order, more than 1 node at once gains nothing.".to_owned(),
+            _ => format!("In the fastest order, more than {nodes} nodes at once gain nothing."),
+        });
+        let sentences: Vec<String> = faster.chain(enough).collect();
+        (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
     /// Says how the plan ends if every pod uses its whole grace period, unless that makes no difference.
@@ -226,6 +244,8 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         window_closes_at: closes_at,
         nodes,
         budgets: costs.into_iter().map(budget).collect(),
+        faster_by: Vec::new(),
+        enough_nodes: None,
         no_room_for: course
             .without_room
             .into_iter()

@@ -524,3 +524,41 @@ fn the_page_explains_its_bars_and_the_time_after_the_last_node() {
         "{html}"
     );
 }
+
+#[test]
+fn advises_on_the_order_and_on_the_number_of_nodes() {
+    let nodes = ["a", "b", "c", "d"];
+    let ask = |pace: Value| {
+        let objects = Objects::nodes(&nodes)
+            .service("web", &["a", "b"], 100)
+            .service("api", &["c", "d"], 100)
+            .service("filler", &[nodes, nodes, nodes].concat(), 1)
+            .budget("web", &json!({"maxUnavailable": 1}))
+            .budget("api", &json!({"maxUnavailable": 1}));
+        let mut spec = over(&nodes);
+        spec["pace"] = pace;
+        forecast(&objects.ask(&spec)).unwrap()
+    };
+    let by_name = ask(json!({}));
+    let faster = &by_name.faster_by[0];
+    let fastest = ask(json!({"order": "Fastest"}));
+    assert_eq!(faster.change, "pace.order: Fastest");
+    assert!(
+        faster.seconds > 100
+            && Some(faster.seconds) == by_name.seconds.zip(fastest.seconds).map(|(a, b)| a - b)
+    );
+
+    let ceiling = ask(json!({"order": "Fastest", "maxConcurrentNodes": "100%"}));
+    let enough = ceiling.enough_nodes.unwrap();
+    let takes = |nodes: usize| ask(json!({"order": "Fastest", "maxConcurrentNodes": nodes})).seconds.unwrap();
+    assert!(ceiling.faster_by.is_empty() && takes(enough) <= ceiling.seconds.unwrap() + 2, "{ceiling:#?}");
+    assert!(enough == 1 || takes(enough - 1) > takes(enough), "fewer than {enough} nodes are enough");
+    assert!(ceiling.no_room_for.is_empty() && ceiling.blocked_nodes() == 0, "{ceiling:#?}");
+}
+
+#[test]
+fn does_not_advise_a_budget_that_protects_nothing() {
+    let objects = Objects::nodes(&["a", "spare"]).service("web", &["a", "a"], 40);
+    let forecast = forecast(&objects.budget("web", &json!({"minAvailable": 1})).ask(&over(&["a"]))).unwrap();
+    assert!(forecast.budgets[0].faster_by.is_empty(), "{:?}", forecast.budgets);
+}

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use super::nodes::known_capacity::KnownCapacity;
 use super::nodes::known_pods::KnownPods;
 use super::nodes::long_preflight::LongPreflight;
 use super::state::plan_state::{KnownPlan, PlanState};
@@ -17,6 +18,7 @@ pub struct Cache {
     pub(super) explained: explain::Cache,
     pub(super) selections: Selections,
     pub(super) known_pods: KnownPods,
+    pub(super) known_capacity: KnownCapacity,
     /// Preflights over many nodes, by the uid of the plan. With an empty cache they begin again.
     pub(super) preflights: HashMap<String, LongPreflight>,
     /// The plans of the last decision, in order.
@@ -39,7 +41,9 @@ impl Cache {
             };
             self.plans = plans.iter().map(read).collect();
             self.selections.keep_only(plans);
-            self.preflights.retain(|uid, _| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid)));
+            let exists = |uid: &String| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid));
+            self.preflights.retain(|uid, _| exists(uid));
+            self.known_capacity.refusals.retain(|uid, _| exists(uid));
         }
         (self.plans.clone(), has_changed)
     }

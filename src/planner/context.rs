@@ -9,6 +9,7 @@ use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::input::Settings;
+use super::nodes::known_capacity::KnownCapacity;
 use super::nodes::known_pods::KnownPods;
 use super::nodes::long_preflight::LongPreflight;
 use super::state::selection::Selections;
@@ -23,6 +24,7 @@ pub struct Context<'a> {
     pub explainer: Explainer<'a>,
     pub selections: Selections,
     pub known_pods: RefCell<KnownPods>,
+    pub known_capacity: RefCell<KnownCapacity>,
     /// Preflights over many nodes, by the uid of the plan.
     pub preflights: HashMap<String, LongPreflight>,
     pub settings: &'a Settings,

@@ -79,6 +79,7 @@ pub fn decide(
         explainer: explainer.reusing(std::mem::take(&mut cache.explained)),
         selections: std::mem::take(&mut cache.selections),
         known_pods: RefCell::new(std::mem::take(&mut cache.known_pods)),
+        known_capacity: RefCell::new(std::mem::take(&mut cache.known_capacity)),
         preflights: std::mem::take(&mut cache.preflights),
         settings,
         now,
@@ -138,6 +139,7 @@ pub fn decide(
     cache.explained = ctx.explainer.into_cache();
     cache.selections = ctx.selections;
     cache.known_pods = ctx.known_pods.into_inner();
+    cache.known_capacity = ctx.known_capacity.into_inner();
     cache.preflights = ctx.preflights;
     Decisions {
         plans: decisions,

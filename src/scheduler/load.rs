@@ -2,12 +2,15 @@
 
 use foldhash::HashMap;
 
-use crate::cluster::{HostPort, Pod, Resources, Text};
+use crate::cluster::{HostPort, Node, Pod, Resources, Text};
 
 /// The resources that decide which node has the most room (`noderesources: LeastAllocated`).
 const WEIGHED: [&str; 2] = ["cpu", "memory"];
 /// The resource that each pod needs one of.
 const PODS: &str = "pods";
+
+/// The scheduler prefers a node with a lower rank: the number of its taints `PreferNoSchedule`, then how full it is.
+pub type Rank = (usize, i64);
 
 /// What some pods use together.
 #[derive(Debug, Clone, Default)]
@@ -51,10 +54,21 @@ impl Load {
     pub(super) fn leaves_room(&self, allocatable: &Resources, requests: &Resources) -> bool {
         let limit = allocatable.amount(PODS);
         (limit == 0 || (self.pods + 1) * 1000 <= limit)
-            && requests.iter().filter(|(_, amount)| *amount > 0).all(|(name, amount)| {
-                self.used.get(name).copied().unwrap_or(0) + i128::from(amount)
-                    <= allocatable.amount(name).into()
-            })
+            && requests
+                .iter()
+                .filter(|(_, amount)| *amount > 0)
+                .all(|(name, amount)| i128::from(amount) <= self.left(allocatable, name))
+    }
+
+    /// Returns how much of a resource is left.
+    pub(super) fn left(&self, allocatable: &Resources, name: &str) -> i128 {
+        i128::from(allocatable.amount(name)) - self.used.get(name).copied().unwrap_or(0)
+    }
+
+    /// Returns the rank of a node with this load.
+    #[must_use]
+    pub fn rank(&self, node: &Node) -> Rank {
+        (node.avoiding_taints(), self.share(&node.allocatable))
     }
 
     /// Returns how full a node is, in thousandths. Without amounts it is the number of pods.

@@ -9,6 +9,7 @@
 //! | `load.rs` | what the pods of a node use together |
 //! | `neighbours.rs` | affinity, anti-affinity and topology spread |
 //! | `replacements.rs` | which pods of a node would find no other |
+//! | `vacancies.rs` | whether the cluster can spare one more node while others are away |
 
 mod fit;
 mod load;
@@ -16,8 +17,10 @@ mod neighbours;
 mod replacements;
 #[cfg(test)]
 mod tests;
+mod vacancies;
 
 pub use fit::{Fit, Misfit, Preemption};
-pub use load::Load;
+pub use load::{Load, Rank};
 pub use neighbours::{Moves, Scene};
 pub use replacements::{is_tied_to, without_other_node};
+pub use vacancies::{Loads, Vacancies};

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use crate::cluster::{Node, Pod, Resources, Text};
-use crate::scheduler::Load;
+use crate::scheduler::{Load, Rank};
 
 /// What the pods of each node request, with those that are about to be bound.
 #[derive(Debug, Default)]
@@ -19,9 +19,6 @@ pub struct Room {
     /// The lowest priority that a pod has had. Only pods with a higher one can preempt.
     pub lowest_priority: Option<i32>,
 }
-
-/// A node with a lower rank is tried first: the number of its taints `PreferNoSchedule`, then its load.
-type Rank = (usize, i64);
 
 #[derive(Debug, Default)]
 struct NodeRoom {
@@ -41,7 +38,7 @@ impl Room {
     /// Takes in a node that is new or has changed.
     pub fn update_node(&mut self, node: &Node) {
         let room = self.nodes.entry(node.name.clone()).or_default();
-        room.avoided = node.taints.iter().filter(|taint| &*taint.effect == "PreferNoSchedule").count();
+        room.avoided = node.avoiding_taints();
         room.allocatable = node.allocatable.clone();
         self.sort(&node.name);
     }

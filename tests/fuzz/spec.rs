@@ -95,6 +95,12 @@ fn gates(chance: &mut Chance, spec: &mut Value) {
     if chance.percent(40) {
         spec["pace"]["awaitReplacements"] = json!(false);
     }
+    if chance.percent(35) {
+        spec["pace"]["order"] = json!("Fastest");
+    }
+    if chance.percent(30) {
+        spec["pace"]["awaitCapacity"] = json!(chance.percent(70));
+    }
     if chance.percent(15) {
         spec["pace"]["soak"] = json!(format!("{}s", chance.number(0, 15)));
     }

@@ -60,6 +60,8 @@ fn forecast() -> Forecast {
         warnings: Vec::new(),
         slowest_declined: None,
         not_checked: Vec::new(),
+        faster_by: vec![FasterBy { change: "pace.order: Fastest".to_owned(), seconds: 1380 }],
+        enough_nodes: Some(14),
         no_room_for: vec![NoRoom {
             namespace: "ml".to_owned(),
             owner: "Deployment train".to_owned(),
@@ -96,6 +98,8 @@ shop/web   3m 7s        maxUnavailable: 2   1m 33s
 
 NO ROOM FOR              PODS   HOW LONG
 Deployment train in ml   1      until another node fits
+
+pace.order: Fastest saves 23m. In the fastest order, more than 14 nodes at once gain nothing.
 
 A forecast cannot know whether admission allows the evictions, evicted pods end, and their replacements
 are created and become Ready. Pods are taken to start as fast as before, and to stop soon after their

@@ -2,11 +2,13 @@
 
 mod maintenance;
 mod outage;
+mod room;
 mod surge;
 mod words;
 
 pub use maintenance::*;
 pub use outage::*;
+pub use room::*;
 pub use surge::*;
 pub use words::*;
 
@@ -185,6 +187,24 @@ pub fn awaiting_soak(node: Option<&str>, since: Timestamp, until: Timestamp) -> 
 /// An owner has fewer Ready pods than before the plan moved them.
 pub fn awaiting_replacements(namespace: &str, lacks: &str) -> String {
     format!("pods that this plan moved are not back (pace.awaitReplacements), namespace {namespace}: {lacks}")
+}
+
+/// Adds why these replacements hold back all nodes, also in the fastest order.
+pub fn unusual_start(awaiting: &str) -> String {
+    format!("{awaiting}; a replacement that is overdue or in trouble holds back all nodes")
+}
+
+/// Pods on the nodes in progress will use a budget for a long time.
+pub fn long_queue(budget: &Pdb) -> String {
+    format!(
+        "pods on the nodes in progress will need budget {}/{} for more than half of timeouts.node (pace.order: Fastest)",
+        budget.namespace, budget.name
+    )
+}
+
+/// Adds to the message of a protected pod that its node cannot wait for the end of the protection.
+pub fn protected_too_long(message: &str, timeout: &PlanDuration) -> String {
+    format!("{message} That is too late for a node that has {timeout} (timeouts.node).")
 }
 
 /// The status cannot hold more owners of moved pods.

@@ -1,23 +1,21 @@
 //! Gates: what keeps a node from being started although its pods can be evicted.
 
 use std::cell::LazyCell;
-use std::collections::BTreeSet;
-use std::sync::Arc;
 
 use jiff::Timestamp;
 
+use super::replacements::{self, Replacements};
 use super::{canary, control_plane, daemon_budgets, moved_owners, staying_pods};
-use crate::api::{MovedOwner, NodeReason};
-use crate::cluster::{Node, Placement, Pod, Text};
+use crate::api::NodeReason;
+use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
-use crate::planner::state::node_patch;
 
-/// Gates that are the same for all nodes in one decision.
+/// Gates that are checked once in a decision, for all nodes.
 #[derive(Debug, Default)]
 pub struct CommonGates {
-    replacements: Option<Obstacle>,
+    replacements: Replacements,
     soak: Option<Obstacle>,
 }
 
@@ -33,12 +31,12 @@ pub struct InProgress {
 impl CommonGates {
     /// Checks these gates.
     pub fn of(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Self {
-        Self { replacements: replacements(draft, ctx), soak: soak(draft, ctx) }
+        Self { replacements: Replacements::of(draft, ctx), soak: soak(draft, ctx) }
     }
 
     /// Whether no node can start.
     pub fn are_closed(&self) -> bool {
-        self.replacements.is_some() || self.soak.is_some()
+        self.replacements.hold_all() || self.soak.is_some()
     }
 }
 
@@ -61,7 +59,7 @@ pub fn obstacle(
         .or_else(|| domain(draft, ctx, node, &in_progress.nodes))
         .or_else(|| cordons(ctx, node))
         .or_else(|| draft.health.obstacle(node))
-        .or_else(|| common.replacements.clone())
+        .or_else(|| common.replacements.obstacle(ctx, node))
         .or_else(|| moved_owners::obstacle(draft, node, in_progress.owner_bytes?, is_first))
         .or_else(|| has_slot.then(|| pods_that_stay(draft, ctx, node, in_progress)).flatten())
         .or_else(|| common.soak.clone())
@@ -90,6 +88,7 @@ pub fn is_common(reason: NodeReason) -> bool {
         reason,
         NodeReason::AwaitingHealth
             | NodeReason::AwaitingReplacements
+            | NodeReason::AwaitingCapacity
             | NodeReason::AwaitingSoak
             | NodeReason::AwaitingCanary
             | NodeReason::AwaitingControlPlane
@@ -101,12 +100,12 @@ pub fn is_common(reason: NodeReason) -> bool {
 ///
 /// Each of these has an end that the awaited objects cannot move. Otherwise the plan could wait for ever.
 pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
-    let overdue = replacements_overdue_at(draft, ctx);
+    let overdue = replacements::overdue_at(draft, ctx);
     ctx.wake(overdue);
     let recovered = control_plane::recovered_at(draft, ctx).unwrap_or_default();
     ctx.wake(recovered);
     let ctx = &*ctx;
-    let replaced = LazyCell::new(|| ctx.now < overdue && replacements_start(draft, ctx));
+    let replaced = LazyCell::new(|| ctx.now < overdue && replacements::are_starting(draft, ctx));
     let has_deadline = |(node, holder): (&Text, &Holder)| {
         !ctx.without_deadline.contains(&holder.uid) && !ctx.overdue_releases.contains(node)
     };
@@ -118,7 +117,7 @@ pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> b
         NodeReason::AwaitingControlPlane => ctx.now < recovered,
         NodeReason::AwaitingDaemonSet => !ctx.going_down.is_empty(),
         NodeReason::ClaimedByOther => ctx.holders.get_key_value(node).is_some_and(has_deadline),
-        NodeReason::AwaitingSlot => ctx.holders.iter().any(has_deadline),
+        NodeReason::AwaitingSlot | NodeReason::AwaitingCapacity => ctx.holders.iter().any(has_deadline),
         NodeReason::ControlPlaneAtRisk => ctx
             .holders
             .iter()
@@ -153,21 +152,21 @@ fn domain(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, in_progress: &[
 }
 
 /// Nodes without the label share the empty value.
-fn domain_of<'n>(node: &'n Node, key: &str) -> &'n str {
+pub fn domain_of<'n>(node: &'n Node, key: &str) -> &'n str {
     node.labels.get(key).map_or("", AsRef::as_ref)
 }
 
 /// Returns the label's key and the value of the node that was started last. Nodes with this value come first.
-pub fn current_domain<'r>(draft: &'r PlanDraft<'_>, ctx: &Context<'_>) -> Option<(&'r str, Text)> {
+pub fn current_domain(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<(String, Text)> {
     let key = draft.plan.spec.topology_key()?;
     let started = draft.state.nodes.iter().filter(|(_, state)| state.started_at.is_some());
     let (name, state) = started.max_by_key(|(_, state)| (state.is_in_progress(), state.started_at))?;
     let node = ctx.cluster.node(name).filter(|node| *node.uid == *state.uid)?;
-    Some((key, domain_of(node, key).into()))
+    Some((key.to_owned(), domain_of(node, key).into()))
 }
 
 /// Whether a node has another value of the label than the current one.
-pub fn is_in_other_domain(ctx: &Context<'_>, current: Option<&(&str, Text)>, node: &Text) -> bool {
+pub fn is_in_other_domain(ctx: &Context<'_>, current: Option<&(String, Text)>, node: &Text) -> bool {
     let node = current.and_then(|current| Some((current, ctx.cluster.node(node)?)));
     node.is_some_and(|((key, domain), node)| domain_of(node, key) != &**domain)
 }
@@ -188,79 +187,4 @@ fn soak(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
     let until = at.saturating_add(soak).unwrap_or(Timestamp::MAX);
     ctx.wake(until);
     (until > ctx.now).then(|| (NodeReason::AwaitingSoak, messages::awaiting_soak(name, at, until)))
-}
-
-// --- pace.awaitReplacements ---
-
-/// An owner whose pods were moved has fewer available pods than before.
-fn replacements(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
-    if !draft.plan.spec.awaits_replacements() || draft.state.moved.is_empty() {
-        return None;
-    }
-    let (owner, awaited) = short_owners(draft, ctx).next()?;
-    let lacks = ctx.explainer.lacks(&moved_owners::reference(owner), awaited);
-    Some((NodeReason::AwaitingReplacements, messages::awaiting_replacements(&owner.namespace, &lacks)))
-}
-
-/// Returns when the replacements have had their time to start. It counts from the end of the last node, not from the creation of a
-/// pod: a pod that is deleted every few minutes is always young.
-fn replacements_overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
-    let state = &draft.state;
-    let ended = state.nodes.values().filter_map(|node| node.finished_at);
-    let released =
-        state.yielded.iter().map(|node| node.at.0).chain(state.unanswered.iter().map(|node| node.at.0));
-    let since = ended.chain(released).chain(state.started_at).max().unwrap_or(ctx.now);
-    let min_ready = state.moved.keys().map(|owner| moved_owners::min_ready(ctx.cluster, owner)).max();
-    let time = ctx.settings.thresholds.starting.saturating_add(min_ready.unwrap_or_default());
-    since.saturating_add(time).unwrap_or(Timestamp::MAX)
-}
-
-/// Whether all awaited pods are starting.
-fn replacements_start(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
-    short_owners(draft, ctx)
-        .all(|(owner, awaited)| ctx.explainer.will_have(&moved_owners::reference(owner), awaited))
-}
-
-/// Returns the owners with too few available pods, and how many each needs.
-fn short_owners<'r>(
-    draft: &'r PlanDraft<'_>,
-    ctx: &'r Context<'_>,
-) -> impl Iterator<Item = (&'r MovedOwner, i32)> {
-    let cordoned = cordoned_for(draft, ctx);
-    let owners = draft.state.moved.values().map(AsRef::as_ref);
-    let short = owners.filter_map(|owner| Some((owner, moved_owners::awaited_pods(ctx, owner)?)));
-    short.filter(move |(owner, awaited)| !waits_for_this_plan(ctx, &cordoned, owner, *awaited))
-}
-
-/// Returns the nodes that are cordoned for the plan: those in progress, and those that it left cordoned.
-fn cordoned_for(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
-    let in_progress = draft.state.in_progress().map(|(name, _)| name);
-    let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
-    let is_kept = |node: &&Arc<Node>| node_patch::is_kept_by(node, draft.name());
-    let kept = ctx.cluster.marked_nodes().filter(is_kept).map(|node| &node.name);
-    in_progress.chain(claimed).chain(kept).cloned().collect()
-}
-
-/// Whether the missing pods fit only nodes that this plan has cordoned. Then the plan would wait for itself.
-fn waits_for_this_plan(
-    ctx: &Context<'_>,
-    cordoned: &BTreeSet<Text>,
-    owner: &MovedOwner,
-    awaited: i32,
-) -> bool {
-    let missing = awaited.saturating_sub(moved_owners::available(ctx, &owner.uid));
-    let is_unscheduled = |pod: &&Pod| pod.finds_no_node() && !pod.terminating();
-    let pods = ctx.cluster.pods_of(&owner.uid).map(AsRef::as_ref).filter(is_unscheduled);
-    let ours = pods.filter(|pod| fits_only(ctx, cordoned, pod)).count();
-    i32::try_from(ours).unwrap_or(i32::MAX) >= missing
-}
-
-fn fits_only(ctx: &Context<'_>, cordoned: &BTreeSet<Text>, pod: &Pod) -> bool {
-    let placement = pod.placement.as_deref();
-    let admits =
-        |node: &Node| &*node.ready == "True" && placement.is_none_or(|placement| placement.admits(node));
-    let is_open = |node: &Node| !node.unschedulable || placement.is_some_and(Placement::tolerates_cordon);
-    let mut ours = cordoned.iter().filter_map(|name| ctx.cluster.node(name));
-    let mut others = ctx.cluster.nodes().filter(|node| !cordoned.contains(&node.name));
-    !others.any(|node| is_open(node) && admits(node)) && ours.any(|node| admits(node))
 }

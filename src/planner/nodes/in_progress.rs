@@ -6,8 +6,8 @@ use jiff::Timestamp;
 
 use super::node_pods::NodePods;
 use super::{
-    accepted_returns, command_end, deletions, judge, maintenance, operators, returning_pods, room, surge,
-    volumes,
+    accepted_returns, command_end, deletions, judge, maintenance, operators, replacements, returning_pods,
+    room, surge, volumes,
 };
 use crate::api::{NodePhase, NodeReason, WarningReason};
 use crate::cluster::{Node, Text};
@@ -68,6 +68,7 @@ fn step_draining(
     if !draft.policy.evicts_others() {
         room::hold_back_others(ctx, &node, state, &mut pods);
     }
+    replacements::hold_back_pods(draft, ctx, since, &mut pods);
     for changes_at in pods.pods.iter().filter_map(|judged| judged.judgement.changes_at) {
         ctx.wake(changes_at);
     }

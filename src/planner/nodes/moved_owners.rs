@@ -117,7 +117,10 @@ pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool
 /// Returns the owner of a pod, if the status must list it: the plan looks at its replacements, or a budget selects the pod.
 pub fn owner_to_list<'j>(draft: &PlanDraft<'_>, judged: &'j JudgedPod) -> Option<&'j OwnerRef> {
     let spec = &draft.plan.spec;
-    let is_awaited = spec.awaits_replacements() || spec.awaits_node_pods() || judged.judgement.has_budget;
+    let is_awaited = spec.awaits_replacements()
+        || spec.awaits_capacity()
+        || spec.awaits_node_pods()
+        || judged.judgement.has_budget;
     judged.judgement.owner.as_ref().filter(|_| is_awaited)
 }
 
@@ -231,7 +234,9 @@ pub fn used_bytes(draft: &PlanDraft<'_>) -> usize {
 /// The first node always fits, once the replacements for the nodes before it are Ready.
 pub fn obstacle(draft: &PlanDraft<'_>, node: &Node, used: usize, is_first: bool) -> Option<Obstacle> {
     let pods = draft.pods.get(&node.name).map_or(0, |pods| pods.pods.len());
-    if (draft.state.moved.len() + pods) * LONGEST_ENTRY <= MAX_BYTES {
+    if (draft.state.moved.len() + pods) * LONGEST_ENTRY <= MAX_BYTES
+        || used + pods * (ENTRY + TYPICAL_TEXTS) <= MAX_BYTES
+    {
         return None;
     }
     let new = || {

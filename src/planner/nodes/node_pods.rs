@@ -183,6 +183,11 @@ impl JudgedPod {
         ) && !self.is_deleted_at_deadline
     }
 
+    /// Whether only its budget's numbers, or nothing, keeps the pod from being evicted.
+    pub fn is_free(&self) -> bool {
+        self.judgement.wait.as_ref().is_none_or(|wait| !wait.reason.keeps_pod())
+    }
+
     /// Whether the pod never leaves by itself.
     pub fn never_clears(&self) -> bool {
         self.judgement.wait.as_ref().is_some_and(|wait| wait.outlook == Outlook::NeverClears)

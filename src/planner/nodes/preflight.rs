@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::long_preflight::{CheckedNode, LongPreflight};
 use super::node_pods::NodePods;
-use super::{control_plane, daemon_budgets, room, start, warnings};
+use super::{capacity, control_plane, daemon_budgets, room, start, warnings};
 use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
 use crate::planner::context::Context;
@@ -57,6 +57,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     if let Some(worker) = nodes.iter().filter(can_start).find(|name| !ctx.cluster.is_control_plane(name)) {
         control_plane::warn_of_skew(draft, ctx, worker);
     }
+    capacity::check(draft, ctx);
     if draft.preflight == Preflight::Incomplete && has_result(draft) {
         // Answers of the API server expire, and it is asked again. The last result counts meanwhile.
         draft.preflight = Preflight::Reused;

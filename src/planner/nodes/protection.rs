@@ -13,11 +13,10 @@ const MARGIN: SignedDuration = SignedDuration::from_secs(5);
 
 /// Returns why a node that starts now would miss its deadline. It can start later, when the protection ends soon enough.
 pub fn obstacle(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, pods: &mut NodePods) -> Option<String> {
-    let (mut first, mut count) = (None, 0);
+    let (mut first, mut count, timeout) = (None, 0, draft.plan.spec.node_timeout());
     for judged in &mut pods.pods {
         let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason == Reason::Protected);
         let Some((wait, until)) = wait.zip(judged.pod.protected_until()) else { continue };
-        let timeout = draft.plan.spec.node_timeout();
         let leaves_in =
             (SignedDuration::from_secs(judged.pod.grace_seconds.into()) + MARGIN).min(timeout.value() / 2);
         let earliest = until.saturating_sub(timeout.value() - leaves_in).unwrap_or(ctx.now);
@@ -25,8 +24,7 @@ pub fn obstacle(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, pods: &mut NodePod
             ctx.wake(earliest);
             let mut wait = wait.clone();
             wait.outlook = wait.outlook.max(Outlook::MayClear);
-            wait.message =
-                format!("{} That is too late for a node that has {timeout} (timeouts.node).", wait.message);
+            wait.message = messages::protected_too_long(&wait.message, &timeout);
             judged.set_wait(wait);
             count += 1;
             first.get_or_insert_with(|| judged.describe(false));

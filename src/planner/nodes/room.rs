@@ -53,18 +53,13 @@ impl Crowded<'_> {
     }
 }
 
-/// Whether only its budget's numbers, or nothing, keeps a pod from being evicted.
-fn is_free(judged: &JudgedPod) -> bool {
-    judged.judgement.wait.as_ref().is_none_or(|wait| wait.reason > Reason::ReturnsToNode)
-}
-
 /// Returns the crowded budgets of a node. There are none where the plan says that the node is emptied as far as possible.
 fn crowded<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, pods: &NodePods) -> Vec<Crowded<'a>> {
     if ctx.settings.is_command || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods {
         return Vec::new();
     }
     let counts = |judged: &&JudgedPod| {
-        let is_next = is_free(judged)
+        let is_next = judged.is_free()
             || judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder);
         is_next
             && judged.judgement.has_budget
@@ -110,7 +105,7 @@ pub fn mark_tied(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &m
 }
 
 /// Whether room is searched for in this cluster.
-fn is_searched(ctx: &Context<'_>) -> bool {
+pub fn is_searched(ctx: &Context<'_>) -> bool {
     ctx.cluster.node_count() <= MAX_NODES && ctx.cluster.knows_all_nodes()
 }
 
@@ -132,21 +127,14 @@ pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut N
     let is_stranded = |judged: &&JudgedPod| {
         is_searched(ctx) && !without_other_node(ctx.cluster, node, &[&judged.pod]).is_empty()
     };
-    let mut first = pods.surged().find(is_stranded).map(|JudgedPod { pod, .. }| {
-        format!(
-            "would not become empty: the extra replica for pod {}/{} would find no other node",
-            pod.namespace, pod.name
-        )
-    });
+    let mut first = pods.surged().find(is_stranded).map(|judged| messages::no_room_for_surge(&judged.pod));
     for crowded in &crowded {
         let Some(stranded) = crowded.stranded(|pod| left.iter().any(|other| other.uid == pod.uid)) else {
             continue;
         };
         let wait = ctx.explainer.stranded(crowded.budget, &stranded, crowded.spare, false);
         set_waits(pods, &stranded, &wait);
-        first.get_or_insert_with(|| {
-            format!("would not become empty: {}", messages::pod_message(&wait, false))
-        });
+        first.get_or_insert_with(|| messages::never_empty(&messages::pod_message(&wait, false)));
     }
     first.filter(|_| GROUPS.iter().all(|label| node.labels.get(label).is_none()))
 }
@@ -180,12 +168,12 @@ pub fn hold_back_others(ctx: &Context<'_>, node: &Node, state: &NodeState, pods:
         let mut here = pods.to_evict().filter(|judged| selects(budget, &judged.pod)).peekable();
         // Its pods may wait for the others themselves.
         here.peek().is_some()
-            && here.all(is_free)
+            && here.all(JudgedPod::is_free)
             && usize::try_from(ctx.explainer.budget_state(budget).best_case.required)
                 .is_ok_and(|required| elsewhere < required)
     };
     let Some(first) = budgets.iter().find(lacks_room) else { return };
-    for judged in pods.pods.iter_mut().filter(|judged| is_free(judged) && !judged.pod.terminating()) {
+    for judged in pods.pods.iter_mut().filter(|judged| judged.is_free() && !judged.pod.terminating()) {
         if !budgets.iter().any(|budget| selects(budget, &judged.pod)) {
             judged.set_wait(ctx.explainer.behind_budget(&judged.pod, first));
         }

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::gates::{self, CommonGates, InProgress};
+use super::order::{Precedence, Queue};
 use super::vanished::REMOVAL_TAINTS;
 use super::{
     canary, control_plane, deletions, judge, moved_owners, operators, protection, returning_pods, room,
@@ -31,7 +32,8 @@ struct Slots {
 impl Slots {
     fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Self {
         let limit = draft.plan.spec.max_concurrent_nodes(draft.total);
-        let upcoming = ctx.settings.upcoming.max(2 * limit);
+        // The fastest order chooses among them.
+        let upcoming = ctx.settings.upcoming.max(if draft.plan.spec.is_fastest() { 4 } else { 2 } * limit);
         Self { limit, used: in_progress(draft).count(), upcoming }
     }
 
@@ -57,7 +59,9 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let announced =
         if nothing_starts && ctx.settings.lookahead == 0 { announced_nodes(draft, ctx) } else { Vec::new() };
     let are_enough = !announced.is_empty() && announced.len() >= slots.upcoming.min(draft.pending_count());
-    let candidates = if are_enough { announced } else { check_pending(draft, ctx, &slots) };
+    let precedence = Precedence::of(draft, ctx, slots.free() > 0);
+    let candidates = if are_enough { announced } else { check_pending(draft, ctx, &slots, &precedence) };
+    let candidates = Queue::new(candidates, slots.free() + slots.upcoming, precedence);
     draft.others_pending = Some((NodeReason::AwaitingSlot, messages::awaiting_slot(slots.limit)));
     if draft.plan.spec.suspend {
         draft.state.idle_since = None;
@@ -73,12 +77,12 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 
 /// Starts those candidates whose gates are open. Returns how many nodes are in progress, and whether a node waits for answers
 /// of the API server.
-fn start_candidates(
+fn start_candidates<'c>(
     draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &mut Context<'c>,
     slots: &Slots,
     common_gates: &CommonGates,
-    candidates: Vec<Arc<Node>>,
+    mut candidates: Queue<'c>,
 ) -> (usize, bool) {
     let window_too_short = draft.window.obstacle(&draft.plan.spec, ctx.now);
     let mut free = slots.free();
@@ -90,16 +94,23 @@ fn start_candidates(
         first: in_progress(draft).find(|name| control_plane::goes_first(draft, ctx, name)).cloned(),
         owner_bytes: may_start.then(|| moved_owners::used_bytes(draft)),
     };
-    for node in candidates {
-        if free > 0
-            && !common_gates.are_closed()
+    loop {
+        let is_open = free > 0 && !common_gates.are_closed();
+        let starts_now = is_open && window_too_short.is_none();
+        let passes = |node: &Node| gates::obstacle(draft, ctx, common_gates, node, &in_progress).is_none();
+        let next = if starts_now { candidates.best(draft, ctx, passes) } else { candidates.first() };
+        let Some(node) = next else { break };
+        if is_open
             && !draft.pods.contains_key(&node.name)
             && let Some(obstacle) = lasting_obstacle(draft, ctx, &node)
         {
             draft.pending.insert(node.name.clone(), obstacle);
             continue;
         }
-        let obstacle = gates::obstacle(draft, ctx, common_gates, &node, &in_progress);
+        let mut obstacle = gates::obstacle(draft, ctx, common_gates, &node, &in_progress);
+        if starts_now {
+            obstacle = candidates.obstacle(draft, ctx, &node, obstacle);
+        }
         if control_plane::goes_first(draft, ctx, &node.name)
             && obstacle
                 .as_ref()
@@ -119,6 +130,7 @@ fn start_candidates(
                 } else {
                     free -= 1;
                     in_progress.nodes.push(node.name.clone());
+                    candidates.count_start(draft, ctx, &node);
                     start(draft, ctx, &node);
                     in_progress.owner_bytes = (free > 0).then(|| moved_owners::used_bytes(draft));
                     continue;
@@ -182,9 +194,14 @@ fn in_progress<'r>(draft: &'r PlanDraft<'_>) -> impl Iterator<Item = &'r Text> {
 }
 
 /// Explains why pending nodes are not started. Returns those that nothing blocks, in order.
-fn check_pending(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, slots: &Slots) -> Vec<Arc<Node>> {
+fn check_pending(
+    draft: &mut PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    slots: &Slots,
+    precedence: &Precedence,
+) -> Vec<Arc<Node>> {
     let needed = slots.free() + slots.upcoming;
-    let (remaining, other_order) = (Arc::clone(&draft.remaining), other_order(draft, ctx, slots.free() > 0));
+    let (remaining, other_order) = (Arc::clone(&draft.remaining), precedence.other_order(draft, ctx));
     let mut candidates = Vec::new();
     let mut checked = 0;
     for name in other_order.as_ref().unwrap_or(&remaining.in_order) {
@@ -215,34 +232,6 @@ fn announced_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Node>> {
         draft.remaining.contains(&node.name) && !draft.state.nodes.contains_key(&node.name)
     };
     ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node)).filter(is_pending).cloned().collect()
-}
-
-/// Returns the pending nodes in the order in which they start, if it is not the usual one. In an upgrade the control plane comes
-/// first, and a canary is a node without broken pods. Then the domain in progress follows, and
-/// nodes that were uncordoned to resolve a deadlock come last.
-fn other_order(draft: &PlanDraft<'_>, ctx: &Context<'_>, has_slot: bool) -> Option<Vec<Text>> {
-    let domain = gates::current_domain(draft, ctx);
-    let yielded = |node: &Text| draft.state.yielded.iter().position(|yielded| *yielded.name == **node);
-    let goes_first = |node: &Text| control_plane::goes_first(draft, ctx, node);
-    let is_pending = |node: &Text| draft.remaining.contains(node) && !draft.state.nodes.contains_key(node);
-    let has_first =
-        ctx.cluster.control_plane_nodes().any(|node| goes_first(&node.name) && is_pending(&node.name));
-    let chooses_canary = has_slot && canary::is_chosen_next(draft, ctx);
-    if domain.is_none() && draft.state.yielded.is_empty() && !has_first && !chooses_canary {
-        return None;
-    }
-    let mut nodes: Vec<&Text> = draft.pending_nodes().collect();
-    nodes.sort_by_cached_key(|node| {
-        let is_in_other_domain = gates::is_in_other_domain(ctx, domain.as_ref(), node);
-        (
-            !goes_first(node),
-            chooses_canary && canary::is_doubtful(ctx, node),
-            yielded(node),
-            is_in_other_domain,
-            draft.selection.position(node),
-        )
-    });
-    Some(nodes.into_iter().cloned().collect())
 }
 
 /// Returns what blocks a node at any time: another plan, another tool, a dead machine, or its pods. Keeps the judged pods in

@@ -3,6 +3,7 @@
 //! [`World`] is the obedient server: it takes every decision's status and requests at their word.
 
 mod canary;
+mod capacity;
 mod claims;
 mod command;
 mod control_plane;
@@ -11,6 +12,7 @@ mod daemon_budgets;
 mod deadlock;
 mod deletions;
 mod endings;
+mod fastest;
 mod gates;
 mod health;
 mod idle;

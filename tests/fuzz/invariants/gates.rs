@@ -9,6 +9,7 @@ use drainplan::planner::Claim;
 use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 
+use super::fastest;
 use super::moved::is_short;
 use super::verdict::{Verdict, hold};
 
@@ -40,9 +41,11 @@ impl Gates {
                 for plan in decider.reconciler().plans().view().readable {
                     let mut of = decisions.plans.iter();
                     let of = of.find(|decision| Some(&decision.uid) == plan.metadata.uid.as_ref());
+                    fastest::evictions(cluster, &plan, of.map_or(&[], |decision| &decision.requests))?;
                     let Some(status) = of.and_then(|decision| decision.status.as_ref()) else { continue };
                     for node in started(plan.status.as_ref(), status) {
                         self.starts(cluster, &plan, status, node, moment.wall)?;
+                        fastest::capacity(cluster, &plan, status, &node.name)?;
                     }
                 }
                 Ok(())
@@ -79,7 +82,8 @@ impl Gates {
         if plan.spec.awaits_replacements() {
             let moved = plan.status.iter().flat_map(|status| &status.moved);
             for owner in moved.filter(|owner| is_short(cluster, plan, owner)) {
-                let waits = pending_for_us(cluster, plan, &owner.uid);
+                let waits = pending_for_us(cluster, plan, &owner.uid)
+                    || fastest::may_pass(cluster, plan, owner, &node.name);
                 hold(REPLACEMENTS, waits, || {
                     format!("{name} starts {} while {owner:?} is short of Ready pods", node.name)
                 })?;

@@ -11,6 +11,7 @@ mod deadlines;
 mod deadlock;
 mod deletions;
 mod evictions;
+mod fastest;
 mod gates;
 mod machines;
 mod maintenance;

@@ -1,0 +1,211 @@
+//! `pace.order: Fastest`: the next node is the one that its budgets let become empty soonest, with a head start for budgets that have
+//! a long way to go. These would otherwise be left over, and take their turns one after the other at the end.
+//!
+//! All times are estimates. They only choose among nodes that may start; the budgets themselves decide about each eviction.
+
+use foldhash::HashMap;
+
+use crate::api::{NodePhase, NodeReason};
+use crate::cluster::{Node, Pdb, Pod, PreStop, Startup, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages::{self, Obstacle};
+
+/// The seconds until a pod is Ready, if none of its kind ever was.
+const UNKNOWN_STARTUP: f64 = 20.0;
+/// The head start for a pod of the budget with the longest way, as a share of that budget's turn.
+const HEAD_START: f64 = 0.3;
+
+/// Pods that move in turns: those of a budget, or else those of an owner. Nothing makes the latter take turns, but their nodes are
+/// better not drained together either.
+#[derive(Clone, Copy)]
+enum Team<'a> {
+    Budget(&'a Pdb),
+    Owner(&'a Text),
+}
+
+type TeamKey<'a> = (&'a str, &'a str);
+
+impl<'a> Team<'a> {
+    fn of(ctx: &Context<'a>, pod: &'a Pod) -> Option<Self> {
+        let budget = ctx.cluster.budgets_of(pod).next().map(|budget| Self::Budget(budget));
+        budget.or_else(|| Some(Self::Owner(&ctx.cluster.workload_of(pod)?.uid)))
+    }
+
+    fn key(self) -> TeamKey<'a> {
+        match self {
+            Self::Budget(budget) => (&budget.namespace, &budget.name),
+            Self::Owner(uid) => ("", uid),
+        }
+    }
+
+    fn pods(self, ctx: &Context<'a>) -> Vec<&'a Pod> {
+        let pods: Vec<&Pod> = match self {
+            Self::Budget(budget) => ctx.cluster.pods_selected_by(budget).map(AsRef::as_ref).collect(),
+            Self::Owner(uid) => ctx.cluster.pods_of(uid).map(AsRef::as_ref).collect(),
+        };
+        pods.into_iter().filter(|pod| !pod.finished()).collect()
+    }
+}
+
+/// How the pods of a team move. Times are in seconds.
+#[derive(Clone, Copy)]
+struct Turns {
+    /// How many pods go in one turn.
+    spare: u32,
+    /// From an eviction until the replacement is Ready.
+    turn: f64,
+    /// How many pods are on their way, and the time until the last of them is Ready.
+    moving: u32,
+    moving_for: f64,
+}
+
+impl Turns {
+    fn of<'a>(ctx: &Context<'a>, team: Team<'a>) -> Self {
+        let pods = team.pods(ctx);
+        let startup = Startup::usual(ctx.cluster, pods.iter().copied());
+        let startup = startup.map_or(UNKNOWN_STARTUP, |usual| usual.as_secs_f64()).max(1.0);
+        // A pod with a fixed name is created again when the old one has ended.
+        let stop = match pods.first().filter(|pod| !pod.name_is_generated).map(|pod| pod.pre_stop) {
+            Some(PreStop::Pause(seconds)) => f64::from(seconds),
+            _ => 0.0,
+        };
+        let present = || pods.iter().filter(|pod| !pod.terminating());
+        let (spare, expected) = match team {
+            Team::Budget(Pdb { status, .. }) => {
+                (status.expected_pods.saturating_sub(status.desired_healthy), status.expected_pods)
+            }
+            // As many as a rollout takes.
+            Team::Owner(_) => (i32::try_from(present().count().div_ceil(4)).unwrap_or(1), 0),
+        };
+        let missing = u32::try_from(expected).unwrap_or(0).saturating_sub(number(present().count()));
+        let starting = || present().filter(|pod| !pod.ready).filter_map(|pod| pod.created);
+        let left = starting().max().map_or(0.0, |at| startup - ctx.now.duration_since(at).as_secs_f64());
+        Self {
+            spare: u32::try_from(spare).unwrap_or(0).max(1),
+            turn: startup + stop,
+            moving: missing.saturating_add(number(starting().count())),
+            moving_for: if missing > 0 { startup } else { left.clamp(0.0, startup) },
+        }
+    }
+
+    /// Returns the time until the last of so many pods may be evicted.
+    fn wait(self, pods: u32) -> f64 {
+        let turns = self.moving.saturating_add(pods).saturating_sub(1) / self.spare;
+        let full_turns = turns.saturating_sub(u32::from(self.moving > 0));
+        self.moving_for + f64::from(full_turns) * self.turn
+    }
+}
+
+fn number(count: usize) -> u32 {
+    u32::try_from(count).unwrap_or(u32::MAX)
+}
+
+/// What one decision knows about the teams. Each is looked at when it first matters.
+#[derive(Default)]
+pub struct Race<'a> {
+    /// How many pods of each team are on nodes that are being drained.
+    queued: HashMap<TeamKey<'a>, u32>,
+    turns: HashMap<TeamKey<'a>, Turns>,
+    /// How many pods of each team are on pending nodes.
+    left: HashMap<TeamKey<'a>, u32>,
+    /// The teams on each node, with their numbers of pods there.
+    teams: HashMap<Text, Vec<(Team<'a>, u32)>>,
+}
+
+impl<'a> Race<'a> {
+    /// Counts the pods on the nodes that are being drained, by any plan.
+    pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Self {
+        let mut race = Self::default();
+        let is_draining = |name: &&Text| {
+            draft.state.nodes.get(*name).is_none_or(|state| state.phase == NodePhase::Draining)
+        };
+        for name in ctx.holders.keys().filter(is_draining) {
+            race.start(ctx, name);
+        }
+        race
+    }
+
+    /// Counts the pods of a node that is drained from now on.
+    pub fn start(&mut self, ctx: &Context<'a>, node: &Text) {
+        for (team, pods) in self.teams_on(ctx, node) {
+            *self.queued.entry(team.key()).or_default() += pods;
+            self.left.entry(team.key()).and_modify(|left| *left = left.saturating_sub(pods));
+        }
+    }
+
+    /// Returns why a node should not start: it would spend most of its time behind the nodes in progress, and might run out of it.
+    pub fn obstacle(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Obstacle> {
+        if self.queued.is_empty() {
+            return None;
+        }
+        let longest = draft.plan.spec.node_timeout().value().as_secs_f64() / 2.0;
+        self.teams_on(ctx, &node.name).into_iter().find_map(|(team, pods)| {
+            let Team::Budget(budget) = team else { return None };
+            let queued = *self.queued.get(&team.key())?;
+            let is_long = self.turns(ctx, team).wait(queued + pods) > longest;
+            is_long.then(|| (NodeReason::AwaitingReplacements, messages::long_queue(budget)))
+        })
+    }
+
+    /// Returns the nodes with their indexes, the best first.
+    pub fn rank<'n>(
+        &mut self,
+        draft: &PlanDraft<'_>,
+        ctx: &Context<'a>,
+        nodes: &[&'n Node],
+    ) -> Vec<(usize, &'n Node)> {
+        // For each team on each node: how long the node waits for it, its way, and its turn.
+        let mut times: Vec<Vec<(f64, f64, f64)>> = Vec::new();
+        for node in nodes {
+            let teams = self.teams_on(ctx, &node.name).into_iter().map(|(team, pods)| {
+                let (turns, queued) = (self.turns(ctx, team), self.queued.get(&team.key()).copied());
+                let way = f64::from(self.left(draft, ctx, team).div_ceil(turns.spare)) * turns.turn;
+                (turns.wait(queued.unwrap_or(0) + pods), way, turns.turn)
+            });
+            times.push(teams.collect());
+        }
+        let slowest = times.iter().flatten().max_by(|a, b| a.1.total_cmp(&b.1));
+        let (longest, turn) = slowest.map_or((0.0, 0.0), |(_, way, turn)| (*way, *turn));
+        // No budget is urgent while the nodes need many more rounds than it needs turns.
+        let rounds = draft.pending_count().div_ceil(draft.plan.spec.max_concurrent_nodes(draft.total).max(1));
+        let longest = longest.max(f64::from(number(rounds)) * turn).max(1.0);
+        let cost = |teams: &Vec<(f64, f64, f64)>| {
+            let wait = teams.iter().map(|(wait, ..)| *wait).fold(0.0, f64::max);
+            let urgency: f64 = teams.iter().map(|(_, way, _)| (way / longest) * (way / longest)).sum();
+            wait - HEAD_START * turn * urgency
+        };
+        // The members of the control plane go one at a time, which is a long way too. A worker shows first that the work is harmless.
+        let has_done = draft.state.count(NodePhase::Done) > 0;
+        let is_later = |node: &Node| ctx.cluster.is_control_plane(&node.name) != has_done;
+        let mut ranked: Vec<(f64, (usize, &Node))> =
+            times.iter().map(cost).zip(nodes.iter().copied().enumerate()).collect();
+        ranked.sort_by(|(a, (_, this)), (b, (_, that))| {
+            is_later(this).cmp(&is_later(that)).then(a.total_cmp(b))
+        });
+        ranked.into_iter().map(|(_, node)| node).collect()
+    }
+
+    fn teams_on(&mut self, ctx: &Context<'a>, node: &Text) -> Vec<(Team<'a>, u32)> {
+        let find = || {
+            let leaves = |pod: &&Pod| !pod.stays() && !pod.finished() && !pod.terminating();
+            let pods = ctx.cluster.pods_on(node).map(AsRef::as_ref).filter(leaves);
+            let mut teams: Vec<Team<'a>> = pods.filter_map(|pod| Team::of(ctx, pod)).collect();
+            teams.sort_by_key(|team| team.key());
+            let same = teams.chunk_by(|a, b| a.key() == b.key());
+            same.filter_map(|same| Some((*same.first()?, number(same.len())))).collect()
+        };
+        self.teams.entry(node.clone()).or_insert_with(find).clone()
+    }
+
+    fn turns(&mut self, ctx: &Context<'a>, team: Team<'a>) -> Turns {
+        *self.turns.entry(team.key()).or_insert_with(|| Turns::of(ctx, team))
+    }
+
+    fn left(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, team: Team<'a>) -> u32 {
+        let is_pending =
+            |node: &&Text| draft.remaining.contains(node) && !draft.state.nodes.contains_key(*node);
+        let count = || team.pods(ctx).iter().filter_map(|pod| pod.node.as_ref()).filter(is_pending).count();
+        *self.left.entry(team.key()).or_insert_with(|| number(count()))
+    }
+}

@@ -1,0 +1,67 @@
+//! What earlier decisions have found out about the room in the cluster.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use foldhash::HashMap;
+
+use crate::cluster::{Pod, Text};
+use crate::scheduler::Loads;
+
+/// The loads of the nodes, and the nodes that the cluster could not spare.
+#[derive(Debug, Default)]
+pub struct KnownCapacity {
+    pub loads: Loads,
+    /// By the uid of the plan.
+    pub refusals: HashMap<String, Refusals>,
+}
+
+/// The nodes that plans hold, and the pods that need another one.
+#[derive(Debug, Clone, Default)]
+pub struct Away {
+    /// The [`crate::cluster::Cluster::room_revision`].
+    pub revision: u64,
+    /// Whether a pod lacks room if it might find none. That is enough to wait, but not for a warning.
+    pub counts_risks: bool,
+    pub nodes: BTreeSet<Text>,
+    /// The nodes that this plan will uncordon.
+    pub returning: Vec<Text>,
+    pub pods: Vec<Arc<Pod>>,
+}
+
+/// The nodes that the cluster cannot spare. They hold until a pod or a node changes in a way that matters to the scheduler.
+#[derive(Debug, Default)]
+pub struct Refusals {
+    away: Away,
+    /// The pods that would leave each node, and the one without room.
+    nodes: HashMap<Text, (Vec<Arc<Pod>>, Arc<Pod>)>,
+}
+
+impl Refusals {
+    /// Returns the pod that lacks room if `pods` leave a node. Calls `find` unless that is known.
+    pub fn get_or_find(
+        &mut self,
+        away: &Away,
+        node: &Text,
+        pods: &[Arc<Pod>],
+        find: impl FnOnce() -> Option<Arc<Pod>>,
+    ) -> Option<Arc<Pod>> {
+        let known = &self.away;
+        if (known.revision, &known.nodes, &known.returning) != (away.revision, &away.nodes, &away.returning)
+            || known.counts_risks != away.counts_risks
+            || !are_same(&known.pods, &away.pods)
+        {
+            *self = Self { away: away.clone(), nodes: HashMap::default() };
+        }
+        if let Some((_, lacking)) = self.nodes.get(node).filter(|(known, _)| are_same(known, pods)) {
+            return Some(Arc::clone(lacking));
+        }
+        let lacking = find()?;
+        self.nodes.insert(node.clone(), (pods.to_vec(), Arc::clone(&lacking)));
+        Some(lacking)
+    }
+}
+
+fn are_same(these: &[Arc<Pod>], those: &[Arc<Pod>]) -> bool {
+    these.iter().map(|pod| &pod.uid).eq(those.iter().map(|pod| &pod.uid))
+}

@@ -1,0 +1,256 @@
+//! Whether the cluster can spare one more node while others are away.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use foldhash::HashMap;
+
+use super::fit::Fit;
+use super::load::{Load, Rank};
+use super::neighbours::{Moves, Scene};
+use crate::cluster::{Cluster, Node, Placement, Pod, Resources, Text};
+
+/// For how many sizes of pods, the largest, it is checked that no other order of arrival leaves them without a gap.
+const SIZES: usize = 8;
+
+/// The loads of the nodes. Each is counted again only when its pods have changed.
+#[derive(Debug, Default)]
+pub struct Loads(HashMap<Text, (u64, Rank, Arc<Load>)>);
+
+impl Loads {
+    fn of(&mut self, cluster: &Cluster, node: &Node) -> (Rank, Arc<Load>) {
+        let revision = cluster.room_revision_of(&node.name);
+        if let Some((_, rank, load)) = self.0.get(&node.name).filter(|(known, ..)| *known == revision) {
+            return (*rank, Arc::clone(load));
+        }
+        let load = Arc::new(Load::of(cluster.pods_on(&node.name).map(AsRef::as_ref)));
+        let rank = load.rank(node);
+        self.0.insert(node.name.clone(), (revision, rank, Arc::clone(&load)));
+        (rank, load)
+    }
+}
+
+/// A node that takes pods.
+struct Open<'a> {
+    node: &'a Node,
+    /// The load of the pods that are there.
+    present: Arc<Load>,
+    /// The same with those that arrive.
+    load: Arc<Load>,
+    rank: Rank,
+}
+
+/// The size of a pod, and its uid.
+type BySize = (i64, Text);
+
+/// The room that is left when the pods of the nodes that are away have found another.
+///
+/// Like the scheduler it spreads pods over the nodes with the most room. No pod preempts another.
+pub struct Vacancies<'a> {
+    cluster: &'a Cluster,
+    /// By name.
+    nodes: Vec<Open<'a>>,
+    /// The indexes of those that are not away, in the order in which the scheduler tries them.
+    order: BTreeSet<(Rank, usize)>,
+    moves: Moves,
+    /// The pods that have found a node, with its index.
+    placed: BTreeMap<BySize, (Arc<Pod>, usize)>,
+    /// The nodes that are away, as they will be when they are back.
+    returning: Vec<(Node, Load)>,
+    /// What a node has, to compare the sizes of pods.
+    measure: Resources,
+}
+
+impl<'a> Vacancies<'a> {
+    /// Finds nodes for `pods` while the nodes `away` take none. Those in `returning` will take pods again.
+    pub fn new(
+        cluster: &'a Cluster,
+        loads: &mut Loads,
+        away: &BTreeSet<Text>,
+        returning: &[&Node],
+        pods: &[Arc<Pod>],
+    ) -> Self {
+        if loads.0.len() > cluster.node_count() {
+            loads.0.retain(|name, _| cluster.node(name).is_some());
+        }
+        let open = cluster.nodes().filter(|node| !away.contains(&node.name)).map(|node| {
+            let (rank, load) = loads.of(cluster, node);
+            Open { node, present: Arc::clone(&load), load, rank }
+        });
+        let nodes: Vec<Open<'a>> = open.collect();
+        let mut vacancies = Self {
+            cluster,
+            order: nodes.iter().map(|open| open.rank).zip(0..).collect(),
+            nodes,
+            moves: pods.iter().map(|pod| (pod.uid.clone(), None)).collect(),
+            placed: BTreeMap::new(),
+            returning: Vec::new(),
+            measure: returning.first().map(|node| node.allocatable.clone()).unwrap_or_default(),
+        };
+        for node in returning {
+            vacancies.expect_back(node);
+        }
+        for pod in vacancies.smallest_first(pods.iter()) {
+            vacancies.place(&pod);
+        }
+        vacancies
+    }
+
+    /// Returns a pod that would have no node if `pods` left this one too, and that has one when the others are back.
+    ///
+    /// Budgets decide in which order pods arrive. With `in_any_order` a pod also counts if the others could use up all its gaps.
+    pub fn lacking(&mut self, node: &Node, pods: &[Arc<Pod>], in_any_order: bool) -> Option<Arc<Pod>> {
+        let lifted = self.close(node, pods);
+        let arriving = self.smallest_first(pods.iter().chain(lifted.iter().map(|(pod, _)| pod)));
+        let had_room = |pod: &Pod| lifted.iter().any(|(other, _)| other.uid == pod.uid);
+        let lacking = arriving.iter().find(|pod| !self.place(pod) && (had_room(pod) || self.fits_later(pod)));
+        let lacking = lacking.or_else(|| in_any_order.then(|| self.at_risk()).flatten()).cloned();
+
+        for pod in &arriving {
+            self.lift(pod);
+        }
+        for pod in pods {
+            self.moves.remove(&pod.uid);
+        }
+        self.order.extend(self.entry_of(node));
+        for (pod, index) in &lifted {
+            self.put(pod, *index);
+        }
+        lacking
+    }
+
+    /// Lets `pods` leave a node that will come back.
+    pub fn take(&mut self, node: &Node, pods: &[Arc<Pod>]) {
+        let lifted = self.close(node, pods);
+        for pod in self.smallest_first(pods.iter().chain(lifted.iter().map(|(pod, _)| pod))) {
+            self.place(&pod);
+        }
+        if !node.unschedulable {
+            self.expect_back(node);
+        }
+    }
+
+    /// Takes a node away. Returns the pods that have to find a node again, with the one that they had.
+    fn close(&mut self, node: &Node, pods: &[Arc<Pod>]) -> Vec<(Arc<Pod>, usize)> {
+        let index = self.entry_of(node).map(|(_, index)| index);
+        let lifted: Vec<_> = self.placed.values().filter(|(_, at)| Some(*at) == index).cloned().collect();
+        for (pod, _) in &lifted {
+            self.lift(pod);
+        }
+        if let Some(entry) = self.entry_of(node) {
+            self.order.remove(&entry);
+        }
+        self.moves.extend(pods.iter().map(|pod| (pod.uid.clone(), None)));
+        lifted
+    }
+
+    /// Returns a large pod that has found a node, but might not if it came last.
+    fn at_risk(&self) -> Option<&Arc<Pod>> {
+        let mut largest: Vec<_> = self.placed.iter().rev().collect();
+        largest.dedup_by_key(|((size, _), _)| *size);
+        let pods = largest.into_iter().take(SIZES).map(|(_, (pod, _))| pod);
+        pods.into_iter().find(|pod| !self.keeps_a_gap(pod) && self.fits_later(pod))
+    }
+
+    /// Whether a gap is left for a pod, however the other pods spread over the nodes that it can use.
+    fn keeps_a_gap(&self, pod: &Pod) -> bool {
+        let (fit, empty) = (self.fit(pod), Load::default());
+        let open = self.order.iter().filter_map(|(_, index)| Some((*index, self.nodes.get(*index)?)));
+        let usable: HashMap<usize, &Open<'_>> =
+            open.filter(|(_, open)| fit.misfit(open.node, &empty).is_none()).collect();
+        let others =
+            self.placed.values().filter(|(other, at)| other.uid != pod.uid && usable.contains_key(at));
+        let others: Vec<&Placement> = others.filter_map(|(other, _)| other.placement.as_deref()).collect();
+        let requests = pod.placement.iter().flat_map(|placement| placement.requests.iter());
+        requests.filter(|(_, size)| *size > 0).all(|(name, size)| {
+            let free = usable.values().map(|open| open.present.left(&open.node.allocatable, name));
+            let arriving = others.iter().map(|other| i128::from(other.requests.amount(name)));
+            outlasts(size.into(), free, arriving)
+        })
+    }
+
+    fn expect_back(&mut self, node: &Node) {
+        let mut back = Node { unschedulable: false, ready: "True".into(), ..node.clone() };
+        // Kubernetes sets these for a cordon, and for a machine that is down.
+        back.taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
+        let stays = |pod: &&Pod| !pod.terminating() && !self.moves.contains_key(&pod.uid);
+        let load = Load::of(self.cluster.pods_on(&node.name).map(AsRef::as_ref).filter(stays));
+        self.returning.push((back, load));
+    }
+
+    fn fits_later(&self, pod: &Pod) -> bool {
+        let fit = self.fit(pod);
+        self.returning.iter().any(|(node, load)| fit.misfit(node, load).is_none())
+    }
+
+    fn fit<'s>(&'s self, pod: &'s Pod) -> Fit<'s> {
+        Fit::new(Scene { cluster: self.cluster, moves: &self.moves, drained: None }, pod)
+    }
+
+    /// Puts a pod on the best node that it fits. Returns whether there is one.
+    fn place(&mut self, pod: &Arc<Pod>) -> bool {
+        let fit = self.fit(pod);
+        let fits = |index: &usize| {
+            self.nodes.get(*index).is_some_and(|open| fit.misfit(open.node, &open.load).is_none())
+        };
+        let found = self.order.iter().map(|(_, index)| *index).find(fits);
+        found.inspect(|index| self.put(pod, *index)).is_some()
+    }
+
+    fn put(&mut self, pod: &Arc<Pod>, index: usize) {
+        self.count(pod, index, 1);
+        self.moves.insert(pod.uid.clone(), self.nodes.get(index).map(|open| open.node.name.clone()));
+        self.placed.insert(self.size(pod), (Arc::clone(pod), index));
+    }
+
+    fn lift(&mut self, pod: &Pod) {
+        if let Some((_, index)) = self.placed.remove(&self.size(pod)) {
+            self.count(pod, index, -1);
+            self.moves.insert(pod.uid.clone(), None);
+        }
+    }
+
+    fn count(&mut self, pod: &Pod, index: usize, sign: i32) {
+        let Some(open) = self.nodes.get_mut(index) else { return };
+        self.order.remove(&(open.rank, index));
+        Arc::make_mut(&mut open.load).count(pod, sign);
+        open.rank = open.load.rank(open.node);
+        self.order.insert((open.rank, index));
+    }
+
+    /// Returns the entry of a node in `order`.
+    fn entry_of(&self, node: &Node) -> Option<(Rank, usize)> {
+        let index = self.nodes.binary_search_by(|open| open.node.name.cmp(&node.name)).ok()?;
+        Some((self.nodes.get(index)?.rank, index))
+    }
+
+    /// Returns the largest share of a node that a pod requests, in thousandths.
+    fn size(&self, pod: &Pod) -> BySize {
+        let requests = pod.placement.iter().flat_map(|placement| placement.requests.iter());
+        let shares =
+            requests.map(|(name, amount)| amount.saturating_mul(1000) / self.measure.amount(name).max(1));
+        (shares.max().unwrap_or(0), pod.uid.clone())
+    }
+
+    fn smallest_first<'p>(&self, pods: impl Iterator<Item = &'p Arc<Pod>>) -> Vec<Arc<Pod>> {
+        let mut pods: Vec<Arc<Pod>> = pods.cloned().collect();
+        pods.sort_by_cached_key(|pod| self.size(pod));
+        pods
+    }
+}
+
+/// Whether one of the `free` amounts is still as large as `size` when the `arriving` amounts have been taken from any of them.
+///
+/// That is so if they cannot cut all of them down to `size`, or if there are more gaps of that size than they can spoil.
+fn outlasts(size: i128, free: impl Iterator<Item = i128>, arriving: impl Iterator<Item = i128>) -> bool {
+    let (mut beyond, mut gaps) = (0, 0);
+    for free in free.filter(|free| *free >= size) {
+        beyond += free - size;
+        gaps += free / size;
+    }
+    for amount in arriving.filter(|amount| *amount > 0) {
+        beyond -= amount;
+        gaps -= (amount + size - 1) / size;
+    }
+    beyond >= 0 || gaps > 0
+}
