@@ -40,7 +40,7 @@ test-nodes: ## Runs the image, the chart and the reboot component on real kubele
 
 test-slow: $(SLOW) ## Runs the tests that take too long for every change, about an hour.
 
-bench: bench-drain bench-decisions bench-budgets ## Measures drains, memory and commands; run nothing else meanwhile.
+bench: bench-drain bench-fleet bench-decisions bench-budgets ## Measures drains, memory and commands; run nothing else meanwhile.
 
 demo: build ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
 	@programs=$$(e2e/testbed quick-bin) && TESTBED_BIN=$$programs $(STAGE) "demo" cargo run --quiet --locked --example demo
@@ -178,13 +178,16 @@ agreement: testbed # Compares doctor, preflight and forecast with the end of rea
 fidelity: testbed build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
 	@$(STAGE) "fidelity" cargo test --locked --test fidelity -- $(ONLY)
 
-.PHONY: bench-decisions bench-drain bench-scale bench-budgets demo-selfcheck evidence
+.PHONY: bench-decisions bench-drain bench-fleet bench-scale bench-budgets demo-selfcheck evidence
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.
 	@$(STAGE) "decisions" cargo bench --locked --bench decisions
 
 bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/benchmarks.md]
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "drains" cargo bench --locked --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
+
+bench-fleet: testbed # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large" SEED=1]
+	@$(STAGE) "fleets" cargo bench --locked --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large)) --seed $(or $(SEED),1) --real
 
 bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes]
 	@$(STAGE) "release build" hack/static-build target/bench

@@ -1,13 +1,13 @@
 //! Measures decisions while 20 nodes are drained at once, with 500 and with 5,000 nodes of 30 pods.
 //!
 //! One pod of every service is starting, so that all pods on the nodes wait for their budgets and are explained. Between two
-//! decisions one pod changes.
+//! decisions one pod changes. The fastest order is also measured with free slots, for which the full cluster can spare no node.
 
 use std::process::ExitCode;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, ensure};
 use drainplan::api::DrainPlan;
 use drainplan::api::names::CLAIM;
 use drainplan::cluster::{Cluster, ObjectEvent, ObjectKind, WireObject};
@@ -22,6 +22,7 @@ use objects::{REPLICAS, node_name, owner, pod, replica_set};
 
 const PODS_PER_NODE: usize = 30;
 const DRAINING: usize = 20;
+const FREE: usize = 5;
 const DECISIONS: usize = 1_000;
 
 fn main() -> ExitCode {
@@ -37,23 +38,41 @@ fn main() -> ExitCode {
 fn measure() -> Result<()> {
     let sizes: Vec<usize> = std::env::args().filter_map(|size| size.parse().ok()).collect();
     for nodes in if sizes.is_empty() { vec![500, 5_000] } else { sizes } {
-        let mut bench = Bench::loaded(nodes)?;
-        bench.settle()?;
-        let mut times = Vec::new();
-        for number in 0..DECISIONS {
-            bench.change_a_pod(number);
-            times.push(bench.decide()?);
+        for (order, slots) in [("ByName", DRAINING), ("Fastest", DRAINING), ("Fastest", DRAINING + FREE)] {
+            let (p50, p99) = times(nodes, &json!({"maxConcurrentNodes": slots, "order": order}))?;
+            println!(
+                "{nodes} nodes, {} pods, {order}, {slots} slots: a decision takes {p50:.2} ms (p50), {p99:.2} ms (p99); most memory so far: {}",
+                nodes * PODS_PER_NODE,
+                most_memory()?
+            );
         }
-        times.sort_unstable();
-        let at = |percent: usize| times.get(times.len() * percent / 100).copied().unwrap_or_default();
-        println!(
-            "{nodes} nodes, {} pods: a decision takes {:.2} ms (p50), {:.2} ms (p99)",
-            nodes * PODS_PER_NODE,
-            at(50).as_secs_f64() * 1000.0,
-            at(99).as_secs_f64() * 1000.0
-        );
     }
     Ok(())
+}
+
+/// Returns the median and the 99th percentile, in milliseconds.
+fn times(nodes: usize, pace: &Value) -> Result<(f64, f64)> {
+    let mut bench = Bench::loaded(nodes, pace)?;
+    bench.settle()?;
+    let mut times = Vec::new();
+    for number in 0..DECISIONS {
+        bench.change_a_pod(number);
+        times.push(bench.decide()?);
+    }
+    let plans = bench.reconciler.plans().view().readable;
+    let counts = plans.first().and_then(|plan| plan.status.as_ref()?.node_counts.as_ref());
+    ensure!(
+        counts.is_some_and(|counts| usize::try_from(counts.draining) == Ok(DRAINING)),
+        "nodes: {counts:?}"
+    );
+    times.sort_unstable();
+    let at = |percent: usize| times.get(times.len() * percent / 100).copied().unwrap_or_default();
+    Ok((at(50).as_secs_f64() * 1000.0, at(99).as_secs_f64() * 1000.0))
+}
+
+fn most_memory() -> Result<String> {
+    let status = std::fs::read_to_string("/proc/self/status")?;
+    Ok(status.lines().find_map(|line| line.strip_prefix("VmHWM:")).context("no VmHWM")?.trim().to_owned())
 }
 
 struct Bench {
@@ -63,7 +82,7 @@ struct Bench {
 }
 
 impl Bench {
-    fn loaded(nodes: usize) -> Result<Self> {
+    fn loaded(nodes: usize, pace: &Value) -> Result<Self> {
         let mut bench = Self {
             reconciler: Reconciler::new(Cluster::with_news(), Settings::default(), 1),
             nodes,
@@ -93,7 +112,7 @@ impl Bench {
         for kind in ObjectKind::ALL {
             bench.reconciler.observe(ObjectEvent::ListCompleted(kind), now);
         }
-        let plan = plan(&names, &since)?;
+        let plan = plan(&names, &since, pace)?;
         for change in [PlanChange::Listing, PlanChange::Listed(plan), PlanChange::Complete] {
             bench.reconciler.observe_plan(change, now);
         }
@@ -180,6 +199,9 @@ impl Bench {
 fn node(name: &str, number: usize, since: &str) -> Value {
     let draining = number < DRAINING;
     let pending = (DRAINING..DRAINING * 3).contains(&number);
+    // The others have room for the pods of the draining nodes, and for half a node more.
+    let gaps = (DRAINING * 2 + 1) * PODS_PER_NODE / 2;
+    let pods = PODS_PER_NODE + if (100..100 + gaps / 5).contains(&number) { 5 } else { 0 };
     json!({
         "metadata": {"name": name, "uid": format!("uid-{name}"), "resourceVersion": "7",
             "creationTimestamp": "2026-11-30T01:02:03Z",
@@ -197,7 +219,8 @@ fn node(name: &str, number: usize, since: &str) -> Value {
         } else {
             json!([])
         }},
-        "status": {"conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"bootID": "b", "kubeletVersion": "v1.37.2"}},
+        "status": {"allocatable": {"cpu": format!("{pods}00m"), "memory": "32Gi", "pods": "110"},
+            "conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"bootID": "b", "kubeletVersion": "v1.37.2"}},
     })
 }
 
@@ -213,7 +236,7 @@ fn budget(number: usize) -> Value {
     })
 }
 
-fn plan(names: &[String], since: &str) -> Result<ObservedPlan> {
+fn plan(names: &[String], since: &str, pace: &Value) -> Result<ObservedPlan> {
     let node = |name: &String| {
         json!({"name": name, "uid": format!("uid-{name}"), "phase": "Draining", "startedAt": since,
         "podsLeft": 0, "podsTerminating": 0, "podsEvicted": 0})
@@ -223,7 +246,7 @@ fn plan(names: &[String], since: &str) -> Result<ObservedPlan> {
         "metadata": {"name": "kernel", "uid": "uid-plan", "generation": 1, "resourceVersion": "7",
             "creationTimestamp": "2026-12-01T07:00:00Z", "finalizers": ["drainplan.dev/nodes"]},
         "spec": {"nodes": {"selector": {"matchLabels": {"node-role": "worker"}}}, "afterDrain": {"then": "Uncordon"},
-            "pace": {"maxConcurrentNodes": DRAINING}, "pods": {"emptyDir": "Evict"}, "timeouts": {"node": "1h"}},
+            "pace": pace, "pods": {"emptyDir": "Evict"}, "timeouts": {"node": "1h"}},
         "status": {"phase": "Running", "observedGeneration": 1, "startedAt": since,
             "nodes": names.iter().take(DRAINING).map(node).collect::<Vec<_>>()},
     });

@@ -18,7 +18,7 @@ const PODS_PER_NODE: usize = 30;
 fn main() -> ExitCode {
     let sizes: Vec<usize> = std::env::args().filter_map(|size| size.parse().ok()).collect();
     for nodes in if sizes.is_empty() { vec![100, 1_000, 5_000] } else { sizes } {
-        if let Err(error) = measure(nodes) {
+        if let Err(error) = ["ByName", "Fastest"].into_iter().try_for_each(|order| measure(nodes, order)) {
             eprintln!("bench: {error:#}");
             return ExitCode::FAILURE;
         }
@@ -26,13 +26,13 @@ fn main() -> ExitCode {
     ExitCode::SUCCESS
 }
 
-fn measure(nodes: usize) -> Result<()> {
-    let question = question(nodes)?;
+fn measure(nodes: usize, order: &str) -> Result<()> {
+    let question = question(nodes, order)?;
     let start = Instant::now();
     let course = expected_course(&question).context("there is no such plan")?;
     let end = course.ends_at.context("the plan does not end")?;
     println!(
-        "{nodes} nodes, {} pods: a drain of {:#} is forecast in {:.2} s",
+        "{nodes} nodes, {} pods, {order}: a drain of {:#} is forecast in {:.2} s",
         nodes * PODS_PER_NODE,
         end.duration_since(question.now),
         start.elapsed().as_secs_f64()
@@ -40,7 +40,7 @@ fn measure(nodes: usize) -> Result<()> {
     Ok(())
 }
 
-fn question(nodes: usize) -> Result<Question> {
+fn question(nodes: usize, order: &str) -> Result<Question> {
     let mut cluster = Cluster::new();
     let mut list = |kind, object: &str| {
         cluster.observe(ObjectEvent::Listed(WireObject::decode(kind, object)));
@@ -66,7 +66,7 @@ fn question(nodes: usize) -> Result<Question> {
         "apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan",
         "metadata": {"name": "kernel", "uid": "kernel", "generation": 1, "creationTimestamp": "2026-12-01T07:00:00Z"},
         "spec": {"nodes": {"selector": {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "Exists"}]}}, "afterDrain": {"then": "Uncordon"},
-            "pods": {"emptyDir": "Evict"}},
+            "pace": {"order": order}, "pods": {"emptyDir": "Evict"}},
     });
     Ok(Question {
         cluster,
