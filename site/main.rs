@@ -44,6 +44,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/forecast.md", "Forecast"),
             ("docs/maintenance.md", "Reboot, upgrade, replace"),
             ("docs/unattended.md", "Leave it alone overnight"),
+            ("docs/fleets.md", "Patch a whole fleet"),
             ("docs/windows.md", "Windows"),
             ("docs/gitops.md", "Plans in git"),
             ("docs/fields.md", "Fields"),
