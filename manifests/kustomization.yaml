@@ -6,6 +6,7 @@ resources:
 - namespace.yaml
 - service-account.yaml
 - cluster-role.yaml
+- checks-role.yaml
 - role.yaml
 - user-roles.yaml
 - priority-class.yaml

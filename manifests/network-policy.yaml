@@ -1,7 +1,7 @@
 # Only Prometheus may connect to port 8080 (/livez, /readyz and /metrics, without authentication): from the namespace
 # `monitoring`, or from a namespace with the label `metrics: enabled`. The kubelet's probes are always allowed, because no
 # NetworkPolicy applies between a pod and its own node. Outgoing traffic is not restricted, because the address of the API server
-# differs between clusters.
+# differs between clusters. So the controller can also query Prometheus for the checks of a plan.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
