@@ -1,0 +1,21 @@
+# Prometheus: no alert with the label severity="critical" is firing. Needs the controller's --prometheus-url.
+# Silences of Alertmanager do not count; leave an alert out with alertname!~"First|Second". The check also passes if Prometheus
+# has no alert rules. A rule with `for: 15m` fires too late for the next node: remove alertstate to block on pending alerts as well.
+# Apply this file to see the result, which changes no node. Then copy `checks` into your own plan.
+#   kubectl apply --server-side -f manifests/checks/alerts.yaml
+#   kubectl drainplan status check-alerts
+apiVersion: drainplan.dev/v1alpha1
+kind: DrainPlan
+metadata:
+  name: check-alerts
+spec:
+  preflightOnly: true
+  nodes:
+    selector:
+      matchLabels:
+        kubernetes.io/os: linux
+  afterDrain:
+    then: Uncordon
+  checks:
+  - name: alerts
+    query: ALERTS{alertstate="firing", severity="critical"}
