@@ -43,6 +43,20 @@ crds:
   # Installs and upgrades the DrainPlan resource. `helm uninstall` keeps it, because all plans would be deleted with it.
   enabled: true
 
+# The Prometheus that answers the queries of plans (checks). The Secrets and the ConfigMap are in the namespace of the release.
+prometheus:
+  # For example http://prometheus-operated.monitoring.svc:9090
+  url: ""
+  # The CA certificate for an https URL: the name of a ConfigMap or of a Secret, and the key in it
+  ca:
+    configMap: ""
+    secret: ""
+    key: ca.crt
+  # A bearer token: the name of a Secret, and the key in it
+  token:
+    secret: ""
+    key: token
+
 # For clusters with the Prometheus Operator and Grafana.
 monitoring:
   podMonitor: false
@@ -60,6 +74,8 @@ components:
   deletePods: false
   # Reboots nodes that need it, as kured does
   reboot: false
+  # Runs Jobs for each node (jobs), from templates in the namespace drainplan-jobs. The controller can then become root on all nodes.
+  jobs: false
 
 # For components.reboot. Both commands run on the machine itself, in `sh -c`.
 reboot:

@@ -17,7 +17,8 @@
 {{- include "drainplan.configureReboot" (list $root $object.spec.template.spec) }}
 {{- else if has $object.kind (list "PodMonitor" "PrometheusRule") }}
 {{- $_ := merge $object.metadata.labels ($root.Values.monitoring.labels | default dict) }}
-{{- else if eq $object.kind "CustomResourceDefinition" }}
+{{- else if or (eq $object.kind "CustomResourceDefinition") (eq $object.metadata.name "drainplan-jobs") }}
+{{- /* The user's plans, or templates of Jobs, would be deleted with these. */}}
 {{- $_ := set $object.metadata "annotations" (dict "helm.sh/resource-policy" "keep") }}
 {{- else if eq $object.kind "NetworkPolicy" }}
 {{- $rule := index $object.spec.ingress 0 }}
@@ -67,7 +68,13 @@
 {{- with $values.logLevel }}
 {{- $args = append $args (printf "--log=%s" .) }}
 {{- end }}
-{{- $_ := set $container "args" (concat $args $values.extraArgs) }}
+{{- if $values.components.jobs }}
+{{- $args = append $args "--jobs-namespace=drainplan-jobs" }}
+{{- end }}
+{{- $_ := set $container "args" $args }}
+{{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
+{{- include "drainplan.configurePrometheus" (list ($values.prometheus | default dict) $pod.spec) }}
+{{- $_ := set $container "args" (concat $container.args $values.extraArgs) }}
 {{- with include "drainplan.port" (index . 0) }}
 {{- $_ := set (index $container.ports 0) "containerPort" (atoi .) }}
 {{- end }}
@@ -77,6 +84,40 @@
 {{- range $field := list "nodeSelector" "tolerations" "affinity" "imagePullSecrets" }}
 {{- with index $values $field }}
 {{- $_ := set $pod.spec $field . }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Adds the flags for Prometheus, and mounts their files. Takes (list .Values.prometheus spec). */}}
+{{- define "drainplan.configurePrometheus" }}
+{{- $prometheus := index . 0 }}
+{{- $pod := index . 1 }}
+{{- $container := index $pod.containers 0 }}
+{{- with $prometheus.url }}
+{{- $_ := set $container "args" (append $container.args (print "--prometheus-url=" .)) }}
+{{- end }}
+{{- range $file, $defaultKey := dict "ca" "ca.crt" "token" "token" }}
+{{- $source := index $prometheus $file | default dict }}
+{{- if and $source.secret $source.configMap }}
+{{- fail (printf "set only one of prometheus.%s.secret and prometheus.%s.configMap" $file $file) }}
+{{- end }}
+{{- if or $source.secret $source.configMap }}
+{{- if not $prometheus.url }}
+{{- fail (printf "prometheus.%s needs prometheus.url" $file) }}
+{{- end }}
+{{- $name := print "prometheus-" $file }}
+{{- $items := list (dict "key" ($source.key | default $defaultKey) "path" $file) }}
+{{- $volume := dict "name" $name }}
+{{- if $source.secret }}
+{{- $_ := set $volume "secret" (dict "secretName" $source.secret "items" $items) }}
+{{- else }}
+{{- $_ := set $volume "configMap" (dict "name" $source.configMap "items" $items) }}
+{{- end }}
+{{- $_ := set $pod "volumes" (append ($pod.volumes | default list) $volume) }}
+{{- /* A whole directory: the kubelet does not update a file that is mounted with subPath. */}}
+{{- $mount := dict "name" $name "mountPath" (print "/etc/drainplan/" $name) "readOnly" true }}
+{{- $_ := set $container "volumeMounts" (append ($container.volumeMounts | default list) $mount) }}
+{{- $_ := set $container "args" (append $container.args (printf "--%s-file=%s/%s" $name $mount.mountPath $file)) }}
 {{- end }}
 {{- end }}
 {{- end }}
