@@ -112,6 +112,149 @@ spec:
                 x-kubernetes-validations:
                 - message: "afterDrain.leaveLoadBalancers applies before a maintenance: set afterDrain.waitFor"
                   rule: "!has(self.leaveLoadBalancers) || (has(self.waitFor) && self.waitFor != 'Nothing')"
+              checks:
+                description: "Conditions on objects and on Prometheus that must hold before each node, and after the last one. Default: none."
+                items:
+                  description: A condition that must hold before each node, and after the last one.
+                  properties:
+                    expression:
+                      description: >-
+                        A CEL expression that must be true for each object, such as object.status.phase
+                        == 'Ready'.
+                      maxLength: 1024
+                      minLength: 1
+                      type: string
+                    for:
+                      description: "How long the check must have passed, counted from the uncordon of the last node at the earliest. Default: 2m."
+                      maxLength: 20
+                      type: string
+                      x-kubernetes-validations:
+                      - message: >-
+                          must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or
+                          0s for none
+                        rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    name:
+                      description: "Name of the check in messages: lower-case letters, digits and dashes."
+                      maxLength: 63
+                      pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                      type: string
+                    objects:
+                      description: >-
+                        The objects that expression must hold for. Without any such object the check
+                        does not pass.
+                      properties:
+                        apiVersion:
+                          description: API group and version of the objects, such as ceph.rook.io/v1.
+                          maxLength: 317
+                          pattern: ^([a-z0-9][-a-z0-9.]*/)?[a-z][-a-z0-9]*$
+                          type: string
+                        kind:
+                          description: Kind of the objects, such as CephCluster.
+                          maxLength: 63
+                          pattern: ^[A-Za-z][-A-Za-z0-9]*$
+                          type: string
+                        name:
+                          description: "Name of the object. Default: any name."
+                          maxLength: 253
+                          minLength: 1
+                          type: string
+                        namespace:
+                          description: "Namespace of the objects. Default: all namespaces."
+                          maxLength: 63
+                          pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                          type: string
+                        selector:
+                          description: "Labels of the objects. Default: any labels."
+                          properties:
+                            matchExpressions:
+                              description: Requirements that must all match.
+                              items:
+                                description: One requirement of a label selector.
+                                properties:
+                                  key:
+                                    description: Key of the label.
+                                    maxLength: 317
+                                    minLength: 1
+                                    type: string
+                                    x-kubernetes-validations:
+                                    - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                                      rule: >-
+                                        self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                                  operator:
+                                    description: How the label is compared with the values.
+                                    enum:
+                                    - In
+                                    - NotIn
+                                    - Exists
+                                    - DoesNotExist
+                                    type: string
+                                  values:
+                                    description: Values to compare with; none for Exists and DoesNotExist.
+                                    items:
+                                      maxLength: 63
+                                      type: string
+                                      x-kubernetes-validations:
+                                      - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                                        rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                                    maxItems: 16
+                                    type: array
+                                required:
+                                - key
+                                - operator
+                                type: object
+                                x-kubernetes-validations:
+                                - message: operators In and NotIn need values
+                                  rule: >-
+                                    self.operator in ['Exists', 'DoesNotExist'] || (has(self.values) &&
+                                    size(self.values) > 0)
+                                - message: operators Exists and DoesNotExist take no values
+                                  rule: self.operator in ['In', 'NotIn'] || !has(self.values) || size(self.values) == 0
+                              maxItems: 8
+                              type: array
+                            matchLabels:
+                              additionalProperties:
+                                maxLength: 63
+                                type: string
+                                x-kubernetes-validations:
+                                - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                                  rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
+                              description: Labels and values that must all match.
+                              maxProperties: 8
+                              type: object
+                              x-kubernetes-validations:
+                              - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                                rule: >-
+                                  self.all(key,
+                                  key.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') &&
+                                  key.indexOf('/') <= 253)
+                          type: object
+                      required:
+                      - apiVersion
+                      - kind
+                      type: object
+                      x-kubernetes-validations:
+                      - message: "objects.name and objects.selector exclude each other: set one of them"
+                        rule: "!(has(self.name) && has(self.selector))"
+                      - message: "a check may not read Secrets or ConfigMaps: its result would give away their content"
+                        rule: "!(self.apiVersion == 'v1' && self.kind in ['Secret', 'ConfigMap'])"
+                    query:
+                      description: >-
+                        A PromQL query whose result must be empty. The controller needs the flag
+                        --prometheus-url.
+                      maxLength: 2048
+                      minLength: 1
+                      type: string
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: a check needs either objects and expression, or query
+                    rule: "has(self.query) ? !has(self.objects) && !has(self.expression) : has(self.objects) && has(self.expression)"
+                maxItems: 10
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
               exclusions:
                 description: >-
                   Periods in which no node is started and no pod is evicted, also when a window
@@ -168,6 +311,31 @@ spec:
                     - Rebooted
                     - Upgraded
                     - Deleted
+                    type: string
+                type: object
+              jobs:
+                description: Jobs that prepare, maintain and test each node. Needs manifests/components/jobs.
+                properties:
+                  afterReturn:
+                    description: |-
+                      Runs when the node is back, before the uncordon. It also follows each beforeDrain whose node is given up. If it fails,
+                      the plan ends. No default.
+                    maxLength: 52
+                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                    type: string
+                  beforeDrain:
+                    description: >-
+                      Runs before the cordon, within timeouts.node. If it fails, the node fails. No
+                      default.
+                    maxLength: 52
+                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                    type: string
+                  maintenance:
+                    description: >-
+                      Runs when the node is empty, within timeouts.maintenance. If it fails, the plan
+                      ends. No default.
+                    maxLength: 52
+                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                 type: object
               maxFailedNodes:
@@ -682,6 +850,17 @@ spec:
               timeouts:
                 description: How long nodes, operators, maintenance and the whole plan may take.
                 properties:
+                  checks:
+                    description: "How long the plan may wait for its checks before a node, or after the last one. Then it fails. Default: 1h."
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   handOff:
                     description: "Deprecated: use timeouts.maintenance."
                     maxLength: 20
@@ -964,6 +1143,12 @@ spec:
               observedGeneration: -1
             description: What the controller has done, and what it waits for.
             properties:
+              awaitingChecksSince:
+                description: >-
+                  Since when only checks keep the plan from going on. timeouts.checks counts from
+                  then.
+                format: date-time
+                type: string
               blockedOn:
                 description: |-
                   PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others. A reason such as LocalData stands
@@ -1035,8 +1220,56 @@ spec:
                   - waitingPods
                   type: object
                 type: array
+              checks:
+                description: The last result of each check.
+                items:
+                  description: The last result of a check.
+                  properties:
+                    message:
+                      default: ""
+                      description: The result as a sentence. It names objects, and never their values.
+                      type: string
+                    name:
+                      description: Name of the check.
+                      type: string
+                    result:
+                      description: |-
+                        The result. Only Passing lets a plan go on.
+
+                        Possible enum values:
+                         - `Passing`: The expression is true for all objects, or the query returns nothing.
+                         - `Failing`: The expression is not true for an object, or the query returns something.
+                         - `NoObjects`: No object matches, or the cluster has no such kind.
+                         - `Forbidden`: The controller may not list the objects, or Prometheus refuses it.
+                         - `Error`: The check could not be evaluated.
+                         - `Invalid`: The expression or the query is wrong.
+                         - `Outdated`: The last result is more than two minutes old.
+                         - `Unknown`: There is no result yet.
+                      enum:
+                      - Passing
+                      - Failing
+                      - NoObjects
+                      - Forbidden
+                      - Error
+                      - Invalid
+                      - Outdated
+                      - Unknown
+                      type: string
+                    since:
+                      description: Since when the check has this result.
+                      format: date-time
+                      type: string
+                  required:
+                  - name
+                  - result
+                  type: object
+                type: array
+              checksFrom:
+                description: "From when on the results of checks count: the uncordon of the last node."
+                format: date-time
+                type: string
               conditions:
-                description: "Conditions: Ready, Reconciling, Stalled, DrainBlocked, WindowOpen, NodesHealthy and PreflightPassed."
+                description: "Conditions: Ready, Reconciling, Stalled, DrainBlocked, WindowOpen, NodesHealthy, ChecksPassed and PreflightPassed."
                 items:
                   description: >-
                     Condition contains details for one aspect of the current state of this API
@@ -1106,6 +1339,94 @@ spec:
                 description: Since when no node is in progress and none can be started.
                 format: date-time
                 type: string
+              jobAttempts:
+                description: Number of starts of nodes that have had Jobs, in all runs.
+                format: int32
+                type: integer
+              jobs:
+                description: The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
+                items:
+                  description: >-
+                    A Job for a node. The status lists it before it is created, and until the plan
+                    is finished with the node.
+                  properties:
+                    attempt:
+                      description: >-
+                        Number of the start of a node that the Job belongs to. All starts of a plan are
+                        counted.
+                      format: int32
+                      type: integer
+                    deadline:
+                      description: When the Job must have ended. After that it is deleted.
+                      format: date-time
+                      type: string
+                    message:
+                      description: Why the Job has not succeeded.
+                      type: string
+                    name:
+                      description: Name of the Job.
+                      type: string
+                    namespace:
+                      description: Namespace of the Job, once it exists.
+                      type: string
+                    node:
+                      description: Name of the node.
+                      type: string
+                    phase:
+                      description: |-
+                        Phase of the Job.
+
+                        Possible enum values:
+                         - `Pending`: The Job has not been started.
+                         - `Running`: The Job has been started.
+                         - `Succeeded`: The Job has succeeded.
+                         - `Interrupted`: A signal or a shutdown ended the Job. That counts as a success if the node reboots.
+                         - `Failed`: The Job has failed, was deleted, or had not ended at its deadline.
+                         - `Cancelled`: The plan gave up the node before the Job was started.
+                      enum:
+                      - Pending
+                      - Running
+                      - Succeeded
+                      - Interrupted
+                      - Failed
+                      - Cancelled
+                      type: string
+                    since:
+                      description: Since when the Job is in this phase.
+                      format: date-time
+                      type: string
+                    step:
+                      description: |-
+                        When the Job runs.
+
+                        Possible enum values:
+                         - `BeforeDrain`: Before the cordon.
+                         - `Maintenance`: When the node is empty.
+                         - `AfterReturn`: When the node is back, or was given up.
+                      enum:
+                      - BeforeDrain
+                      - Maintenance
+                      - AfterReturn
+                      type: string
+                    template:
+                      description: Name of the CronJob that the Job is made from.
+                      type: string
+                    uid:
+                      description: >-
+                        UID of the Job. The Job is created suspended, and started only after the status
+                        has this field.
+                      type: string
+                  required:
+                  - attempt
+                  - deadline
+                  - name
+                  - node
+                  - phase
+                  - since
+                  - step
+                  - template
+                  type: object
+                type: array
               lastRun:
                 description: "Last run that has ended. Only with repeat: EachWindow."
                 properties:
@@ -1188,7 +1509,7 @@ spec:
                        - `Running`: Nodes are being drained or in maintenance.
                        - `Suspended`: spec.suspend is true.
                        - `Completed`: All nodes are done.
-                       - `Failed`: The plan has ended, and some nodes were not drained.
+                       - `Failed`: The plan has ended, and some nodes were not drained, or its checks did not pass in time.
                     enum:
                     - Invalid
                     - NoNodes
@@ -1636,7 +1957,7 @@ spec:
                    - `Running`: Nodes are being drained or in maintenance.
                    - `Suspended`: spec.suspend is true.
                    - `Completed`: All nodes are done.
-                   - `Failed`: The plan has ended, and some nodes were not drained.
+                   - `Failed`: The plan has ended, and some nodes were not drained, or its checks did not pass in time.
                 enum:
                 - Invalid
                 - NoNodes
@@ -1858,7 +2179,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "the plan has ended and its spec cannot change: delete the plan and create a new one"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitNodePods) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods) && self.spec.afterDrain.awaitNodePods == oldSelf.spec.afterDrain.awaitNodePods : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods))) && (has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.afterDrain) && has(self.spec.afterDrain.leaveLoadBalancers) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers) && self.spec.afterDrain.leaveLoadBalancers == oldSelf.spec.afterDrain.leaveLoadBalancers : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers))) && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitNodePods) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods) && self.spec.afterDrain.awaitNodePods == oldSelf.spec.afterDrain.awaitNodePods : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods))) && (has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.afterDrain) && has(self.spec.afterDrain.leaveLoadBalancers) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers) && self.spec.afterDrain.leaveLoadBalancers == oldSelf.spec.afterDrain.leaveLoadBalancers : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers))) && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.checks) ? has(oldSelf.spec.checks) && self.spec.checks == oldSelf.spec.checks : !(has(oldSelf.spec.checks))) && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.jobs) ? has(oldSelf.spec.jobs) && self.spec.jobs == oldSelf.spec.jobs : !(has(oldSelf.spec.jobs))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.checks) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks) && self.spec.timeouts.checks == oldSelf.spec.timeouts.checks : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
         - message: "the plan has started, so preflightOnly is too late: to pause the plan, set suspend: true"
           rule: "!has(self.spec.preflightOnly) || !self.spec.preflightOnly || (has(oldSelf.spec.preflightOnly) && oldSelf.spec.preflightOnly) || !has(oldSelf.status) || !has(oldSelf.status.startedAt)"
     served: true

@@ -25,6 +25,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/install.md", "Install"),
             ("docs/drain.md", "kubectl drainplan drain"),
             ("docs/kured.md", "Coming from kured"),
+            ("docs/system-upgrade-controller.md", "Coming from system-upgrade-controller"),
         ],
     ),
     (
@@ -44,6 +45,8 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/forecast.md", "Forecast"),
             ("docs/maintenance.md", "Reboot, upgrade, replace"),
             ("docs/unattended.md", "Leave it alone overnight"),
+            ("docs/checks.md", "Checks between nodes"),
+            ("docs/jobs.md", "Jobs that do the maintenance"),
             ("docs/fleets.md", "Patch a whole fleet"),
             ("docs/windows.md", "Windows"),
             ("docs/gitops.md", "Plans in git"),

@@ -15,7 +15,7 @@ use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use k8s_openapi::api::rbac::v1::{ClusterRole, PolicyRule, Role};
 use k8s_openapi::apimachinery::pkg::util::intstr::IntOrString;
 use serde::de::DeserializeOwned;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 fn read(file: &str) -> String {
     fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests").join(file)).unwrap()
@@ -69,6 +69,58 @@ fn permissions_are_exactly_the_used_ones() {
     for verb in ["update", "delete", "deletecollection", "escalate", "bind", "impersonate"] {
         assert_eq!(with_verb(&rules, verb), set(&[]), "{verb}");
     }
+}
+
+const AGGREGATE_TO_CHECKS: &str = "drainplan.dev/aggregate-to-checks";
+
+#[test]
+fn the_role_for_checks_leaves_its_rules_to_kubernetes() {
+    let role = object::<Value>("checks-role.yaml");
+    assert_eq!(role.get("rules"), None, "each upgrade would overwrite the collected rules");
+    let selectors = json!([{"matchLabels": {AGGREGATE_TO_CHECKS: "true"}}]);
+    assert_eq!(role["aggregationRule"]["clusterRoleSelectors"], selectors);
+}
+
+#[test]
+fn ready_checks_only_look_and_may_list_only_their_kind() {
+    let documents = documents("checks");
+    let plans: Vec<_> = documents.iter().filter(|(_, written)| written["kind"] == "DrainPlan").collect();
+    for (file, written) in &plans {
+        let plan: DrainPlan = serde_json::from_value(written.clone()).unwrap();
+        assert_eq!(&serde_json::to_value(plan).unwrap(), written, "{file}");
+        assert_eq!(written["spec"]["preflightOnly"], true, "{file}");
+
+        let checks = written["spec"]["checks"].as_array().unwrap();
+        let versions = checks.iter().filter_map(|check| check["objects"]["apiVersion"].as_str());
+        let groups: Vec<&str> = versions.map(|version| version.split_once('/').unwrap().0).collect();
+        let roles: Vec<_> =
+            documents.iter().filter(|(other, role)| other == file && role["kind"] == "ClusterRole").collect();
+        assert_eq!(roles.len(), groups.len(), "{file}");
+        for ((_, role), group) in roles.into_iter().zip(groups) {
+            assert_eq!(role["metadata"]["labels"][AGGREGATE_TO_CHECKS], "true", "{file}");
+            let resource = &role["rules"][0]["resources"][0];
+            let rules = json!([{"apiGroups": [group], "resources": [resource], "verbs": ["list"]}]);
+            assert_eq!(role["rules"], rules, "{file}");
+        }
+    }
+    assert!(plans.len() >= 6, "{plans:?}");
+}
+
+#[test]
+fn the_component_for_jobs_has_permissions_in_the_namespace_of_its_flag() {
+    let role = object::<Value>("components/jobs/role.yaml");
+    assert_eq!(role["kind"], "Role");
+    let rules = json!([
+        {"apiGroups": ["batch"], "resources": ["cronjobs"], "verbs": ["get"]},
+        {"apiGroups": ["batch"], "resources": ["jobs"], "verbs": ["get", "create", "patch", "delete"]},
+    ]);
+    assert_eq!(role["rules"], rules);
+    let namespace = role["metadata"]["namespace"].as_str().unwrap();
+    assert_eq!(object::<Value>("components/jobs/namespace.yaml")["metadata"]["name"], namespace);
+    let flag = format!("--jobs-namespace={namespace}");
+    assert!(read("components/jobs/kustomization.yaml").contains(&format!("value: {flag}\n")));
+    let output = controller(&[flag, "--help".to_owned()]);
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
 }
 
 #[test]
@@ -132,9 +184,9 @@ fn the_kustomization_contains_every_manifest() {
     }
 }
 
-/// Returns the documents of all samples, with their file names.
-fn samples() -> Vec<(String, Value)> {
-    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests/samples")).unwrap();
+/// Returns the documents of all YAML files in a folder of `manifests`, with their file names.
+fn documents(folder: &str) -> Vec<(String, Value)> {
+    let files = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("manifests").join(folder)).unwrap();
     let files = files.map(|entry| entry.unwrap().path());
     let yaml = files.filter(|path| path.extension().is_some_and(|end| end == "yaml"));
     let documents = yaml.flat_map(|path| {
@@ -148,7 +200,7 @@ fn samples() -> Vec<(String, Value)> {
 
 #[test]
 fn samples_use_only_existing_fields() {
-    let samples = samples();
+    let samples = documents("samples");
     let plans: Vec<_> = samples.iter().filter(|(_, written)| written["kind"] == "DrainPlan").collect();
     for (file, written) in &plans {
         let plan: DrainPlan = serde_json::from_value(written.clone()).unwrap();
@@ -161,7 +213,9 @@ fn samples_use_only_existing_fields() {
 fn samples_select_nodes_by_the_maintenance_label() {
     let drained = [(names::STATE.to_owned(), names::DRAINED.to_owned())].into();
     let mut seen = 0;
-    for (file, written) in samples().into_iter().filter(|(_, written)| written["kind"] == "DaemonSet") {
+    for (file, written) in
+        documents("samples").into_iter().filter(|(_, written)| written["kind"] == "DaemonSet")
+    {
         let set: DaemonSet = serde_json::from_value(written.clone()).unwrap();
         assert_eq!(serde_json::to_value(&set).unwrap(), written, "{file}");
         let pod = set.spec.template.spec.unwrap();

@@ -4,6 +4,7 @@ mod answers;
 mod bounded;
 mod care;
 mod case;
+mod checks;
 mod command_limits;
 mod dead_nodes;
 mod deletions;
@@ -17,6 +18,7 @@ mod forecasts;
 mod gates;
 mod gentle;
 mod gitops;
+mod jobs;
 mod lasting;
 mod maintenance;
 mod metrics;
@@ -28,6 +30,7 @@ mod ownership;
 mod pace;
 mod pod_gc;
 mod pods;
+mod prometheus;
 mod quorum;
 mod reasons;
 mod reboots;
@@ -100,6 +103,9 @@ pub fn tests() -> Result<Vec<Test>> {
         care::cases(),
         finishing::cases(),
         twins::cases(),
+        checks::cases(),
+        prometheus::cases(),
+        jobs::cases(),
     ];
     let mut all: Vec<Case> = themes.into_iter().flatten().collect();
     all.sort_by_key(|case| case.number);

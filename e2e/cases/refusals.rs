@@ -172,6 +172,7 @@ fn wrong_plans() -> Vec<Wrong> {
         wrong(json!({"suspend": "yes"}), "must be of type boolean"),
     ]);
     table.extend(wrong_maintenance());
+    table.extend(wrong_checks_and_jobs());
     table.extend(wrong_windows());
     table.extend(wrong_old_spellings());
     for number in [json!(-1), json!(3_000_000_000_i64), json!("101%"), json!("5"), json!("%"), json!("-1%")] {
@@ -179,7 +180,7 @@ fn wrong_plans() -> Vec<Wrong> {
         table.push(wrong(json!({"pace": {"maxConcurrentNodes": number}}), NUMBER));
         table.push(wrong(json!({"pace": {"maxUnhealthyNodes": number}}), NUMBER));
     }
-    for field in ["node", "operator", "termination", "maintenance", "handOff", "plan"] {
+    for field in ["node", "operator", "termination", "maintenance", "handOff", "checks", "plan"] {
         for (text, says) in [
             ("15", DURATION),
             ("1d", DURATION),
@@ -194,6 +195,38 @@ fn wrong_plans() -> Vec<Wrong> {
             table.push(wrong(json!({"timeouts": {field: text}}), says));
         }
     }
+    table
+}
+
+/// Returns a plan whose only error is in the objects of a check.
+fn objects(changes: Value, says: &str) -> Wrong {
+    let mut objects = json!({"apiVersion": "v1", "kind": "Node"});
+    merge(&mut objects, changes);
+    wrong(json!({"checks": [{"name": "c", "objects": objects, "expression": "true"}]}), says)
+}
+
+fn wrong_checks_and_jobs() -> Vec<Wrong> {
+    const EITHER: &str = "a check needs either objects and expression, or query";
+    let check = |check: Value, says: &str| wrong(json!({"checks": [check]}), says);
+    let eleven: Vec<Value> = many(11).iter().map(|name| json!({"name": name, "query": "up"})).collect();
+    let mut table = vec![
+        check(json!({"name": "c"}), EITHER),
+        check(json!({"name": "c", "query": "up", "expression": "true"}), EITHER),
+        check(json!({"name": "C", "query": "up"}), "should match"),
+        check(json!({"name": "c", "query": "x".repeat(2049)}), "may not be more than 2048"),
+        check(json!({"name": "c", "expression": "x".repeat(1025)}), "may not be more than 1024"),
+        check(json!({"name": "c", "query": "up", "for": "2 min"}), MAY_BE_ZERO),
+        wrong(json!({"checks": eleven}), "must have at most 10 items"),
+        wrong(json!({"checks": vec![json!({"name": "c", "query": "up"}); 2]}), "Duplicate value"),
+        objects(json!({"kind": "Secret"}), "a check may not read Secrets or ConfigMaps"),
+        objects(json!({"name": "a", "selector": {}}), "objects.name and objects.selector exclude each other"),
+        objects(json!({"name": ""}), "should be at least 1 chars long"),
+    ];
+    table.extend(
+        ["apiVersion", "kind", "namespace"].map(|field| objects(json!({field: "../x"}), "should match")),
+    );
+    let steps = ["beforeDrain", "maintenance", "afterReturn"];
+    table.extend(steps.map(|step| wrong(json!({"jobs": {step: "other/template"}}), "should match")));
     table
 }
 
@@ -347,9 +380,12 @@ fn each_window(changes: Value) -> Value {
 /// Returns plans with wrong selectors in pods.rules.
 fn rules_of_pods() -> Vec<Wrong> {
     let mut table = Vec::new();
-    for of in ["namespaceSelector", "podSelector"] {
+    for of in ["namespaceSelector", "podSelector", "checks"] {
         let mut rule = |selector: Value, says: &str| {
-            table.push(wrong(json!({"pods": {"rules": [{"action": "Skip", of: selector}]}}), says));
+            table.push(match of {
+                "checks" => objects(json!({"selector": selector}), says),
+                _ => wrong(json!({"pods": {"rules": [{"action": "Skip", of: selector}]}}), says),
+            });
         };
         let nine = (0..9).map(|number| (format!("key-{number}"), json!("x")));
         rule(json!({"matchLabels": nine.clone().collect::<Map<_, _>>()}), "must have at most 8 items");

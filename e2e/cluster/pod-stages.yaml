@@ -260,7 +260,8 @@ spec:
       template: |
         {{ $now := Now }}
         {{ $started := or .status.startTime $now }}
-        phase: Succeeded
+        {{ $code := or (index .metadata.annotations "sim.drainplan.dev/exit-code") "0" }}
+        phase: {{ if eq $code "0" }}Succeeded{{ else }}Failed{{ end }}
         conditions:
         {{ range list "ContainersReady" "Ready" }}
         - type: {{ . }}
@@ -283,7 +284,7 @@ spec:
           ready: false
           started: false
           restartCount: 0
-          state: {terminated: {exitCode: 0, reason: Completed, startedAt: {{ $started | Quote }}, finishedAt: {{ $now | Quote }}}}
+          state: {terminated: {exitCode: {{ $code }}, reason: {{ if eq $code "0" }}Completed{{ else }}Error{{ end }}, startedAt: {{ $started | Quote }}, finishedAt: {{ $now | Quote }}}}
         {{ end }}
 ---
 # The kubelet's last word. It says it again when the server has died over it, which leaves a pod with grace 0.

@@ -97,6 +97,11 @@ impl Installation {
     /// Kills the controller with SIGKILL and releases its Lease, so that the next one need not wait.
     pub async fn kill_controller(&self) -> Result<()> {
         self.controller.kill()?;
+        self.end_lease().await
+    }
+
+    /// Ends the lease of a controller that is dead.
+    pub async fn end_lease(&self) -> Result<()> {
         let ended = Patch::Merge(json!({"spec": {"holderIdentity": null}}));
         match self.leases().patch(NAME, &PatchParams::default(), &ended).await {
             // It was killed before it had a lease.

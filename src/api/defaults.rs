@@ -3,8 +3,8 @@
 use jiff::SignedDuration;
 
 use super::{
-    Canary, DrainPlanSpec, DurationOrZero, NodeOrder, OnNodeTimeout, OnWindowEnd, PlanDuration, PodPolicy,
-    Repeat, Then, WaitFor,
+    Canary, DrainPlanSpec, DurationOrZero, JobStep, NodeOrder, OnNodeTimeout, OnWindowEnd, PlanDuration,
+    PodPolicy, Repeat, Then, WaitFor,
 };
 
 impl DrainPlanSpec {
@@ -125,6 +125,31 @@ impl DrainPlanSpec {
         self.after_drain.as_ref().and_then(|after_drain| after_drain.wait_for).unwrap_or_default()
     }
 
+    /// Returns the name of the template for a Job.
+    #[must_use]
+    pub fn job(&self, step: JobStep) -> Option<&str> {
+        let jobs = self.jobs.as_ref()?;
+        match step {
+            JobStep::BeforeDrain => jobs.before_drain.as_deref(),
+            JobStep::Maintenance => jobs.maintenance.as_deref(),
+            JobStep::AfterReturn => jobs.after_return.as_deref(),
+        }
+    }
+
+    /// Whether an empty node has the phase Maintenance: the plan waits for others, or for a Job.
+    #[must_use]
+    pub fn has_maintenance(&self) -> bool {
+        self.wait_for() != WaitFor::Nothing
+            || self.job(JobStep::Maintenance).or(self.job(JobStep::AfterReturn)).is_some()
+    }
+
+    /// Returns how long the plan may wait for its checks.
+    #[must_use]
+    pub fn checks_timeout(&self) -> PlanDuration {
+        let written = self.timeouts.as_ref().and_then(|timeouts| timeouts.checks.clone());
+        written.unwrap_or_else(|| PlanDuration::minutes(60))
+    }
+
     /// Returns what to do with a node that is done; `None` if the spec lacks a required `then`.
     #[must_use]
     pub fn then(&self) -> Option<Then> {
@@ -143,8 +168,10 @@ impl DrainPlanSpec {
     pub fn expects_return(&self) -> bool {
         match self.wait_for() {
             WaitFor::Reboot | WaitFor::Upgrade => true,
-            WaitFor::Release => self.then() != Some(Then::KeepCordoned),
-            WaitFor::Nothing | WaitFor::Deletion => false,
+            WaitFor::Release | WaitFor::Nothing => {
+                self.has_maintenance() && self.then() != Some(Then::KeepCordoned)
+            }
+            WaitFor::Deletion => false,
         }
     }
 

@@ -3,11 +3,13 @@
 //! The doc comments of fields are their descriptions in the CRD, which `kubectl explain drainplan.spec` prints.
 
 mod after_drain;
+mod checks;
 mod defaults;
 mod deprecated;
 mod duration;
 mod enum_values;
 mod int_or_percent;
+mod jobs;
 mod lenient;
 mod maintenance_status;
 mod name_rules;
@@ -25,8 +27,10 @@ mod visible;
 mod window;
 
 pub use after_drain::{AfterDrain, Then, WaitFor};
+pub use checks::{Check, CheckResult, CheckStatus, CheckedObjects};
 pub use duration::{DurationOrZero, PlanDuration};
 pub use int_or_percent::IntOrPercent;
+pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
 pub use maintenance_status::{CanaryPhase, MaintenanceStatus, PlanWarning};
 pub use node_counts::NodeCounts;
 pub use node_names::{NodeNames, except};
@@ -103,6 +107,12 @@ pub mod names {
     pub const FINALIZER: &str = "drainplan.dev/nodes";
     /// Label of namespaces whose pods a plan may delete (`onNodeTimeout: DeletePods`); the value is true.
     pub const ALLOW_DELETE: &str = "drainplan.dev/allow-delete";
+    /// Label of the Jobs of plans, and of their pods; the value is the step, such as maintenance. No drain evicts such a pod.
+    pub const JOB: &str = "drainplan.dev/job";
+    /// Annotation on the template of a Job that runs on the node itself; the value is true.
+    pub const ON_NODE: &str = "drainplan.dev/on-node";
+    /// Annotation on a Job that the controller has started. The controller never starts it again.
+    pub const JOB_STARTED: &str = "drainplan.dev/started";
     /// Prefix of all these names.
     pub const PREFIX: &str = "drainplan.dev/";
 }

@@ -173,6 +173,10 @@ reasons! {
         AwaitingCapacity,
         /// The previous node has been done for less than pace.soak.
         AwaitingSoak,
+        /// A check does not pass, or has not passed for long enough.
+        AwaitingCheck,
+        /// A Job for this node or for an earlier one has not ended.
+        AwaitingJob,
         /// The canaries have not stayed well for pace.canary.soak yet.
         AwaitingCanary,
         /// In an upgrade the control-plane nodes go first.
@@ -213,6 +217,10 @@ reasons! {
         TimedOut,
         /// The maintenance of the node had not ended at its deadline.
         MaintenanceTimedOut,
+        /// The Job before the drain has failed. The node was not cordoned.
+        JobFailed,
+        /// The Job for the maintenance, or the one after it, has failed.
+        MaintenanceJobFailed,
         /// The canary had not stayed well for pace.canary.soak at its deadline.
         CanaryFailed,
         /// The plan ended before the node was started.
@@ -221,6 +229,12 @@ reasons! {
 }
 
 impl NodeReason {
+    /// Whether a node with this reason ends its plan. The same maintenance might break the next node.
+    #[must_use]
+    pub fn is_failed_maintenance(self) -> bool {
+        matches!(self, Self::MaintenanceTimedOut | Self::MaintenanceJobFailed | Self::CanaryFailed)
+    }
+
     /// Whether a preflight fails if a node has this reason.
     #[must_use]
     pub fn fails_preflight(self) -> bool {

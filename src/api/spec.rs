@@ -6,8 +6,8 @@ use serde::{Deserialize, Serialize};
 
 use super::deprecated::schema;
 use super::{
-    AfterDrain, DrainPlanStatus, Exclusion, IntOrPercent, Nodes, OnWindowEnd, Pace, PlanDuration, PodPolicy,
-    Repeat, Window, enum_values,
+    AfterDrain, Check, DrainPlanStatus, Exclusion, IntOrPercent, Jobs, Nodes, OnWindowEnd, Pace,
+    PlanDuration, PodPolicy, Repeat, Window, enum_values,
 };
 
 /// Which nodes to drain, when, how fast, and what happens to them afterwards.
@@ -113,6 +113,14 @@ pub struct DrainPlanSpec {
     /// What happens to a node when it is empty.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after_drain: Option<AfterDrain>,
+    /// Conditions on objects and on Prometheus that must hold before each node, and after the last one. Default: none.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    // With `x_kube` on a field, kube would apply the transforms of this struct to that field alone.
+    #[schemars(length(max = 10), extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
+    pub checks: Vec<Check>,
+    /// Jobs that prepare, maintain and test each node. Needs manifests/components/jobs.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub jobs: Option<Jobs>,
 }
 
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks for a reference")]
@@ -140,6 +148,9 @@ pub struct Timeouts {
     /// 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub maintenance: Option<PlanDuration>,
+    /// How long the plan may wait for its checks before a node, or after the last one. Then it fails. Default: 1h.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub checks: Option<PlanDuration>,
     /// Time from the plan's start until the plan must have ended. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub plan: Option<PlanDuration>,

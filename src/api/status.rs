@@ -9,8 +9,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
 use super::{
-    CanaryPhase, MaintenanceStatus, NodeCounts, NodeNames, NodeReason, Outlook, PlanWarning, enum_values,
-    lenient, shared,
+    CanaryPhase, CheckStatus, JobStatus, MaintenanceStatus, NodeCounts, NodeNames, NodeReason, Outlook,
+    PlanWarning, enum_values, lenient, shared,
 };
 
 /// Types of conditions.
@@ -27,6 +27,8 @@ pub mod condition {
     pub const WINDOW_OPEN: &str = "WindowOpen";
     /// Whether no more nodes are unhealthy than `pace.maxUnhealthyNodes` allows. Present until the plan ends.
     pub const NODES_HEALTHY: &str = "NodesHealthy";
+    /// Whether all checks pass now. Present when the plan has checks, until it ends.
+    pub const CHECKS_PASSED: &str = "ChecksPassed";
     /// Whether no node is blocked. Present while `preflightOnly` is true.
     pub const PREFLIGHT_PASSED: &str = "PreflightPassed";
 
@@ -89,13 +91,28 @@ pub struct DrainPlanStatus {
     /// Risks that the run has taken, or that a preflight foresees; at most 10.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<PlanWarning>,
+    /// The last result of each check.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub checks: Vec<CheckStatus>,
+    /// From when on the results of checks count: the uncordon of the last node.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub checks_from: Option<Time>,
+    /// Since when only checks keep the plan from going on. timeouts.checks counts from then.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub awaiting_checks_since: Option<Time>,
+    /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub jobs: Vec<JobStatus>,
+    /// Number of starts of nodes that have had Jobs, in all runs.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub job_attempts: i32,
     /// Number of nodes in each phase.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub node_counts: Option<NodeCounts>,
     /// Number of evicted, waiting and terminating pods.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub pod_counts: Option<PodCounts>,
-    /// Conditions: Ready, Reconciling, Stalled, DrainBlocked, WindowOpen, NodesHealthy and PreflightPassed.
+    /// Conditions: Ready, Reconciling, Stalled, DrainBlocked, WindowOpen, NodesHealthy, ChecksPassed and PreflightPassed.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     #[x_kube(merge_strategy = ListMerge::Map(vec!["type".into()]))]
     pub conditions: Vec<Condition>,
@@ -202,7 +219,7 @@ pub enum PlanPhase {
     Suspended,
     /// All nodes are done.
     Completed,
-    /// The plan has ended, and some nodes were not drained.
+    /// The plan has ended, and some nodes were not drained, or its checks did not pass in time.
     Failed,
 }
 

@@ -14,7 +14,7 @@ use drainplan::controller::error_text::sentence;
 use drainplan::controller::lease::Identity;
 use drainplan::controller::log::{VisibleFields, VisibleJson};
 use drainplan::controller::reboot_agent::{self, RebootAgent};
-use drainplan::controller::{self, OwnPod};
+use drainplan::controller::{self, OutsideOptions, OwnPod, evaluator};
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
@@ -81,6 +81,18 @@ struct Arguments {
     /// drainplan_budget_problems.
     #[arg(long, value_name = "DURATION", default_value = "24h")]
     budget_events: DurationOrZero,
+    /// The address of Prometheus, for the checks of plans. Example: `http://prometheus.monitoring:9090`
+    #[arg(long, value_name = "URL")]
+    prometheus_url: Option<String>,
+    /// The certificate authority of Prometheus, as PEM. Default: the public authorities
+    #[arg(long, value_name = "FILE", requires = "prometheus_url")]
+    prometheus_ca_file: Option<PathBuf>,
+    /// A bearer token for Prometheus. The file is read again for each query
+    #[arg(long, value_name = "FILE", requires = "prometheus_url")]
+    prometheus_token_file: Option<PathBuf>,
+    /// The namespace of the Jobs of plans, and of their templates. Without it no plan can run a Job
+    #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
+    jobs_namespace: Option<String>,
     /// The format of log lines
     #[arg(long, value_enum, default_value_t = LogFormat::Text, global = true)]
     log_format: LogFormat,
@@ -117,10 +129,12 @@ enum LogFormat {
     Json,
 }
 
-#[tokio::main]
-async fn main() -> ExitCode {
+fn main() -> ExitCode {
+    // An evaluator has little memory, so it starts no runtime with threads.
+    let is_evaluator = std::env::args_os().nth(1).is_some_and(|first| first == evaluator::ARGUMENT);
+    let result = if is_evaluator { evaluator::serve() } else { run(Arguments::parse()) };
     // Not returned from `main`, which would print a backtrace with RUST_BACKTRACE=1.
-    match Box::pin(run(Arguments::parse())).await {
+    match result {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
             eprintln!("drainplan-controller: {}", sentence(&error));
@@ -132,6 +146,7 @@ async fn main() -> ExitCode {
 /// Limit of open files. A higher one slows down credential plugins that close every possible file.
 const MAX_OPEN_FILES: u64 = 65_536;
 
+#[tokio::main]
 async fn run(arguments: Arguments) -> anyhow::Result<()> {
     start_log(&arguments)?;
     // Containers often start with a limit of 1,024 open files, although more are allowed.
@@ -156,6 +171,12 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         max_cordoned_nodes: arguments.max_cordoned_nodes,
         budget_events: arguments.budget_events.value().unsigned_abs(),
         kube_api_qps: arguments.kube_api_qps,
+        outside: OutsideOptions {
+            prometheus_url: arguments.prometheus_url,
+            prometheus_ca_file: arguments.prometheus_ca_file,
+            prometheus_token_file: arguments.prometheus_token_file,
+            jobs_namespace: arguments.jobs_namespace,
+        },
     };
     controller::run(options).await
 }

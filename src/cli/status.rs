@@ -16,7 +16,10 @@ use super::failure::sentence;
 use super::live::Live;
 use super::output::{Exit, Outcome, warn};
 use super::table::{self, Table, instant};
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod, condition};
+use crate::api::{
+    CheckResult, CheckStatus, DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod,
+    condition,
+};
 use crate::controller::transport::connection::url_path::segment;
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
@@ -123,12 +126,16 @@ pub(super) fn missing(name: &str, error: kube::Error) -> anyhow::Error {
     }
 }
 
-/// Whether the plan needs attention: it is stalled, or a pod waits for more than time.
+/// Whether the plan needs attention: it is stalled, a check holds it, or a pod waits for more than time.
 fn is_blocked(plan: &DrainPlan) -> bool {
     let Some(status) = plan.status.as_ref().filter(|status| status.phase.is_some()) else { return false };
     let is_true =
         |type_: &str| status.conditions.iter().any(|found| found.type_ == type_ && found.status == "True");
-    is_true(condition::STALLED) || (status.finished_at.is_none() && is_true(condition::DRAIN_BLOCKED))
+    let is_bad = |check: &CheckStatus| !matches!(check.result, CheckResult::Passing | CheckResult::Unknown);
+    let is_held = status.awaiting_checks_since.is_some() || status.phase == Some(PlanPhase::Checked);
+    (is_held && status.checks.iter().any(is_bad))
+        || is_true(condition::STALLED)
+        || (status.finished_at.is_none() && is_true(condition::DRAIN_BLOCKED))
 }
 
 /// Formats the status as text. `problem` says why no controller seems to be running.
@@ -154,7 +161,10 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
         messages.sentence("The controller has not processed the last change of the spec yet.");
     }
     text += &messages.render();
-    for part in [nodes(status, width), waiting(status, width)].into_iter().flatten() {
+    for part in [nodes(status, width), checks(status, width), jobs(status, width), waiting(status, width)]
+        .into_iter()
+        .flatten()
+    {
         text.extend(["\n", &part]);
     }
     text
@@ -251,6 +261,29 @@ fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
         table.sentence(&format!("and {more} more"));
     }
     (!shown.is_empty()).then(|| table.render())
+}
+
+/// Lists the checks and their results.
+fn checks(status: &DrainPlanStatus, width: usize) -> Option<String> {
+    let mut table = Table::new(&["CHECK", "RESULT", "SINCE"], width);
+    for check in &status.checks {
+        let since = check.since.as_ref().map_or_else(|| "-".to_owned(), |at| instant(at.0));
+        table.row(vec![check.name.clone(), format!("{:?}", check.result), since]);
+        table.shortened("  ", &check.message, MAX_LINES, "kubectl describe drainplan shows the full text");
+    }
+    (!status.checks.is_empty()).then(|| table.render())
+}
+
+/// Lists the Jobs of the nodes in progress.
+fn jobs(status: &DrainPlanStatus, width: usize) -> Option<String> {
+    let mut table = Table::new(&["JOB", "NODE", "PHASE", "SINCE"], width);
+    for job in status.jobs.iter().take(MAX_NODES) {
+        table.row(vec![job.name.clone(), job.node.clone(), format!("{:?}", job.phase), instant(job.since.0)]);
+    }
+    if status.jobs.len() > MAX_NODES {
+        table.sentence(&format!("and {} more", status.jobs.len() - MAX_NODES));
+    }
+    (!status.jobs.is_empty()).then(|| table.render())
 }
 
 /// Pods that wait for the same reason and the same budgets.

@@ -1,18 +1,20 @@
 //! Connects the [`Reconciler`](crate::reconciler::Reconciler) to an API server.
 //!
 //! Three programs have a folder each: `operator`, [`command`] and [`reboot_agent`]. They are built from `runtime` (the main
-//! loop), `transport` (the API server) and `process` (log, metrics, health and shutdown).
+//! loop), `outside` (checks and Jobs), `transport` (the API server) and `process` (log, metrics, health and shutdown).
 //!
 //! `docs/architecture.md` says what each folder may import. `CONTRIBUTING.md` follows one pod from a watch event to its
 //! eviction.
 
 pub mod command;
 mod operator;
+mod outside;
 pub(crate) mod process;
 pub mod reboot_agent;
 mod runtime;
 pub(crate) mod transport;
 
 pub use operator::{Options, OwnPod, lease, run};
+pub use outside::{OutsideOptions, evaluator};
 pub use process::{error_text, log};
 pub use transport::{connection, permissions, protobuf, scales};

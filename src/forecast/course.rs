@@ -11,8 +11,8 @@ use super::limits::{self, Bounded, Limit};
 use super::pod_times::Learner;
 use super::question::Question;
 use crate::api::{
-    Canary, CanaryPhase, DrainPlan, DrainPlanStatus, NodeNames, NodePhase, NodeReason, NodeStatus, PlanPhase,
-    PlanWarning, Reason, WaitFor, condition,
+    Canary, CanaryPhase, Check, DrainPlan, DrainPlanStatus, JobStep, NodeNames, NodePhase, NodeReason,
+    NodeStatus, PlanPhase, PlanWarning, Reason, WaitFor, condition,
 };
 use crate::cluster::{Cluster, Text};
 use crate::planner::{Settings, selects};
@@ -133,6 +133,8 @@ pub fn run_within(
     let mut stalled_since = plan.status.as_ref().is_some_and(cannot_start).then_some(question.now);
     let canary_soak = plan.spec.canary().map(Canary::soak).unwrap_or_default();
     let stuck_after = STUCK.saturating_add(plan.spec.soak()).saturating_add(canary_soak);
+    let stuck_after =
+        stuck_after.saturating_add(plan.spec.checks.iter().map(Check::duration).max().unwrap_or_default());
     let earlier_run = plan.status.as_ref().and_then(DrainPlanStatus::ended_run).map(|last| last.run);
     let mut goes_on = watch(&world, &[]).is_continue();
     while goes_on && step(&mut world, until)? {
@@ -183,7 +185,8 @@ pub fn run_within(
 fn world(question: &Question, cluster: Cluster) -> World {
     let learner = Learner::new(question);
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
-    let settings = Settings { lookahead: 0, listed_done: 0, ..question.settings.clone() };
+    let settings =
+        Settings { lookahead: 0, listed_done: 0, assumes_checks_pass: true, ..question.settings.clone() };
     let timing = timing(&cluster);
     let mut world = World::of_cluster(question.now, timing, settings, cluster, |pod| learner.times(pod));
     // A preflight of another plan changes nothing, but never ends.
@@ -198,6 +201,7 @@ fn world(question: &Question, cluster: Cluster) -> World {
             plan.spec.suspend = false;
             plan.spec.preflight_only = false;
         }
+        replace_jobs(&mut plan);
         world.add_plan(plan);
     }
     world.add_process();
@@ -214,6 +218,15 @@ fn cannot_start(status: &DrainPlanStatus) -> bool {
 fn why_it_does_not_end(status: &DrainPlanStatus) -> Option<String> {
     let find = |type_| status.conditions.iter().find(|condition| condition.type_ == type_);
     find(condition::STALLED).or_else(|| find(condition::READY)).map(|condition| condition.message.clone())
+}
+
+/// Treats the Job of a maintenance as somebody who works on the node and releases it. The other Jobs take no time.
+fn replace_jobs(plan: &mut DrainPlan) {
+    if plan.spec.job(JobStep::Maintenance).is_some() && plan.spec.wait_for() == WaitFor::Nothing {
+        plan.spec.after_drain.get_or_insert_default().wait_for = Some(WaitFor::Release);
+    }
+    plan.spec.jobs = None;
+    plan.status.iter_mut().for_each(|status| status.jobs.clear());
 }
 
 /// Returns the times of the control plane, without any chance in them. Changes that come together lead to one decision.
@@ -234,8 +247,8 @@ fn timing(cluster: &Cluster) -> Timing {
 /// Returns how the nodes of a plan are maintained, if the plan waits for that.
 pub fn maintenance(plan: &DrainPlan, question: &Question) -> Option<MaintenanceSetup> {
     let work = match plan.spec.wait_for() {
-        WaitFor::Nothing => return None,
-        WaitFor::Release => Work::Release,
+        WaitFor::Nothing if plan.spec.job(JobStep::Maintenance).is_none() => return None,
+        WaitFor::Nothing | WaitFor::Release => Work::Release,
         WaitFor::Reboot => Work::Reboot,
         WaitFor::Upgrade => Work::Upgrade,
         WaitFor::Deletion => Work::Delete,
@@ -383,6 +396,7 @@ fn pause(status: &DrainPlanStatus, soaks: bool, now: Timestamp) -> Option<WaitCo
     let reason = match owner {
         _ if status.nodes.iter().any(is_observed) => NodeReason::AwaitingCanary,
         _ if is_unhealthy => NodeReason::AwaitingHealth,
+        _ if status.awaiting_checks_since.is_some() => NodeReason::AwaitingCheck,
         Some(_) => NodeReason::AwaitingReplacements,
         None if soaks => NodeReason::AwaitingSoak,
         None if status.next_window.is_some() => NodeReason::WindowTooShort,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::course::Course;
-use crate::api::{DrainPlan, Reason};
+use crate::api::{DrainPlan, JobStep, Reason};
 use crate::cluster::{Cluster, Pod, Unmodelled};
 use crate::planner::selects;
 
@@ -41,7 +41,7 @@ pub fn of(cluster: &Cluster, plan: &DrainPlan, course: &Course) -> Vec<NotChecke
         };
         NotChecked { reason, pods, message: format!("{who}, which this forecast ignores") }
     };
-    found.into_iter().map(describe).chain(assumed_to_work(course)).collect()
+    found.into_iter().map(describe).chain(assumed_to_work(course)).chain(outside(plan)).collect()
 }
 
 /// The reason, and the words for one pod and for several.
@@ -97,4 +97,20 @@ fn assumed_to_work(course: &Course) -> impl Iterator<Item = NotChecked> {
         let pods = course.awaited.iter().filter(|(reason, ..)| *reason == awaited).count();
         (pods > 0).then(|| NotChecked { reason, pods, message: message.to_owned() })
     })
+}
+
+/// Returns what the simulation assumes about checks and Jobs.
+fn outside(plan: &DrainPlan) -> impl Iterator<Item = NotChecked> {
+    let checks = (
+        "Checks",
+        "the forecast assumes that all checks pass at once after each node; a preflight evaluates them",
+    );
+    let jobs = (
+        "Jobs",
+        "the forecast assumes that all Jobs succeed, and that those before and after the maintenance take no time",
+    );
+    let has_jobs = JobStep::ALL.into_iter().any(|step| plan.spec.job(step).is_some());
+    let assumed =
+        (!plan.spec.checks.is_empty()).then_some(checks).into_iter().chain(has_jobs.then_some(jobs));
+    assumed.map(|(reason, message)| NotChecked { reason, pods: 0, message: message.to_owned() })
 }

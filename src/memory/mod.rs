@@ -5,13 +5,17 @@
 mod anomalies;
 mod evictions;
 mod expectations;
+mod jobs;
 mod permissions;
+mod probes;
 mod watch_gaps;
 
 pub use anomalies::{Anomaly, FirstSeen};
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Terminations};
+pub use jobs::{JobView, JobViews};
 pub use permissions::{Permission, Permissions, Right};
+pub use probes::{ObjectsProbe, Probe, Probes, Sample, Verdict};
 pub use watch_gaps::WatchGaps;
 
 use foldhash::HashMap;
@@ -43,6 +47,10 @@ pub struct Memory {
     pub terminations: Terminations,
     /// How the plans will go, by their uids. A simulation beside the main loop says so.
     pub expected: HashMap<String, ExpectedCourse>,
+    /// The results of checks, and the state of the templates of Jobs.
+    pub probes: Probes,
+    /// What was last seen of the Jobs of plans.
+    pub jobs: JobViews,
 }
 
 impl Memory {
@@ -58,6 +66,8 @@ impl Memory {
     /// Removes outdated entries.
     pub fn expire(&mut self, now: Timestamp) {
         self.evictions.expire(now);
+        self.probes.expire(now);
+        self.jobs.expire(now);
         self.refused_cordons.retain(|_, (at, _)| *at + REFUSED_CORDON_LIMIT > now);
         for right in [Right::Evict, Right::Surge, Right::Delete] {
             self.permissions_to(right).expire(now);

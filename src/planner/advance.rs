@@ -10,6 +10,7 @@ use super::nodes::{
     canary, control_plane, in_progress, moved_owners, not_back, operators, plan_end, preflight, release,
     start, surge,
 };
+use super::outside::{checks, job_requests, jobs, probes};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
@@ -22,15 +23,23 @@ const MAX_NODES: usize = 5000;
 /// Advances one plan.
 pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a> {
     let mut draft = PlanDraft::of(known);
-    if !draft.is_being_deleted() && !draft.has_ended() {
+    jobs::observe(&mut draft, ctx);
+    if draft.is_being_deleted() {
+        jobs::follow_up(&mut draft, ctx);
+    } else if !draft.has_ended() {
         check_spec(&mut draft, ctx);
+        probes::observe(&mut draft, ctx);
         check_names(&mut draft, ctx);
         not_back::check(&mut draft, ctx);
+        if draft.state.finished.is_some() {
+            probes::stall(&mut draft);
+        }
         start_next_run(&mut draft, ctx);
         if draft.state.finished.is_none() {
             work(&mut draft, ctx);
         }
     }
+    job_requests::send(&mut draft, ctx);
     release::release_nodes(&mut draft, ctx);
     draft
 }
@@ -38,15 +47,22 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
 /// Advances the nodes of a run that has not ended.
 fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     select_nodes(draft, ctx);
+    probes::stall(draft);
     if draft.is_preflight() {
         preflight::check_nodes(draft, ctx);
         return;
     }
-    if draft.stalled.is_none() && !draft.plan.spec.suspend && draft.window.is_open() {
+    if draft.stalled.is_none()
+        && !draft.plan.spec.suspend
+        && draft.window.is_open()
+        && !draft.outside.lacks_answers
+    {
         draft.state.started_at.get_or_insert(ctx.now);
     }
     if draft.state.started_at.is_none() {
-        if let Some(why) = draft.window.obstacle(&draft.plan.spec, ctx.now) {
+        let unanswered = || checks::failing(draft).map(|why| (NodeReason::AwaitingCheck, why));
+        let unanswered = unanswered().or(draft.outside.template.clone()).filter(|_| draft.stalled.is_none());
+        if let Some(why) = draft.window.obstacle(&draft.plan.spec, ctx.now).or(unanswered) {
             draft.hold_all_pending(&why);
         }
         return;
@@ -57,6 +73,8 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     operators::retry(draft, ctx);
     moved_owners::count_evictions(draft, ctx);
     in_progress::step_nodes(draft, ctx);
+    jobs::follow_up(draft, ctx);
+    checks::count_from(draft, ctx);
     canary::observe(draft, ctx);
     moved_owners::update(draft, ctx);
     moved_owners::wake_when_available(draft, ctx);
@@ -119,8 +137,8 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let holds_nodes = ctx.claimed.contains_key(draft.uid());
     if draft.is_next_run_due() && !holds_nodes && draft.stalled.is_none() {
         let number = draft.state.run.checked_add(1).unwrap_or(1);
-        let PlanState { last, missing, moved, .. } = std::mem::take(&mut draft.state);
-        draft.state = PlanState { run: number, last, missing, moved, ..PlanState::default() };
+        let PlanState { last, missing, moved, job_attempts, .. } = std::mem::take(&mut draft.state);
+        draft.state = PlanState { run: number, last, missing, moved, job_attempts, ..PlanState::default() };
     }
 }
 

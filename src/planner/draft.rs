@@ -14,9 +14,9 @@ use super::state::node_patch;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
-use crate::api::{DrainPlan, DrainPlanStatus, PodPolicy, condition, except, names};
+use crate::api::{CheckStatus, DrainPlan, DrainPlanStatus, PodPolicy, condition, except, names};
 use crate::cluster::{Cluster, Node, Text};
-use crate::memory::WatchGaps;
+use crate::memory::{Sample, WatchGaps};
 
 /// The decision for one plan while it is being made. The steps in [`super::advance`] fill it in, in their order.
 pub struct PlanDraft<'a> {
@@ -53,6 +53,24 @@ pub struct PlanDraft<'a> {
     /// Why the plan ends early. It still waits for nodes in maintenance.
     pub ending: Option<String>,
     pub preflight: Preflight,
+    pub outside: Outside,
+}
+
+/// What is known about the checks and the templates of a plan.
+#[derive(Default)]
+pub struct Outside {
+    /// The result of each check in the order of the spec, with the answer if it is recent.
+    pub checks: Vec<(CheckStatus, Option<Sample>)>,
+    /// Whether a check or a template has had no answer yet.
+    pub lacks_answers: bool,
+    /// Why a template is not known to be usable.
+    pub template: Option<Obstacle>,
+    /// What a person has to correct in a template.
+    pub wrong_template: Option<String>,
+    /// What the plan waits for, if only its checks keep it from going on.
+    pub awaited: Option<String>,
+    /// Which Job the plan waits for after its last node.
+    pub last_job: Option<String>,
 }
 
 /// A node to empty.
@@ -159,6 +177,7 @@ impl<'a> PlanDraft<'a> {
             stalled: None,
             ending: None,
             preflight: Preflight::NotRun,
+            outside: Outside::default(),
         }
     }
 
@@ -252,7 +271,11 @@ impl<'a> PlanDraft<'a> {
 
     /// Whether the plan waits for a window and holds no node.
     pub fn is_scheduled(&self) -> bool {
-        !self.window.is_open() && self.state.in_progress().next().is_none()
+        let is_ending = self.state.awaiting_checks_since.is_some() && self.state.finished.is_none();
+        !self.window.is_open()
+            && self.state.in_progress().next().is_none()
+            && self.state.jobs.is_empty()
+            && !is_ending
     }
 
     /// Returns when a node that was started at `since` must be empty. Times without a view of the cluster do not count.
@@ -275,10 +298,17 @@ impl<'a> PlanDraft<'a> {
 
     /// Patches a node. The plan gets its finalizer first.
     pub fn patch_node(&mut self, node: &Node, change: NodeChange) {
-        if self.has_finalizer() {
+        if self.ensure_finalizer() {
             self.requests.push(node_patch::patch(node, change));
-        } else if !self.requests.iter().any(|request| matches!(request, Request::AddFinalizer(_))) {
+        }
+    }
+
+    /// Whether the plan has the finalizer. Asks for it if not.
+    pub fn ensure_finalizer(&mut self) -> bool {
+        let is_asked = self.requests.iter().any(|request| matches!(request, Request::AddFinalizer(_)));
+        if !self.has_finalizer() && !is_asked {
             self.requests.push(Request::AddFinalizer(Box::new(self.plan.metadata.clone())));
         }
+        self.has_finalizer()
     }
 }

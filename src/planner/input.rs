@@ -86,6 +86,8 @@ pub struct Settings {
     pub is_command: bool,
     /// The uids of earlier commands whose process is gone. This command takes over their nodes before their claims end.
     pub ended_commands: HashSet<String>,
+    /// Whether all checks count as passing, without a request. A forecast cannot know their future.
+    pub assumes_checks_pass: bool,
 }
 
 impl Default for Settings {
@@ -102,6 +104,7 @@ impl Default for Settings {
             own_pod: None,
             is_command: false,
             ended_commands: HashSet::default(),
+            assumes_checks_pass: false,
         }
     }
 }

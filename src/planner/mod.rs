@@ -14,6 +14,7 @@ mod evictions;
 mod input;
 mod messages;
 mod nodes;
+mod outside;
 mod report;
 mod request;
 mod state;
@@ -26,9 +27,9 @@ pub use cache::Cache;
 pub use decision::{Decision, Decisions, Waits};
 pub use event::{PlanEvent, Severity, Subject};
 pub use input::{Plans, Settings, UnreadablePlan};
+pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};
-pub use report::status::{StatusChange, compare as compare_status};
-pub use request::{Evict, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
+pub use request::{Evict, JobAction, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 pub use state::claims::Claim;
 pub use state::marks::Mark;
 pub use state::node_patch::{has_pending_taint, is_announced};
@@ -52,7 +53,7 @@ use context::Context;
 use draft::PlanDraft;
 use evictions::{choose, deadlock, pending_taint, webhooks};
 use nodes::{deletions, moved_owners, release, surge};
-use report::{counts, status};
+use report::{changes, counts, status};
 use state::holders;
 
 /// Decides what to do now, for all plans: they share the budgets.
@@ -155,7 +156,7 @@ pub fn decide(
 /// Returns the decision for one plan, with its status.
 fn to_decision(draft: PlanDraft<'_>, ctx: &Context<'_>, plans: &Plans) -> Decision {
     let is_postponed = plans.being_written.contains(draft.uid())
-        || (plans.just_reported.contains(draft.uid()) && !status::is_urgent(&draft));
+        || (plans.just_reported.contains(draft.uid()) && !changes::is_urgent(&draft));
     Decision {
         plan: draft.name().to_owned(),
         uid: draft.uid().to_owned(),

@@ -8,9 +8,9 @@ use kube::core::ObjectMeta;
 
 use super::event::PlanEvent;
 use super::state::marks::Mark;
-use crate::api::{DrainPlan, DrainPlanStatus, names};
+use crate::api::{DrainPlan, DrainPlanStatus, JobStatus, names};
 use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text};
-use crate::memory::{InFlight, Right, UnreportedEviction};
+use crate::memory::{InFlight, Probe, Right, UnreportedEviction};
 
 /// One request to the API server.
 #[derive(Debug, Clone, PartialEq)]
@@ -37,6 +37,10 @@ pub enum Request {
     ReadScale { namespace: Text, owner: OwnerRef },
     /// Check whether the controller has a permission, in a namespace or in the whole cluster.
     CheckPermission { right: Right, namespace: Option<Text> },
+    /// Evaluate a check, or try a template. `at` is the time of the decision.
+    Probe { probe: Arc<Probe>, at: Timestamp },
+    /// Take the next step with a Job.
+    Job(Box<JobRequest>),
     /// Release the lease, so that another replica evicts the pod of this controller. `pod` is the uid of that pod.
     HandOverLease { pod: Text },
 }
@@ -92,6 +96,27 @@ impl Evict {
             accepted: None,
         }
     }
+}
+
+/// A step with a Job. Each may be repeated without harm.
+#[derive(Debug, Clone, PartialEq)]
+pub struct JobRequest {
+    /// The name of the plan.
+    pub plan: String,
+    /// The Job as the written status has it.
+    pub job: JobStatus,
+    pub action: JobAction,
+}
+
+/// What to do with a Job.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum JobAction {
+    /// Create it suspended, unless it exists.
+    Create,
+    /// Start it, unless it was started before, and read its state.
+    Run,
+    /// Give it a time to live if it has ended, and delete it if not.
+    Settle,
 }
 
 /// The deletion of a pod at the deadline of its node.

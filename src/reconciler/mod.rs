@@ -5,6 +5,7 @@
 //! out the next requests. A request is never sent twice at the same time: each is in progress, waits for its next time, or is free.
 
 mod budget_changes;
+mod conclude;
 mod eviction_pace;
 mod expectations;
 mod lease_handover;
@@ -14,6 +15,7 @@ mod random;
 mod refusals;
 mod request_tasks;
 mod scale_reads;
+mod state;
 mod status_writes;
 mod tasks;
 #[cfg(test)]
@@ -25,61 +27,29 @@ pub use outcome::{EventBatch, EvictionAnswer, Failure, Now, Outcome};
 pub use plans::{ObservedPlan, PlanChange, PlanStore};
 pub use random::Random;
 pub use refusals::{causes, message};
+pub use state::Reconciler;
 
-use std::sync::Arc;
 use std::time::Duration;
 
 use foldhash::{HashMap, HashSet};
-use jiff::Timestamp;
-use kube::core::{ObjectMeta, Status};
+use kube::core::ObjectMeta;
 
-use crate::api::DrainPlan;
-use crate::cluster::{self, Cluster, ObservedObject, OwnerRef, Scale, Text, WireObject};
-use crate::memory::{ExpectedCourse, FirstSeen, Memory, Permission, Right, UnreportedEviction};
+use crate::cluster::{self, Cluster, ObservedObject, OwnerRef, Text};
+use crate::memory::{ExpectedCourse, FirstSeen, Memory};
 use crate::planner::{
     Cache, Decision, Decisions, Evict, NodeChange, Plans, Request, Settings, StatusWrite, decide,
-    events_between, left_cordoned,
+    events_between,
 };
-use budget_changes::{allows_eviction, outcome_allows_eviction, scales_to_check};
+use budget_changes::{allows_eviction, scales_to_check};
 use eviction_pace::EvictionPace;
 use lease_handover::{Handover, LeaseHandover};
 use plans::PlansRead;
 use request_tasks::task_of;
 use scale_reads::ScaleReads;
-use status_writes::{StatusWrites, When, evicted_pods, nodes_with_evictions};
+use status_writes::{StatusWrites, When, evicted_pods};
 use tasks::{Task, Tasks};
 use timing::{DecisionTimer, TaintRateLimit};
 use watch_freshness::WatchFreshness;
-
-/// The bookkeeping of a controller.
-#[derive(Debug)]
-pub struct Reconciler {
-    cluster: Cluster,
-    memory: Memory,
-    plans: PlanStore,
-    /// What the next decision can reuse.
-    cache: Cache,
-    settings: Settings,
-    plans_read: PlansRead,
-    handover: LeaseHandover,
-    timer: DecisionTimer,
-    pod_watch: WatchFreshness,
-    tasks: Tasks,
-    random: Random,
-    /// Requests that nobody has taken yet.
-    requests: Vec<Request>,
-    /// How many requests were taken and have no outcome.
-    in_progress: usize,
-    taint_rate: TaintRateLimit,
-    eviction_pace: EvictionPace,
-    scale_reads: ScaleReads,
-    status_writes: StatusWrites,
-    /// Nodes that are being claimed or tainted, with the uid of the plan. A taint belongs to no plan.
-    claims: HashMap<Text, Option<String>>,
-    /// The direct owners, such as a ReplicaSet, of pods whose eviction has no answer, by the uid of the pod. The pod may
-    /// be gone before the answer.
-    owners_of_evictions: HashMap<Text, Text>,
-}
 
 impl Reconciler {
     /// Creates a reconciler that knows only this cluster, which is mostly an empty one. The seed spreads the retries.
@@ -204,6 +174,7 @@ impl Reconciler {
             self.plans_read = PlansRead::No;
             // The next leader measures anomalies from its start, even if it is this process.
             self.memory.first_seen = FirstSeen::default();
+            (self.memory.probes, self.memory.jobs) = Default::default();
             self.clear_cache();
         }
         if !may_decide || self.handover.is_releasing() || !self.synced() || !self.has_read_plans(now) {
@@ -430,169 +401,5 @@ impl Reconciler {
         }
     }
 
-    // --- 4. conclude: take in the outcomes ---
-
-    /// Takes in the outcome of a request. Returns events to publish.
-    pub fn conclude(&mut self, outcome: Outcome, now: Now) -> Option<EventBatch> {
-        self.timer.soon(now.steady);
-        if outcome_allows_eviction(&self.cluster, &outcome) {
-            self.timer.at_once(now.steady);
-        }
-        self.in_progress = self.in_progress.saturating_sub(1);
-        match outcome {
-            Outcome::HandedOver => self.handover = LeaseHandover::default(),
-            Outcome::Status { uid, counted, events, result } => {
-                self.status_writes.end(&uid, result.as_ref().ok(), &self.plans, now.steady);
-                let plan = self.end_task(Task::Status(uid), result, now)?;
-                self.count_evictions(&plan, &counted);
-                self.plans.written(Arc::clone(&plan));
-                return Some(EventBatch { plan: Some(plan), events });
-            }
-            Outcome::Finalizer { uid, result } => {
-                if let Some(plan) = self.end_task(Task::Finalizer(uid), result, now).flatten() {
-                    self.plans.written(plan);
-                }
-            }
-            Outcome::Node { name, change, result } => {
-                self.claims.remove(&name);
-                if change.is_claim() {
-                    refusals::record_cordon(&mut self.memory, &name, &result, now.wall);
-                }
-                let patched = self.end_task(Task::Node(name.to_string()), result, now)?;
-                return self.node_patched(&name, change, patched, now);
-            }
-            Outcome::Plans(result) => {
-                let listed = self.end_task(Task::Plans, result, now);
-                if let (Some(listed), PlansRead::Reading(known)) = (listed, &self.plans_read) {
-                    self.plans.reread(listed, known);
-                    self.plans_read = PlansRead::Yes;
-                    self.pod_watch.start_leading(now.steady);
-                }
-            }
-            Outcome::Scale { owner, scale } => self.scale_read(owner, scale, now),
-            Outcome::Permission { right, namespace, answer } => {
-                self.permission_checked(right, namespace, answer, now);
-            }
-            Outcome::Deletion { deletion, result } => {
-                self.end_task(Task::Delete(deletion.uid.clone()), result, now)?;
-                self.memory.evictions.deleted_at_deadline(deletion.uid, deletion.node);
-                let plan = self.plans.by_uid(&deletion.plan).cloned();
-                return Some(EventBatch { plan, events: deletion.events });
-            }
-            Outcome::Surge { change, result } => {
-                let _ = self.end_task(Task::Surge(change.uid().clone()), result, now);
-            }
-            Outcome::Listed { node, since, pods } => self.pods_listed(&node, since, pods, now),
-            Outcome::Eviction { eviction, answer } => self.eviction_answered(&eviction, answer, now),
-        }
-        None
-    }
-
-    fn end_task<T>(&mut self, task: Task, result: Result<T, Failure>, now: Now) -> Option<T> {
-        self.end_task_as(task, result.is_ok(), now);
-        result.ok()
-    }
-
-    fn end_task_as(&mut self, task: Task, has_succeeded: bool, now: Now) {
-        if has_succeeded {
-            self.tasks.succeed(&task);
-        } else {
-            self.tasks.fail(task, now.steady, &mut self.random);
-        }
-    }
-
-    /// Takes in a patched node. If the node stays cordoned, somebody has to know, even if the plan is gone by now.
-    fn node_patched(
-        &mut self,
-        name: &str,
-        change: NodeChange,
-        patched: Box<WireObject>,
-        now: Now,
-    ) -> Option<EventBatch> {
-        // The node may have been deleted before this answer.
-        self.cluster.node(name).filter(|known| patched.uid() == &*known.uid)?;
-        self.update_cluster(cluster::ObjectEvent::Patched(*patched), now);
-        let NodeChange::LeaveCordoned { plan } = change else { return None };
-        let events = left_cordoned(&plan, self.cluster.node(name)?);
-        Some(EventBatch { plan: self.plans.by_name(&plan).cloned(), events })
-    }
-
-    /// Records the scale of an owner. If it could not be read, it is read again after a while.
-    fn scale_read(&mut self, owner: Text, scale: Scale, now: Now) {
-        let task = Task::Scale(owner.to_string());
-        self.end_task_as(task, !matches!(scale, Scale::Unreadable(_)), now);
-        self.scale_reads.add(owner.clone(), now.steady);
-        self.cluster.record_scale(owner, scale);
-    }
-
-    /// Records a permission. A denied one is checked again after a while.
-    fn permission_checked(
-        &mut self,
-        right: Right,
-        namespace: Option<Text>,
-        answer: Result<Permission, Failure>,
-        now: Now,
-    ) {
-        let task = Task::Permission(right, namespace.as_ref().map(ToString::to_string).unwrap_or_default());
-        let permission = answer.unwrap_or(Permission::Unanswered);
-        self.end_task_as(task, permission == Permission::Granted, now);
-        self.memory.permissions_to(right).record(namespace, permission, now.wall);
-    }
-
-    /// Confirms that a node is empty. If the list has pods that the watch has not brought yet, it is requested again later.
-    fn pods_listed(&mut self, node: &str, since: Timestamp, pods: Result<Vec<String>, Failure>, now: Now) {
-        let task = Task::List(node.to_owned());
-        let known: HashSet<&str> = self.cluster.pods_on(node).map(|pod| &*pod.uid).collect();
-        let are_known = pods.is_ok_and(|pods| pods.iter().all(|uid| known.contains(uid.as_str())));
-        if are_known {
-            self.memory.evictions.confirm_empty(node, since);
-        }
-        self.end_task_as(task, are_known, now);
-    }
-
-    /// The evictions that a written status counts are not counted again.
-    fn count_evictions(&mut self, plan: &DrainPlan, counted: &HashSet<UnreportedEviction>) {
-        let Some(status) = &plan.status else { return };
-        let nodes = nodes_with_evictions(status);
-        self.memory.evictions.reported(counted, |node| nodes.contains(node));
-    }
-
-    /// Records the answer to an eviction. Each answer keeps the pod from being evicted again at once, because the watch may be behind.
-    fn eviction_answered(&mut self, evict: &Evict, answer: EvictionAnswer, now: Now) {
-        let uid = &evict.uid;
-        let owner = self.owners_of_evictions.remove(uid);
-        let task = Task::Evict(uid.clone());
-        // The request is over, whatever the answer. `refusals` decides when a refused eviction is tried again.
-        self.tasks.succeed(&task);
-        match &answer {
-            EvictionAnswer::NotSent => self.eviction_pace.not_sent(uid),
-            answer => self.eviction_pace.answered(uid, refusals::is_overloaded(answer), now.steady),
-        }
-        let refused = match answer {
-            EvictionAnswer::Accepted => {
-                self.memory.evictions.accepted(uid, now.wall);
-                if let Some(owner) = owner {
-                    self.memory.evictions.owner_evicted(owner, now.wall);
-                }
-                return;
-            }
-            EvictionAnswer::PodNotFound => {
-                self.memory.evictions.withdrawn(uid);
-                self.cluster.pod_not_found(&evict.pod, uid);
-                self.memory.catch_up(&mut self.cluster);
-                return;
-            }
-            EvictionAnswer::AlreadyTerminating => {
-                return self.memory.evictions.already_terminating(uid, now.wall);
-            }
-            EvictionAnswer::NotSent => {
-                self.memory.evictions.withdrawn(uid);
-                // Only our own rate limit or lease was in the way, so the pause does not grow.
-                return self.tasks.fail(task, now.steady, &mut self.random);
-            }
-            EvictionAnswer::Refused(status) => *status,
-            EvictionAnswer::Unanswered(failure) => Status { message: failure.message, ..Status::default() },
-        };
-        refusals::record(&self.cluster, &mut self.memory, &mut self.random, evict, &refused, now.wall);
-    }
+    // --- 4. conclude: see conclude.rs ---
 }

@@ -11,7 +11,7 @@ use super::plans::ObservedPlan;
 use crate::api::{DrainPlan, Reason};
 use crate::cluster::{Scale, Text, WireObject};
 use crate::explain::reason_of_answer;
-use crate::memory::{Permission, Right, UnreportedEviction};
+use crate::memory::{JobView, Permission, Probe, Right, UnreportedEviction, Verdict};
 use crate::planner::{Evict, NodeChange, PlanEvent, PodDeletion, SurgeChange};
 
 /// The present, on two clocks.
@@ -49,6 +49,10 @@ pub enum Outcome {
     Deletion { deletion: Box<PodDeletion>, result: Result<(), Failure> },
     /// A step of a move with an extra replica was taken, or not.
     Surge { change: SurgeChange, result: Result<(), Failure> },
+    /// A probe that was decided at `at` has an answer, unless it was not sent.
+    Probe { probe: Arc<Probe>, at: Timestamp, verdict: Result<Verdict, Failure> },
+    /// A step with the Job of this name was taken, or not.
+    Job { name: String, view: Result<JobView, Failure> },
     /// An eviction was answered.
     Eviction { eviction: Evict, answer: EvictionAnswer },
     /// The lease was released or will expire. This process is no longer the leader.

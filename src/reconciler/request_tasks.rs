@@ -1,5 +1,7 @@
 //! The task that each request belongs to.
 
+use std::sync::Arc;
+
 use kube::core::ObjectMeta;
 
 use super::tasks::Task;
@@ -29,6 +31,8 @@ pub fn task_of(
         // Each pod is deleted once, unless that has no effect.
         Request::Delete(deletion) => (Task::Delete(deletion.uid.clone()), Some(deletion.uid.clone())),
         Request::Surge(change) => (Task::Surge(change.uid().clone()), Some(change.before())),
+        Request::Probe { probe, .. } => (Task::Probe(Arc::clone(probe)), None),
+        Request::Job(request) => (Task::Job(request.job.name.clone()), None),
         Request::WriteStatus(_)
         | Request::ListPlans
         | Request::ReadScale { .. }

@@ -1,12 +1,13 @@
 //! Retries: each task is in progress at most once, and waits longer after each failure.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use foldhash::HashMap;
 
 use super::Random;
 use crate::cluster::Text;
-use crate::memory::Right;
+use crate::memory::{Probe, Right};
 
 /// The first and the longest wait after a failure.
 const FIRST_WAIT: Duration = Duration::from_millis(100);
@@ -35,6 +36,10 @@ pub enum Task {
     Surge(Text),
     /// Evict the pod with this uid.
     Evict(Text),
+    /// Evaluate a check, or try a template.
+    Probe(Arc<Probe>),
+    /// Take a step with the Job of this name.
+    Job(String),
 }
 
 /// The state of all tasks. Times count from the start of the process.

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use super::server::Refused;
 use crate::api::DrainPlan;
 use crate::cluster::{Scale, WireObject};
-use crate::memory::Permission;
+use crate::memory::{JobView, Permission, Verdict};
 use crate::planner::Request;
 use crate::reconciler::ObservedPlan;
 
@@ -45,11 +45,15 @@ pub enum CallKind {
     /// The look at a pod right before its eviction.
     Look,
     Evict,
+    /// A check, or the trial of a template.
+    Probe,
+    /// A step with a Job.
+    Job,
 }
 
 impl CallKind {
     /// All values.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 13] = [
         Self::Status,
         Self::Finalizer,
         Self::Node,
@@ -61,6 +65,8 @@ impl CallKind {
         Self::Delete,
         Self::Look,
         Self::Evict,
+        Self::Probe,
+        Self::Job,
     ];
 }
 
@@ -77,6 +83,10 @@ pub enum Response {
     Evicted,
     Surged,
     Deleted,
+    #[cfg_attr(not(feature = "faults"), allow(dead_code))]
+    Verdict(Verdict),
+    #[cfg_attr(not(feature = "faults"), allow(dead_code))]
+    Job(JobView),
     Refused(Refused),
 }
 
@@ -96,6 +106,8 @@ impl Call {
             Request::ReadScale { .. } => CallKind::Scale,
             Request::CheckPermission { .. } => CallKind::Permission,
             Request::Surge(_) => CallKind::Surge,
+            Request::Probe { .. } => CallKind::Probe,
+            Request::Job(_) => CallKind::Job,
             Request::Delete(_) => CallKind::Delete,
             Request::Evict(_) if self.stage == 0 => CallKind::Look,
             Request::Evict(_) | Request::HandOverLease { .. } => CallKind::Evict,

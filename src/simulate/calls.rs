@@ -135,6 +135,12 @@ fn serve(world: &mut WorldState, id: u64) -> Response {
         Request::Surge(change) => surges::carry_out(world, process, change),
         Request::Evict(eviction) if stage == 0 => Response::Pod(server::look(&world.store, &eviction.pod)),
         Request::Evict(eviction) => evict(world, process, eviction, sent),
+        #[cfg(feature = "faults")]
+        Request::Probe { probe, .. } => Response::Verdict(super::faults::probe(world, &probe)),
+        #[cfg(feature = "faults")]
+        Request::Job(request) => Response::Job(super::faults::step_job(world, &request)),
+        #[cfg(not(feature = "faults"))]
+        Request::Probe { .. } | Request::Job(_) => Response::Refused(unrelated_refusal(403)),
         // This is not a request to the API server.
         Request::HandOverLease { .. } => Response::Pods(Vec::new()),
     }
@@ -288,6 +294,12 @@ fn finish_call(world: &mut WorldState, call: Call, response: Response) {
         (Request::ReadScale { owner, .. }, Response::Scale(scale)) => {
             Outcome::Scale { owner: owner.uid, scale }
         }
+        (Request::Probe { probe, at }, Response::Verdict(verdict)) => {
+            Outcome::Probe { probe, at, verdict: Ok(verdict) }
+        }
+        (Request::Job(request), Response::Job(view)) => {
+            Outcome::Job { name: request.job.name, view: Ok(view) }
+        }
         (request, _) => {
             let failure = Failure { code: None, message: "unexpected response".to_owned() };
             fail_request(world, process, life, request, failure);
@@ -323,6 +335,8 @@ fn fail_request(world: &mut WorldState, process: usize, life: u32, request: Requ
         Request::Evict(eviction) => {
             Outcome::Eviction { eviction, answer: EvictionAnswer::Unanswered(failure) }
         }
+        Request::Probe { probe, at } => Outcome::Probe { probe, at, verdict: Err(failure) },
+        Request::Job(request) => Outcome::Job { name: request.job.name, view: Err(failure) },
         Request::HandOverLease { .. } => Outcome::HandedOver,
     };
     deliver_outcome(world, process, life, outcome);
@@ -383,6 +397,8 @@ fn target(request: &Request) -> Option<String> {
         Request::ListPlans
         | Request::ReadScale { .. }
         | Request::CheckPermission { .. }
+        | Request::Probe { .. }
+        | Request::Job(_)
         | Request::HandOverLease { .. } => {
             return None;
         }

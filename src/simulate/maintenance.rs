@@ -8,10 +8,10 @@ use kube::ResourceExt as _;
 use super::components::{NodeStep, WorkStep};
 use super::kubelet::{comes_back, restart_pod, work_later};
 use super::nodes::apply_node_step;
-use super::setup::{Delay, NodeSetup, Work};
+use super::setup::{Delay, NodeSetup, Work, labels};
 use super::state::{Event, Origin, WorldState};
-use crate::api::{DrainPlan, NodeStatus, names};
-use crate::cluster::{Node, Pod, Text};
+use crate::api::{DrainPlan, NodeReason, NodeStatus, names};
+use crate::cluster::{Labels, Node, Pod, Text};
 use crate::planner::{Claim, is_announced};
 
 /// The maintenance look at a node that has changed.
@@ -64,6 +64,11 @@ pub(super) fn resume(world: &mut WorldState, status: &NodeStatus, plan: &DrainPl
             restart_pod(world, pod);
         }
     }
+    // A real Job works without the label. Here the label stands for work that has begun.
+    if status.reason.as_deref() == Some(NodeReason::AwaitingJob.as_str()) && !is_ready {
+        world.store.edit_node(&node.name, |node| node.labels = with_state_label(node));
+    }
+    let Some(node) = world.store.cluster().node(&status.name).cloned() else { return };
     if is_announced(&node) {
         world.maintained.insert(node.uid.clone());
     }
@@ -78,6 +83,11 @@ pub(super) fn resume(world: &mut WorldState, status: &NodeStatus, plan: &DrainPl
             Duration::try_from(world.now.duration_since(since)).unwrap_or_default(),
         );
     }
+}
+
+fn with_state_label(node: &Node) -> Labels {
+    let others = node.labels.iter().map(|(key, value)| (key.to_string(), value.to_string()));
+    labels(&others.chain([(names::STATE.to_owned(), names::DRAINED.to_owned())]).collect::<Vec<_>>())
 }
 
 /// Begins the work on a node, of which so much is `done` already.

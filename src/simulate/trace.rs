@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use crate::api::DrainPlan;
+use crate::api::{DrainPlan, JobStatus};
 use crate::cluster::{BudgetKey, Node, Pod, Text};
 use crate::planner::{Decisions, Evict, NodeChange, SurgeChange};
 use crate::reconciler::Now;
@@ -47,6 +47,8 @@ pub enum TraceEvent {
     Deleted { process: usize, pod: Arc<Pod> },
     /// The server has carried out a step of a move with an extra replica.
     Surged { process: usize, change: SurgeChange },
+    /// A Job has been started. Its pod ends at `ends_at`.
+    JobStarted { plan: String, job: JobStatus, ends_at: Timestamp },
     /// The server has listed the pods of a node.
     Listed { node: Text },
     /// The server has written a status. `before` is the plan before.

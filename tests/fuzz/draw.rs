@@ -13,6 +13,7 @@ use serde_json::json;
 use super::chance::Chance;
 use super::maintenance;
 use super::operators;
+use super::outside;
 use super::overnight;
 use super::scenario::{FAULTY, Scenario, plan};
 use super::spec::{IN_WINDOW, ZONE, spec};
@@ -20,6 +21,12 @@ use super::surges;
 
 /// Returns a scenario with faults.
 pub fn scenario(seed: u64) -> Scenario {
+    let mut scenario = without_checks_and_jobs(seed);
+    outside::add(&mut Chance::new(seed ^ 0x0b5e), &mut scenario);
+    scenario
+}
+
+fn without_checks_and_jobs(seed: u64) -> Scenario {
     let mut chance = Chance::new(seed);
     let nodes = nodes(&mut chance);
     let singly = chance.percent(10);

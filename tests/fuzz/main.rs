@@ -19,6 +19,7 @@ mod invariants;
 mod maintenance;
 mod operators;
 mod outlook;
+mod outside;
 mod overnight;
 #[cfg(feature = "planted")]
 mod planted;

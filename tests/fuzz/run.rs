@@ -5,8 +5,7 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::time::Duration;
 
 use drainplan::api::{
-    Canary, DrainPlan, DrainPlanStatus, IntOrPercent, OnNodeTimeout, PlanDuration, PlanPhase, WaitFor,
-    condition,
+    Canary, DrainPlan, DrainPlanStatus, IntOrPercent, OnNodeTimeout, PlanDuration, PlanPhase, condition,
 };
 use drainplan::planner::Settings;
 use drainplan::simulate::{BudgetSetup, Delay, NodeSetup, ScenarioStep, WorkloadSetup, World};
@@ -193,9 +192,13 @@ fn repeat(world: &mut World, endless: &[(Duration, ScenarioStep)], until: Timest
 fn longest(world: &World, starting: Duration) -> Duration {
     let nodes = u32::try_from(world.store().cluster().nodes().count() + 2).unwrap_or(u32::MAX);
     let of = |timeout: PlanDuration| Duration::try_from(timeout.value()).unwrap_or_default();
-    let maintenance = |plan: &DrainPlan| match plan.spec.wait_for() {
-        WaitFor::Nothing => Duration::ZERO,
-        _ => of(plan.spec.maintenance_timeout()),
+    let maintenance = |plan: &DrainPlan| {
+        let waits = [
+            plan.spec.has_maintenance().then(|| plan.spec.maintenance_timeout()),
+            plan.spec.jobs.as_ref().map(|_| plan.spec.node_timeout()),
+            plan.spec.checks.first().map(|_| plan.spec.checks_timeout()),
+        ];
+        waits.into_iter().flatten().map(of).sum::<Duration>()
     };
     let termination = |plan: &DrainPlan| match plan.spec.on_node_timeout() {
         OnNodeTimeout::DeletePods => of(plan.spec.termination_timeout()),
@@ -222,6 +225,7 @@ fn at_rest(world: &World) -> bool {
         let Some(status) = &plan.status else { return false };
         let progress =
             status.node_counts.as_ref().is_some_and(|counts| counts.draining + counts.maintenance > 0);
+        let progress = progress || !status.jobs.is_empty();
         match status.phase {
             Some(PlanPhase::Completed | PlanPhase::Failed) => true,
             Some(PlanPhase::Suspended) => !progress && plan.spec.suspend,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Deserializer};
 
 use super::schema::{BOTH_AFTER_DRAIN, BOTH_TIMEOUTS};
 use crate::api::{
-    AfterDrain, DrainPlanSpec, Exclusion, IntOrPercent, Nodes, OnNodeTimeout, OnWindowEnd, Pace,
+    AfterDrain, Check, DrainPlanSpec, Exclusion, IntOrPercent, Jobs, Nodes, OnNodeTimeout, OnWindowEnd, Pace,
     PlanDuration, PodPolicy, Repeat, Then, Timeouts, WaitFor, Window,
 };
 
@@ -31,6 +31,9 @@ struct WrittenSpec {
     pods: Option<PodPolicy>,
     after_drain: Option<AfterDrain>,
     hand_off: Option<HandOff>,
+    #[serde(default)]
+    checks: Vec<Check>,
+    jobs: Option<Jobs>,
 }
 
 impl<'de> Deserialize<'de> for DrainPlanSpec {
@@ -50,6 +53,8 @@ impl<'de> Deserialize<'de> for DrainPlanSpec {
             max_failed_nodes: written.max_failed_nodes,
             pods: written.pods,
             after_drain: either(written.after_drain, written.hand_off.map(Into::into), BOTH_AFTER_DRAIN)?,
+            checks: written.checks,
+            jobs: written.jobs,
         })
     }
 }
@@ -63,15 +68,16 @@ struct WrittenTimeouts {
     termination: Option<PlanDuration>,
     maintenance: Option<PlanDuration>,
     hand_off: Option<PlanDuration>,
+    checks: Option<PlanDuration>,
     plan: Option<PlanDuration>,
 }
 
 impl<'de> Deserialize<'de> for Timeouts {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let WrittenTimeouts { node, operator, termination, maintenance, hand_off, plan } =
+        let WrittenTimeouts { node, operator, termination, maintenance, hand_off, checks, plan } =
             WrittenTimeouts::deserialize(from)?;
         let maintenance = either(maintenance, hand_off, BOTH_TIMEOUTS)?;
-        Ok(Self { node, operator, termination, maintenance, plan })
+        Ok(Self { node, operator, termination, maintenance, checks, plan })
     }
 }
 

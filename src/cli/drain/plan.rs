@@ -19,6 +19,8 @@ pub fn of(arguments: &Drain) -> DrainPlan {
     let forever = FOREVER.parse::<PlanDuration>().ok();
     let uncordon = arguments.uncordon;
     let spec = DrainPlanSpec {
+        checks: Vec::new(),
+        jobs: None,
         nodes: Nodes::default(),
         suspend: false,
         preflight_only: false,

@@ -14,6 +14,7 @@ use kube::api::ListParams;
 use kube::{Api, Client};
 use tokio_util::sync::CancellationToken;
 
+use crate::controller::outside::{Outside, OutsideOptions};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::{Metrics, watched_kinds};
 use crate::controller::process::shutdown::{self, BackgroundTasks};
@@ -65,6 +66,8 @@ pub struct Options {
     pub budget_events: Duration,
     /// Requests per second, without watches and the lease; 0 means unlimited.
     pub kube_api_qps: u32,
+    /// Checks start this program again, which must then call [`crate::controller::evaluator::serve`].
+    pub outside: OutsideOptions,
 }
 
 /// Runs the controller until SIGTERM or SIGINT. Waits for an API server that cannot be used yet.
@@ -74,6 +77,7 @@ pub struct Options {
 /// unexpectedly.
 pub async fn run(options: Options) -> anyhow::Result<()> {
     let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
+    let outside = Outside::new(options.outside)?;
     let target = options.access.target().await?;
     tracing::info!("{}", target.describe());
     let server = target.server();
@@ -119,7 +123,8 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         Settings { max_cordoned_nodes: options.max_cordoned_nodes, own_pod, ..Settings::default() },
         observations,
         leadership.clone(),
-        ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone()),
+        ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone())
+            .reaching(outside, shutdown.clone()),
         publisher,
         metrics,
         health,

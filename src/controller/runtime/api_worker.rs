@@ -14,6 +14,7 @@ use kube::core::{DeserializeGuard, Status};
 use kube::{Api, Client, Resource as _, ResourceExt as _};
 use serde_json::json;
 use tokio::sync::watch;
+use tokio_util::sync::CancellationToken;
 
 use super::command_plan::CommandPlan;
 use super::leadership::{Leadership, ReleaseHandle};
@@ -21,13 +22,14 @@ use super::{eviction_cause, surge};
 use crate::api::DrainPlan;
 use crate::api::names::{self, FIELD_MANAGER};
 use crate::cluster::{OwnerRef, PodKey, Scale, Text, Watched, kinds};
+use crate::controller::outside::{Outside, jobs};
 use crate::controller::process::metrics::{Metrics, drain_durations};
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout, write_result};
 use crate::controller::transport::observation::observed_plan;
 use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::{permissions, scales};
-use crate::memory::Right;
-use crate::planner::{Evict, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
+use crate::memory::{Probe, Right};
+use crate::planner::{Evict, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 use crate::reconciler::{EvictionAnswer, Failure, Outcome, causes};
 
 /// How long a request may wait for the rate limit. After that it is not sent, because its decision is too old.
@@ -44,6 +46,9 @@ pub struct ApiWorker {
     lease: Option<ReleaseHandle>,
     /// The plan of a command; `None` in the controller.
     own_plan: Option<CommandPlan>,
+    outside: Outside,
+    /// Ends the probes in progress, so that a slow one does not delay the shutdown.
+    shutdown: CancellationToken,
 }
 
 impl From<CallError> for Failure {
@@ -60,7 +65,17 @@ impl ApiWorker {
         rate_limit: RateLimit,
         metrics: Metrics,
     ) -> Self {
-        Self { client, leadership, metrics, rate_limit, lease: Some(lease), own_plan: None }
+        Self { lease: Some(lease), rate_limit, ..Self::plain(client, leadership, metrics) }
+    }
+
+    fn plain(client: Client, leadership: watch::Receiver<Leadership>, metrics: Metrics) -> Self {
+        let (rate_limit, outside, shutdown) = Default::default();
+        Self { client, leadership, metrics, rate_limit, lease: None, own_plan: None, outside, shutdown }
+    }
+
+    /// Lets the worker reach Prometheus and Jobs.
+    pub(in crate::controller) fn reaching(self, outside: Outside, shutdown: CancellationToken) -> Self {
+        Self { outside, shutdown, ..self }
     }
 
     /// Returns the worker of a command. The API server does not know its plan.
@@ -70,8 +85,7 @@ impl ApiWorker {
         metrics: Metrics,
         plan: CommandPlan,
     ) -> Self {
-        let rate_limit = RateLimit::default();
-        Self { client, leadership, metrics, rate_limit, lease: None, own_plan: Some(plan) }
+        Self { own_plan: Some(plan), ..Self::plain(client, leadership, metrics) }
     }
 
     /// Returns the plan of a command.
@@ -131,6 +145,8 @@ impl ApiWorker {
             Request::Delete(deletion) => self.delete(deletion).await,
             Request::Surge(change) => self.surge(change).await,
             Request::Evict(eviction) => self.evict(eviction).await,
+            Request::Probe { probe, at } => self.probe(probe, at).await,
+            Request::Job(request) => self.step_job(&request).await,
             Request::HandOverLease { .. } => {
                 if let Some(lease) = &self.lease {
                     lease.release().await;
@@ -286,6 +302,17 @@ impl ApiWorker {
         Outcome::Surge { change, result: result.map_err(Failure::from) }
     }
 
+    async fn probe(self, probe: Arc<Probe>, at: jiff::Timestamp) -> Outcome {
+        let answer = self.send(async { Ok(Box::pin(self.outside.probe(&self.client, &probe)).await) });
+        let verdict = self.shutdown.run_until_cancelled(answer).await.unwrap_or(Err(CallError::NotSent));
+        Outcome::Probe { probe, at, verdict: verdict.map_err(Failure::from) }
+    }
+
+    async fn step_job(self, request: &JobRequest) -> Outcome {
+        let step = Box::pin(jobs::carry_out(&self.client, self.outside.jobs_namespace.as_deref(), request));
+        Outcome::Job { name: request.job.name.clone(), view: self.send(step).await.map_err(Failure::from) }
+    }
+
     async fn evict(self, eviction: Evict) -> Outcome {
         let answer = self.send_eviction(&eviction).await;
         let (code, cause) = eviction_cause::labels(&answer, eviction.signals_operator);
@@ -385,8 +412,7 @@ mod tests {
         pub fn leading(client: Client) -> Self {
             let (sender, leadership) = watch::channel(Leadership::of_command());
             tokio::spawn(async move { sender.closed().await });
-            let (metrics, rate_limit) = (Metrics::new(), RateLimit::default());
-            Self { client, leadership, metrics, rate_limit, lease: None, own_plan: None }
+            Self::plain(client, leadership, Metrics::new())
         }
     }
 

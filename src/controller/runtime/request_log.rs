@@ -47,6 +47,7 @@ fn log(outcome: &Outcome, plans: &PlanStore) {
         Outcome::Listed { node, pods: Err(failure), .. } => {
             log_failure("listing the pods of a node", node, failure);
         }
+        Outcome::Job { name, view: Err(failure) } => log_failure("a request for a Job", name, failure),
         Outcome::Plans(Err(failure)) => log_failure("listing the plans", "all", failure),
         Outcome::Scale { owner, scale: Scale::Unreadable(why) } => {
             tracing::warn!(%owner, %why, "cannot read the scale of an owner; using what the budget reports");

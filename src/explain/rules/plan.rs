@@ -5,7 +5,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::case::Case;
-use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, Protected};
+use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, Protected, names};
 use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
@@ -16,6 +16,10 @@ pub const DRAIN_LABEL: &str = "cluster.x-k8s.io/drain";
 
 /// Returns the action for a pod, and its order.
 pub fn action(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> (PodAction, i32) {
+    if pod.labels.get(names::JOB).is_some() {
+        // An eviction would fail the Job of a plan, and the logs of a finished one are still needed.
+        return (if pod.finished() { PodAction::Skip } else { PodAction::AwaitCompletion }, 0);
+    }
     let none = Labels::default();
     let namespace = cluster.namespace(&pod.namespace).map_or(&none, |namespace| &namespace.labels);
     let rule = policy.rules.iter().find(|rule| {

@@ -117,7 +117,7 @@ pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> Strin
 /// The node stays cordoned after maintenance.
 pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
     let why = match ready {
-        "True" => "its DaemonSet pods or static pods are not back".to_owned(),
+        "True" => "its DaemonSet pods or static pods are not back, or a Job has failed".to_owned(),
         _ => format!("it is not Ready (condition Ready is {ready})"),
     };
     format!(

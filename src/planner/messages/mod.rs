@@ -2,12 +2,14 @@
 
 mod maintenance;
 mod outage;
+mod outside;
 mod room;
 mod surge;
 mod words;
 
 pub use maintenance::*;
 pub use outage::*;
+pub use outside::*;
 pub use room::*;
 pub use surge::*;
 pub use words::*;

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use super::staying_pods;
-use crate::api::{NodeReason, WaitFor};
+use crate::api::NodeReason;
 use crate::budget::scaled;
 use crate::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use crate::planner::context::{BudgetPods, Context};
@@ -18,7 +18,7 @@ use crate::planner::messages::{self, Obstacle};
 
 /// Returns the budgets over the Ready DaemonSet pods of a node, each once.
 fn budgets_on<'a>(draft: &PlanDraft<'_>, cluster: &'a Cluster, node: &Node) -> Vec<&'a Arc<Pdb>> {
-    if draft.plan.spec.wait_for() == WaitFor::Nothing {
+    if !draft.plan.spec.has_maintenance() {
         return Vec::new();
     }
     let pods =

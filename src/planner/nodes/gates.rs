@@ -11,12 +11,15 @@ use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
+use crate::planner::outside::{checks, jobs};
 
 /// Gates that are checked once in a decision, for all nodes.
 #[derive(Debug, Default)]
 pub struct CommonGates {
     replacements: Replacements,
+    jobs: Option<Obstacle>,
     soak: Option<Obstacle>,
+    checks: Option<Obstacle>,
 }
 
 /// What the nodes of this decision take up so far.
@@ -31,18 +34,24 @@ pub struct InProgress {
 impl CommonGates {
     /// Checks these gates.
     pub fn of(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Self {
-        Self { replacements: Replacements::of(draft, ctx), soak: soak(draft, ctx) }
+        Self {
+            replacements: Replacements::of(draft, ctx),
+            jobs: jobs::obstacle(draft, ctx).or_else(|| draft.outside.template.clone()),
+            soak: soak(draft, ctx),
+            checks: checks::obstacle(draft, ctx),
+        }
     }
 
     /// Whether no node can start.
     pub fn are_closed(&self) -> bool {
-        self.replacements.hold_all() || self.soak.is_some()
+        self.replacements.hold_all() || self.jobs.is_some() || self.soak.is_some() || self.checks.is_some()
     }
 }
 
 /// Returns why a node is not started now. `in_progress` includes the nodes that this decision starts.
 ///
-/// The pause comes last: all other reasons are more important to the user.
+/// The pause comes late: other reasons are more important to the user. The checks come last, because their timeout counts only while
+/// nothing else holds the plan.
 pub fn obstacle(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
@@ -62,7 +71,9 @@ pub fn obstacle(
         .or_else(|| common.replacements.obstacle(ctx, node))
         .or_else(|| moved_owners::obstacle(draft, node, in_progress.owner_bytes?, is_first))
         .or_else(|| has_slot.then(|| pods_that_stay(draft, ctx, node, in_progress)).flatten())
+        .or_else(|| common.jobs.clone())
         .or_else(|| common.soak.clone())
+        .or_else(|| common.checks.clone())
 }
 
 /// In an upgrade the workers wait for the control plane.
@@ -90,6 +101,8 @@ pub fn is_common(reason: NodeReason) -> bool {
             | NodeReason::AwaitingReplacements
             | NodeReason::AwaitingCapacity
             | NodeReason::AwaitingSoak
+            | NodeReason::AwaitingCheck
+            | NodeReason::AwaitingJob
             | NodeReason::AwaitingCanary
             | NodeReason::AwaitingControlPlane
     )
@@ -111,7 +124,8 @@ pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> b
     };
     let is_control_plane = |node: &Text| ctx.cluster.is_control_plane(node);
     draft.obstacles().any(|(node, (reason, _))| match reason {
-        NodeReason::WindowTooShort | NodeReason::AwaitingSoak => true,
+        NodeReason::WindowTooShort | NodeReason::AwaitingSoak | NodeReason::AwaitingCheck => true,
+        NodeReason::AwaitingJob => !draft.state.jobs.is_empty(),
         NodeReason::AwaitingReplacements => *replaced,
         NodeReason::AwaitingCanary => canary::are_started(draft, ctx),
         NodeReason::AwaitingControlPlane => ctx.now < recovered,

@@ -9,11 +9,12 @@ use super::{
     accepted_returns, command_end, deletions, judge, maintenance, operators, replacements, returning_pods,
     room, surge, volumes,
 };
-use crate::api::{NodePhase, NodeReason, WarningReason};
+use crate::api::{JobStep, NodePhase, NodeReason, WarningReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::messages;
+use crate::planner::outside::jobs::{self, Unfinished};
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
@@ -59,6 +60,9 @@ fn step_draining(
     let since = *state.started_at.get_or_insert(now);
     let deadline = draft.drain_deadline(&ctx.memory.watch_gaps, since);
     ctx.wake(deadline);
+    if let Some(keeps) = await_preparation(draft, ctx, &node, deadline, state) {
+        return keeps;
+    }
     let mut pods = judge::pods_of(&node, ctx, draft);
     draft.pods_awaiting_status.append(&mut returning_pods::update(ctx, since, state, &mut pods));
     returning_pods::fail_refilled(draft, ctx, name, state);
@@ -106,6 +110,36 @@ fn step_draining(
         draft.pods.insert(name.clone(), pods);
     }
     keeps
+}
+
+/// Runs the Job before the cordon. Returns `None` when the drain may begin, or else whether the plan keeps the node.
+fn await_preparation(
+    draft: &mut PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    deadline: Timestamp,
+    state: &mut NodeState,
+) -> Option<bool> {
+    let (name, step) = (&*node.name, JobStep::BeforeDrain);
+    let is_listed = jobs::find(&draft.state.jobs, name, step).is_some();
+    // If another plan was faster, or the spec has got the Job after the cordon, it is too late. A claim from an earlier start is neither.
+    let is_late = |claim: Claim<'_>| claim.uid != draft.uid() || claim.since.parse().ok() == state.started_at;
+    if !is_listed && (draft.plan.spec.job(step).is_none() || Claim::on(node).is_some_and(is_late)) {
+        return None;
+    }
+    let is_stopped = draft.must_stop_for_window();
+    match jobs::run(draft, ctx, (name, step), deadline, !is_stopped && !draft.plan.spec.suspend).err()? {
+        Unfinished::Waiting(_) if is_stopped && ctx.now < deadline => return Some(false),
+        Unfinished::Waiting(why) if ctx.now < deadline => {
+            (state.reason, state.message) = (Some(NodeReason::AwaitingJob.to_string()), Some(why));
+        }
+        Unfinished::Waiting(why) | Unfinished::Failed(why) => state.fail(NodeReason::JobFailed, why, ctx.now),
+    }
+    // Operators cannot react before the cordon.
+    state.awaited_since = None;
+    let pods = judge::pods_of(node, ctx, draft).numbers(ctx.memory);
+    draft.pods.insert(node.name.clone(), NodePods::counted(pods));
+    Some(true)
 }
 
 /// Claims and cordons a node, or renews the claim.

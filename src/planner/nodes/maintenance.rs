@@ -11,11 +11,12 @@ use jiff::Timestamp;
 use super::node_pods::NodePods;
 use super::staying_pods::{self, Unwell};
 use super::{control_plane, daemon_budgets, judge, vanished};
-use crate::api::{NodePhase, NodeReason, Then, WaitFor, names};
+use crate::api::{JobPhase, JobStep, NodePhase, NodeReason, Then, WaitFor, names};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
+use crate::planner::outside::jobs::{self, Unfinished};
 use crate::planner::request::NodeChange;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
@@ -25,11 +26,13 @@ use crate::planner::state::{marks, node_patch};
 enum Progress {
     Over(String),
     Waiting(Option<NodeReason>, String),
+    /// A Job has failed.
+    Failed(String),
 }
 
 /// Returns why the maintenance of an empty node must not begin now. Something has failed elsewhere since the node was started.
 pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
-    if draft.plan.spec.wait_for() == WaitFor::Nothing {
+    if !draft.plan.spec.has_maintenance() {
         return None;
     }
     control_plane::obstacle(draft, ctx, node)
@@ -40,7 +43,7 @@ pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option
 pub fn begin(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node, state: &mut NodeState) {
     let spec = &draft.plan.spec;
     state.drained_at = Some(ctx.now);
-    if spec.wait_for() == WaitFor::Nothing {
+    if !spec.has_maintenance() {
         state.end(NodePhase::Done, None, ctx.now);
         return;
     }
@@ -50,6 +53,9 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node, state: &
     state.maintenance.node_pods = staying_pods::record(spec, ctx.cluster, node);
     let awaited = match spec.leave_load_balancers() {
         Some(_) => messages::leaving_load_balancers(None),
+        None if spec.job(JobStep::Maintenance).is_some() => {
+            format!("waits for its Job ({})", JobStep::Maintenance)
+        }
         None => work(draft, node, state).unwrap_or_else(|awaited| awaited),
     };
     state.message = Some(messages::in_maintenance(&awaited, draft.maintenance_deadline(state)));
@@ -64,7 +70,7 @@ pub fn step(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text, state
     let node = vanished::follow(&draft.plan.spec, ctx, name, state);
     let progress = match &node {
         Some(node) if is_given_up(draft, node, state) => return false,
-        Some(node) => advance(draft, ctx, node, state, now < deadline),
+        Some(node) => advance(draft, ctx, node, state, deadline),
         None if vanished::end(draft, ctx, name, state) => return true,
         None => {
             Progress::Waiting(Some(NodeReason::NodeGone), messages::awaiting_return(&draft.plan.spec.nodes))
@@ -74,6 +80,19 @@ pub fn step(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text, state
         Progress::Over(why) => {
             state.end(NodePhase::Done, None, now);
             state.message = Some(why);
+        }
+        Progress::Failed(why) => fail_by_job(draft, name, state, &why, now),
+        Progress::Waiting(_, awaited)
+            if now >= deadline && is_job_unfinished(draft, name, node.as_deref(), state) =>
+        {
+            let timeout = draft.plan.spec.maintenance_timeout();
+            fail_by_job(
+                draft,
+                name,
+                state,
+                &messages::maintenance_timed_out(&timeout, name, false, &awaited),
+                now,
+            );
         }
         Progress::Waiting(_, awaited) if now >= deadline => {
             let is_broken = |node: &Node| {
@@ -94,13 +113,64 @@ pub fn step(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text, state
     true
 }
 
+/// Fails a node because of a Job. If that has begun, the node stays cordoned: it may be Ready and still not in order.
+fn fail_by_job(draft: &PlanDraft<'_>, name: &str, state: &mut NodeState, why: &str, now: Timestamp) {
+    let stays = jobs::is_in_doubt(&draft.state.jobs, name);
+    state.maintenance.left_cordoned = stays;
+    state.fail(NodeReason::MaintenanceJobFailed, messages::maintenance_job_failed(name, why, stays), now);
+}
+
+/// Whether a Job has begun or is due, and has not succeeded. One that the reboot has cut off has.
+fn is_job_unfinished(draft: &PlanDraft<'_>, name: &str, node: Option<&Node>, state: &NodeState) -> bool {
+    let has_rebooted = node.is_none_or(|node| state.has_rebooted(node));
+    let mut jobs = draft.state.jobs.iter().filter(|job| job.node == name);
+    jobs.any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_rebooted))
+}
+
+/// Runs the Job that does the maintenance. It starts when the node is empty and has its marks.
+fn maintenance_job(
+    draft: &mut PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    state: &NodeState,
+    (deadline, is_free): (Timestamp, bool),
+) -> Result<(), Unfinished> {
+    let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
+    let may_start = is_free && is_marked && node.unschedulable;
+    let result = jobs::run(draft, ctx, (&node.name, JobStep::Maintenance), deadline, may_start);
+    let job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance);
+    if job.is_some_and(|job| job.phase == JobPhase::Interrupted) && state.has_rebooted(node) {
+        return Ok(());
+    }
+    result
+}
+
+/// Whether the plan has a Job for the maintenance that has not started.
+fn is_job_to_come(draft: &PlanDraft<'_>, node: &Node) -> bool {
+    let job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance);
+    draft.plan.spec.job(JobStep::Maintenance).is_some()
+        && job.is_none_or(|job| job.phase == JobPhase::Pending)
+}
+
+/// Returns the progress of a node that cannot go on because of a Job.
+fn behind(job: Unfinished) -> Progress {
+    match job {
+        Unfinished::Waiting(why) => Progress::Waiting(Some(NodeReason::AwaitingJob), why),
+        Unfinished::Failed(why) => Progress::Failed(why),
+    }
+}
+
 /// Whether another plan has claimed the node, or this plan no longer selects it.
 ///
 /// The maintenance itself may change the labels that a selector matches. So a node on which it has visibly begun keeps its slot.
 fn is_given_up(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> bool {
     let spec = &draft.plan.spec;
-    let has_begun =
-        || !node.is_ready() || work(draft, node, state).is_ok() || state.maintenance.registered_again;
+    let has_job =
+        jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance).is_some_and(|job| job.uid.is_some());
+    let has_begun = || {
+        let is_done = spec.wait_for() != WaitFor::Nothing && work(draft, node, state).is_ok();
+        has_job || is_done || !node.is_ready() || state.maintenance.registered_again
+    };
     let is_selected = draft.selection.contains(&node.name)
         || spec.nodes.names.iter().any(|name| **name == *node.name)
         || (spec.nodes.selector.is_some() && spec.expects_return() && has_begun());
@@ -113,17 +183,29 @@ fn advance(
     ctx: &mut Context<'_>,
     node: &Node,
     state: &mut NodeState,
-    has_time: bool,
+    deadline: Timestamp,
 ) -> Progress {
+    if is_job_to_come(draft, node) {
+        // A reboot or an upgrade before the Job is not the one that the plan waits for.
+        (state.boot_id, state.kubelet_version) = (None, None);
+    }
     remember(state, node);
     let arrived = if state.maintenance.uncordoned_early { None } else { arrived_pods(draft, ctx, node) };
     let work = work(draft, node, state);
     let leaving = if work.is_err() { leaving_load_balancers(draft, ctx, node, state) } else { None };
     // A machine that has registered again after its maintenance must not get another one.
     let is_repeated = work.is_ok() && state.maintenance.registered_again;
-    let may_announce =
-        leaving.is_none() && !is_repeated && (arrived.is_none() || node_patch::is_announced(node));
+    let job = maintenance_job(draft, ctx, node, state, (deadline, leaving.is_none() && arrived.is_none()));
+    // The label calls other programs. They must not interrupt the Job, nor repeat its work.
+    let has_job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance).is_some();
+    let is_left_to_others =
+        draft.plan.spec.wait_for() != WaitFor::Nothing && (!has_job || (job.is_ok() && work.is_err()));
+    let may_announce = is_left_to_others
+        && leaving.is_none()
+        && !is_repeated
+        && (arrived.is_none() || node_patch::is_announced(node));
     let progress = match work {
+        _ if let Err(unfinished) = job => leaving.unwrap_or(behind(unfinished)),
         Ok(event) if !draft.plan.spec.expects_return() => Progress::Over(event),
         Ok(event) if node.is_ready() => await_pods(draft, ctx, node, state, &event),
         not_back => {
@@ -136,8 +218,19 @@ fn advance(
             leaving.unwrap_or(Progress::Waiting(None, awaited))
         }
     };
+    let is_back = matches!(progress, Progress::Over(_));
+    let is_tested = is_back || jobs::find(&draft.state.jobs, &node.name, JobStep::AfterReturn).is_some();
+    let test =
+        is_tested.then(|| jobs::run(draft, ctx, (&node.name, JobStep::AfterReturn), deadline, is_back));
+    let progress = match test {
+        Some(Err(unfinished)) if is_back || matches!(unfinished, Unfinished::Failed(_)) => behind(unfinished),
+        _ => progress,
+    };
     let Progress::Waiting(reason, awaited) = progress else { return progress };
-    if has_time && let Some(change) = next_change(draft, node, state, may_announce) {
+    let may_announce = may_announce && (!is_tested || node_patch::is_announced(node));
+    if ctx.now < deadline
+        && let Some(change) = next_change(draft, node, state, may_announce)
+    {
         draft.patch_node(node, change);
     }
     match arrived.filter(|_| reason != Some(NodeReason::AwaitingNodePods)) {
@@ -151,7 +244,8 @@ fn advance(
 
 /// Counts the pods that a drain would remove from the node now. Returns their names, if there are any.
 fn arrived_pods(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Vec<String>> {
-    let pods = judge::pods_of(node, ctx, draft);
+    let mut pods = judge::pods_of(node, ctx, draft);
+    pods.pods.retain(|judged| !jobs::has_pod(draft, &node.name, &judged.pod));
     let names = pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name));
     let names: Vec<String> = names.collect();
     // The plan does not evict them, so none of them waits.
@@ -169,6 +263,7 @@ fn remember(state: &mut NodeState, node: &Node) {
 /// Returns the work that was done on the node, or else what the plan waits for.
 fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Result<String, String> {
     match draft.plan.spec.wait_for() {
+        WaitFor::Nothing if draft.plan.spec.has_maintenance() => Ok("maintained by Jobs".to_owned()),
         WaitFor::Nothing => Ok("the plan no longer waits for maintenance".to_owned()),
         WaitFor::Release => match node.annotations.get(names::RELEASE).map(AsRef::as_ref) {
             Some(plan) if plan == draft.name() => Ok("released".to_owned()),

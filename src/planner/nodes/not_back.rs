@@ -39,6 +39,10 @@ fn check_node(
     if state.maintenance.left_cordoned && !node.unschedulable && !is_held {
         return None;
     }
+    if state.ended_by(NodeReason::MaintenanceJobFailed) && state.maintenance.left_cordoned {
+        // A Ready node does not show that the Job has left it in order. Only a person knows that.
+        return Some("its Job failed".to_owned());
+    }
     let time = if state.ended_by(NodeReason::CanaryFailed) {
         canary::soak(&draft.plan.spec, node, state)
     } else {

@@ -9,6 +9,7 @@ use crate::api::{NodePhase, NodeReason, PlanPhase};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::messages;
+use crate::planner::outside::{checks, jobs};
 use crate::planner::state::plan_state::NodeState;
 
 /// Why a plan ends early.
@@ -21,6 +22,7 @@ struct EarlyEnd {
 /// Ends the plan early, if there is a reason. Returns whether there is: then no more nodes are started.
 pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
     let reason = timed_out(draft, ctx).or_else(|| lost_node(draft)).or_else(|| too_many_failed(draft));
+    let reason = reason.or_else(|| Some(EarlyEnd { message: checks::timed_out(draft, ctx)?, fails: None }));
     let Some(EarlyEnd { message, fails }) = reason else { return false };
     if let Some(reason) = fails {
         let is_draining = |state: &&mut NodeState| state.phase == NodePhase::Draining;
@@ -31,12 +33,13 @@ pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
     draft.state.nodes.retain(|_, state| state.phase != NodePhase::Draining);
     draft.draining.clear();
     draft.hold_all_pending(&(NodeReason::PlanEnded, message.clone()));
-    if draft.state.in_progress().next().is_some() {
+    if draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() {
         draft.state.idle_since = None;
-        draft.ending = Some(message);
+        draft.outside.last_job = jobs::obstacle(draft, ctx).map(|(_, why)| why);
     } else {
         draft.state.finished = Some((ctx.now, PlanPhase::Failed));
     }
+    draft.ending = Some(message);
     true
 }
 
@@ -54,9 +57,11 @@ fn timed_out(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<EarlyEnd> {
 /// A node did not return from maintenance. The same maintenance might break the next node.
 fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let (name, state) = draft.state.nodes.iter().find(|(_, state)| state.is_lost())?;
-    let is_canary = state.ended_by(NodeReason::CanaryFailed);
-    let message =
-        if is_canary { messages::canary_ends_plan(name) } else { messages::maintenance_ends_plan(name) };
+    let message = match state.reason.as_deref().and_then(NodeReason::parse) {
+        Some(NodeReason::CanaryFailed) => messages::canary_ends_plan(name),
+        Some(NodeReason::MaintenanceJobFailed) => messages::job_ends_plan(name),
+        _ => messages::maintenance_ends_plan(name),
+    };
     Some(EarlyEnd { message, fails: None })
 }
 
@@ -69,17 +74,27 @@ fn too_many_failed(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     })
 }
 
-/// Ends the plan when all its nodes have ended.
+/// Ends the plan when all its nodes and Jobs have ended. It completes only if its checks pass once more.
 pub fn end(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    if draft.state.finished.is_some() || end_early(draft, ctx) {
+    if draft.state.finished.is_some() {
         return;
     }
     let has_pending = draft.pending_nodes().next().is_some();
+    let is_busy = draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty();
+    let failed = draft.state.count(NodePhase::Failed);
+    let completes_next = !has_pending && !is_busy && failed == 0 && draft.state.node_count() > 0;
+    checks::record_wait(draft, ctx, completes_next);
+    if end_early(draft, ctx) {
+        return;
+    }
     if draft.state.node_count() == 0 && !has_pending && !draft.plan.spec.nodes.may_be_none() {
         // The last node is no longer selected.
         draft.stalled.get_or_insert(Stall::NoNodes(messages::no_nodes(&draft.plan.spec.nodes)));
     }
-    if has_pending || draft.state.in_progress().next().is_some() {
+    if !has_pending {
+        draft.outside.last_job = jobs::obstacle(draft, ctx).map(|(_, why)| why);
+    }
+    if has_pending || is_busy || (completes_next && draft.outside.awaited.is_some()) {
         return;
     }
     // The spec may have got new names while the plan ran.
@@ -87,7 +102,6 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.stalled.get_or_insert(stall);
     }
     if draft.stalled.is_none() {
-        let failed = draft.state.count(NodePhase::Failed);
         let phase = if failed == 0 { PlanPhase::Completed } else { PlanPhase::Failed };
         draft.state.finished = Some((ctx.now, phase));
         draft.state.idle_since = None;

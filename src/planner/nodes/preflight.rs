@@ -42,7 +42,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     } else {
         nodes.iter().filter_map(|name| Some((name.clone(), check(draft, ctx, name)?))).collect()
     };
-    draft.preflight = Preflight::Complete;
+    draft.preflight = if draft.outside.lacks_answers { Preflight::Incomplete } else { Preflight::Complete };
     for (name, CheckedNode { obstacle, pods, warnings, is_complete }) in checked {
         for (reason, warning) in warnings {
             draft.state.warn(reason, warning);

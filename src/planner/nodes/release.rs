@@ -5,9 +5,10 @@
 use std::sync::Arc;
 
 use super::surge;
-use crate::api::{DrainPlanStatus, NodeReason, Then};
+use crate::api::{DrainPlanStatus, JobPhase, JobStep, NodeReason, Then};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
+use crate::planner::outside::jobs;
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::node_patch;
 
@@ -22,6 +23,14 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         }
         let Some(node) = ctx.cluster.node(name) else { continue };
         let mut change = node_patch::release(draft.name(), &draft.plan.spec, node, state.as_deref());
+        match jobs::find(&written.jobs, name, JobStep::Maintenance).map(|job| job.phase) {
+            // Pods must not come back to a machine that a Job works on, or has left half done.
+            Some(JobPhase::Running) => continue,
+            Some(JobPhase::Failed) if change == NodeChange::Uncordon && !node.is_cordoned_by_others() => {
+                change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
+            }
+            _ => {}
+        }
         let is_given_up = state.as_ref().is_some_and(|state| state.ended_by(NodeReason::Blocked));
         let stays_cordoned = (is_over || is_given_up) && draft.plan.spec.then() == Some(Then::KeepCordoned);
         if ctx.settings.is_command && (stays_cordoned || matches!(change, NodeChange::KeepCordoned { .. })) {
@@ -32,9 +41,11 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
 }
 
-/// Removes the finalizer of a plan that is over, holds no node, and has taken back all extra replicas.
+/// Removes the finalizer of a plan that is over, holds no node, has no Job left, and has taken back all extra replicas.
 pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let holds = ctx.claimed.contains_key(draft.uid()) || surge::is_unfinished(draft, ctx);
+    let holds = ctx.claimed.contains_key(draft.uid())
+        || surge::is_unfinished(draft, ctx)
+        || !draft.written.jobs.is_empty();
     if is_over(draft) && !holds && draft.has_finalizer() {
         draft.requests.push(Request::RemoveFinalizer(Box::new(draft.plan.metadata.clone())));
     }

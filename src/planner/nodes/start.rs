@@ -175,7 +175,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     for (reason, warning) in warnings::of(draft, ctx, node, draft.pods.get(&node.name)) {
         draft.state.warn(reason, warning);
     }
-    ctx.going_down.extend((draft.plan.spec.wait_for() != WaitFor::Nothing).then(|| node.name.clone()));
+    ctx.going_down.extend(draft.plan.spec.has_maintenance().then(|| node.name.clone()));
     operators::begin(draft, ctx, node, &mut state);
     room::begin(draft, ctx, node, &mut state);
     if let Some(pods) = draft.pods.get(&node.name) {

@@ -5,25 +5,27 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 
 use super::summary;
 use crate::api::{
-    DrainPlanStatus, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, WaitingPod, condition,
+    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, WaitingPod, condition,
 };
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
 use crate::planner::draft::{PlanDraft, Preflight};
 use crate::planner::messages;
 use crate::planner::nodes::node_pods::{JudgedPod, rank};
+use crate::planner::outside::checks;
 
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
 
 /// The types of the conditions that the controller writes.
-const TYPES: [&str; 7] = [
+const TYPES: [&str; 8] = [
     condition::READY,
     condition::RECONCILING,
     condition::STALLED,
     condition::DRAIN_BLOCKED,
     condition::WINDOW_OPEN,
     condition::NODES_HEALTHY,
+    condition::CHECKS_PASSED,
     condition::PREFLIGHT_PASSED,
 ];
 
@@ -54,6 +56,7 @@ pub fn of(
         Some(drain_blocked(status)),
         window_open(draft, expected),
         nodes_healthy(draft),
+        checks_passed(draft),
         preflight_passed(draft),
     ];
     let conditions = conditions.into_iter().flatten().map(|new| {
@@ -116,7 +119,17 @@ pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed
     if completed {
         return join([counts(status), summary::warnings(draft)]);
     }
-    join([counts(status), summary::failed(status), summary::pending(draft), summary::warnings(draft)])
+    let pending = summary::pending(draft);
+    // Without a failed or a pending node, nothing else says why the plan has failed.
+    let ending =
+        draft.ending.clone().filter(|_| pending.is_empty() && draft.state.count(NodePhase::Failed) == 0);
+    join([
+        counts(status),
+        summary::failed(status),
+        pending,
+        ending.unwrap_or_default(),
+        summary::warnings(draft),
+    ])
 }
 
 /// Absent while only a person can help: tools read this condition before `Stalled`.
@@ -135,6 +148,7 @@ fn activity(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> &'static str {
         status.node_counts.as_ref().is_some_and(|counts| counts.draining == 0 && counts.maintenance > 0);
     match draft.ending {
         Some(_) => ENDING,
+        None if draft.outside.awaited.is_some() => NodeReason::AwaitingCheck.as_str(),
         None if only_maintenance => "AwaitingMaintenance",
         None => "Draining",
     }
@@ -178,6 +192,18 @@ fn nodes_healthy(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     Some(NewCondition { type_: condition::NODES_HEALTHY, status: !health.is_bad(), reason, message })
 }
 
+/// Absent without checks, and when the plan has ended.
+fn checks_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
+    if draft.outside.checks.is_empty() || !draft.continues() {
+        return None;
+    }
+    let (status, reason, message) = match checks::failing(draft) {
+        Some(failing) => (false, "NotPassing", failing),
+        None => (true, "Passing", "all checks pass".to_owned()),
+    };
+    Some(NewCondition { type_: condition::CHECKS_PASSED, status, reason, message })
+}
+
 /// True if a pod waits for more than time, or did so when its node ended.
 fn drain_blocked(status: &DrainPlanStatus) -> NewCondition {
     let not_listed: i32 = status.nodes.iter().fold(0, |sum, node| sum.saturating_add(node.more_waiting));
@@ -216,6 +242,8 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
         (false, "NodesMissing")
     } else if draft.pods.values().flat_map(|pods| &pods.pods).any(JudgedPod::needs_repair) {
         (false, "RepairNeeded")
+    } else if checks::failing(draft).is_some() || draft.outside.template.is_some() {
+        (false, "ChecksNotPassing")
     } else if has_unchecked {
         (false, "NodesNotChecked")
     } else {
@@ -254,12 +282,19 @@ fn counts(status: &DrainPlanStatus) -> String {
 fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> String {
     let ending = draft.ending.as_ref().map(|why| format!("the plan ends: {why}")).unwrap_or_default();
     let declined = expected.and_then(|course| course.declined.as_ref());
+    // After the last node, no pending node says what the plan waits for.
+    let last_check = draft.outside.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
+    let gives_up = checks::deadline(draft).filter(|_| checks::failing(draft).is_some());
+    let gives_up =
+        gives_up.map(|at| format!("the plan fails at {} (timeouts.checks)", messages::instant(at)));
     let no_end = declined.map(|why| format!("no ETA: {why}")).unwrap_or_default();
     join([
         ending,
         counts(status),
         summary::in_progress(status),
         summary::pending(draft),
+        last_check.or(draft.outside.last_job.clone()).unwrap_or_default(),
+        gives_up.unwrap_or_default(),
         summary::warnings(draft),
         no_end,
     ])

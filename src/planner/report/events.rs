@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
-    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, SurgedDeployment,
-    WaitingPod, WarningReason, condition,
+    CheckResult, CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NodePhase, NodeReason, NodeStatus,
+    Outlook, PlanPhase, Reason, SurgedDeployment, WaitingPod, WarningReason, condition,
 };
 use crate::cluster::Node;
 use crate::planner::draft::Stall;
@@ -36,6 +36,8 @@ pub fn between(plan: &str, old: Option<&DrainPlanStatus>, new: &DrainPlanStatus)
     }
     events.extend(of_yielded_nodes(old, new));
     events.extend(of_surges(plan, old, new));
+    events.extend(of_checks(old, new));
+    events.extend(of_jobs(old, new));
     events.extend(of_released_nodes(old, new));
     events.extend(of_nodes_held_by_others(&before, new));
     events.extend(of_waiting_pods(&before, new));
@@ -215,6 +217,45 @@ fn of_surges(plan: &str, old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Pl
         [Subject::Plan, pod].map(event)
     });
     events.collect()
+}
+
+/// A check that begins to hold the plan. A check that fails during the maintenance of a node is nothing unusual.
+fn of_checks(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
+    let holding = |status: &DrainPlanStatus| {
+        let is_bad =
+            |check: &&CheckStatus| !matches!(check.result, CheckResult::Passing | CheckResult::Unknown);
+        let first = status.checks.iter().find(is_bad).filter(|_| status.awaiting_checks_since.is_some());
+        first.cloned()
+    };
+    let is_new = |check: &CheckStatus| {
+        holding(old).is_none_or(|before| (&before.name, before.result) != (&check.name, check.result))
+    };
+    let event = |check| PlanEvent {
+        subject: Subject::Plan,
+        severity: Severity::Warning,
+        reason: NodeReason::AwaitingCheck.as_str(),
+        action: "Wait",
+        note: messages::checks_failing(&check, &[]),
+    };
+    holding(new).filter(is_new).map(event).into_iter().collect()
+}
+
+/// Jobs that start or end. The events remain when the status no longer lists the Jobs.
+fn of_jobs(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
+    let is_new =
+        |job: &&JobStatus| !old.jobs.iter().any(|old| old.name == job.name && old.phase == job.phase);
+    let event = |job: &JobStatus| {
+        let the_job = format!("Job {}/{} ({})", job.namespace, job.name, job.step);
+        let (severity, reason, note) = match job.phase {
+            JobPhase::Running => (Severity::Normal, "JobStarted", format!("{the_job} starts")),
+            JobPhase::Succeeded => (Severity::Normal, "JobSucceeded", format!("{the_job} has succeeded")),
+            JobPhase::Failed => (Severity::Warning, "JobFailed", job.message.clone()),
+            JobPhase::Pending | JobPhase::Interrupted | JobPhase::Cancelled => return None,
+        };
+        let note = format!("node {}: {note}", job.node);
+        Some(PlanEvent { subject: Subject::Plan, severity, reason, action: "RunJob", note })
+    };
+    new.jobs.iter().filter(is_new).filter_map(event).collect()
 }
 
 /// Nodes that the plan has released before they were finished.

@@ -46,10 +46,11 @@ fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
         NodePhase::Draining | NodePhase::Maintenance => 0,
         // These reasons end the plan and are read back.
         NodePhase::Failed
-            if matches!(
-                node.reason.as_deref().and_then(NodeReason::parse),
-                Some(NodeReason::MaintenanceTimedOut | NodeReason::CanaryFailed)
-            ) =>
+            if node
+                .reason
+                .as_deref()
+                .and_then(NodeReason::parse)
+                .is_some_and(NodeReason::is_failed_maintenance) =>
         {
             1
         }
@@ -110,7 +111,9 @@ fn size(status: &DrainPlanStatus) -> usize {
         NODE + surge.name.len() + surge.pod.len() + surge.failure.as_ref().map_or(0, String::len)
     };
     let surges: usize = status.surges.iter().map(surge).sum();
-    CONDITIONS + names + nodes + budgets + yielded + unanswered + surges + moved
+    let jobs: usize = status.jobs.iter().map(|job| NODE + job.node.len() + job.message.len()).sum();
+    let checks: usize = status.checks.iter().map(|check| POD + check.message.len()).sum();
+    CONDITIONS + jobs + checks + names + nodes + budgets + yielded + unanswered + surges + moved
 }
 
 fn node_size(node: &NodeStatus) -> usize {

@@ -4,16 +4,17 @@
 //! last status: since when a pod waits, and the pods of a node that has ended.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use foldhash::{HashMap, HashMapExt as _, HashSet};
+use foldhash::{HashMap, HashMapExt as _};
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
 use super::{conditions, size_limit};
-use crate::api::{DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase, WaitingPod, names};
+use crate::api::{
+    CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase, WaitingPod, names,
+};
 use crate::cluster::Text;
 use crate::explain::Wait;
 use crate::memory::ExpectedCourse;
@@ -22,7 +23,8 @@ use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::messages;
 use crate::planner::nodes::node_pods::{JudgedPod, NodePods};
 use crate::planner::nodes::{deletions, moved_owners, operators};
-use crate::planner::state::plan_state::{NodeState, PlanState};
+use crate::planner::outside::checks;
+use crate::planner::state::plan_state::NodeState;
 
 /// How many waiting pods are listed for a node, and for a plan.
 const MAX_WAITING_OF_NODE: usize = 20;
@@ -30,144 +32,11 @@ const MAX_WAITING_OF_PLAN: usize = 400;
 /// The longest message of a pod or node, in bytes.
 const MAX_MESSAGE: usize = 1024;
 
-/// How urgent it is to write a status.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum StatusChange {
-    /// Nothing has changed that is worth a write.
-    None,
-    /// The report has changed: write it after a pause of one second, or of a few for a large one.
-    Soon,
-    /// A phase or another field has changed that the planner reads back: write it at once.
-    Now,
-}
-
-/// Whether the new status has something that the next decision reads back. [`compare`] says the same about two statuses.
-pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
-    draft.plan.status.as_ref().and_then(|status| status.phase) != Some(phase(draft))
-        || read_back_of(&draft.state) != read_back_of(&draft.written)
-        || draft.state.moved.keys().any(|owner| !draft.written.moved.contains_key(owner))
-}
-
-/// Compares two statuses. Budget numbers alone are not worth a write.
-#[must_use]
-pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusChange {
-    let Some(old) = old else { return StatusChange::Now };
-    if (old.moved != new.moved && has_new_owners(old, new)) || read_back(old) != read_back(new) {
-        StatusChange::Now
-    } else if report(old) == report(new) && conditions::are_stored(&old.conditions, &new.conditions) {
-        StatusChange::None
-    } else {
-        StatusChange::Soon
-    }
-}
-
-fn has_new_owners(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
-    let listed: HashSet<&str> = old.moved.iter().map(|owner| owner.uid.as_str()).collect();
-    new.moved.iter().any(|owner| !listed.contains(owner.uid.as_str()))
-}
-
-/// Returns what the next decision reads back and must not miss.
-fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
-    let started = status.nodes.iter().filter(|node| node.phase != NodePhase::Pending);
-    let nodes: BTreeMap<_, _> = started
-        .map(|node| {
-            (
-                &node.name,
-                (
-                    node.phase,
-                    &node.started_at,
-                    (&node.returned, &node.tolerating),
-                    &node.awaiting_operators,
-                    &node.deleting_since,
-                    (&node.uid, &node.maintenance, node.canary),
-                ),
-            )
-        })
-        .collect();
-    let last_run = status.last_run.as_ref().map(|last| last.run);
-    let times = (&status.started_at, &status.finished_at, &status.idle_since);
-    let left_out = (&status.yielded, &status.unanswered, &status.surges);
-    (status.phase, status.run, last_run, times, left_out, nodes)
-}
-
-/// Returns the same as [`read_back`], without the phase.
-fn read_back_of(state: &PlanState) -> impl PartialEq {
-    let nodes = state.nodes.iter().map(|(name, node)| {
-        let returns = (&node.returned, &node.tolerating);
-        (
-            name,
-            (
-                node.phase,
-                node.started_at,
-                returns,
-                &node.awaited,
-                node.deleting_since,
-                (&node.uid, &node.maintenance, node.canary),
-            ),
-        )
-    });
-    let last_run = state.last.as_ref().map(|last| last.run);
-    let times = (state.started_at, state.finished, state.idle_since);
-    let left_out = (&state.yielded, &state.unanswered, &state.surges);
-    (state.run, last_run, times, left_out, nodes.collect::<Vec<_>>())
-}
-
-/// Returns everything but the conditions and the numbers of budgets.
-fn report(status: &DrainPlanStatus) -> impl PartialEq {
-    let DrainPlanStatus {
-        observed_generation,
-        phase,
-        run,
-        started_at,
-        suspended_at,
-        finished_at,
-        last_run,
-        preflight_at,
-        idle_since,
-        missing_nodes,
-        expected_end,
-        next_window,
-        progress,
-        blocked_on,
-        control_plane_members,
-        warnings,
-        node_counts,
-        pod_counts,
-        conditions: _,
-        nodes,
-        more_done,
-        more_failed,
-        more_skipped,
-        yielded,
-        unanswered,
-        surges,
-        moved,
-        budgets,
-    } = status;
-    let budgets = budgets.iter().map(|budget| (&budget.namespace, &budget.name, budget.waiting_pods));
-    (
-        (observed_generation, phase, run, started_at, suspended_at, finished_at, last_run, preflight_at),
-        (idle_since, missing_nodes, expected_end, next_window, progress, blocked_on, node_counts, pod_counts),
-        (
-            nodes,
-            more_done,
-            more_failed,
-            more_skipped,
-            yielded,
-            unanswered,
-            surges,
-            moved,
-            control_plane_members,
-            warnings,
-        ),
-        budgets.collect::<Vec<_>>(),
-    )
-}
-
-/// Returns the status after this decision; `None` if the plan is being deleted.
+/// Returns the status after this decision; `None` if the plan is being deleted and has no Jobs.
 pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     if draft.is_being_deleted() {
-        None
+        let old = draft.plan.status.as_ref().filter(|old| !old.jobs.is_empty())?;
+        Some(DrainPlanStatus { jobs: draft.state.jobs.clone(), ..old.clone() })
     } else if draft.has_ended() {
         after_end(draft)
     } else if draft.preflight == Preflight::Reused {
@@ -209,6 +78,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         nodes.push(node);
     }
     let may_end = draft.state.finished.is_none() && !draft.plan.spec.suspend && !draft.is_preflight();
+    // Nobody knows when a check will pass again.
+    let may_end = may_end && (draft.outside.awaited.is_none() || checks::failing(draft).is_none());
     // An earlier run may have left its own forecast.
     let is_of_this_run =
         |course: &&ExpectedCourse| course.ends_at.is_none_or(|end| Some(end) >= draft.state.started_at);
@@ -226,6 +97,11 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         missing_nodes: draft.state.missing.iter().cloned().collect(),
         control_plane_members: draft.state.control_plane_members,
         warnings: draft.state.warnings.clone(),
+        checks: check_results(draft),
+        checks_from: draft.state.checks_from.map(Time),
+        awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),
+        jobs: draft.state.jobs.clone(),
+        job_attempts: draft.state.job_attempts,
         yielded: draft.state.yielded.clone(),
         unanswered: draft.state.unanswered.clone(),
         surges: if draft.state.finished.is_none() { draft.state.surges.clone() } else { Vec::new() },
@@ -252,6 +128,10 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status
 }
 
+fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {
+    draft.outside.checks.iter().map(|(status, _)| status.clone()).collect()
+}
+
 /// Returns a time in whole seconds, as the API server stores it. A time that each decision computes anew would otherwise never
 /// equal the stored one. The other times are read back from the status.
 fn as_stored(at: Timestamp) -> Time {
@@ -264,6 +144,7 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.observed_generation = draft.plan.metadata.generation;
     status.missing_nodes = draft.state.missing.iter().cloned().collect();
     status.suspended_at = suspended_at(draft, &status, now);
+    status.checks = check_results(draft);
     for node in &mut status.nodes {
         if let Some(state) = draft.state.nodes.get(node.name.as_str()).filter(|state| state.is_lost()) {
             node.maintenance = state.maintenance_status();
@@ -296,7 +177,8 @@ fn suspended_at(draft: &PlanDraft<'_>, old: &DrainPlanStatus, now: Timestamp) ->
     (phase(draft) == PlanPhase::Suspended).then(since)
 }
 
-fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
+/// Returns the phase of the plan after this decision.
+pub(super) fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
     match (draft.state.finished.filter(|_| !draft.repeats()), &draft.stalled) {
         (Some((_, phase)), _) => phase,
         (None, Some(Stall::InvalidSpec(_) | Stall::NodesMissing(_) | Stall::TooManyNodes(_))) => {
@@ -308,6 +190,7 @@ fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
         _ if draft.plan.spec.suspend => PlanPhase::Suspended,
         _ if draft.state.finished.is_some() => PlanPhase::Scheduled,
         _ if draft.is_scheduled() => PlanPhase::Scheduled,
+        _ if draft.state.started_at.is_none() && draft.outside.lacks_answers => PlanPhase::Pending,
         _ => PlanPhase::Running,
     }
 }
@@ -405,6 +288,7 @@ fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Opti
     match state.phase {
         NodePhase::Maintenance => draft.maintenance_deadline(state),
         _ if state.ended_by(NodeReason::MaintenanceTimedOut) => draft.maintenance_deadline(state),
+        _ if state.ended_by(NodeReason::MaintenanceJobFailed) => draft.maintenance_deadline(state),
         _ if state.ended_by(NodeReason::CanaryFailed) => state.finished_at,
         _ if state.deleting_since.is_some() => deletions::deadline(draft, state),
         _ => state.started_at.map(|since| draft.drain_deadline(&ctx.memory.watch_gaps, since)),

@@ -7,6 +7,7 @@ use crate::cluster::Text;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
 use crate::planner::nodes::node_pods::NodePods;
+use crate::planner::outside::checks;
 
 /// How many reasons a line shows. Each names [`messages::MAX_NAMES`] nodes.
 const MAX_GROUPS: usize = 3;
@@ -139,7 +140,10 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
     if !missing.is_empty() {
         text.extend(["; there is no node ", &messages::list(&missing)]);
     }
-    for more in [pending(draft), warnings(draft)].iter().filter(|more| !more.is_empty()) {
+    let outside = checks::failing(draft).or(draft.outside.template.clone().map(|(_, why)| why));
+    for more in
+        [outside.unwrap_or_default(), pending(draft), warnings(draft)].iter().filter(|more| !more.is_empty())
+    {
         text.extend(["; ", more]);
     }
     text

@@ -9,7 +9,7 @@ use kube::ResourceExt as _;
 use super::claims::Claim;
 use super::node_patch;
 use super::plan_state::{KnownPlan, NodeState};
-use crate::api::{NodePhase, WaitFor, names};
+use crate::api::{NodePhase, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::decision::Decision;
@@ -70,7 +70,7 @@ pub fn find_holders(
                 ctx.drained.entry(state.uid.clone()).or_default().push(PastDrain { by: holder(), at });
             } else if state.is_in_progress() {
                 ctx.holders.entry(node.clone()).or_insert_with(holder);
-                if plan.spec.wait_for() != WaitFor::Nothing {
+                if plan.spec.has_maintenance() {
                     count_outage(ctx, node, state);
                 }
             }

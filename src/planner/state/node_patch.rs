@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::claims::Claim;
 use super::marks::{self, Mark};
 use super::plan_state::NodeState;
-use crate::api::{DrainPlanSpec, NodePhase, NodeReason, OnNodeTimeout, Then, WaitFor, names};
+use crate::api::{DrainPlanSpec, NodePhase, NodeReason, OnNodeTimeout, Then, names};
 use crate::cluster::Node;
 use crate::planner::request::{NodeChange, Request};
 
@@ -27,7 +27,7 @@ pub fn release(plan: &str, spec: &DrainPlanSpec, node: &Node, state: Option<&Nod
         keep()
     } else if state.maintenance.left_cordoned && !node.is_cordoned_by_others() {
         NodeChange::LeaveCordoned { plan: plan.to_owned() }
-    } else if lost || (done && spec.wait_for() != WaitFor::Nothing) || state.phase == NodePhase::Maintenance {
+    } else if lost || (done && spec.has_maintenance()) || state.phase == NodePhase::Maintenance {
         uncordon_if_ready(plan, node)
     } else if state.ended_by(NodeReason::TimedOut) && reached_its_deadline(spec, state) && keeps_late_nodes {
         keep()

@@ -7,8 +7,8 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use crate::api::{
-    CanaryPhase, DrainPlan, DrainPlanStatus, LastRun, MaintenanceStatus, MovedOwner, NodeNames, NodePhase,
-    NodeReason, NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode,
+    CanaryPhase, DrainPlan, DrainPlanStatus, JobStatus, LastRun, MaintenanceStatus, MovedOwner, NodeNames,
+    NodePhase, NodeReason, NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode,
     WarningReason, YieldedNode,
 };
 use crate::cluster::{Node, Text};
@@ -31,6 +31,14 @@ pub struct PlanState {
     pub preflight_at: Option<Timestamp>,
     /// Since when no node is in progress and none can be started.
     pub idle_since: Option<Timestamp>,
+    /// From when on the results of checks count; `None` while a node is being released.
+    pub checks_from: Option<Timestamp>,
+    /// Since when only checks keep the plan from going on.
+    pub awaiting_checks_since: Option<Timestamp>,
+    /// The Jobs of nodes, in the order in which they were added.
+    pub jobs: Vec<JobStatus>,
+    /// How many starts of nodes have had Jobs, in all runs.
+    pub job_attempts: i32,
     /// Names in `nodes.names` that have never matched a node.
     pub missing: BTreeSet<String>,
     /// How many members the control plane had when the run started.
@@ -116,6 +124,10 @@ impl Default for PlanState {
             finished: None,
             preflight_at: None,
             idle_since: None,
+            checks_from: None,
+            awaiting_checks_since: None,
+            jobs: Vec::new(),
+            job_attempts: 0,
             missing: BTreeSet::new(),
             control_plane_members: None,
             warnings: Vec::new(),
@@ -168,6 +180,10 @@ impl PlanState {
             moved: status.moved.iter().map(|owner| (owner.uid.as_str().into(), Arc::clone(owner))).collect(),
             preflight_at: status.preflight_at.as_ref().map(|time| time.0),
             idle_since: status.idle_since.as_ref().map(|time| time.0),
+            checks_from: status.checks_from.as_ref().map(|time| time.0),
+            awaiting_checks_since: status.awaiting_checks_since.as_ref().map(|time| time.0),
+            jobs: status.jobs.clone(),
+            job_attempts: status.job_attempts,
             missing: status.missing_nodes.iter().cloned().collect(),
             control_plane_members: status.control_plane_members,
             // A preflight only foresees risks.
@@ -205,12 +221,12 @@ impl PlanState {
         listed.or_else(|| Some(Cow::Owned(NodeState::new("", unlisted()?))))
     }
 
-    /// Gives another state to a node that is done, whether it is listed or not.
+    /// Gives another state to a node that has ended, whether it is listed or not.
     pub fn replace_done(&mut self, name: &Text, state: NodeState) {
-        if self.nodes.insert(name.clone(), state).is_none() {
+        if self.nodes.insert(name.clone(), state).is_none() && self.unlisted.contains(name) {
             let UnlistedNodes { done, failed, skipped, evicted } = &*self.unlisted;
-            let done = done.iter().filter(|other| *other != name).collect();
-            let (failed, skipped) = (failed.clone(), skipped.clone());
+            let [done, failed, skipped] =
+                [done, failed, skipped].map(|names| names.iter().filter(|other| *other != name).collect());
             self.unlisted = Arc::new(UnlistedNodes { done, failed, skipped, evicted: *evicted });
         }
     }
@@ -362,7 +378,7 @@ impl NodeState {
 
     /// Whether its maintenance has failed. The same maintenance might break the next node.
     pub fn is_lost(&self) -> bool {
-        self.ended_by(NodeReason::MaintenanceTimedOut) || self.ended_by(NodeReason::CanaryFailed)
+        self.reason.as_deref().and_then(NodeReason::parse).is_some_and(NodeReason::is_failed_maintenance)
     }
 
     /// Whether it is a canary that the other nodes wait for.

@@ -4,6 +4,7 @@
 
 mod canary;
 mod capacity;
+mod checks;
 mod claims;
 mod command;
 mod control_plane;
@@ -16,6 +17,7 @@ mod fastest;
 mod gates;
 mod health;
 mod idle;
+mod jobs;
 mod machines;
 mod maintenance;
 mod marks;
@@ -68,6 +70,8 @@ struct World {
     evicted: Vec<String>,
     /// Every change of a node, in order.
     changes: Vec<(String, NodeChange)>,
+    /// The result of all checks; `None` if they get no answer.
+    answer: Option<crate::api::CheckResult>,
 }
 
 impl World {
@@ -82,6 +86,7 @@ impl World {
             settings: Settings::default(),
             evicted: vec![],
             changes: vec![],
+            answer: None,
         }
     }
 
@@ -196,6 +201,8 @@ impl World {
                 Request::Evict(evict) if evict.signals_operator => self.refuse(&evict),
                 Request::Evict(evict) => self.evict(&evict),
                 Request::Delete(deletion) => self.delete(&deletion),
+                Request::Probe { probe, at } => self.probe(probe, at),
+                Request::Job(request) => self.step_job(&request),
                 Request::Surge(change) => self.surge(&change),
                 Request::ListPods { node, since } => {
                     self.catch_up();
@@ -216,7 +223,10 @@ impl World {
             let before = self.plans.readable.clone();
             let done = self.step();
             self.replace_going(spare);
-            if done.is_empty() && before.iter().zip(&self.plans.readable).all(|(a, b)| a.status == b.status) {
+            let is_unanswered = |request: &Request| matches!(request, Request::Probe { probe, .. } if self.answer.is_none() && matches!(**probe, crate::memory::Probe::Query(_)));
+            if done.iter().all(is_unanswered)
+                && before.iter().zip(&self.plans.readable).all(|(a, b)| a.status == b.status)
+            {
                 return;
             }
         }

@@ -1,12 +1,15 @@
 //! What is begun, what waits, and what is believed of two states of one object.
 
+use std::sync::Arc;
+
 use jiff::{SignedDuration, Timestamp};
+use kube::core::Status;
 use serde_json::json;
 
 use super::*;
-use crate::api::{DrainPlanStatus, NodeCounts, names};
+use crate::api::{DrainPlan, DrainPlanStatus, NodeCounts, names};
 use crate::cluster::{ObjectEvent, ObjectKind, OwnerRef, PodKey, Scale, WireObject};
-use crate::memory::Permission;
+use crate::memory::{Permission, Right};
 use crate::planner::PodDeletion;
 
 mod handover;

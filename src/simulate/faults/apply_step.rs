@@ -5,6 +5,7 @@ use std::sync::Arc;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::crash_loop::fail_pod;
+use super::outside;
 use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
@@ -129,6 +130,8 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::WatchStalls(process, stream, wait) => stall_watch(world, process, stream, wait),
         ScenarioStep::WatchBreaks(process, stream, wait) => break_watch(world, process, stream, wait),
         ScenarioStep::WatchRepeats(process, stream, events) => repeat_watch(world, process, stream, events),
+        ScenarioStep::SetFailing(name, fails) => outside::set_failing(world, name, fails),
+        ScenarioStep::DeleteJobs => outside::delete_jobs(world),
         ScenarioStep::FaultsStop => stop_faults(world),
         ScenarioStep::Call(kind, fault) => world.faults.calls.push((kind, fault)),
     }

@@ -1,7 +1,9 @@
 //! The faults that are still to come.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
+
+use jiff::Timestamp;
 
 use super::scenario::{CallFault, ScenarioStep, Update};
 use crate::cluster::Text;
@@ -40,4 +42,22 @@ pub struct PendingFaults {
     pub(super) updates: BTreeMap<String, Update>,
     /// The machines that an update has broken, and how long their pods run before they crash.
     pub(super) broken: BTreeMap<Text, Duration>,
+    pub(super) outside: Outside,
+}
+
+/// The checks that fail, and the Jobs of the API server.
+#[derive(Debug, Default)]
+pub struct Outside {
+    /// Queries that return something, and templates that are missing.
+    pub(super) failing: BTreeSet<String>,
+    pub(super) jobs: BTreeMap<String, Job>,
+}
+
+#[derive(Debug)]
+pub struct Job {
+    pub(super) uid: String,
+    /// The name of its template says what it does: `succeeds`, `fails`, `hangs`, or `works`, which is the maintenance of its plan.
+    pub(super) template: String,
+    /// `None` until it is started.
+    pub(super) ends_at: Option<Timestamp>,
 }

@@ -43,6 +43,10 @@ pub enum ScenarioStep {
     CreatePlan(Box<DrainPlan>),
     EditPlan(String, PlanEdit),
     DeletePlan(String),
+    /// A query begins to return something or a template is missing (true), or that ends.
+    SetFailing(String, bool),
+    /// Deletes the Jobs of all plans.
+    DeleteJobs,
 
     // --- machines ---
     /// The kubelet and everything else on the node stop.

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use drainplan::api::{DrainPlan, NodePhase, NodeStatus, WaitFor};
+use drainplan::api::{DrainPlan, JobStatus, JobStep, NodePhase, NodeStatus, WaitFor};
 use drainplan::cluster::Text;
 use drainplan::planner::Decisions;
 use drainplan::simulate::{ScenarioStep, TraceEvent, World};
@@ -35,6 +35,7 @@ impl Maintenance {
 
     fn written(&self, world: &World, before: &DrainPlan, plan: &DrainPlan) -> Verdict {
         let Some(after) = &plan.status else { return Ok(()) };
+        let jobs = before.status.as_ref().map_or(&[][..], |status| &status.jobs);
         let before = before.status.iter().flat_map(|status| &status.nodes);
         for old in before.filter(|node| node.phase == NodePhase::Maintenance) {
             let Some(new) = after.nodes.iter().find(|node| node.uid == old.uid) else { continue };
@@ -43,7 +44,15 @@ impl Maintenance {
                     let same = |of: &NodeStatus| {
                         (of.boot_id.clone(), of.kubelet_version.clone(), of.drained_at.clone())
                     };
-                    hold(ONCE, same(old) == same(new), || format!("it was {old:?} and is {new:?}"))?;
+                    // A reboot before the Job has started is not the awaited one.
+                    let has_started = |job: &&JobStatus| {
+                        job.node == old.name && job.step == JobStep::Maintenance && job.uid.is_some()
+                    };
+                    let is_final = plan.spec.job(JobStep::Maintenance).is_none()
+                        || jobs.iter().any(|job| has_started(&job));
+                    hold(ONCE, !is_final || same(old) == same(new), || {
+                        format!("it was {old:?} and is {new:?}")
+                    })?;
                 }
                 NodePhase::Done => hold(HAPPENED, self.happened(world, plan, old), || {
                     format!("{:?} calls {} Done, which was {old:?}", plan.metadata.name, old.name)

@@ -18,6 +18,7 @@ mod maintenance;
 mod moved;
 mod nodes;
 mod operators;
+mod outside;
 mod own_pod;
 mod pace;
 mod requests;
@@ -41,6 +42,7 @@ use maintenance::Maintenance;
 use moved::Moved;
 use nodes::Nodes;
 use operators::Operators;
+use outside::Outside;
 use own_pod::OwnPods;
 use pace::Pace;
 use requests::Requests;
@@ -65,6 +67,7 @@ pub struct Checker {
     maintenance: Maintenance,
     nodes: Nodes,
     operators: Operators,
+    outside: Outside,
     own_pods: OwnPods,
     pace: Pace,
     requests: Requests,
@@ -93,6 +96,7 @@ impl Checker {
             maintenance: Maintenance::default(),
             nodes: Nodes::new(world),
             operators: Operators::default(),
+            outside: Outside::default(),
             own_pods: OwnPods::default(),
             pace: Pace::new(most_cordoned),
             requests: Requests::default(),
@@ -125,6 +129,7 @@ impl Checker {
             self.gates.judge(world, fact)?;
             self.nodes.judge(world, fact)?;
             self.operators.judge(world, fact)?;
+            self.outside.judge(world, fact)?;
             self.statuses.judge(world, fact)?;
             self.surges.judge(world, fact)?;
             self.deletions.judge(world, fact)?;
@@ -151,6 +156,7 @@ impl Checker {
     /// Checks the final state, when all plans have ended.
     pub fn look_at_the_end(&mut self, world: &World) -> Result<(), Violation> {
         let verdict = self.nodes.judge_the_end(world).and_then(|()| self.surges.judge_the_end(world));
+        let verdict = verdict.and_then(|()| self.outside.judge_the_end());
         verdict.map_err(|Wrong(invariant, message)| Self::violation(world, invariant, message))
     }
 
@@ -180,6 +186,7 @@ fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
         ),
         TraceEvent::Deleted { process, pod } => format!("process {process} deletes {}", pod.uid),
         TraceEvent::Surged { process, change } => format!("process {process} does {change:?}"),
+        TraceEvent::JobStarted { job, .. } => format!("Job {} starts", job.name),
         TraceEvent::Listed { node } => format!("pods of {node} listed"),
         TraceEvent::StatusWritten { process, plan, .. } => {
             let status = plan.status.as_ref()?;
@@ -190,8 +197,9 @@ fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
                     format!("{} {:?} {}", node.name, node.phase, node.reason.as_deref().unwrap_or(""))
                 })
                 .collect();
+            let jobs: Vec<_> = status.jobs.iter().map(|job| (&job.name, job.phase)).collect();
             let name = plan.metadata.name.as_deref().unwrap_or_default();
-            format!("process {process} writes the status of {name}: {:?} {nodes:?}", status.phase)
+            format!("process {process} writes the status of {name}: {:?} {nodes:?} {jobs:?}", status.phase)
         }
         TraceEvent::Leads { process } => format!("process {process} leads"),
     };

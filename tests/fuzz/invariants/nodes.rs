@@ -136,7 +136,7 @@ impl Nodes {
                 let statuses = world.store().plans().filter_map(|plan| record(plan, after));
                 let ill = !before.is_ready()
                     || statuses.into_iter().any(has_failed_maintenance)
-                    || holder_of(world, before).is_none();
+                    || holder_of(world, before).is_none_or(|plan| has_failed_job(plan, name));
                 hold(LEFT_BEHIND, left && ill && unmarked(after), || {
                     format!("{name} is left cordoned as {after:?}")
                 })
@@ -291,9 +291,14 @@ fn foreign(node: &Node) -> (Vec<&Taint>, Vec<(&Text, &Text)>) {
     (taints.collect(), node.labels.iter().filter(|(key, _)| !is_ours(key)).collect())
 }
 
+fn has_failed_job(plan: &DrainPlan, node: &str) -> bool {
+    let mut jobs = plan.status.iter().flat_map(|status| &status.jobs);
+    jobs.any(|job| job.node == node && job.phase == drainplan::api::JobPhase::Failed)
+}
+
 fn has_failed_maintenance(record: &NodeStatus) -> bool {
     let reason = record.reason.as_deref().and_then(NodeReason::parse);
-    matches!(reason, Some(NodeReason::MaintenanceTimedOut | NodeReason::CanaryFailed))
+    reason.is_some_and(NodeReason::is_failed_maintenance)
 }
 
 fn record<'p>(plan: &'p DrainPlan, node: &Node) -> Option<&'p NodeStatus> {

@@ -16,7 +16,7 @@ use tokio::task::{JoinError, JoinSet};
 use tokio::time::{Instant, sleep_until};
 
 use super::api_worker::ApiWorker;
-use crate::api::{DrainPlan, Then, WaitFor, names};
+use crate::api::{DrainPlan, Then, names};
 use crate::cluster::{Cluster, Node, Text};
 use crate::planner::{Claim, Decision, Request, has_pending_taint, is_announced, selects};
 use crate::reconciler::{Failure, PlanStore};
@@ -296,7 +296,7 @@ fn is_returning(node: &Node, plan: &DrainPlan) -> bool {
 
 /// Whether somebody works on the nodes of a plan when they are empty.
 fn has_maintenance(plan: &DrainPlan) -> bool {
-    plan.spec.wait_for() != WaitFor::Nothing || plan.spec.then() == Some(Then::KeepCordoned)
+    plan.spec.has_maintenance() || plan.spec.then() == Some(Then::KeepCordoned)
 }
 
 /// Whether the status of a plan says that it has drained a node; `None` if it says nothing about the node.

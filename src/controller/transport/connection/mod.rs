@@ -18,6 +18,7 @@ mod session;
 mod target;
 mod url_password;
 pub(crate) mod url_path;
+pub(crate) mod web;
 
 pub use client::Pings;
 pub(crate) use kubeconfig::NoConfiguration;

@@ -1,0 +1,268 @@
+//! Checks on objects.
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{CheckResult, DrainPlanStatus, PlanPhase, names};
+use futures::{StreamExt as _, TryStreamExt as _};
+use harness::{CaseEnv, Custom, PlanRun, in_repository, program};
+use k8s_openapi::api::rbac::v1::ClusterRole;
+use kube::Api;
+use kube::api::{ApiResource, DynamicObject, GroupVersionKind, Patch, PatchParams, PostParams};
+use serde_json::{Value, json};
+
+use super::case::{Case, alone, shared, slow};
+use super::support::{TIMEOUT, over, says};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        shared!(360, a_check_on_objects_holds_the_next_node),
+        alone!(361, ready_checks_tell_healthy_from_unhealthy),
+        alone!(362, a_bad_expression_stops_only_its_check),
+        slow!(366, a_check_refuses_ten_thousand_objects),
+    ]
+}
+
+const STORE: Custom = Custom { group: "checks.example.com", kind: "Store", plural: "stores", scaled: false };
+
+/// Waits until the present status has this result for a check.
+pub async fn has_result(
+    plan: &PlanRun,
+    name: &str,
+    result: CheckResult,
+    part: &str,
+) -> Result<DrainPlanStatus> {
+    plan.until(&format!("check {name} is {result:?}: {part}"), TIMEOUT, |status| {
+        let found = status.checks.iter().find(|check| check.name == name);
+        if found.is_some_and(|check| check.result == result && check.message.contains(part)) {
+            harness::Check::Found(status.clone())
+        } else {
+            harness::Check::NotYet(format!("{found:?}"))
+        }
+    })
+    .await
+}
+
+/// Lets the controller list a kind, as users do.
+async fn allow(env: &CaseEnv, kind: &Custom) -> Result<()> {
+    let role = json!({
+        "metadata": {"name": env.named(kind.plural), "labels": {"drainplan.dev/aggregate-to-checks": "true"}},
+        "rules": [{"apiGroups": [kind.group], "resources": [kind.plural], "verbs": ["list"]}],
+    });
+    Api::<ClusterRole>::all(env.client())
+        .create(&PostParams::default(), &serde_json::from_value(role)?)
+        .await?;
+    Ok(())
+}
+
+fn objects(env: &CaseEnv, kind: &GroupVersionKind, plural: &str) -> Api<DynamicObject> {
+    Api::namespaced_with(env.client(), &env.namespace.name, &ApiResource::from_gvk_with_plural(kind, plural))
+}
+
+fn store_check(env: &CaseEnv, duration: &str) -> Value {
+    let objects = json!({"apiVersion": "checks.example.com/v1", "kind": "Store", "namespace": env.namespace.name,
+        "selector": {"matchExpressions": [{"key": "ignored", "operator": "DoesNotExist"}]}});
+    json!([{"name": "store", "objects": objects, "expression": "object.spec.health == 'green'", "for": duration}])
+}
+
+async fn a_check_on_objects_holds_the_next_node(env: CaseEnv) -> Result<()> {
+    let [a, b] = env.nodes(["a", "b"], 10).await?;
+    let nodes = env.record_nodes().await?;
+    let mut spec = over(&[a.clone(), b.clone()], "2m", "Uncordon");
+    (spec["checks"], spec["afterDrain"]["waitFor"]) = (store_check(&env, "0s"), json!("Release"));
+    let plan = env.plan("plan", spec).await?;
+    has_result(
+        &plan,
+        "store",
+        CheckResult::NoObjects,
+        "the cluster has no kind Store in checks.example.com/v1",
+    )
+    .await?;
+    STORE.define(env.client()).await?;
+    has_result(&plan, "store", CheckResult::Forbidden, "may not list stores.checks.example.com").await?;
+    allow(&env, &STORE).await?;
+    has_result(
+        &plan,
+        "store",
+        CheckResult::NoObjects,
+        "there is no Store with the labels !ignored in namespace",
+    )
+    .await?;
+    STORE.create(env.client(), &env.namespace.name, "main", json!({})).await?;
+    has_result(&plan, "store", CheckResult::Failing, "/main (the field health is missing)").await?;
+    env.ensure_untouched(&nodes, &a)?;
+
+    let stores = objects(&env, &GroupVersionKind::gvk(STORE.group, "v1", STORE.kind), STORE.plural);
+    let turn = async |health: &str| {
+        stores
+            .patch("main", &PatchParams::default(), &Patch::Merge(json!({"spec": {"health": health}})))
+            .await
+    };
+    turn("green").await?;
+    env.node_in_maintenance(&a).await?;
+    // The check is green at the uncordon, and turns red within its time.
+    plan.change(json!({"checks": store_check(&env, "30m")})).await?;
+    env.annotate_node(&a, names::RELEASE, Some(&plan.name)).await?;
+    says(&plan, &["1 of 2 nodes done", "check store passes, and must go on passing until"]).await?;
+    turn("crimson").await?;
+    has_result(&plan, "store", CheckResult::Failing, "is not true for Store").await?;
+    let generation = plan.change(json!({"checks": store_check(&env, "1s")})).await?.metadata.generation;
+    plan.shows("the shorter time", TIMEOUT, |status| status.observed_generation == generation).await?;
+    let mut status = tokio::process::Command::new(program("kubectl-drainplan")?);
+    let status = status
+        .args(["status", &plan.name])
+        .env("KUBECONFIG", env.installation.testbed.kubeconfig())
+        .output()
+        .await?;
+    let text = String::from_utf8(status.stdout)?;
+    ensure!(text.contains("store   Failing") && status.status.code() == Some(3), "{}: {text}", status.status);
+    env.ensure_untouched(&nodes, &b)?;
+
+    turn("green").await?;
+    env.node_in_maintenance(&b).await?;
+    turn("crimson").await?;
+    plan.change(json!({"timeouts": {"checks": "8s"}})).await?;
+    env.annotate_node(&b, names::RELEASE, Some(&plan.name)).await?;
+    plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    says(&plan, &["2 of 2 nodes done; the checks did not pass within 8s (timeouts.checks)"]).await?;
+    ensure!(
+        !serde_json::to_string(&plan.statuses())?.contains("crimson"),
+        "a status has a value of the object"
+    );
+    Ok(())
+}
+
+fn documents(file: &str) -> Result<Vec<Value>> {
+    let text = std::fs::read_to_string(in_repository(file))?;
+    text.split("\n---\n").map(|document| serde_saphyr::from_str(document).context(file.to_owned())).collect()
+}
+
+async fn ready_checks_tell_healthy_from_unhealthy(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 10).await?;
+    let projects = ["rook", "longhorn", "cloudnative-pg", "elasticsearch", "strimzi"];
+    let all = projects.map(|project| ready_check(&env, &nodes, project));
+    futures::future::try_join_all(all).await.map(drop)
+}
+
+/// Applies the ClusterRole of a ready check, and evaluates its expression for each object in `checks/`.
+async fn ready_check(env: &CaseEnv, nodes: &[String], project: &str) -> Result<()> {
+    let [role, sample] = <[Value; 2]>::try_from(documents(&format!("manifests/checks/{project}.yaml"))?)
+        .ok()
+        .context(project.to_owned())?;
+    let check = &sample["spec"]["checks"][0];
+    let text = |value: &Value| value.as_str().map(ToOwned::to_owned).context("no text");
+    let (version, plural) =
+        (text(&check["objects"]["apiVersion"])?, text(&role["rules"][0]["resources"][0])?);
+    let (group, version) = version.split_once('/').context("no group")?;
+    let kind = GroupVersionKind::gvk(group, version, &text(&check["objects"]["kind"])?);
+    let schema = json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
+    let definition = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+        "metadata": {"name": format!("{plural}.{group}")},
+        "spec": {"group": group, "scope": "Namespaced", "names": {"kind": kind.kind, "plural": plural},
+            "versions": [{"name": version, "served": true, "storage": true, "schema": schema}]}});
+    let testbed = &env.installation.testbed;
+    let file = testbed.dir().join(format!("{project}.json"));
+    std::fs::write(&file, format!("{definition}\n{role}"))?;
+    testbed.kubectl(&["apply", "-f", &file.display().to_string()]).await?;
+    testbed
+        .kubectl(&["wait", "--for=condition=Established", "--timeout=2m", &format!("crd/{plural}.{group}")])
+        .await?;
+
+    let (mut checks, mut expected) = (Vec::new(), Vec::new());
+    for object in documents(&format!("e2e/cases/checks/{project}.yaml"))? {
+        let name = text(&object["metadata"]["name"])?;
+        objects(env, &kind, &plural).create(&PostParams::default(), &serde_json::from_value(object)?).await?;
+        let mut of_object = check.clone();
+        (of_object["name"], of_object["objects"]["name"]) = (json!(name), json!(name));
+        checks.push(of_object);
+        expected.push(name);
+    }
+    let mut spec = over(nodes, "2m", "Uncordon");
+    spec["checks"] = json!(checks);
+    // One failing object holds the plan. It asks more often than a preflight, and so sees the new permission sooner.
+    let plan = env.plan(project, spec).await?;
+    ensure!(expected.iter().any(|name| name == "healthy") && expected.len() >= 3, "{expected:?}");
+    for name in expected {
+        let result = if name.starts_with("healthy") { CheckResult::Passing } else { CheckResult::Failing };
+        let status = has_result(&plan, &name, result, "").await?;
+        ensure!(
+            status.checks.iter().all(|check| !check.message.contains('(')),
+            "an error: {:?}",
+            status.checks
+        );
+    }
+    plan.delete().await
+}
+
+fn node_check(name: &str, node: &str, expression: &str) -> Value {
+    json!({"name": name, "objects": {"apiVersion": "v1", "kind": "Node", "name": node}, "expression": expression, "for": "0s"})
+}
+
+async fn a_bad_expression_stops_only_its_check(env: CaseEnv) -> Result<()> {
+    let [a, b] = env.nodes(["a", "b"], 10).await?;
+    let nodes = env.record_nodes().await?;
+    let with = |node: &String, checks: Value| {
+        let mut spec = over(std::slice::from_ref(node), "2m", "Uncordon");
+        spec["checks"] = checks;
+        spec
+    };
+    let wrong = env
+        .plan("wrong", with(&a, json!([node_check("typo", &a, "has(object.spec) &&\n  status.ready")])))
+        .await?;
+    says(&wrong, &["check typo: the expression is wrong at line 2, column 3: status is unknown"]).await?;
+    let last = wrong.statuses().pop().context("no status")?;
+    ensure!((last.phase, last.started_at) == (Some(PlanPhase::Invalid), None), "{:?}", last.phase);
+
+    let doubled = |times| ".map(x, x + x)".repeat(times);
+    let long = format!("[[1]]{}[0]", doubled(16));
+    let checks = json!([
+        node_check("time", &a, &format!("{long}.all(a, {long}.all(b, a == b))")),
+        node_check("memory", &a, &format!("['a']{}.size() > 0", doubled(60))),
+        node_check("good", &a, "has(object.metadata.uid)"),
+    ]);
+    let endless = env.plan("endless", with(&a, checks)).await?;
+    let good = env.plan("good", with(&b, json!([node_check("good", &b, "has(object.spec)")]))).await?;
+    good.ends(PlanPhase::Completed, TIMEOUT).await?;
+    // On a busy machine the probe's own timeout comes first.
+    has_result(&endless, "time", CheckResult::Error, "").await?;
+    has_result(&endless, "memory", CheckResult::Error, "the expression was stopped").await?;
+    has_result(&endless, "good", CheckResult::Passing, "").await?;
+    ensure!(env.installation.controller.runs(), "the controller has ended");
+    endless.delete().await?;
+    env.ensure_untouched(&nodes, &a)
+}
+
+async fn a_check_refuses_ten_thousand_objects(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 10).await?;
+    STORE.define(env.client()).await?;
+    allow(&env, &STORE).await?;
+    let create = |numbers: std::ops::Range<u32>| {
+        let env = env.clone();
+        futures::stream::iter(numbers).map(Ok).try_for_each_concurrent(16, move |number| {
+            let env = env.clone();
+            async move {
+                STORE
+                    .create(
+                        env.client(),
+                        &env.namespace.name,
+                        &format!("s-{number}"),
+                        json!({"health": "green"}),
+                    )
+                    .await
+                    .map(drop)
+            }
+        })
+    };
+    create(0..5000).await?;
+    let mut spec = over(&nodes, "2m", "Uncordon");
+    spec["checks"] = store_check(&env, "30m");
+    let plan = env.plan("plan", spec).await?;
+    has_result(&plan, "store", CheckResult::Passing, "true for 5000 Store objects").await?;
+    create(5000..10_000).await?;
+    has_result(
+        &plan,
+        "store",
+        CheckResult::Error,
+        "more than 5000 Store objects match: set a namespace or a selector",
+    )
+    .await
+    .map(drop)
+}

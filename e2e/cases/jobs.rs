@@ -1,0 +1,225 @@
+//! The Jobs of plans, with the real Job controller.
+
+use std::collections::BTreeMap;
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{JobPhase, JobStatus, JobStep, PlanPhase, names};
+use harness::{CaseEnv, Check, Controller, PlanRun, Recorder, Template, TestNamespace};
+use k8s_openapi::api::batch::v1::{CronJob, Job};
+use k8s_openapi::api::core::v1::{Pod, ResourceQuota};
+use kube::api::DeleteParams;
+use kube::{Api, ResourceExt as _};
+use serde_json::{Value, json};
+
+use super::case::{Case, own};
+use super::support::{SOON, TIMEOUT, over, report, says};
+
+pub fn cases() -> Vec<Case> {
+    vec![own!(364, each_job_runs_once_whatever_crashes), own!(365, a_job_that_goes_wrong_says_why)]
+}
+
+const NAMESPACE: &str = "drainplan-jobs";
+
+/// The component, a controller that uses it, and a record of the pods of all Jobs.
+struct Jobs {
+    env: CaseEnv,
+    controller: Controller,
+    pods: Recorder<Pod>,
+}
+
+impl Jobs {
+    async fn install(env: &CaseEnv) -> Result<Self> {
+        env.installation.add_component("jobs").await?;
+        env.installation.kill_controller().await?;
+        let controller = env.installation.controller.with(&["--jobs-namespace", NAMESPACE])?;
+        controller.start().await?;
+        let pods = Recorder::start(Api::namespaced(env.client(), NAMESPACE), None).await?;
+        Ok(Self { env: env.clone(), controller, pods })
+    }
+
+    fn api(&self) -> Api<Job> {
+        Api::namespaced(self.env.client(), NAMESPACE)
+    }
+
+    /// Creates a template whose pod runs on the node. Left to itself, Kubernetes would repeat its Job and remove it at once.
+    async fn template(&self, name: &str, pod: &Template) -> Result<()> {
+        let mut pod = pod.json(&json!({}), self.env.namespace.node_labels());
+        pod["spec"]["restartPolicy"] = json!("OnFailure");
+        let job = json!({"spec": {"backoffLimit": 6, "ttlSecondsAfterFinished": 0, "template": pod}});
+        let template = json!({"metadata": {"name": name, "annotations": {names::ON_NODE: "true"}},
+            "spec": {"schedule": "@yearly", "suspend": true, "successfulJobsHistoryLimit": 0, "jobTemplate": job}});
+        TestNamespace::of(self.env.client(), NAMESPACE).add::<CronJob>(template).await.map(drop)
+    }
+
+    /// Returns the steps of all pods that a node has had, in order.
+    fn steps_on(&self, node: &str) -> Vec<String> {
+        self.pods.with(|record| {
+            let mut seen = BTreeMap::new();
+            let pods =
+                record.events.iter().map(|event| &event.object).filter(|pod| harness::node_of(pod) == node);
+            let new = pods.filter(|pod| seen.insert(pod.uid(), ()).is_none());
+            new.filter_map(|pod| pod.labels().get(names::JOB).cloned()).collect()
+        })
+    }
+
+    async fn plan(&self, node: &str, jobs: Value) -> Result<PlanRun> {
+        let nodes = self.env.nodes([node], 10).await?;
+        let mut spec = over(&nodes, "2m", "Uncordon");
+        spec["jobs"] = jobs;
+        self.env.plan(node, spec).await
+    }
+
+    /// Waits until the pod of a plan's Job exists.
+    async fn runs(&self, plan: &PlanRun, step: JobStep) -> Result<JobStatus> {
+        let job = plan.until("runs a Job", TIMEOUT, |status| {
+            let job = status.jobs.iter().find(|job| job.step == step && job.phase == JobPhase::Running);
+            job.map_or_else(|| Check::NotYet(format!("{:?}", status.jobs)), |job| Check::Found(job.clone()))
+        });
+        let job = job.await?;
+        let has_pod = |record: &harness::Record<Pod>| {
+            let found = record.now.values().any(|pod| pod.name_any().starts_with(&job.name));
+            if found { Check::Found(()) } else { Check::NotYet("no pod".to_owned()) }
+        };
+        self.pods.until("the pod of the Job", TIMEOUT, has_pod).await?;
+        Ok(job)
+    }
+}
+
+fn quick() -> Template {
+    Template::new().sim("complete-after", "100ms")
+}
+
+async fn each_job_runs_once_whatever_crashes(env: CaseEnv) -> Result<()> {
+    let jobs = Jobs::install(&env).await?;
+    jobs.template("quick", &quick()).await?;
+    let nodes = env.nodes(["a", "b"], 10).await?;
+    let created = Recorder::start(jobs.api(), None).await?;
+    let mut spec = over(&nodes, "5m", "Uncordon");
+    spec["jobs"] = json!({"beforeDrain": "quick", "maintenance": "quick", "afterReturn": "quick"});
+    let plan = env.plan("plan", spec).await?;
+
+    // Each write for a Job is followed by a SIGKILL: of its entry in the status, or of the Job.
+    let (mut kills, mut changes) = (0, created.changes());
+    let mut listed = Vec::new();
+    loop {
+        let written = plan.until("changes its Jobs", TIMEOUT, |status| {
+            if status.jobs != listed || status.finished_at.is_some() {
+                Check::Found(status.clone())
+            } else {
+                Check::NotYet(format!("{listed:?}"))
+            }
+        });
+        tokio::select! {
+            status = written => {
+                let status = status?;
+                if status.finished_at.is_some() {
+                    break;
+                }
+                listed = status.jobs;
+            }
+            changed = changes.changed() => changed?,
+        }
+        jobs.controller.kill()?;
+        env.installation.end_lease().await?;
+        changes.mark_unchanged();
+        jobs.controller.spawn()?;
+        kills += 1;
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(kills >= 12, "only {kills} crashes");
+    for node in &nodes {
+        let steps = jobs.steps_on(node);
+        ensure!(steps == JobStep::ALL.map(JobStep::label), "after {kills} crashes {node} has had {steps:?}");
+    }
+    let all = jobs.api().list(&kube::api::ListParams::default()).await?.items;
+    let times: Vec<_> = all.iter().map(|job| job.spec.as_ref()?.ttl_seconds_after_finished).collect();
+    ensure!(times == [Some(3600); 6], "times to live: {times:?}");
+    Ok(())
+}
+
+async fn a_job_that_goes_wrong_says_why(env: CaseEnv) -> Result<()> {
+    let without = env.nodes(["without"], 10).await?;
+    let mut spec = over(&without, "2m", "Uncordon");
+    spec["jobs"] = json!({"maintenance": "late"});
+    let late = env.plan("late", spec).await?;
+    says(&late, &["jobs.maintenance: the controller has no --jobs-namespace"]).await?;
+    let nodes = env.record_nodes().await?;
+    let jobs = Jobs::install(&env).await?;
+    says(&late, &["jobs.maintenance: CronJob drainplan-jobs/late does not exist"]).await?;
+    env.ensure_untouched(&nodes, &without[0])?;
+    jobs.template("late", &quick()).await?;
+    jobs.template("quick", &quick()).await?;
+    jobs.template("fails", &quick().sim("exit-code", "7")).await?;
+    jobs.template("hangs", &Template::new()).await?;
+    tokio::try_join!(fails(&jobs), hangs(&jobs), is_deleted(&jobs), outlasts_its_plan(&jobs))?;
+    late.ends(PlanPhase::Completed, TIMEOUT).await?;
+
+    let quota = json!({"metadata": {"name": "none"}, "spec": {"hard": {"count/jobs.batch": "0"}}});
+    TestNamespace::of(env.client(), NAMESPACE).add::<ResourceQuota>(quota).await?;
+    let wait = ["wait", "-n", NAMESPACE, "quota/none", "--timeout=2m", "--for=jsonpath={.status.hard}"];
+    env.installation.testbed.kubectl(&wait).await?;
+    jobs.template("refused", &quick()).await?;
+    let refused = jobs.plan("refused", json!({"beforeDrain": "refused"})).await?;
+    says(&refused, &["CronJob drainplan-jobs/refused gives a Job that the API server refuses", "quota"])
+        .await?;
+    env.ensure_untouched(&nodes, &env.named("refused"))
+}
+
+/// Waits until a plan has failed, and checks reason and message of its node.
+async fn ends_with(plan: &PlanRun, reason: &str, part: &str) -> Result<()> {
+    let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    let node = report(&status, &plan.name)?;
+    let message = node.message.as_deref().context("no message")?;
+    ensure!(node.reason.as_deref() == Some(reason) && message.contains(part), "{:?}: {message}", node.reason);
+    Ok(())
+}
+
+async fn fails(jobs: &Jobs) -> Result<()> {
+    let plan = jobs
+        .plan("fails", json!({"beforeDrain": "quick", "maintenance": "fails", "afterReturn": "quick"}))
+        .await?;
+    ends_with(&plan, "MaintenanceJobFailed", "failed: exit code 7; see `kubectl logs -n drainplan-jobs job/")
+        .await?;
+    jobs.env.node_becomes(&plan.name, true, &[format!("{}={}", names::LEFT_CORDONED, plan.name)]).await?;
+    let steps = jobs.steps_on(&plan.name);
+    ensure!(steps == JobStep::ALL.map(JobStep::label), "{steps:?}");
+    Ok(())
+}
+
+async fn hangs(jobs: &Jobs) -> Result<()> {
+    let plan = jobs.plan("hangs", json!({"maintenance": "hangs"})).await?;
+    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
+    plan.change(json!({"timeouts": {"maintenance": SOON}})).await?;
+    ends_with(&plan, "MaintenanceJobFailed", "had not ended at its deadline, and is deleted").await?;
+    ensure!(jobs.api().get_opt(&job.name).await?.is_none(), "the Job still exists");
+    Ok(())
+}
+
+async fn is_deleted(jobs: &Jobs) -> Result<()> {
+    let plan = jobs.plan("deleted", json!({"beforeDrain": "hangs", "afterReturn": "quick"})).await?;
+    let job = jobs.runs(&plan, JobStep::BeforeDrain).await?;
+    jobs.api().delete(&job.name, &DeleteParams::background()).await?;
+    ends_with(&plan, "JobFailed", "was deleted before its result was known, and is not run again").await?;
+    let steps = jobs.steps_on(&plan.name);
+    ensure!(steps == ["before-drain", "after-return"], "{steps:?}");
+    Ok(())
+}
+
+async fn outlasts_its_plan(jobs: &Jobs) -> Result<()> {
+    let plan = jobs
+        .plan("gone", json!({"beforeDrain": "quick", "maintenance": "hangs", "afterReturn": "quick"}))
+        .await?;
+    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
+    let testbed = &jobs.env.installation.testbed;
+    // As Argo CD deletes.
+    testbed.kubectl(&["delete", "drainplan", &plan.name, "--cascade=foreground", "--wait=false"]).await?;
+    let of_job = format!("--selector=job-name={}", job.name);
+    testbed
+        .kubectl(&["annotate", "pods", "-n", NAMESPACE, &of_job, "sim.drainplan.dev/complete-after=100ms"])
+        .await?;
+    plan.gone(TIMEOUT).await?;
+    jobs.env.node_becomes(&plan.name, false, &[]).await?;
+    let steps = jobs.steps_on(&plan.name);
+    ensure!(steps == JobStep::ALL.map(JobStep::label), "{steps:?}");
+    Ok(())
+}

@@ -1,0 +1,106 @@
+//! `spec.checks`: whether the cluster is well enough for the next node.
+
+use jiff::SignedDuration;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use kube::KubeSchema;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::{DurationOrZero, PodSelector, lenient};
+
+/// A condition that must hold before each node, and after the last one.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[x_kube(validation = Rule::new("has(self.query) ? !has(self.objects) && !has(self.expression) : has(self.objects) && has(self.expression)")
+    .message("a check needs either objects and expression, or query"))]
+pub struct Check {
+    /// Name of the check in messages: lower-case letters, digits and dashes.
+    #[schemars(length(max = 63), regex(pattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
+    pub name: String,
+    /// The objects that expression must hold for. Without any such object the check does not pass.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub objects: Option<CheckedObjects>,
+    /// A CEL expression that must be true for each object, such as object.status.phase == 'Ready'.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 1024))]
+    pub expression: Option<String>,
+    /// A PromQL query whose result must be empty. The controller needs the flag --prometheus-url.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 2048))]
+    pub query: Option<String>,
+    /// How long the check must have passed, counted from the uncordon of the last node at the earliest. Default: 2m.
+    #[serde(default, rename = "for", skip_serializing_if = "Option::is_none")]
+    pub for_: Option<DurationOrZero>,
+}
+
+impl Check {
+    /// Returns how long the check must have passed.
+    #[must_use]
+    pub fn duration(&self) -> SignedDuration {
+        self.for_.as_ref().map_or(SignedDuration::from_mins(2), DurationOrZero::value)
+    }
+}
+
+/// The objects of a check.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[x_kube(validation = Rule::new("!(has(self.name) && has(self.selector))")
+    .message("objects.name and objects.selector exclude each other: set one of them"))]
+#[x_kube(validation = Rule::new("!(self.apiVersion == 'v1' && self.kind in ['Secret', 'ConfigMap'])")
+    .message("a check may not read Secrets or ConfigMaps: its result would give away their content"))]
+pub struct CheckedObjects {
+    /// API group and version of the objects, such as ceph.rook.io/v1.
+    #[schemars(length(max = 317), regex(pattern = "^([a-z0-9][-a-z0-9.]*/)?[a-z][-a-z0-9]*$"))]
+    pub api_version: String,
+    /// Kind of the objects, such as CephCluster.
+    #[schemars(length(max = 63), regex(pattern = "^[A-Za-z][-A-Za-z0-9]*$"))]
+    pub kind: String,
+    /// Namespace of the objects. Default: all namespaces.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(max = 63), regex(pattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
+    pub namespace: Option<String>,
+    /// Name of the object. Default: any name.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(min = 1, max = 253))]
+    pub name: Option<String>,
+    /// Labels of the objects. Default: any labels.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub selector: Option<PodSelector>,
+}
+
+/// The last result of a check.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct CheckStatus {
+    /// Name of the check.
+    pub name: String,
+    /// The result. Only Passing lets a plan go on.
+    pub result: CheckResult,
+    /// Since when the check has this result.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub since: Option<Time>,
+    /// The result as a sentence. It names objects, and never their values.
+    #[serde(default)]
+    pub message: String,
+}
+
+/// The result of a check.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub enum CheckResult {
+    /// The expression is true for all objects, or the query returns nothing.
+    Passing,
+    /// The expression is not true for an object, or the query returns something.
+    Failing,
+    /// No object matches, or the cluster has no such kind.
+    NoObjects,
+    /// The controller may not list the objects, or Prometheus refuses it.
+    Forbidden,
+    /// The check could not be evaluated.
+    Error,
+    /// The expression or the query is wrong.
+    Invalid,
+    /// The last result is more than two minutes old.
+    Outdated,
+    /// There is no result yet.
+    Unknown,
+}

@@ -1,0 +1,124 @@
+//! `spec.jobs`: Jobs that prepare, maintain and test each node.
+
+use std::fmt;
+
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use kube::KubeSchema;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::lenient;
+
+/// The templates of the Jobs for each node: names of suspended CronJobs in the namespace --jobs-namespace of the controller.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Jobs {
+    /// Runs before the cordon, within timeouts.node. If it fails, the node fails. No default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
+    pub before_drain: Option<String>,
+    /// Runs when the node is empty, within timeouts.maintenance. If it fails, the plan ends. No default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
+    pub maintenance: Option<String>,
+    /// Runs when the node is back, before the uncordon. It also follows each beforeDrain whose node is given up. If it fails,
+    /// the plan ends. No default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
+    pub after_return: Option<String>,
+}
+
+/// When a Job runs.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
+pub enum JobStep {
+    /// Before the cordon.
+    BeforeDrain,
+    /// When the node is empty.
+    Maintenance,
+    /// When the node is back, or was given up.
+    AfterReturn,
+}
+
+impl JobStep {
+    /// All values, in their order.
+    pub const ALL: [Self; 3] = [Self::BeforeDrain, Self::Maintenance, Self::AfterReturn];
+
+    /// Returns the word for names and labels of Jobs.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::BeforeDrain => "before-drain",
+            Self::Maintenance => "maintenance",
+            Self::AfterReturn => "after-return",
+        }
+    }
+}
+
+/// Writes the path of the field.
+impl fmt::Display for JobStep {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::BeforeDrain => "jobs.beforeDrain",
+            Self::Maintenance => "jobs.maintenance",
+            Self::AfterReturn => "jobs.afterReturn",
+        })
+    }
+}
+
+/// A Job for a node. The status lists it before it is created, and until the plan is finished with the node.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct JobStatus {
+    /// Name of the Job.
+    pub name: String,
+    /// Namespace of the Job, once it exists.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub namespace: String,
+    /// UID of the Job. The Job is created suspended, and started only after the status has this field.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub uid: Option<String>,
+    /// Name of the node.
+    pub node: String,
+    /// When the Job runs.
+    pub step: JobStep,
+    /// Number of the start of a node that the Job belongs to. All starts of a plan are counted.
+    pub attempt: i32,
+    /// Name of the CronJob that the Job is made from.
+    pub template: String,
+    /// Phase of the Job.
+    pub phase: JobPhase,
+    /// Since when the Job is in this phase.
+    #[serde(deserialize_with = "lenient::time")]
+    pub since: Time,
+    /// When the Job must have ended. After that it is deleted.
+    #[serde(deserialize_with = "lenient::time")]
+    pub deadline: Time,
+    /// Why the Job has not succeeded.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub message: String,
+}
+
+/// Phase of a Job.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub enum JobPhase {
+    /// The Job has not been started.
+    Pending,
+    /// The Job has been started.
+    Running,
+    /// The Job has succeeded.
+    Succeeded,
+    /// A signal or a shutdown ended the Job. That counts as a success if the node reboots.
+    Interrupted,
+    /// The Job has failed, was deleted, or had not ended at its deadline.
+    Failed,
+    /// The plan gave up the node before the Job was started.
+    Cancelled,
+}
+
+impl JobPhase {
+    /// Whether the Job has a result.
+    #[must_use]
+    pub fn has_ended(self) -> bool {
+        !matches!(self, Self::Pending | Self::Running)
+    }
+}

@@ -1,0 +1,76 @@
+//! What do checks find, and how does a Job run?
+//!
+//! The planner asks by a request, and this folder answers with a plain value. [`objects`] lists the objects of a check, and passes
+//! them to the [`evaluator`]: a process of its own that runs the [`expression`]. [`prometheus`] sends queries. [`jobs`] creates, starts
+//! and reads Jobs, which [`template`] builds and [`job_state`] judges.
+
+pub mod evaluator;
+mod expression;
+mod job_state;
+pub(super) mod jobs;
+mod objects;
+mod prometheus;
+mod template;
+
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use kube::Client;
+
+use crate::api::CheckResult;
+use crate::memory::{Probe, Verdict};
+use prometheus::Prometheus;
+
+/// How long one probe may take.
+const PROBE_TIMEOUT: Duration = Duration::from_secs(30);
+
+/// The flags for checks and Jobs.
+#[derive(Debug, Clone, Default)]
+pub struct OutsideOptions {
+    pub prometheus_url: Option<String>,
+    pub prometheus_ca_file: Option<PathBuf>,
+    pub prometheus_token_file: Option<PathBuf>,
+    /// The namespace of all Jobs and their templates.
+    pub jobs_namespace: Option<String>,
+}
+
+/// The ways to Prometheus and to Jobs.
+#[derive(Clone, Default)]
+pub(super) struct Outside {
+    prometheus: Option<Arc<Prometheus>>,
+    pub jobs_namespace: Option<Arc<str>>,
+}
+
+impl Outside {
+    /// Checks the flags. Nothing is connected yet.
+    pub fn new(options: OutsideOptions) -> anyhow::Result<Self> {
+        let OutsideOptions { prometheus_url, prometheus_ca_file, prometheus_token_file, jobs_namespace } =
+            options;
+        let prometheus = prometheus_url
+            .map(|url| Prometheus::new(&url, prometheus_ca_file.as_deref(), prometheus_token_file));
+        let prometheus = prometheus.transpose().context("cannot use --prometheus-url")?.map(Arc::new);
+        Ok(Self { prometheus, jobs_namespace: jobs_namespace.map(Into::into) })
+    }
+
+    /// Answers a probe. Each failure is an answer too.
+    pub async fn probe(&self, client: &Client, probe: &Probe) -> Verdict {
+        let answer = async {
+            match (probe, &self.prometheus) {
+                (Probe::Objects(objects), _) => objects::check(client, objects).await,
+                (Probe::Query(query), Some(prometheus)) => prometheus.check(query).await,
+                (Probe::Query(_), None) => Verdict::new(
+                    CheckResult::Invalid,
+                    "the controller has no --prometheus-url (chart value prometheus.url)",
+                ),
+                (Probe::Template(name), _) => {
+                    jobs::try_template(client, self.jobs_namespace.as_deref(), name).await
+                }
+            }
+        };
+        let late =
+            |_| Verdict::new(CheckResult::Error, format!("no result within {} s", PROBE_TIMEOUT.as_secs()));
+        tokio::time::timeout(PROBE_TIMEOUT, answer).await.unwrap_or_else(late)
+    }
+}

@@ -1,0 +1,124 @@
+//! Sentences about checks and Jobs.
+
+use jiff::Timestamp;
+
+use super::maintenance::stays_cordoned;
+use super::words::{instant, list};
+use crate::api::{Check, CheckResult, CheckStatus, JobPhase, JobStatus, JobStep, PlanDuration};
+
+// --- checks ---
+
+/// A check could never pass in time.
+pub fn check_too_long(check: &Check, timeout: &PlanDuration) -> String {
+    let duration = check.for_.as_ref().map_or_else(|| "2m".to_owned(), ToString::to_string);
+    format!(
+        "check {} must pass for {duration}, and timeouts.checks allows {timeout}: set a longer timeouts.checks",
+        check.name
+    )
+}
+
+/// A check has the wrong fields.
+pub fn check_incomplete(name: &str) -> String {
+    format!("check {name} needs either objects and expression, or query")
+}
+
+/// A check has had no answer for too long.
+pub fn check_outdated(last: Timestamp) -> String {
+    format!("its last result is from {}", instant(last))
+}
+
+/// Checks do not pass.
+pub fn checks_failing(first: &CheckStatus, others: &[&CheckStatus]) -> String {
+    let verb = match first.result {
+        CheckResult::Passing => "passes",
+        CheckResult::Failing => "fails",
+        CheckResult::NoObjects => "finds no object",
+        CheckResult::Forbidden => "lacks a permission",
+        CheckResult::Error => "has an error",
+        CheckResult::Invalid => "is invalid",
+        CheckResult::Outdated => "is outdated",
+        CheckResult::Unknown => return format!("check {} has not been evaluated yet", first.name),
+    };
+    let since = first.since.as_ref().map(|since| format!(" since {}", instant(since.0))).unwrap_or_default();
+    let others: Vec<&String> = others.iter().map(|check| &check.name).collect();
+    let others =
+        if others.is_empty() { String::new() } else { format!(" (also not passing: {})", list(&others)) };
+    format!("check {} {verb}{since}{others}: {}", first.name, first.message)
+}
+
+/// The time of the checks has not begun.
+pub fn checks_after_uncordon() -> String {
+    "the checks count from the uncordon of the last node".to_owned()
+}
+
+/// A check passes, but not for long enough.
+pub fn check_must_last(name: &str, until: Timestamp) -> String {
+    format!("check {name} passes, and must go on passing until {}", instant(until))
+}
+
+/// The plan has waited too long.
+pub fn checks_timed_out(timeout: &PlanDuration, awaited: &str) -> String {
+    format!("the checks did not pass within {timeout} (timeouts.checks): {awaited}")
+}
+
+// --- Jobs ---
+
+/// Nobody knows whether a template can be used.
+pub fn awaiting_template(step: JobStep, name: &str, why: &str) -> String {
+    format!("waits for the template {name} ({step}): {why}")
+}
+
+fn the_job(job: &JobStatus) -> String {
+    format!("Job {} ({})", job.name, job.step)
+}
+
+fn logs(job: &JobStatus) -> String {
+    format!("kubectl logs -n {} job/{} --all-containers", job.namespace, job.name)
+}
+
+/// A Job has not ended. `is_late`: it has reached its deadline.
+pub fn awaiting_job(job: &JobStatus, problem: Option<&str>, is_late: bool) -> String {
+    let detail = problem.map(|problem| format!(": {problem}")).unwrap_or_default();
+    match (job.phase, problem) {
+        (JobPhase::Pending, Some(_)) => format!("{} cannot be created{detail}", the_job(job)),
+        (JobPhase::Pending, None) => format!("{} has not started", the_job(job)),
+        _ if is_late => format!("{} had not ended at its deadline, and is deleted{detail}", the_job(job)),
+        (_, Some(_)) => format!("waits for {}{detail}", the_job(job)),
+        (_, None) => format!("waits for {}; see `{}`", the_job(job), logs(job)),
+    }
+}
+
+/// A Job has failed.
+pub fn job_failed(job: &JobStatus, how: &str) -> String {
+    format!("{} failed: {how}; see `{}`", the_job(job), logs(job))
+}
+
+/// A reboot may have ended a Job.
+pub fn job_interrupted(job: &JobStatus, how: &str) -> String {
+    format!("{} was cut off ({how}), and the node has not rebooted; see `{}`", the_job(job), logs(job))
+}
+
+/// A Job is gone without a result.
+pub fn job_deleted(job: &JobStatus) -> String {
+    format!("{} was deleted before its result was known, and is not run again", the_job(job))
+}
+
+/// A Job has failed on a node in maintenance.
+pub fn maintenance_job_failed(node: &str, why: &str, stays: bool) -> String {
+    format!("{why}{}", stays_cordoned(node, stays))
+}
+
+/// A Job has failed after the plan was finished with its node.
+pub fn job_failed_too(before: Option<String>, job: &JobStatus) -> String {
+    before.map_or_else(|| job.message.clone(), |before| format!("{before}. Then {}", job.message))
+}
+
+/// The Jobs of a node have ended.
+pub fn awaiting_job_removal(node: &str) -> String {
+    format!("waits until the Jobs of node {node} are cleaned up")
+}
+
+/// A failed Job ends the plan.
+pub fn job_ends_plan(node: &str) -> String {
+    format!("a Job for node {node} failed, so the plan starts no more nodes")
+}

@@ -1,0 +1,55 @@
+//! The requests for the Jobs in a written status. Jobs are read again and again, because no watch shows them.
+
+use std::sync::Arc;
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{JobPhase, JobStatus};
+use crate::memory::JobView;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::request::{JobAction, JobRequest, Request};
+
+/// A Job is read again after a tenth of its age, within these limits.
+const SHORTEST_PAUSE: SignedDuration = SignedDuration::from_secs(1);
+const LONGEST_PAUSE: SignedDuration = SignedDuration::from_secs(10);
+/// The pause grows by this for each Job of the plan, so that a plan sends about 20 requests a second at most.
+const PAUSE_PER_JOB: SignedDuration = SignedDuration::from_millis(100);
+
+/// Adds the requests that are due.
+pub fn send(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    let written = Arc::clone(&draft.written);
+    let running = written.jobs.iter().filter(|job| !job.phase.has_ended()).count();
+    let shared_pause = PAUSE_PER_JOB.saturating_mul(i32::try_from(running).unwrap_or(i32::MAX));
+    for job in &written.jobs {
+        let is_current = draft.state.jobs.iter().any(|new| new.name == job.name && new.phase == job.phase);
+        let Some((action, is_repeated)) =
+            next_action(job, ctx.memory.jobs.get(&job.name)).filter(|_| is_current)
+        else {
+            continue;
+        };
+        let pause = (ctx.now.duration_since(job.since.0) / 10).clamp(SHORTEST_PAUSE, LONGEST_PAUSE);
+        let last = ctx.memory.jobs.seen_at(&job.name).filter(|at| is_repeated && *at <= ctx.now);
+        let due =
+            last.map_or(ctx.now, |at| at.saturating_add(pause.max(shared_pause)).unwrap_or(Timestamp::MAX));
+        ctx.wake(due);
+        if due <= ctx.now {
+            let request = JobRequest { plan: draft.name().to_owned(), job: job.clone(), action };
+            draft.requests.push(Request::Job(Box::new(request)));
+        }
+    }
+}
+
+/// Returns what to do for a Job, and whether the last request was the same.
+fn next_action(job: &JobStatus, view: Option<&JobView>) -> Option<(JobAction, bool)> {
+    let has_failed = matches!(view, Some(JobView::Unknown(_)));
+    match (job.phase, view) {
+        (JobPhase::Pending, Some(JobView::Created { .. })) => None,
+        (JobPhase::Pending, _) => Some((JobAction::Create, view.is_some())),
+        (JobPhase::Running, _) => {
+            Some((JobAction::Run, has_failed || matches!(view, Some(JobView::Running(_)))))
+        }
+        (_, Some(JobView::Settled)) => None,
+        _ => Some((JobAction::Settle, has_failed || view == Some(&JobView::Stopping))),
+    }
+}

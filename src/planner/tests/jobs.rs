@@ -1,0 +1,178 @@
+//! `spec.jobs`. The fuzzer checks that each Job runs once, whatever crashes.
+
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+
+use super::machines::*;
+use super::*;
+use crate::api::{JobPhase, JobStep, condition};
+use crate::memory::JobView;
+use crate::planner::{JobAction, JobRequest};
+
+fn with_jobs(wait_for: &str, changes: &Value) -> World {
+    let mut spec = json!({"jobs": {"beforeDrain": "x", "maintenance": "y", "afterReturn": "z"}, "afterDrain": {"then": "Uncordon"}});
+    json_patch::merge(&mut spec, changes);
+    let mut world = fleet(&["a", "b"], wait_for, &spec);
+    world.run(None);
+    world
+}
+
+fn failed(how: &str, is_cut_off: bool) -> JobView {
+    JobView::Failed { how: how.to_owned(), is_cut_off }
+}
+
+impl World {
+    pub(super) fn step_job(&mut self, JobRequest { job, action, .. }: &JobRequest) {
+        let view = match action {
+            JobAction::Create => {
+                JobView::Created { namespace: "jobs".into(), uid: format!("uid-{}", job.name) }
+            }
+            JobAction::Run => JobView::Running(None),
+            JobAction::Settle => JobView::Settled,
+        };
+        self.memory.jobs.record(job.name.clone(), view, self.now);
+    }
+
+    /// Returns the nodes and steps of the Jobs that run.
+    fn running(&self) -> Vec<(&str, JobStep)> {
+        let running = self.status("p").jobs.iter().filter(|job| job.phase == JobPhase::Running);
+        running.map(|job| (job.node.as_str(), job.step)).collect()
+    }
+
+    /// Ends the only Job that runs.
+    fn ends(&mut self, step: JobStep, view: JobView) {
+        assert_eq!(self.running(), [("a", step)], "{}", self.condition_message(condition::READY));
+        let job = self.status("p").jobs.iter().find(|job| job.phase == JobPhase::Running).unwrap();
+        self.memory.jobs.record(job.name.clone(), view, self.now);
+        self.run(None);
+    }
+
+    fn message_of(&self, node: &str) -> &str {
+        self.node_status("p", node).message.as_deref().unwrap()
+    }
+}
+
+#[test]
+fn jobs_run_before_the_cordon_on_the_empty_node_and_before_the_uncordon() {
+    let mut world = with_jobs("Nothing", &json!({}));
+    assert_eq!((world.state("a").as_str(), world.cordoned("a")), ("Draining AwaitingJob", false));
+    world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+    world.ends(JobStep::Maintenance, JobView::Succeeded);
+    assert!(world.cordoned("a") && !world.announced("a"));
+    world.ends(JobStep::AfterReturn, JobView::Succeeded);
+    assert_eq!((world.state("a").as_str(), world.cordoned("a")), ("Done -", false));
+    assert_eq!(world.running(), [("b", JobStep::BeforeDrain)]);
+}
+
+#[test]
+fn the_label_calls_for_the_reboot_only_after_the_job() {
+    let mut world = with_jobs("Reboot", &json!({}));
+    world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+    assert!(!world.announced("a"));
+    world.ends(JobStep::Maintenance, JobView::Succeeded);
+    assert!(world.running().is_empty());
+    world.maintain("a");
+    world.ends(JobStep::AfterReturn, JobView::Succeeded);
+    assert_eq!(world.state("a"), "Done -");
+}
+
+#[test]
+fn a_job_that_is_cut_off_is_judged_by_the_reboot() {
+    for reboots in [true, false] {
+        let mut world = with_jobs("Reboot", &json!({}));
+        world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+        world.ends(JobStep::Maintenance, failed("exit code 143", true));
+        world.after(500);
+        assert_eq!((world.state("a").as_str(), world.announced("a")), ("Maintenance AwaitingJob", false));
+        if reboots {
+            world.reboot("a");
+            world.restart("agent-a");
+        }
+        world.after(if reboots { 10 } else { 100 });
+        world.ends(JobStep::AfterReturn, JobView::Succeeded);
+        assert_eq!(world.state("a"), if reboots { "Done -" } else { "Failed MaintenanceJobFailed" });
+        assert_eq!(world.cordoned("a"), !reboots);
+    }
+}
+
+#[test]
+fn a_failed_maintenance_is_undone_and_ends_the_plan() {
+    let mut world = with_jobs("Upgrade", &json!({}));
+    world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+    world.ends(JobStep::Maintenance, failed("exit code 100", false));
+    assert_eq!(world.phase("p"), PlanPhase::Running);
+    world.ends(JobStep::AfterReturn, JobView::Succeeded);
+    assert_eq!(
+        world.message_of("a"),
+        "Job a-maintenance-uidp-1 (jobs.maintenance) failed: exit code 100; see `kubectl logs -n jobs job/a-maintenance-uidp-1 \
+         --all-containers`. The node stays cordoned until somebody runs `kubectl uncordon a`"
+    );
+    assert_eq!(
+        (world.phase("p"), world.cordoned("a"), world.cordoned("b")),
+        (PlanPhase::Failed, true, false)
+    );
+}
+
+#[test]
+fn a_failed_preparation_fails_only_its_node_unless_the_undoing_fails_too() {
+    for undone in [JobView::Succeeded, failed("exit code 2", false)] {
+        let mut world = with_jobs("Reboot", &json!({}));
+        world.ends(JobStep::BeforeDrain, failed("exit code 1", false));
+        assert_eq!((world.state("a").as_str(), world.claimed("a")), ("Failed JobFailed", false));
+        world.ends(JobStep::AfterReturn, undone.clone());
+        if undone == JobView::Succeeded {
+            assert_eq!(world.running(), [("b", JobStep::BeforeDrain)]);
+        } else {
+            assert_eq!((world.phase("p"), world.cordoned("a")), (PlanPhase::Failed, false));
+            assert!(
+                world.message_of("a").contains("exit code 1")
+                    && world.message_of("a").contains("exit code 2")
+            );
+        }
+    }
+}
+
+#[test]
+fn a_deleted_plan_waits_for_its_jobs() {
+    for (view, stays) in [(JobView::Succeeded, false), (failed("exit code 1", false), true)] {
+        let mut world = with_jobs("Nothing", &json!({}));
+        world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+        world.edit_plan("p", |plan| plan.metadata.deletion_timestamp = Some(Time(START)));
+        world.after(30);
+        assert!(world.claimed("a"));
+        world.ends(JobStep::Maintenance, view);
+        assert_eq!((world.claimed("a"), world.cordoned("a")), (false, stays));
+        assert!(world.plans.readable[0].metadata.finalizers.is_some());
+        world.ends(JobStep::AfterReturn, JobView::Succeeded);
+        assert!(world.plans.readable[0].metadata.finalizers.is_none());
+    }
+}
+
+#[test]
+fn a_repeating_plan_waits_for_a_person_after_a_failed_job() {
+    let windows = json!([{"schedule": "0 * * * *", "duration": "30m"}]);
+    let mut world = with_jobs(
+        "Reboot",
+        &json!({"repeat": "EachWindow", "windows": windows, "jobs": {"beforeDrain": null}}),
+    );
+    world.ends(JobStep::Maintenance, failed("exit code 1", false));
+    world.after(3600);
+    assert_eq!(world.status("p").stalled_reason(), Some("NodeNotBack"));
+    world.set_node("a", |node| node.unschedulable = false);
+    world.run(None);
+    assert_eq!(
+        (world.status("p").run, world.status("p").jobs[0].name.as_str()),
+        (Some(2), "a-maintenance-uidp-2")
+    );
+}
+
+#[test]
+fn no_rule_evicts_the_pod_of_a_job() {
+    let rules = json!({"pods": {"rules": [{"action": "Evict"}]}});
+    let mut world = World::new().node("a").service("job", &["a"], None).plan("p", &over(&["a"], &rules));
+    world.set_pod("job-0", |pod| pod.labels = Labels::new([(names::JOB.into(), "maintenance".into())]));
+    world.run(None);
+    assert_eq!(world.node_status("p", "a").waiting[0].reason, "AwaitingCompletion");
+    world.set_pod("job-0", |pod| pod.phase = PodPhase::Failed);
+    world.run(None);
+    assert_eq!((world.phase("p"), world.evicted.len()), (PlanPhase::Completed, 0));
+}
