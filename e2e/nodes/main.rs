@@ -10,6 +10,7 @@ mod failures;
 mod forecasts;
 mod installation;
 mod isolation;
+mod jobs;
 mod pods;
 mod reboots;
 mod requests;
@@ -40,12 +41,14 @@ macro_rules! cases {
 /// All cases, the longest first.
 const CASES: &[Case] = cases![
     reboots::a_slow_daemon_set_never_misses_two_pods,
+    jobs::a_failed_job_stops_the_plan_and_a_good_one_upgrades_kubelets,
     reboots::replaces_kured,
     forecasts::forecasts_after_restarts_of_kubelets,
     installation::installs_drains_upgrades_and_removes,
     failures::survives_a_power_cut_of_the_leader,
     reboots::a_broken_reboot_component_says_so,
     requests::surge_and_drain_lose_no_request,
+    jobs::a_job_updates_and_reboots_each_node_once,
     reboots::the_sample_reboots_each_node_once,
     reboots::a_crashing_daemon_set_stops_the_plan_at_one_node,
     pods::drains_nine_kinds_of_pods,

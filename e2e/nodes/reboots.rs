@@ -12,11 +12,11 @@ use super::cluster::{Cluster, NODES, STATE, TIMEOUT, replaced};
 const NAMESPACE: &str = "drainplan-reboot";
 const COMPONENT: &str = "--set components.reboot=true";
 /// The command of the testbed that boots a node again.
-const RESTART: &str = "restart-this-node";
+pub const RESTART: &str = "restart-this-node";
 const SAMPLE: &str = "manifests/samples/nightly-reboots.yaml";
 
 /// Fails unless n1, n2 and n3 were rebooted so many times.
-fn ensure_reboots(expected: [usize; 3]) -> Result<()> {
+pub fn ensure_reboots(expected: [usize; 3]) -> Result<()> {
     let mut reboots = Vec::new();
     for node in NODES {
         reboots.push(std::fs::read_to_string(format!("{STATE}/{node}/boots"))?.lines().count() - 1);
@@ -26,7 +26,7 @@ fn ensure_reboots(expected: [usize; 3]) -> Result<()> {
 }
 
 /// Writes a sample with some texts replaced, and returns its path.
-fn edited(sample: &str, replacements: &[(&str, &str)]) -> Result<String> {
+pub fn edited(sample: &str, replacements: &[(&str, &str)]) -> Result<String> {
     let path = format!("{STATE}/tmp/sample.yaml");
     std::fs::write(&path, replaced(&std::fs::read_to_string(in_repository(sample))?, replacements)?)?;
     Ok(path)

@@ -30,6 +30,7 @@ node_boot() {
     hostname "$node"
     node_network "$node"
     node_files "$node"
+    node_programs
     trap 'exit "$RESTART"' USR1
 
     launch "$node-containerd" containerd --config "$dir/containerd.toml"
@@ -38,7 +39,7 @@ node_boot() {
     cat /proc/sys/kernel/random/boot_id >>"$dir/boots"
     launch "$node-kube-proxy" kube-proxy --config "$STATE/proxy.yaml"
     while :; do
-        launch "$node-kubelet" kubelet --config "$dir/kubelet.yaml" --kubeconfig "$STATE/$node.kubeconfig" \
+        launch "$node-kubelet" /var/lib/installed/kubelet --config "$dir/kubelet.yaml" --kubeconfig "$STATE/$node.kubeconfig" \
             --node-ip "$addresses" --node-labels pool=workers
         printf '%s\n' "$!" >/run/kubelet.pid
         wait "$!" || true
@@ -103,9 +104,20 @@ volumePluginDir: /var/lib/flex
 resolvConf: ""
 clusterDNS: [127.0.0.1]
 KUBELET
+}
+
+# node_programs: installs the kubelet at the first boot, and the stand-ins at each boot. Only this node sees them.
+node_programs() {
+    local name
+    mkdir -p /var/lib/installed
+    [[ -e /var/lib/installed/kubelet ]] || ln -s "$PROGRAMS/kubelet" /var/lib/installed/kubelet
+    ln -s "$PROGRAMS/../kubelets" /run/kubelets
     # Only the first process of a node has a handler for this signal. The file proves that PID 1 is one.
     touch /run/node-of-the-testbed
     mount -t tmpfs tmpfs /usr/local/sbin
     printf '#!/bin/sh\ntest -e /run/node-of-the-testbed && kill -USR1 1\n' >/usr/local/sbin/restart-this-node
     chmod +x /usr/local/sbin/restart-this-node
+    for name in apt-get apt-mark kubeadm restart-this-kubelet; do
+        ln -s "$SELF.d/stand-in" "/usr/local/sbin/$name"
+    done
 }

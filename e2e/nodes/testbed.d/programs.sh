@@ -2,6 +2,8 @@
 # Gets the programs. They are unpacked into the cache: nothing is installed on the machine, and no service starts.
 
 readonly HELM_VERSION=4.2.0
+# The kubelet that a node can be upgraded to. manifests/samples/jobs/upgrade-kubelet.yaml names this version.
+readonly NEXT_KUBELET=1.34.3
 readonly PACKAGES=(containerd runc containernetworking-plugins busybox-static nftables)
 
 # programs_dir: prints the directory of the programs. Its name depends on everything that changes them.
@@ -26,16 +28,19 @@ build() {
 
 # install_programs DIR
 install_programs() {
-    local dir=$1 kubernetes helm etcd name program libraries
+    local dir=$1 kubernetes next helm etcd name program libraries
     rm -rf "$dir"
-    mkdir -p "$dir/bin"
+    mkdir -p "$dir"/{bin,kubelets}
     kubernetes=$(conda_kubernetes) || die "cannot install Kubernetes from conda-forge"
+    next=$(conda_bin kubelet "$NEXT_KUBELET" kubernetes-node) || die "cannot install a second kubelet from conda-forge"
     helm=$(conda_bin helm "$HELM_VERSION" kubernetes-helm) || die "cannot install Helm from conda-forge"
     # The etcd of conda-forge is too old for streamed lists.
     "$E2E/testbed" build etcd
     etcd=$("$E2E/testbed" bin)/etcd
     cp "$etcd" "$dir/bin"
     ln -s "$kubernetes"/kube{-apiserver,-controller-manager,-scheduler,-proxy,let,ctl} "$helm/helm" "$dir/bin"
+    ln -s "$kubernetes/kubelet" "$dir/kubelets/$CONDA_KUBERNETES"
+    ln -s "$next/kubelet" "$dir/kubelets/$NEXT_KUBELET"
 
     unpack_packages "$dir"
     libraries=$(find "$dir/root" -name 'lib*.so*' -printf '%h\n' | sort -u | paste -sd:)

@@ -1,0 +1,148 @@
+//! The samples with Jobs that do the maintenance. Only `systemctl` is replaced in them; the nodes have stand-ins for the rest.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::PlanPhase;
+use harness::{Check, PlanRun, Recorder, cordoned, node_of, terminating, uid};
+use k8s_openapi::api::core::v1::{Node, Pod};
+use kube::{Api, ResourceExt as _};
+
+use super::cluster::{Cluster, STATE, TIMEOUT};
+use super::reboots::{RESTART, edited, ensure_reboots};
+use super::requests;
+
+const NAMESPACE: &str = "drainplan-jobs";
+const COMPONENT: &str = "--set components.jobs=true";
+/// The sample that upgrades kubelets, and its plan.
+const UPGRADE: &str = "upgrade-kubelet";
+/// The version in that sample. The testbed has such a kubelet.
+const VERSION: &str = "1.34.3";
+const KUBELET_RESTART: [(&str, &str); 2] =
+    [("systemctl daemon-reload", "true"), ("systemctl restart kubelet", "restart-this-kubelet")];
+
+/// Applies a sample with some texts replaced. Its plan has the name of the file.
+async fn apply(cluster: &Cluster, name: &str, replacements: &[(&str, &str)]) -> Result<PlanRun> {
+    let plan = PlanRun::watch(cluster.client.clone(), name).await?;
+    let sample = edited(&format!("manifests/samples/jobs/{name}.yaml"), replacements)?;
+    cluster.sh(&format!("kubectl apply -f {sample}")).await?;
+    Ok(plan)
+}
+
+/// Waits until all pods that were ever recorded have these nodes and last phases. `expected` is sorted.
+async fn ended_as(pods: &Recorder<Pod>, expected: &[(&str, &str)]) -> Result<()> {
+    let what = format!("the pods of the Jobs are {expected:?}");
+    let found = pods.until(&what, TIMEOUT, |record| {
+        let mut last = BTreeMap::new();
+        for seen in &record.events {
+            let pod = &*seen.object;
+            let phase = pod.status.as_ref().and_then(|status| status.phase.as_deref());
+            last.insert(uid(pod), (node_of(pod), phase.unwrap_or_default()));
+        }
+        let mut ends: Vec<(&str, &str)> = last.into_values().collect();
+        ends.sort_unstable();
+        if ends == expected {
+            Check::Found(())
+        } else if ends.len() > expected.len() {
+            Check::Never(format!("{ends:?}"))
+        } else {
+            Check::NotYet(format!("{ends:?}"))
+        }
+    });
+    found.await
+}
+
+/// Fails unless the script of a sample began so many times on n1, n2 and n3. A kubelet could repeat it within one pod.
+async fn ensure_runs(cluster: &Cluster, expected: &str) -> Result<()> {
+    let count = format!("grep --count --no-filename '^apt-get .*update$' {STATE}/n?/log/stand-ins | xargs");
+    cluster.prints(&count, expected).await
+}
+
+/// Returns the `kubectl logs` command in a message.
+fn logs_command(message: &str) -> Option<&str> {
+    let rest = message.get(message.find("kubectl logs")?..)?;
+    let command = rest.split(['`', ')', ';', ',', '\n']).next()?;
+    Some(command.split(". ").next()?.trim_end_matches('.'))
+}
+
+/// Runs the sample with a version that does not exist. Only n1 may be touched.
+async fn fails_on_the_first_node(cluster: &Cluster) -> Result<()> {
+    let nodes = Recorder::start(Api::<Node>::all(cluster.client.clone()), None).await?;
+    let pods = Recorder::start(Api::<Pod>::all(cluster.client.clone()), None).await?;
+    let wrong = [KUBELET_RESTART[0], KUBELET_RESTART[1], (VERSION, "1.34.99")];
+    let plan = apply(cluster, UPGRADE, &wrong).await?;
+    let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    plan.holds_nothing(TIMEOUT).await?;
+
+    let first = status.nodes.iter().find(|node| node.name == "n1").context("n1 is not in the status")?;
+    let message = first.message.as_deref().unwrap_or_default();
+    ensure!(first.reason.as_deref() == Some("MaintenanceJobFailed"), "{first:#?}");
+    ensure!(message.contains("exit code 100"), "no exit code in {message:?}");
+    let command = logs_command(message).with_context(|| format!("no command in {message:?}"))?;
+    let output = cluster.sh(command).await?;
+    ensure!(output.contains("there is no version 1.34.99 of kubeadm"), "{command} prints {output}");
+    println!("  {message}");
+
+    cluster.prints("kubectl get node n1 --output jsonpath={.spec.unschedulable}", "true").await?;
+    let ever_cordoned: BTreeSet<String> = nodes.with(|record| {
+        record
+            .events
+            .iter()
+            .filter(|seen| cordoned(&seen.object))
+            .map(|seen| seen.object.name_any())
+            .collect()
+    });
+    ensure!(ever_cordoned == BTreeSet::from(["n1".to_owned()]), "{ever_cordoned:?} were cordoned");
+    pods.with(|record| {
+        let mut others = 0;
+        for seen in record.events.iter().filter(|seen| matches!(node_of(&seen.object), "n2" | "n3")) {
+            ensure!(!seen.deleted && !terminating(&seen.object), "{} was removed", seen.object.name_any());
+            others += 1;
+        }
+        ensure!(others > 0, "n2 and n3 have no pods");
+        Ok(())
+    })
+}
+
+pub async fn a_failed_job_stops_the_plan_and_a_good_one_upgrades_kubelets(cluster: &Cluster) -> Result<()> {
+    cluster.create("web").await?;
+    cluster.install(COMPONENT).await?;
+    cluster.rolled_out("web").await?;
+    let pods = cluster.record_pods(NAMESPACE).await?;
+
+    let ((), answers) = requests::during(cluster, "web", async {
+        fails_on_the_first_node(cluster).await?;
+        ended_as(&pods, &[("n1", "Failed")]).await?;
+        // The new plan has the same name, and the failed Job is still there.
+        cluster.sh(&format!("kubectl uncordon n1; kubectl delete drainplan {UPGRADE} --timeout=1m")).await?;
+        let plan = apply(cluster, UPGRADE, &KUBELET_RESTART).await?;
+        plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+    })
+    .await?;
+    answers.none_failed("a failed Job and three upgrades")?;
+    cluster.nodes_are_clean().await?;
+    let versions = "kubectl get nodes --output 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'";
+    cluster.prints(versions, &format!("v{VERSION} v{VERSION} v{VERSION}")).await?;
+    ended_as(&pods, &[("n1", "Failed"), ("n1", "Succeeded"), ("n2", "Succeeded"), ("n3", "Succeeded")])
+        .await?;
+    ensure_runs(cluster, "2 1 1").await
+}
+
+pub async fn a_job_updates_and_reboots_each_node_once(cluster: &Cluster) -> Result<()> {
+    cluster.install(COMPONENT).await?;
+    let pods = cluster.record_pods(NAMESPACE).await?;
+    // `systemctl reboot` returns before the machine stops, so either may come first. On n1 the Job succeeds, and the reboot
+    // follows. On the other nodes the reboot cuts the Job off.
+    let reboot = format!("test $NODE_NAME = n1 || {{ {RESTART}; sleep inf; }}");
+    let plan = apply(cluster, "update-and-reboot", &[("systemctl reboot", reboot.as_str())]).await?;
+    ended_as(&pods, &[("n1", "Succeeded")]).await?;
+    let drained = r"jsonpath={.metadata.labels.drainplan\.dev/state}=drained";
+    cluster.sh(&format!("kubectl wait node/n1 --for='{drained}' --timeout=1m; testbed restart n1")).await?;
+
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(status.progress.as_deref() == Some("3/3"), "{status:#?}");
+    cluster.nodes_are_clean().await?;
+    ended_as(&pods, &[("n1", "Succeeded"), ("n2", "Failed"), ("n3", "Failed")]).await?;
+    ensure_runs(cluster, "1 1 1").await?;
+    ensure_reboots([1, 1, 1])
+}

@@ -1,0 +1,139 @@
+# Drain each storage node of a Rook cluster, and wait for its reboot. Meanwhile the OSDs of that node have the flag noout, so Ceph
+# does not copy their data elsewhere. Needs the component `jobs`; see docs/jobs.md.
+#
+# The Jobs have no rights in Kubernetes. They talk to the monitors as a Ceph user that can read the cluster's maps and change noout,
+# but cannot read data or keys. Create that user first, with Rook's toolbox:
+#   kubectl --namespace rook-ceph exec deployment/rook-ceph-tools -- ceph auth get-or-create client.drainplan mon \
+#       'allow r, allow command "osd set-group" with flags=noout, allow command "osd unset-group" with flags=noout' |
+#       kubectl --namespace drainplan-jobs create secret generic ceph-noout --from-file=keyring=/dev/stdin
+#   kubectl apply -f manifests/samples/jobs/ceph-noout.yaml
+#   kubectl get drainplan ceph-noout --watch
+# The plan starts at once, on the nodes with the label pool=storage. It only waits for the reboots: add jobs.maintenance, as in
+# update-and-reboot.yaml. Add the check for Rook from docs/checks.md too, so that Ceph recovers before the next node starts.
+#
+# With managePodBudgets, Rook itself sets noout on a drained failure domain, by default for 30 minutes, and removes it from all others.
+# So these Jobs set the flag on single OSDs, where Rook leaves it alone. They also remove a flag that you have set on these OSDs.
+#
+# No test runs this file. The script and the user's rights were tried against one monitor of Ceph 16, but not with Rook or this image.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: ceph-noout
+  namespace: drainplan-jobs
+data:
+  noout: |
+    # Usage: noout set|unset
+    set -euo pipefail
+    # Rook 1.17 and newer have this name for the monitors. For older ones, list the addresses of the Services rook-ceph-mon-*.
+    monitors=rook-ceph-active-mons.rook-ceph.svc.cluster.local
+    # The name of the node in `ceph osd tree`. Rook writes dashes for dots. Portable OSDs on PVCs have no such name.
+    host=${NODE_NAME//./-}
+
+    # Repeats a command, because a Job runs only once and the monitors may be electing a leader.
+    ask() {
+        for _ in 1 2 3 4 5; do
+            timeout 30 ceph --conf /dev/null --mon-host "$monitors" --id drainplan --keyring /keyring/keyring "$@" && return
+            sleep 5
+        done
+        echo "ceph $* has failed five times" >&2
+        return 1
+    }
+
+    tree=$(ask osd tree)
+    if ! grep --quiet --extended-regexp " host $host *\$" <<<"$tree"; then
+        echo "ceph osd tree has no host $host"
+        # Do not drain a node whose OSDs may have another name. Nothing was set, so there is nothing to unset.
+        if [[ $1 == set ]]; then exit 1; else exit 0; fi
+    fi
+    ids=$(ask osd ls-tree "$host")
+    osds=()
+    for id in $ids; do osds+=("osd.$id"); done
+    # `unset` needs nothing from `set`, and succeeds for OSDs without the flag. So it also cleans up after a `set` that has failed.
+    if ((${#osds[@]})); then ask osd "$1-group" noout "${osds[@]}"; fi
+    echo "noout is $1 on $host: ${osds[*]:-no OSDs}"
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: ceph-set-noout
+  namespace: drainplan-jobs
+spec:
+  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  suspend: true
+  schedule: "@yearly"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          containers:
+          - name: ceph
+            image: quay.io/ceph/ceph:v19
+            command: [bash, /script/noout, set]
+            securityContext:
+              runAsNonRoot: true
+              runAsUser: 65532
+              allowPrivilegeEscalation: false
+              readOnlyRootFilesystem: true
+              capabilities: {drop: [ALL]}
+              seccompProfile: {type: RuntimeDefault}
+            volumeMounts:
+            - {name: script, mountPath: /script}
+            - {name: keyring, mountPath: /keyring}
+          volumes:
+          - {name: script, configMap: {name: ceph-noout}}
+          - {name: keyring, secret: {secretName: ceph-noout}}
+---
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: ceph-unset-noout
+  namespace: drainplan-jobs
+spec:
+  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  suspend: true
+  schedule: "@yearly"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          containers:
+          - name: ceph
+            image: quay.io/ceph/ceph:v19
+            command: [bash, /script/noout, unset]
+            securityContext:
+              runAsNonRoot: true
+              runAsUser: 65532
+              allowPrivilegeEscalation: false
+              readOnlyRootFilesystem: true
+              capabilities: {drop: [ALL]}
+              seccompProfile: {type: RuntimeDefault}
+            volumeMounts:
+            - {name: script, mountPath: /script}
+            - {name: keyring, mountPath: /keyring}
+          volumes:
+          - {name: script, configMap: {name: ceph-noout}}
+          - {name: keyring, secret: {secretName: ceph-noout}}
+---
+apiVersion: drainplan.dev/v1alpha1
+kind: DrainPlan
+metadata:
+  name: ceph-noout
+spec:
+  nodes:
+    selector:
+      matchLabels:
+        pool: storage
+  timeouts:
+    node: 30m
+    maintenance: 1h
+  jobs:
+    beforeDrain: ceph-set-noout
+    # This runs before the uncordon, while the OSDs are still down. They then have mon_osd_down_out_interval, by default ten
+    # minutes, to start.
+    afterReturn: ceph-unset-noout
+  afterDrain:
+    waitFor: Reboot

@@ -1,0 +1,62 @@
+# Drain each worker, update its packages, and reboot it. For Debian and Ubuntu. Needs the component `jobs`; see docs/jobs.md.
+#   kubectl apply -f manifests/samples/jobs/update-and-reboot.yaml
+#   kubectl get drainplan update-and-reboot --watch
+# The plan starts at once, on the nodes with the label pool=workers. If an update fails, the node is not rebooted: it stays cordoned,
+# and the plan fails. Hold the packages that must keep their version: apt-mark hold kubelet kubeadm.
+#
+# `make test-nodes` runs this file on real kubelets, with stand-ins for apt-get and the reboot. No test updates real packages, or
+# reboots a machine with systemd.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: update-and-reboot
+  namespace: drainplan-jobs
+  annotations:
+    drainplan.dev/on-node: "true"
+spec:
+  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  suspend: true
+  schedule: "@yearly"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          # For nsenter: the script runs as root on the machine itself.
+          hostPID: true
+          hostNetwork: true
+          containers:
+          - name: update
+            image: busybox:1.37
+            securityContext:
+              privileged: true
+            env:
+            - {name: DEBIAN_FRONTEND, value: noninteractive}
+            command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
+            args:
+            - |
+              # Waits up to five minutes for another installation, and keeps configuration files that were changed.
+              apt_get() { apt-get --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold "$@"; }
+              apt-get --error-on=any update
+              apt_get --with-new-pkgs upgrade
+              # The plan waits for a new boot ID, so reboot even if no package has changed. The reboot may end this Job before it
+              # has succeeded. That is no failure, and the Job does not run again.
+              systemctl reboot
+---
+apiVersion: drainplan.dev/v1alpha1
+kind: DrainPlan
+metadata:
+  name: update-and-reboot
+spec:
+  nodes:
+    selector:
+      matchLabels:
+        pool: workers
+  timeouts:
+    node: 15m
+    maintenance: 45m
+  jobs:
+    maintenance: update-and-reboot
+  afterDrain:
+    waitFor: Reboot

@@ -1,0 +1,71 @@
+# Drain each worker, and upgrade its kubelet to another patch version. For kubeadm clusters on Debian and Ubuntu with the packages
+# of pkgs.k8s.io. Needs the component `jobs`; see docs/jobs.md. Upgrade the control plane first, and set VERSION below.
+#   kubectl apply -f manifests/samples/jobs/upgrade-kubelet.yaml
+#   kubectl get drainplan upgrade-kubelet --watch
+# The plan starts at once, on the nodes with the label pool=workers. If the Job fails, its node stays cordoned, and the plan fails.
+# Select no node that has the version already: the plan would wait for another version there, and fail after 20 minutes.
+#
+# `make test-nodes` runs this file, and real kubelets go from 1.34.0 to 1.34.3. It has stand-ins for apt-get, apt-mark, kubeadm and
+# systemctl. No test runs the real ones.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: upgrade-kubelet
+  namespace: drainplan-jobs
+  annotations:
+    drainplan.dev/on-node: "true"
+spec:
+  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  suspend: true
+  schedule: "@yearly"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          # For nsenter: the script runs as root on the machine itself.
+          hostPID: true
+          hostNetwork: true
+          containers:
+          - name: upgrade
+            image: busybox:1.37
+            securityContext:
+              privileged: true
+            env:
+            - {name: VERSION, value: 1.34.3}
+            - {name: DEBIAN_FRONTEND, value: noninteractive}
+            command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
+            args:
+            - |
+              # Waits up to five minutes for another installation, and keeps configuration files that were changed.
+              apt_get() { apt-get --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold "$@"; }
+              apt-get --error-on=any update
+              # The hold keeps other updates from changing the version.
+              install_and_hold() {
+                  apt_get --allow-change-held-packages install "$1=$VERSION-*"
+                  apt-mark hold "$1"
+              }
+              install_and_hold kubeadm
+              kubeadm upgrade node
+              install_and_hold kubelet
+              # Containers go on while the kubelet restarts, also this one.
+              systemctl daemon-reload
+              systemctl restart kubelet
+---
+apiVersion: drainplan.dev/v1alpha1
+kind: DrainPlan
+metadata:
+  name: upgrade-kubelet
+spec:
+  nodes:
+    selector:
+      matchLabels:
+        pool: workers
+  timeouts:
+    node: 15m
+    maintenance: 20m
+  jobs:
+    maintenance: upgrade-kubelet
+  afterDrain:
+    waitFor: Upgrade
