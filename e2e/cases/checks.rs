@@ -114,7 +114,13 @@ async fn a_check_on_objects_holds_the_next_node(env: CaseEnv) -> Result<()> {
         .await?;
     let text = String::from_utf8(status.stdout)?;
     ensure!(text.contains("store   Failing") && status.status.code() == Some(3), "{}: {text}", status.status);
-    env.ensure_untouched(&nodes, &b)?;
+    let is_cordon = |node: &k8s_openapi::api::core::v1::Node| {
+        node.metadata.name.as_ref() == Some(&b) && harness::cordoned(node)
+    };
+    ensure!(
+        !nodes.with(|record| record.events.iter().any(|seen| is_cordon(&seen.object))),
+        "{b} was cordoned"
+    );
 
     turn("green").await?;
     env.node_in_maintenance(&b).await?;

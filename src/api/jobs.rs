@@ -85,6 +85,9 @@ pub struct JobStatus {
     pub attempt: i32,
     /// Name of the CronJob that the Job is made from.
     pub template: String,
+    /// With beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub undone_by: Option<String>,
     /// Phase of the Job.
     pub phase: JobPhase,
     /// Since when the Job is in this phase.

@@ -82,7 +82,7 @@ pub struct DrainPlanStatus {
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub progress: Option<String>,
     /// PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others. A reason such as LocalData stands
-    /// first if it is worse.
+    /// first if it is worse, and so does a check that holds the plan.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
     /// Number of control-plane nodes when the run started. No member is started while there are fewer.

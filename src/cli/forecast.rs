@@ -63,6 +63,11 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         plans.retain(|other| other.name_any() != name);
         plans.push(new_plan(plan, now));
     }
+    let is_deleted = |plan: &DrainPlan| plan.name_any() == name && plan.metadata.deletion_timestamp.is_some();
+    ensure!(
+        !plans.iter().any(is_deleted),
+        "plan {name} is being deleted; `kubectl drainplan status {name}` says what it waits for"
+    );
     for (file, objects) in &with {
         lay_file_over(&mut cluster, file, objects)?;
     }
@@ -224,7 +229,9 @@ fn headline(forecast: &Forecast) -> String {
         let why = forecast.message.as_deref().unwrap_or("no node can be started");
         return format!("{name} will not end: {}", visible_line(why));
     };
+    let is_held = forecast.not_checked.iter().any(|gap| gap.reason == "HeldNow");
     let result = match blocked {
+        0 if is_held => "is held now (see the note). If it went on, it would be done".to_owned(),
         0 => "will be done".to_owned(),
         blocked => format!("will fail, with {blocked} of {} nodes blocked,", forecast.nodes.len()),
     };

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::course::Course;
-use crate::api::{DrainPlan, JobStep, Reason};
+use crate::api::{DrainPlan, JobStep, Reason, condition};
 use crate::cluster::{Cluster, Pod, Unmodelled};
 use crate::planner::selects;
 
@@ -112,5 +112,24 @@ fn outside(plan: &DrainPlan) -> impl Iterator<Item = NotChecked> {
     let has_jobs = JobStep::ALL.into_iter().any(|step| plan.spec.job(step).is_some());
     let assumed =
         (!plan.spec.checks.is_empty()).then_some(checks).into_iter().chain(has_jobs.then_some(jobs));
-    assumed.map(|(reason, message)| NotChecked { reason, pods: 0, message: message.to_owned() })
+    let assumed = assumed.map(|(reason, message)| (reason, message.to_owned()));
+    let find = |type_, status| {
+        let mut conditions = plan.status.iter().flat_map(|status| &status.conditions);
+        conditions.find(|found| found.type_ == type_ && found.status == status)
+    };
+    let is_invalid =
+        plan.status.as_ref().is_some_and(|status| status.stalled_reason() == Some("InvalidSpec"));
+    let held =
+        if is_invalid { find(condition::STALLED, "True") } else { find(condition::CHECKS_PASSED, "False") };
+    let held = held.filter(|_| has_jobs || !plan.spec.checks.is_empty());
+    let held = held.map(|found| {
+        (
+            "HeldNow",
+            format!(
+                "the plan does not go on now, and this time holds only from when it does: {}",
+                found.message
+            ),
+        )
+    });
+    held.into_iter().chain(assumed).map(|(reason, message)| NotChecked { reason, pods: 0, message })
 }

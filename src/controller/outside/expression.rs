@@ -41,7 +41,7 @@ impl Expression {
                 if !variables.contains(&name.as_str()) && self.is_undeclared(part.expr.clone()) =>
             {
                 return at(format!(
-                    "{name} is unknown; paths begin with {VARIABLE}, as in {VARIABLE}.status"
+                    "{name} is unknown; paths begin with {VARIABLE}, and a text needs quotes"
                 ));
             }
             Expr::Comprehension(_) if loops >= MAX_LOOPS => {

@@ -62,10 +62,13 @@ fn failure(pod: &Pod) -> JobView {
     }
 }
 
-/// Returns why the pod of a Job does not run.
+/// Returns why the pod of a Job does not run. Events outlast a Job that is deleted at its deadline.
 fn problem(job: &Job, pod: Option<&Pod>) -> Option<String> {
-    let describe =
-        format!("see `kubectl describe -n {} job/{}`", job.namespace().unwrap_or_default(), job.name_any());
+    let describe = format!(
+        "see `kubectl events -n {} --for job/{}`",
+        job.namespace().unwrap_or_default(),
+        job.name_any()
+    );
     let Some(pod) = pod else {
         let is_suspended = job.spec.as_ref().is_some_and(|spec| spec.suspend == Some(true));
         return Some(if is_suspended {
@@ -83,7 +86,7 @@ fn problem(job: &Job, pod: Option<&Pod>) -> Option<String> {
     let unscheduled = conditions.find(|found| found.type_ == "PodScheduled" && found.status == "False");
     let reason = waiting.or(unscheduled.and_then(|found| found.reason.as_deref()))?;
     Some(format!(
-        "its pod waits ({reason}); see `kubectl describe -n {} pod/{}`",
+        "its pod waits ({reason}); see `kubectl events -n {} --for pod/{}`",
         pod.namespace()?,
         pod.name_any()
     ))
@@ -134,7 +137,7 @@ mod tests {
         let waiting =
             |reason| Some(json!({"containerStatuses": container(&json!({"waiting": {"reason": reason}}))}));
         assert_eq!(seen(&json!([]), waiting("ContainerCreating")), JobView::Running(None));
-        let why = "its pod waits (ImagePullBackOff); see `kubectl describe -n n pod/j`";
+        let why = "its pod waits (ImagePullBackOff); see `kubectl events -n n --for pod/j`";
         assert_eq!(seen(&json!([]), waiting("ImagePullBackOff")), JobView::Running(Some(why.to_owned())));
         assert!(
             matches!(seen(&json!([]), None), JobView::Running(Some(why)) if why.starts_with("it has no pod"))

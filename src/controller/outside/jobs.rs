@@ -84,7 +84,9 @@ async fn create(
         return Err(invalid("cannot exist"));
     }
     let found = Api::<CronJob>::namespaced(client.clone(), namespace).get_opt(template).await;
-    let found = found.map_err(|error| refused(error, "cannot be read"))?;
+    let found = found.map_err(|error| {
+        refused(error, "cannot be read (does --jobs-namespace name the namespace of the component?)")
+    })?;
     let found = found.ok_or_else(|| invalid("does not exist: create it, or correct the name"))?;
     let job = template::job(found, purpose).map_err(|why| invalid(&why))?;
     let params = PostParams { dry_run, field_manager: Some(names::FIELD_MANAGER.to_owned()) };

@@ -50,7 +50,7 @@ impl Outside {
             options;
         let prometheus = prometheus_url
             .map(|url| Prometheus::new(&url, prometheus_ca_file.as_deref(), prometheus_token_file));
-        let prometheus = prometheus.transpose().context("cannot use --prometheus-url")?.map(Arc::new);
+        let prometheus = prometheus.transpose().context("cannot use the flags for Prometheus")?.map(Arc::new);
         Ok(Self { prometheus, jobs_namespace: jobs_namespace.map(Into::into) })
     }
 

@@ -92,8 +92,12 @@ async fn resource(client: &Client, probe: &ObjectsProbe) -> Result<ApiResource, 
     let version = api_version.parse::<GroupVersion>().ok().filter(|_| url_path::is_api_version(api_version));
     let version =
         version.ok_or_else(|| invalid(format!("{api_version} is no API version, such as apps/v1")))?;
-    let no_kind =
-        || Verdict::new(CheckResult::NoObjects, format!("the cluster has no kind {kind} in {api_version}"));
+    let no_kind = || {
+        Verdict::new(
+            CheckResult::NoObjects,
+            format!("the cluster has no kind {kind} in {api_version}; kubectl api-resources lists the kinds"),
+        )
+    };
     let (resource, capabilities) = match discovery::pinned_kind(client, &version.with_kind(kind)).await {
         Ok(found) => found,
         Err(kube::Error::Api(status)) if status.code == 404 => return Err(no_kind()),

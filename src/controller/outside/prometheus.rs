@@ -76,9 +76,10 @@ impl Prometheus {
     pub async fn check(&self, query: &str) -> Verdict {
         match tokio::time::timeout(TIMEOUT, self.send(query)).await {
             Ok(Ok((code, body))) => judge(code, body.as_deref()),
-            Ok(Err(error)) => {
-                Verdict::new(CheckResult::Error, format!("cannot ask Prometheus: {}", sentence(&error)))
-            }
+            Ok(Err(error)) => Verdict::new(
+                CheckResult::Error,
+                format!("cannot ask the Prometheus of --prometheus-url: {}", sentence(&error)),
+            ),
             Err(_) => Verdict::new(
                 CheckResult::Error,
                 format!("Prometheus did not answer within {} s", TIMEOUT.as_secs()),

@@ -122,3 +122,15 @@ pub fn awaiting_job_removal(node: &str) -> String {
 pub fn job_ends_plan(node: &str) -> String {
     format!("a Job for node {node} failed, so the plan starts no more nodes")
 }
+
+/// Somebody has uncordoned a node that is meant for a Job.
+pub fn uncordoned_for_job(node: &str, awaited: &str) -> String {
+    format!("somebody has uncordoned the node, so pods may arrive (kubectl cordon {node}); {awaited}")
+}
+
+/// A plan takes a node that an earlier one has left cordoned.
+pub fn was_left_cordoned(node: &str, plan: &str) -> String {
+    format!(
+        "plan {plan} left node {node} cordoned after a failed maintenance; this plan treats that cordon as its own"
+    )
+}

@@ -136,13 +136,22 @@ fn maintenance_job(
     (deadline, is_free): (Timestamp, bool),
 ) -> Result<(), Unfinished> {
     let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
-    let may_start = is_free && is_marked && node.unschedulable;
+    let may_start = is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend;
     let result = jobs::run(draft, ctx, (&node.name, JobStep::Maintenance), deadline, may_start);
     let job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance);
     if job.is_some_and(|job| job.phase == JobPhase::Interrupted) && state.has_rebooted(node) {
         return Ok(());
     }
-    result
+    let is_pending = job.is_some_and(|job| job.phase == JobPhase::Pending);
+    result.map_err(|unfinished| match unfinished {
+        Unfinished::Waiting(why) if !node.unschedulable => {
+            Unfinished::Waiting(messages::uncordoned_for_job(&node.name, &why))
+        }
+        Unfinished::Waiting(why) if is_pending && draft.plan.spec.suspend => {
+            Unfinished::Waiting(format!("{why}: the plan is suspended"))
+        }
+        other => other,
+    })
 }
 
 /// Whether the plan has a Job for the maintenance that has not started.
@@ -233,9 +242,11 @@ fn advance(
     {
         draft.patch_node(node, change);
     }
-    match arrived.filter(|_| reason != Some(NodeReason::AwaitingNodePods)) {
+    let is_uncordoned = !node.unschedulable && reason == Some(NodeReason::AwaitingJob);
+    match arrived.filter(|_| reason != Some(NodeReason::AwaitingNodePods) && !is_uncordoned) {
         Some(pods) => {
-            let message = messages::pods_arrived(&pods, node_patch::is_announced(node), &awaited);
+            let has_begun = node_patch::is_announced(node) || (has_job && !is_job_to_come(draft, node));
+            let message = messages::pods_arrived(&pods, has_begun, &awaited);
             Progress::Waiting(Some(NodeReason::PodsArrived), message)
         }
         None => Progress::Waiting(reason, awaited),

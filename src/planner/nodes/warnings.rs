@@ -2,7 +2,7 @@
 
 use super::daemon_budgets;
 use super::node_pods::NodePods;
-use crate::api::WarningReason;
+use crate::api::{WarningReason, names};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -28,5 +28,10 @@ pub fn of(
     }
     let unmoved = evicted().filter_map(|judged| ctx.explainer.unmoved_singleton(&judged.pod, &draft.policy));
     warnings.extend(unmoved.map(|warning| (WarningReason::SingletonEvicted, warning)));
+    let left_by =
+        node.annotations.get(names::LEFT_CORDONED).filter(|_| node.unschedulable && !ctx.settings.is_command);
+    warnings.extend(
+        left_by.map(|plan| (WarningReason::WasLeftCordoned, messages::was_left_cordoned(&node.name, plan))),
+    );
     warnings
 }

@@ -77,7 +77,8 @@ pub fn run(
     deadline: Timestamp,
     may_start: bool,
 ) -> Result<(), Unfinished> {
-    let template = draft.plan.spec.job(step);
+    let template = template(draft, node, step);
+    let template = template.as_deref();
     let is_it = |job: &JobStatus| job.node == node && job.step == step;
     if let Some(template) = template.filter(|_| !draft.state.jobs.iter().any(is_it)) {
         add(draft, ctx.now, (node, step), template);
@@ -110,6 +111,13 @@ pub fn run(
     }
 }
 
+/// Returns the name of the template for a step. A `beforeDrain` is undone even if the spec has changed since.
+fn template(draft: &PlanDraft<'_>, node: &str, step: JobStep) -> Option<String> {
+    let before =
+        || find(&draft.state.jobs, node, JobStep::BeforeDrain).filter(|_| step == JobStep::AfterReturn);
+    draft.plan.spec.job(step).map(ToOwned::to_owned).or_else(|| before()?.undone_by.clone())
+}
+
 fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep), template: &str) {
     let attempt = draft.state.jobs.iter().find(|job| job.node == node).map(|job| job.attempt);
     let attempt = attempt.unwrap_or_else(|| {
@@ -126,6 +134,12 @@ fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep),
         step,
         attempt,
         template: template.to_owned(),
+        undone_by: draft
+            .plan
+            .spec
+            .job(JobStep::AfterReturn)
+            .filter(|_| step == JobStep::BeforeDrain)
+            .map(ToOwned::to_owned),
         phase: JobPhase::Pending,
         since: Time(since),
         deadline: next_second(deadline),
@@ -174,7 +188,7 @@ pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
             continue;
         }
         if let Some(template) = owed_template(draft, &node) {
-            add(draft, ctx.now, (&node, JobStep::AfterReturn), template);
+            add(draft, ctx.now, (&node, JobStep::AfterReturn), &template);
         } else if !(draft.is_being_deleted() && is_claimed(draft, ctx, &node)) {
             // Without the state of the node, only these entries say that it has to stay cordoned.
             draft.state.jobs.retain(|job| job.node != node);
@@ -217,10 +231,10 @@ fn is_settled(job: &JobStatus, ctx: &mut Context<'_>) -> bool {
 }
 
 /// Returns the template of `afterReturn` if a `beforeDrain` has begun and nothing has undone it.
-fn owed_template<'a>(draft: &PlanDraft<'a>, node: &str) -> Option<&'a str> {
+fn owed_template(draft: &PlanDraft<'_>, node: &str) -> Option<String> {
     let has_begun = find(&draft.state.jobs, node, JobStep::BeforeDrain).is_some_and(|job| job.uid.is_some());
     let is_owed = has_begun && find(&draft.state.jobs, node, JobStep::AfterReturn).is_none();
-    draft.plan.spec.job(JobStep::AfterReturn).filter(|_| is_owed)
+    template(draft, node, JobStep::AfterReturn).filter(|_| is_owed)
 }
 
 /// A Job that fails after its node has left is a failed maintenance too, unless it is `beforeDrain`.

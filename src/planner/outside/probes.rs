@@ -132,6 +132,8 @@ fn status_of(draft: &PlanDraft<'_>, check: &Check, sample: Option<&Sample>, now:
         },
     };
     let earlier = old.filter(|old| old.result == result && result != CheckResult::Passing);
+    // Another plan may have asked the same before.
+    let since = since.max(draft.plan.metadata.creation_timestamp.as_ref().map_or(since, |created| created.0));
     let whole_second = Timestamp::from_second(since.as_second()).ok().map(Time);
     let since = earlier.and_then(|old| old.since.clone()).or(whole_second);
     CheckStatus { name: check.name.clone(), result, since, message: messages::bounded(message, 512) }

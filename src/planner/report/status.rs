@@ -13,7 +13,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use super::counts::{self, number};
 use super::{conditions, size_limit};
 use crate::api::{
-    CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase, WaitingPod, names,
+    CheckResult, CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase,
+    WaitingPod, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -23,7 +24,7 @@ use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::messages;
 use crate::planner::nodes::node_pods::{JudgedPod, NodePods};
 use crate::planner::nodes::{deletions, moved_owners, operators};
-use crate::planner::outside::checks;
+use crate::planner::outside::{checks, jobs};
 use crate::planner::state::plan_state::NodeState;
 
 /// How many waiting pods are listed for a node, and for a plan.
@@ -36,7 +37,7 @@ const MAX_MESSAGE: usize = 1024;
 pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     if draft.is_being_deleted() {
         let old = draft.plan.status.as_ref().filter(|old| !old.jobs.is_empty())?;
-        Some(DrainPlanStatus { jobs: draft.state.jobs.clone(), ..old.clone() })
+        Some(while_deleted(draft, ctx, old))
     } else if draft.has_ended() {
         after_end(draft)
     } else if draft.preflight == Preflight::Reused {
@@ -46,6 +47,28 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     } else {
         Some(of_run(draft, ctx))
     }
+}
+
+/// Returns the status of a deleted plan that waits for its Jobs.
+fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus) -> DrainPlanStatus {
+    let observed_generation = draft.plan.metadata.generation;
+    let mut status = DrainPlanStatus {
+        jobs: draft.state.jobs.clone(),
+        observed_generation,
+        expected_end: None,
+        ..old.clone()
+    };
+    let awaited = jobs::obstacle(draft, ctx).map(|(_, why)| format!("; {why}")).unwrap_or_default();
+    for found in &mut status.conditions {
+        found.observed_generation = observed_generation;
+        if found.type_ == condition::READY {
+            found.message = messages::bounded(
+                format!("the plan is deleted when its Jobs have ended{awaited}"),
+                MAX_MESSAGE,
+            );
+        }
+    }
+    status
 }
 
 /// Returns the status of a plan that has ended. Its generation grows when the spelling of its spec changes, and GitOps tools wait
@@ -79,7 +102,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     }
     let may_end = draft.state.finished.is_none() && !draft.plan.spec.suspend && !draft.is_preflight();
     // Nobody knows when a check will pass again.
-    let may_end = may_end && (draft.outside.awaited.is_none() || checks::failing(draft).is_none());
+    let is_checked = draft.outside.awaited.is_none() || checks::failing(draft).is_none();
+    let may_end = may_end && is_checked && !matches!(draft.stalled, Some(Stall::InvalidSpec(_)));
     // An earlier run may have left its own forecast.
     let is_of_this_run =
         |course: &&ExpectedCourse| course.ends_at.is_none_or(|end| Some(end) >= draft.state.started_at);
@@ -118,7 +142,9 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     };
     let node_counts = status.node_counts.clone().unwrap_or_default();
     status.progress = Some(format!("{}/{}", node_counts.done, node_counts.total));
-    status.blocked_on = counts::blocked_on(&status.budgets, &status.nodes);
+    let failing = status.checks.iter().find(|check| !is_checked && check.result != CheckResult::Passing);
+    let failing = failing.map(|check| format!("check {}", check.name));
+    status.blocked_on = failing.or_else(|| counts::blocked_on(&status.budgets, &status.nodes));
     size_limit::apply(&mut status, ctx.settings.listed_done);
     status.pod_counts = Some(counts::pods(draft, &status.nodes));
     if draft.repeats() {

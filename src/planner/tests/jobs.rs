@@ -138,7 +138,12 @@ fn a_deleted_plan_waits_for_its_jobs() {
         world.ends(JobStep::BeforeDrain, JobView::Succeeded);
         world.edit_plan("p", |plan| plan.metadata.deletion_timestamp = Some(Time(START)));
         world.after(30);
-        assert!(world.claimed("a"));
+        assert!(
+            world.claimed("a")
+                && world
+                    .condition_message(condition::READY)
+                    .starts_with("the plan is deleted when its Jobs have ended; node a: waits for Job")
+        );
         world.ends(JobStep::Maintenance, view);
         assert_eq!((world.claimed("a"), world.cordoned("a")), (false, stays));
         assert!(world.plans.readable[0].metadata.finalizers.is_some());
@@ -175,4 +180,44 @@ fn no_rule_evicts_the_pod_of_a_job() {
     world.set_pod("job-0", |pod| pod.phase = PodPhase::Failed);
     world.run(None);
     assert_eq!((world.phase("p"), world.evicted.len()), (PlanPhase::Completed, 0));
+}
+
+#[test]
+fn a_preparation_is_undone_although_the_spec_has_lost_its_jobs() {
+    for ends_first in [true, false] {
+        let mut world = with_jobs("Nothing", &json!({}));
+        if ends_first {
+            world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+        }
+        world.edit_plan("p", |plan| plan.spec.jobs = None);
+        world.ends(if ends_first { JobStep::Maintenance } else { JobStep::BeforeDrain }, JobView::Succeeded);
+        world.ends(JobStep::AfterReturn, JobView::Succeeded);
+        assert_eq!(world.phase("p"), PlanPhase::Completed);
+    }
+}
+
+#[test]
+fn a_suspended_plan_starts_no_maintenance() {
+    let mut world = with_jobs("Reboot", &json!({}));
+    world.edit_plan("p", |plan| plan.spec.suspend = true);
+    world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+    assert!(
+        world.running().is_empty()
+            && world.message_of("a").ends_with("has not started: the plan is suspended")
+    );
+    world.edit_plan("p", |plan| plan.spec.suspend = false);
+    world.run(None);
+    assert_eq!(world.running(), [("a", JobStep::Maintenance)]);
+    world.set_node("a", |node| node.unschedulable = false);
+    world.run(None);
+    assert!(world.message_of("a").contains("somebody has uncordoned the node"), "{}", world.message_of("a"));
+}
+
+#[test]
+fn a_later_plan_warns_of_a_node_that_was_left_cordoned() {
+    let mut world = with_jobs("Nothing", &json!({"jobs": {"beforeDrain": null}}));
+    world.ends(JobStep::Maintenance, failed("exit code 1", false));
+    let mut world = world.plan("q", &over(&["a"], &json!({"preflightOnly": true})));
+    world.run(None);
+    assert_eq!(world.status("q").warnings[0].reason, "WasLeftCordoned");
 }
