@@ -1152,7 +1152,7 @@ spec:
               blockedOn:
                 description: |-
                   PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others. A reason such as LocalData stands
-                  first if it is worse.
+                  first if it is worse, and so does a check that holds the plan.
                 type: string
               budgets:
                 description: PodDisruptionBudgets that select waiting pods, with recomputed numbers.
@@ -1325,6 +1325,121 @@ spec:
                   there are fewer.
                 format: int32
                 type: integer
+              earlierRuns:
+                description: Up to nine runs before lastRun, the latest first.
+                items:
+                  description: A run that has ended.
+                  properties:
+                    finishedAt:
+                      description: When the run ended.
+                      format: date-time
+                      type: string
+                    message:
+                      default: ""
+                      description: How the run ended, as a sentence.
+                      type: string
+                    nodeCounts:
+                      default:
+                        blocked: 0
+                        done: 0
+                        draining: 0
+                        failed: 0
+                        handedOff: 0
+                        maintenance: 0
+                        pending: 0
+                        skipped: 0
+                        total: 0
+                      description: Number of nodes in each phase at the end.
+                      properties:
+                        blocked:
+                          description: Pending nodes with the reason Blocked.
+                          format: int32
+                          type: integer
+                        done:
+                          description: Nodes that are done.
+                          format: int32
+                          type: integer
+                        draining:
+                          description: Nodes that are being drained.
+                          format: int32
+                          type: integer
+                        failed:
+                          description: Nodes that have failed.
+                          format: int32
+                          type: integer
+                        handedOff:
+                          description: "Deprecated: use maintenance."
+                          format: int32
+                          type: integer
+                        maintenance:
+                          description: Empty nodes whose maintenance the plan waits for.
+                          format: int32
+                          type: integer
+                        pending:
+                          description: Nodes that have not been started.
+                          format: int32
+                          type: integer
+                        skipped:
+                          description: Nodes that were deleted before they were done.
+                          format: int32
+                          type: integer
+                        total:
+                          description: All nodes of the plan.
+                          format: int32
+                          type: integer
+                      required:
+                      - blocked
+                      - done
+                      - draining
+                      - failed
+                      - pending
+                      - skipped
+                      - total
+                      type: object
+                    phase:
+                      description: |-
+                        How the run ended: Completed or Failed.
+
+                        Possible enum values:
+                         - `Invalid`: The spec cannot be followed. The message of the condition Ready says what to correct.
+                         - `NoNodes`: The plan selects no node.
+                         - `Pending`: The plan has not started yet.
+                         - `Checked`: All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
+                         - `Scheduled`: The plan waits for a window, and no node is in progress.
+                         - `Running`: Nodes are being drained or in maintenance.
+                         - `Suspended`: spec.suspend is true.
+                         - `Completed`: All nodes are done.
+                         - `Failed`: The plan has ended, and some nodes were not drained, or its checks did not pass in time.
+                      enum:
+                      - Invalid
+                      - NoNodes
+                      - Pending
+                      - Checked
+                      - Scheduled
+                      - Running
+                      - Suspended
+                      - Completed
+                      - Failed
+                      type: string
+                    podsEvicted:
+                      default: 0
+                      description: Number of pods that the run has removed from their nodes.
+                      format: int32
+                      type: integer
+                    run:
+                      description: Number of the run, counted from 1.
+                      format: int32
+                      type: integer
+                    startedAt:
+                      description: When the run started.
+                      format: date-time
+                      type: string
+                  required:
+                  - finishedAt
+                  - phase
+                  - run
+                  type: object
+                type: array
               expectedEnd:
                 description: |-
                   When the plan will end if nothing changes. A simulation on a copy of the cluster says so, about once a minute; absent in clusters
@@ -1415,6 +1530,9 @@ spec:
                       description: >-
                         UID of the Job. The Job is created suspended, and started only after the status
                         has this field.
+                      type: string
+                    undoneBy:
+                      description: "With beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec."
                       type: string
                   required:
                   - attempt
@@ -1732,6 +1850,23 @@ spec:
                     kubeletVersion:
                       description: Version of the kubelet when the maintenance began.
                       type: string
+                    longestWait:
+                      description: The longest of the waits that have ended since the node was started.
+                      properties:
+                        budget:
+                          description: The PodDisruptionBudget that the pod waited on, such as shop/web.
+                          type: string
+                        reason:
+                          description: The reason of the pod or the node. docs/reasons.md lists all reasons.
+                          type: string
+                        seconds:
+                          description: The time in seconds.
+                          format: int64
+                          type: integer
+                      required:
+                      - reason
+                      - seconds
+                      type: object
                     maintenance:
                       description: The course of the maintenance.
                       properties:
@@ -1832,6 +1967,10 @@ spec:
                     reason:
                       description: Why the node is in this phase, as one word. docs/reasons.md lists all reasons.
                       pattern: ^[A-Z][A-Za-z]{0,63}$
+                      type: string
+                    reasonSince:
+                      description: Since when a node in progress has this reason.
+                      format: date-time
                       type: string
                     returned:
                       description: >-

@@ -45,6 +45,8 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/forecast.md", "Forecast"),
             ("docs/maintenance.md", "Reboot, upgrade, replace"),
             ("docs/unattended.md", "Leave it alone overnight"),
+            ("docs/plans.md", "Create, watch and retry a plan"),
+            ("docs/notifications.md", "Notifications"),
             ("docs/checks.md", "Checks between nodes"),
             ("docs/jobs.md", "Jobs that do the maintenance"),
             ("docs/fleets.md", "Patch a whole fleet"),

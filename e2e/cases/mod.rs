@@ -23,6 +23,8 @@ mod lasting;
 mod maintenance;
 mod metrics;
 mod network;
+mod new_plans;
+mod notifications;
 mod operators;
 mod overnight;
 mod own_pod;
@@ -46,6 +48,7 @@ mod spellings;
 mod storm;
 mod support;
 mod surge;
+mod terminal;
 mod together;
 mod twins;
 mod versions;
@@ -106,6 +109,9 @@ pub fn tests() -> Result<Vec<Test>> {
         checks::cases(),
         prometheus::cases(),
         jobs::cases(),
+        terminal::cases(),
+        new_plans::cases(),
+        notifications::cases(),
     ];
     let mut all: Vec<Case> = themes.into_iter().flatten().collect();
     all.sort_by_key(|case| case.number);

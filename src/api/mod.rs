@@ -8,6 +8,7 @@ mod defaults;
 mod deprecated;
 mod duration;
 mod enum_values;
+mod history;
 mod int_or_percent;
 mod jobs;
 mod lenient;
@@ -29,6 +30,7 @@ mod window;
 pub use after_drain::{AfterDrain, Then, WaitFor};
 pub use checks::{Check, CheckResult, CheckStatus, CheckedObjects};
 pub use duration::{DurationOrZero, PlanDuration};
+pub use history::{LastRun, LongestWait, PlanPhase};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
 pub use maintenance_status::{CanaryPhase, MaintenanceStatus, PlanWarning};
@@ -43,8 +45,8 @@ pub use reasons::{Finding, NodeReason, Outlook, Reason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenNone};
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
-    BudgetNumbers, BudgetStatus, DrainPlanStatus, LastRun, MovedOwner, NodePhase, NodeStatus, PlanPhase,
-    PodCounts, ReturnedPod, SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
+    BudgetNumbers, BudgetStatus, DrainPlanStatus, MovedOwner, NodePhase, NodeStatus, PodCounts, ReturnedPod,
+    SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
 };
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};
 pub use window::{Exclusion, OnWindowEnd, Repeat, Window};

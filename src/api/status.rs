@@ -9,8 +9,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
 use super::{
-    CanaryPhase, CheckStatus, JobStatus, MaintenanceStatus, NodeCounts, NodeNames, NodeReason, Outlook,
-    PlanWarning, enum_values, lenient, shared,
+    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintenanceStatus, NodeCounts, NodeNames,
+    NodeReason, Outlook, PlanPhase, PlanWarning, enum_values, lenient, shared,
 };
 
 /// Types of conditions.
@@ -62,6 +62,9 @@ pub struct DrainPlanStatus {
     /// Last run that has ended. Only with repeat: EachWindow.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub last_run: Option<LastRun>,
+    /// Up to nine runs before lastRun, the latest first.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub earlier_runs: Vec<LastRun>,
     /// When all nodes were last checked. Only with preflightOnly and more than 50 nodes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub preflight_at: Option<Time>,
@@ -162,6 +165,12 @@ impl DrainPlanStatus {
         self.last_run.as_ref().filter(|last| last.run == self.current_run())
     }
 
+    /// Returns the runs that have ended, the latest first.
+    #[must_use]
+    pub fn runs(&self) -> Vec<&LastRun> {
+        self.last_run.iter().chain(&self.earlier_runs).collect()
+    }
+
     /// Returns the reason of the condition `Stalled`, if the plan has it.
     #[must_use]
     pub fn stalled_reason(&self) -> Option<&str> {
@@ -173,54 +182,6 @@ impl DrainPlanStatus {
     pub fn current_run(&self) -> i32 {
         self.run.unwrap_or(1)
     }
-}
-
-/// A run that has ended.
-#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct LastRun {
-    /// Number of the run, counted from 1.
-    pub run: i32,
-    /// When the run started.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub started_at: Option<Time>,
-    /// When the run ended.
-    #[serde(deserialize_with = "lenient::time")]
-    pub finished_at: Time,
-    /// How the run ended: Completed or Failed.
-    pub phase: PlanPhase,
-    /// Number of nodes in each phase at the end.
-    #[serde(default)]
-    pub node_counts: NodeCounts,
-    /// Number of pods that the run has removed from their nodes.
-    #[serde(default)]
-    pub pods_evicted: i32,
-    /// How the run ended, as a sentence.
-    #[serde(default)]
-    pub message: String,
-}
-
-/// Phase of a plan.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
-pub enum PlanPhase {
-    /// The spec cannot be followed. The message of the condition Ready says what to correct.
-    Invalid,
-    /// The plan selects no node.
-    NoNodes,
-    /// The plan has not started yet.
-    Pending,
-    /// All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
-    Checked,
-    /// The plan waits for a window, and no node is in progress.
-    Scheduled,
-    /// Nodes are being drained or in maintenance.
-    Running,
-    /// spec.suspend is true.
-    Suspended,
-    /// All nodes are done.
-    Completed,
-    /// The plan has ended, and some nodes were not drained, or its checks did not pass in time.
-    Failed,
 }
 
 /// Number of pods on the plan's nodes.
@@ -286,6 +247,12 @@ pub struct NodeStatus {
     /// Why the node is in this phase, as a sentence.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
+    /// Since when a node in progress has this reason.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub reason_since: Option<Time>,
+    /// The longest of the waits that have ended since the node was started.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub longest_wait: Option<LongestWait>,
     /// When the node was started.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub started_at: Option<Time>,

@@ -14,7 +14,7 @@ use drainplan::controller::error_text::sentence;
 use drainplan::controller::lease::Identity;
 use drainplan::controller::log::{VisibleFields, VisibleJson};
 use drainplan::controller::reboot_agent::{self, RebootAgent};
-use drainplan::controller::{self, OutsideOptions, OwnPod, evaluator};
+use drainplan::controller::{self, NotifyOptions, OutsideOptions, OwnPod, evaluator};
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
@@ -93,6 +93,13 @@ struct Arguments {
     /// The namespace of the Jobs of plans, and of their templates. Without it no plan can run a Job
     #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
     jobs_namespace: Option<String>,
+    /// A file with the address of a webhook of Slack, or of a chat like it. It gets a message when a run starts, is blocked, stalls,
+    /// fails or completes
+    #[arg(long, value_name = "FILE")]
+    notify_url_file: Option<PathBuf>,
+    /// The name of the cluster in these messages
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    cluster_name: Option<String>,
     /// The format of log lines
     #[arg(long, value_enum, default_value_t = LogFormat::Text, global = true)]
     log_format: LogFormat,
@@ -171,6 +178,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         max_cordoned_nodes: arguments.max_cordoned_nodes,
         budget_events: arguments.budget_events.value().unsigned_abs(),
         kube_api_qps: arguments.kube_api_qps,
+        notify: NotifyOptions { url_file: arguments.notify_url_file, cluster_name: arguments.cluster_name },
         outside: OutsideOptions {
             prometheus_url: arguments.prometheus_url,
             prometheus_ca_file: arguments.prometheus_ca_file,

@@ -9,6 +9,7 @@ use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
 use super::connection_flags::Connection;
 use super::drain::flags::Drain;
 use super::go_flags::with_dashes;
+use super::new_plan::flags::{Create, Retry, SpecFlags};
 
 /// Drain Kubernetes nodes, and see which PodDisruptionBudget blocks which pod.
 ///
@@ -105,12 +106,20 @@ pub enum Command {
         after_help = "Nothing is changed: the plan runs on a simulated copy of the cluster. -o html prints a page with a timeline, to attach to a \
                       change request. Exit status 3 also means that the plan does not fit its window. -n and -A do not apply."
     )]
-    Forecast(Forecast),
+    Forecast(Box<Forecast>),
     /// Open a page in the browser to play with budgets and plans, on a simulated copy of the cluster.
     #[command(
         after_help = "Nothing is changed. Only this machine can open the page. -o, -n and -A do not apply."
     )]
     Lab(Lab),
+    /// Create a plan for the controller from flags.
+    #[command(
+        after_help = "Example: kubectl drainplan create kernel -l pool=workers --wait-for Reboot --dry-run -o yaml\n\
+                      `forecast` takes the same flags. -n and -A do not apply."
+    )]
+    Create(Box<Create>),
+    /// Create a new plan for the nodes that a plan has failed on, with the same spec.
+    Retry(Retry),
     /// List the plans of the controller.
     List,
     /// Stop a plan: no more pods are evicted. Its nodes stay cordoned, and their deadlines go on.
@@ -190,10 +199,10 @@ pub struct Doctor {
 #[derive(Debug, Args)]
 pub struct Forecast {
     /// Name of the DrainPlan.
-    #[arg(value_name = "PLAN", conflicts_with = "file")]
+    #[arg(value_name = "PLAN", conflicts_with_all = ["file", "spec"])]
     pub plan: Option<String>,
     /// File with a DrainPlan that need not exist in the cluster; - reads the standard input.
-    #[arg(short = 'f', long = "file", value_name = "FILE")]
+    #[arg(short = 'f', long = "file", value_name = "FILE", conflicts_with = "spec")]
     pub file: Option<PathBuf>,
     /// Manifests to lay over the cluster first, such as a budget with another maxUnavailable, or more nodes. May be repeated.
     #[arg(long, value_name = "FILE")]
@@ -204,6 +213,8 @@ pub struct Forecast {
     /// How long the maintenance of a node takes [default: as for the nodes that are done, or 5m].
     #[arg(long, value_name = "DURATION")]
     pub maintenance: Option<Estimate>,
+    #[command(flatten)]
+    pub spec: SpecFlags,
 }
 
 /// A duration such as `5s`.
@@ -225,7 +236,7 @@ pub struct Status {
     /// Name of the DrainPlan.
     #[arg(value_name = "PLAN")]
     pub plan: String,
-    /// Show every change until the plan has ended.
+    /// Follow the plan until it has ended: a live view on a terminal, and otherwise a line for each change.
     #[arg(short, long)]
     pub watch: bool,
 }
@@ -298,9 +309,11 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         Command::Status(_) => "status reads the plan from a cluster: remove --from",
         Command::Windows(_) => "windows reads only the file of the plan: use -f FILE instead of --from",
         Command::Crd => "crd reads no objects: remove --from",
-        Command::List | Command::Stop { .. } | Command::Resume { .. } => {
-            "plans are in a cluster: remove --from"
-        }
+        Command::List
+        | Command::Create(_)
+        | Command::Retry(_)
+        | Command::Stop { .. }
+        | Command::Resume { .. } => "plans are in a cluster: remove --from",
         Command::Completion { .. } | Command::Man { .. } => "the command reads no objects: remove --from",
         Command::Budgets
         | Command::Explain(_)
@@ -320,13 +333,15 @@ fn suggest(error: clap::Error) -> clap::Error {
     let Some(ContextValue::String(word)) = error.get(ContextKind::InvalidSubcommand) else { return error };
     let command = match word.as_str() {
         "get" | "ls" | "plans" | "drainplans" => "list",
-        "describe" | "show" | "watch" | "progress" => "status PLAN",
+        "describe" | "show" | "watch" | "progress" | "history" => "status PLAN",
         "pause" | "suspend" | "cancel" | "abort" | "halt" => "stop PLAN",
         "start" | "continue" | "unpause" | "unsuspend" => "resume PLAN",
         "check" | "lint" | "diagnose" | "validate" => "doctor",
         "fix" | "repair" => "doctor --fix",
         "why" | "blockers" => "explain node NODE",
         "pdb" | "pdbs" | "poddisruptionbudgets" => "budgets",
+        "new" | "apply" | "add" => "create PLAN",
+        "rerun" | "again" | "restart" => "retry PLAN",
         "evict" | "empty" => "drain NODE",
         "schedule" | "calendar" => "windows -f FILE",
         "eta" | "estimate" | "predict" | "simulate" | "plan" | "when" => "forecast PLAN",

@@ -79,7 +79,7 @@ async fn objects(command: &[&str], flags: &Connection) -> anyhow::Result<Vec<Str
             let nodes: Api<Node> = Api::all(Live::connect_to(flags).await?.once());
             nodes.list_metadata(&limit).await?.items.iter().map(ResourceExt::name_any).collect()
         }
-        ["status" | "stop" | "resume"] => {
+        ["status" | "stop" | "resume" | "retry" | "forecast"] => {
             let plans: Api<DrainPlan> = Api::all(Live::connect_to(flags).await?.once());
             plans.list_metadata(&limit).await?.items.iter().map(ResourceExt::name_any).collect()
         }

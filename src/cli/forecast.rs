@@ -10,9 +10,11 @@ use kube::{Api, ResourceExt as _};
 use super::args::{self, Format, Global, Scope};
 use super::doctor::manifests;
 use super::dry_run;
+use super::new_plan::create::manifest;
 use super::output::{Exit, Outcome, warn};
 use super::source::{self, Source};
 use super::table::{self, Table, instant};
+use super::view::screen::Spinner;
 use crate::api::{DrainPlan, visible_line};
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes, only_plan};
 use crate::controller::transport::intermediaries;
@@ -23,6 +25,8 @@ use crate::planner::Settings;
 
 /// How many nodes the table shows.
 const MAX_NODES: usize = 100;
+/// The name of a plan from flags.
+const NAMELESS: &str = "new-plan";
 
 pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<Outcome> {
     let now = Timestamp::now();
@@ -33,12 +37,20 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
             let plan = only_plan(&file, &text)?;
             (plan.name_any(), Some(plan), objects(&file, &text)?)
         }
+        (None, None) if arguments.spec.has_nodes() => {
+            let text = manifest(NAMELESS, &arguments.spec.to_spec(Some("Uncordon"))?)?.to_string();
+            (
+                NAMELESS.to_owned(),
+                Some(only_plan("the command line", &text)?),
+                objects("the command line", &text)?,
+            )
+        }
         (None, None) if global.from.len() > 1 => {
             bail!(
                 "name a plan, or its file with -f FILE. Write the name before --from, or it counts as a file"
             )
         }
-        (None, None) => bail!("name a plan, or its file with -f FILE"),
+        (None, None) => bail!("name a plan, or its file with -f FILE, or select nodes with -l SELECTOR"),
     };
     let source = Source::open(global).await?;
     let namespace = match (&global.namespace, &source) {
@@ -84,7 +96,9 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         ..Assumptions::default()
     };
     let question = Question { cluster, plans, plan: name, now, settings: Settings::default(), assumptions };
+    let spinner = Spinner::start("simulating the plan");
     let mut report = forecast(&question)?;
+    drop(spinner);
     if let Source::Files { warnings, .. } = source {
         report.not_checked.extend(warnings.into_iter().map(|message| NotChecked {
             reason: "Files",

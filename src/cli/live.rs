@@ -14,6 +14,7 @@ use super::args::{Global, Scope};
 use super::connection_flags::Connection;
 use super::lists::Lists;
 use super::output::warn;
+use super::view::screen::Spinner;
 use crate::budget;
 use crate::cluster::{Cluster, kinds};
 use crate::controller::transport::connection::{NoConfiguration, Pings, Target};
@@ -81,6 +82,7 @@ impl Live {
 
     /// Reads all objects that decide about evictions in some namespaces.
     pub(super) async fn read(&self, scope: &Scope) -> anyhow::Result<Cluster> {
+        let _spinner = Spinner::start("reading the cluster");
         let mut cluster = Cluster::new();
         let mut lists = Lists::new(self.client.clone(), &self.server, scope);
         lists.read_cluster_scoped::<kinds::Node>();

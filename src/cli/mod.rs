@@ -15,9 +15,11 @@ mod failure;
 mod folders;
 mod forecast;
 mod go_flags;
+mod history;
 mod lab;
 mod lists;
 mod live;
+mod new_plan;
 mod output;
 mod plans;
 mod source;
@@ -26,6 +28,9 @@ mod table;
 #[cfg(test)]
 mod tests;
 mod verify;
+mod view;
+mod waits;
+mod watch;
 mod windows;
 
 use std::process::ExitCode;
@@ -64,6 +69,8 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Doctor(arguments) => wait_for(doctor::run(global, arguments)),
         Command::Forecast(arguments) => wait_for(forecast::run(global, arguments)),
         Command::Lab(arguments) => wait_for(lab::run(global, arguments)),
+        Command::Create(arguments) => wait_for(new_plan::create::run(global, arguments)),
+        Command::Retry(arguments) => wait_for(new_plan::retry::run(global, arguments)),
         Command::List => wait_for(plans::list(global)),
         Command::Stop { plan } => wait_for(plans::suspend(global, plan, true)),
         Command::Resume { plan } => wait_for(plans::suspend(global, plan, false)),
@@ -77,7 +84,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Complete { words } => wait_for(async { Ok(completion::words(words).await) }),
         Command::Budgets => wait_for(budgets::run(global)),
         Command::Explain(arguments) => wait_for(explain::run(global, arguments)),
-        Command::Status(arguments) => wait_for(status::run(global, arguments)),
+        Command::Status(arguments) => wait_for(watch::run(global, arguments)),
     }
 }
 

@@ -7,6 +7,7 @@ use anyhow::Context as _;
 use serde::Serialize;
 
 use super::args::Format;
+use super::view::screen::around;
 use crate::api::{visible, visible_json, visible_line};
 use crate::controller::process::log::VisibleFields;
 
@@ -92,17 +93,20 @@ pub(super) fn print(outcome: &Outcome) -> ExitCode {
 /// Tells the user what happens. The standard output has nothing else if the result is a table.
 pub(super) fn say(format: Format, text: &str) {
     let text = visible(text);
-    let written = match format {
+    if text.is_empty() {
+        return;
+    }
+    let written = around(|| match format {
         Format::Table | Format::Html => std::io::stdout().lock().write_all(text.as_bytes()),
         Format::Json | Format::Yaml => std::io::stderr().lock().write_all(text.as_bytes()),
-    };
+    });
     // The command goes on when nobody reads any more.
     drop(written);
 }
 
 /// Prints a warning to the standard error.
 pub(super) fn warn(warning: &str) {
-    eprintln!("warning: {}", visible_line(warning));
+    around(|| eprintln!("warning: {}", visible_line(warning)));
 }
 
 /// Shows the log on the standard error: with `-v` 4 or 5 each step, from 6 on each request. Problems with credentials are always shown.

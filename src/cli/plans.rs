@@ -1,6 +1,8 @@
 //! `kubectl drainplan list`, `stop` and `resume`.
 
 use anyhow::Context as _;
+use jiff::Timestamp;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::api::{ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde::Serialize;
@@ -11,6 +13,7 @@ use super::live::Live;
 use super::output::{Exit, Outcome, say};
 use super::status::missing;
 use super::table::{self, Table};
+use super::view::times::length;
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{DrainPlan, PlanPhase};
 use crate::controller::transport::connection::url_path::segment;
@@ -29,6 +32,8 @@ struct Plan {
     progress: Option<String>,
     pods_waiting: i32,
     blocked_on: Option<String>,
+    expected_end: Option<Time>,
+    created_at: Option<Time>,
 }
 
 /// Lists the plans.
@@ -44,6 +49,8 @@ pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
             progress: status.progress,
             pods_waiting: status.pod_counts.map_or(0, |counts| counts.waiting),
             blocked_on: status.blocked_on,
+            expected_end: status.expected_end,
+            created_at: plan.creation_timestamp(),
         }
     };
     let report = PlansReport { plans: listed.items.iter().map(plan).collect() };
@@ -54,7 +61,7 @@ fn text(report: &PlansReport, width: usize) -> String {
     if report.plans.is_empty() {
         return "There are no plans. `kubectl drainplan drain NODE` drains a node without one.\n".to_owned();
     }
-    let mut table = Table::new(&["NAME", "PHASE", "NODES", "WAITING", "BLOCKED ON"], width);
+    let mut table = Table::new(&["NAME", "PHASE", "NODES", "WAITING", "BLOCKED ON", "ETA", "AGE"], width);
     let or_dash = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
     for plan in &report.plans {
         table.row(vec![
@@ -63,6 +70,10 @@ fn text(report: &PlansReport, width: usize) -> String {
             or_dash(plan.progress.clone()),
             plan.pods_waiting.to_string(),
             or_dash(plan.blocked_on.clone()),
+            or_dash(plan.expected_end.as_ref().map(|at| table::instant(at.0))),
+            or_dash(plan.created_at.as_ref().map(|at| {
+                length(Timestamp::now().duration_since(at.0)).replace("min", "m").replace(' ', "")
+            })),
         ]);
     }
     table.render()
@@ -76,7 +87,9 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
     let escaped = segment(name)?;
     let plan = plans.get(&escaped).await.map_err(|error| missing(name, error))?;
     if plan.status.as_ref().is_some_and(|status| status.finished_at.is_some()) {
-        anyhow::bail!("plan {name} has ended: delete it, or create a new plan");
+        anyhow::bail!(
+            "plan {name} has ended: delete it, or create a new plan; `kubectl drainplan retry {name}` does that for failed nodes"
+        );
     }
     let params = PatchParams { field_manager: Some(COMMAND_FIELD_MANAGER.into()), ..PatchParams::default() };
     let patch = json!({"spec": {"suspend": suspend}});

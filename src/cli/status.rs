@@ -1,26 +1,18 @@
 //! `kubectl drainplan status`: the progress of a plan and the pods that it waits for.
 
 use std::collections::BTreeMap;
-use std::io::{IsTerminal as _, Write as _};
 
-use anyhow::Context as _;
-use futures::StreamExt as _;
-use kube::runtime::WatchStreamExt as _;
-use kube::runtime::watcher::{self, Event, watcher};
-use kube::{Api, ResourceExt as _};
+use kube::ResourceExt as _;
 use serde::Serialize;
 
-use super::args::{Format, Global, Status};
-use super::controller_lease;
-use super::failure::sentence;
-use super::live::Live;
-use super::output::{Exit, Outcome, warn};
+use super::args::Global;
+use super::history;
+use super::output::{Exit, Outcome};
 use super::table::{self, Table, instant};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod,
     condition,
 };
-use crate::controller::transport::connection::url_path::segment;
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
 const MAX_NODES: usize = 20;
@@ -38,76 +30,11 @@ pub(super) struct StatusReport<'a> {
     status: Option<&'a DrainPlanStatus>,
 }
 
-pub(super) async fn run(global: &Global, status: &Status) -> anyhow::Result<Outcome> {
-    let live = Live::connect(global).await?;
-    let plans: Api<DrainPlan> = Api::all(live.once());
-    let plan = plans.get(&segment(&status.plan)?).await.map_err(|error| missing(&status.plan, error))?;
-    let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
-    // Only a controller can finish the deletion of a plan.
-    let is_over = has_ended && plan.metadata.deletion_timestamp.is_none();
-    let problem = if is_over { None } else { controller_lease::problem(live.once()).await };
-    if status.watch {
-        follow(global, plans, &status.plan, problem).await
-    } else {
-        format(global, &plan, problem.as_deref())
-    }
-}
-
-fn format(global: &Global, plan: &DrainPlan, problem: Option<&str>) -> anyhow::Result<Outcome> {
+/// Returns the status of a plan in the format of the output.
+pub(super) fn format(global: &Global, plan: &DrainPlan, problem: Option<&str>) -> anyhow::Result<Outcome> {
     let report = StatusReport { plan: plan.name_any(), status: plan.status.as_ref() };
     let exit = if is_blocked(plan) { Exit::Blocked } else { Exit::Success };
     Outcome::of(global.output, &report, exit, || table(plan, problem, table::width()))
-}
-
-/// Shows the plan at every change until it has ended.
-async fn follow(
-    global: &Global,
-    plans: Api<DrainPlan>,
-    name: &str,
-    mut problem: Option<String>,
-) -> anyhow::Result<Outcome> {
-    let only = watcher::Config::default().fields(&format!("metadata.name={name}"));
-    let mut events = std::pin::pin!(watcher(plans, only).default_backoff());
-    let mut last = None;
-    while let Some(event) = events.next().await {
-        let event = match event {
-            Ok(event) => event,
-            // The API server may be restarting. The watch starts again by itself.
-            Err(error) => {
-                warn(&format!("the watch of plan {name} is interrupted: {}", sentence(&error.into())));
-                continue;
-            }
-        };
-        match event {
-            Event::Apply(plan) | Event::InitApply(plan) => {
-                // A later change shows that a controller is running.
-                let outcome = format(global, &plan, problem.take().as_deref())?;
-                let ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
-                if last.as_deref() != Some(outcome.text()) {
-                    print(global.output, outcome.text())?;
-                    last = Some(outcome.text().to_owned());
-                }
-                if ended {
-                    return Ok(outcome.printed());
-                }
-            }
-            Event::Delete(_) => return Ok(Outcome::success(format!("plan {name} was deleted\n"))),
-            Event::Init | Event::InitDone => {}
-        }
-    }
-    anyhow::bail!("the watch of plan {name} has ended")
-}
-
-/// Prints a status. On a terminal it replaces the one before.
-fn print(format: Format, text: &str) -> anyhow::Result<()> {
-    let mut out = std::io::stdout().lock();
-    let before = match format {
-        Format::Table if out.is_terminal() => "\x1b[H\x1b[2J",
-        Format::Table | Format::Json | Format::Html => "",
-        Format::Yaml => "---\n",
-    };
-    let after = if format == Format::Table && !out.is_terminal() { "\n" } else { "" };
-    write!(out, "{before}{text}{after}").and_then(|()| out.flush()).context("cannot write the status")
 }
 
 pub(super) fn missing(name: &str, error: kube::Error) -> anyhow::Error {
@@ -161,9 +88,16 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
         messages.sentence("The controller has not processed the last change of the spec yet.");
     }
     text += &messages.render();
-    for part in [nodes(status, width), checks(status, width), jobs(status, width), waiting(status, width)]
-        .into_iter()
-        .flatten()
+    let nodes = if status.run_has_ended() { history::nodes(status, width) } else { nodes(status, width) };
+    for part in [
+        nodes,
+        checks(status, width),
+        jobs(status, width),
+        waiting(status, width),
+        history::runs(status, width),
+    ]
+    .into_iter()
+    .flatten()
     {
         text.extend(["\n", &part]);
     }
@@ -193,7 +127,7 @@ fn headline(plan: &DrainPlan, name: &str, status: &DrainPlanStatus) -> String {
 /// Returns the progress of all nodes, with a bar for those that are done.
 fn overview(status: &DrainPlanStatus) -> Option<String> {
     let counts = status.node_counts.as_ref()?;
-    let bar = bar(counts.done, counts.total);
+    let bar = bar((counts.done, counts.total), BAR_WIDTH);
     let words = [
         (counts.draining, "draining"),
         (counts.maintenance, "in maintenance"),
@@ -215,14 +149,14 @@ fn overview(status: &DrainPlanStatus) -> Option<String> {
 }
 
 /// Draws a progress bar. It is full only when everything is done, and empty only when nothing is.
-fn bar(done: i32, total: i32) -> String {
+pub(super) fn bar((done, total): (i32, i32), width: usize) -> String {
     let (done, total) = (usize::try_from(done).unwrap_or(0), usize::try_from(total).unwrap_or(0));
     let filled = match done {
         0 => 0,
-        _ if done >= total => BAR_WIDTH,
-        _ => (done * BAR_WIDTH / total).max(1),
+        _ if done >= total => width,
+        _ => (done * width / total).max(1).min(width),
     };
-    "█".repeat(filled) + &"░".repeat(BAR_WIDTH - filled)
+    "█".repeat(filled) + &"░".repeat(width - filled)
 }
 
 /// Lists the nodes that are not done.
@@ -249,7 +183,7 @@ fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
             node.name.clone(),
             format!("{:?}", node.phase),
             node.reason.clone().unwrap_or_else(|| "-".to_owned()),
-            if active { format!("{} {pods}", bar(gone, total)) } else { pods },
+            if active { format!("{} {pods}", bar((gone, total), BAR_WIDTH)) } else { pods },
             node.deadline.as_ref().map_or_else(|| "-".to_owned(), |at| instant(at.0)),
         ]);
         // The table below explains waiting pods.
@@ -363,5 +297,6 @@ fn waiting(status: &DrainPlanStatus, width: usize) -> Option<String> {
     if rest > 0 {
         table.sentence(&format!("and {rest} more pods"));
     }
-    (!groups.is_empty()).then(|| table.render())
+    let when = if status.run_has_ended() { "The pods that were left when their nodes ended:\n" } else { "" };
+    (!groups.is_empty()).then(|| format!("{when}{}", table.render()))
 }

@@ -13,9 +13,11 @@ pub(super) const MIN_WIDTH: usize = 60;
 /// How many names a cell shows.
 const MAX_NAMES: usize = 3;
 
-/// Returns the width for sentences: that of the terminal (`COLUMNS`), at most 120.
+/// Returns the width for sentences: `COLUMNS` or that of the terminal, at most 120.
 pub(super) fn width() -> usize {
     let columns = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
+    let columns =
+        columns.or_else(|| console::Term::stdout().size_checked().map(|(_, columns)| columns.into()));
     columns.map_or(MAX_WIDTH, |columns: usize| columns.min(MAX_WIDTH))
 }
 

@@ -17,4 +17,5 @@ pub(crate) mod transport;
 pub use operator::{Options, OwnPod, lease, run};
 pub use outside::{OutsideOptions, evaluator};
 pub use process::{error_text, log};
+pub use runtime::notifications::NotifyOptions;
 pub use transport::{connection, permissions, protobuf, scales};

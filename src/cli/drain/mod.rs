@@ -5,7 +5,7 @@ pub(super) mod flags;
 mod losses;
 mod missing_flags;
 mod plan;
-mod pod_labels;
+pub(super) mod pod_labels;
 mod progress;
 mod result;
 mod timeout;
@@ -25,6 +25,7 @@ use super::args::{Format, Global};
 use super::live::{Live, USER_AGENT};
 use super::output::{Outcome, say, warn};
 use super::table;
+use super::view::screen::{Screen, Spinner};
 use crate::api::{DrainPlanStatus, names};
 use crate::cluster::ObjectKind;
 use crate::controller::command::{Command, News, on_interrupt};
@@ -36,8 +37,8 @@ use progress::Progress;
 use result::DrainReport;
 use timeout::Timeout;
 
-/// How often waiting pods are looked at again.
-const TICK: Duration = Duration::from_secs(1);
+/// How often waiting pods are looked at again, and the live view is renewed.
+const TICK: Duration = Duration::from_millis(250);
 /// How long the command looks at the nodes that are not drained, at the end.
 const MAX_LOOK: Duration = Duration::from_secs(5);
 /// How long the lists may take at least. `--timeout` is the time for a node, and the lists of a large cluster need longer than some.
@@ -115,6 +116,7 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     let interrupt = on_interrupt().context("cannot listen for signals")?;
     let (health, interrupted) = (command.health(), interrupt.clone());
     let progress = Progress::new(table::width(), cordoned.clone(), &policy);
+    let progress = progress.on(Screen::open(global.output), global.connection.cluster_flags());
     let drain = command.run(nodes.clone(), interrupt);
     let show = show(global.output, news, progress, health, &arguments.timeout, &interrupted);
     let (plan, ()) = tokio::try_join!(drain, show)?;
@@ -137,6 +139,7 @@ fn patience(timeout: &Timeout) -> Duration {
 
 /// Waits until the cluster is read, and says what is missing if that takes long.
 async fn sync(command: &mut Command, nodes: &[String], timeout: &Timeout) -> anyhow::Result<()> {
+    let _spinner = Spinner::start("reading the cluster");
     let health = command.health();
     let reports = async {
         loop {
@@ -195,12 +198,11 @@ async fn show(
     interrupt: &CancellationToken,
 ) -> anyhow::Result<()> {
     let mut tick = tokio::time::interval(TICK);
-    let mut is_interrupted = false;
     loop {
         let text = tokio::select! {
             received = news.recv() => match received {
                 Some(news) => progress.take_in(news, Timestamp::now()),
-                None => return Ok(()),
+                None => break,
             },
             _ = tick.tick() => {
                 let silence = health.stale_view().map(|silence| (silence, health.watch_error()));
@@ -214,11 +216,13 @@ async fn show(
                 }
                 progress.tick(silence, Timestamp::now())
             }
-            () = interrupt.cancelled(), if !is_interrupted => {
-                is_interrupted = true;
+            () = interrupt.cancelled(), if !progress.is_interrupted => {
+                progress.is_interrupted = true;
                 "interrupted: no more pods are evicted; Ctrl-C again ends at once\n".to_owned()
             }
         };
         say(format, &text);
     }
+    progress.end(Timestamp::now());
+    Ok(())
 }

@@ -3,28 +3,26 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
-use foldhash::HashMap;
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PodPolicy};
+use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, PodPolicy};
 use crate::cli::output::warn;
-use crate::cli::status::WaitingGroup;
-use crate::cli::table::Table;
+use crate::cli::view::frame::{Subject, frame};
+use crate::cli::view::screen::Screen;
+use crate::cli::waits::Waits;
 use crate::cluster::PodKey;
 use crate::controller::command::News;
 
-/// How long pods wait before it is worth a line, if waiting may help. Most of these waits are over within moments.
-const WORTH_A_LINE: SignedDuration = SignedDuration::from_secs(5);
-/// After this time the same wait is shown again.
-const REPEAT: SignedDuration = SignedDuration::from_mins(1);
-
 /// What was printed so far.
+#[allow(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Progress {
     width: usize,
     status: DrainPlanStatus,
-    /// When each group of waiting pods was last shown, by reason and budgets.
-    shown: HashMap<(String, Vec<String>), Timestamp>,
+    waits: Waits,
+    /// The live view, and the flags for the commands in it.
+    screen: Option<(Screen, String)>,
     is_silent: bool,
+    pub is_interrupted: bool,
     /// The nodes that were cordoned before the command.
     were_cordoned: BTreeSet<String>,
     /// The nodes whose cordon was reported.
@@ -44,8 +42,10 @@ impl Progress {
         Self {
             width,
             status: DrainPlanStatus::default(),
-            shown: HashMap::default(),
+            waits: Waits::default(),
+            screen: None,
             is_silent: false,
+            is_interrupted: false,
             were_cordoned,
             cordoned: BTreeSet::new(),
             draining: BTreeSet::new(),
@@ -64,6 +64,7 @@ impl Progress {
                 self.cordoned.remove(&node);
                 format!("node/{node} uncordoned\n")
             }
+            News::Evicted { .. } if self.screen.is_some() && !self.skips_pods => String::new(),
             News::Evicted { pod, node } => {
                 let verb = if self.deletes { "deleting" } else { "evicting" };
                 let line = format!("{verb} pod {}/{} from {node}\n", pod.namespace, pod.name);
@@ -101,8 +102,14 @@ impl Progress {
     fn nodes(&mut self, earlier: &DrainPlanStatus) -> String {
         let before: BTreeMap<&str, &NodeStatus> =
             earlier.nodes.iter().map(|node| (node.name.as_str(), node)).collect();
-        let lines =
-            self.status.nodes.iter().filter_map(|node| line(before.get(node.name.as_str()).copied(), node));
+        // The live view has the nodes that wait.
+        let is_news = |node: &&NodeStatus| self.screen.is_none() || node.phase.has_ended();
+        let lines = self
+            .status
+            .nodes
+            .iter()
+            .filter(is_news)
+            .filter_map(|node| line(before.get(node.name.as_str()).copied(), node));
         let mut text: String = lines.collect();
         let is_done = |status: &DrainPlanStatus, name: &String| {
             status.more_done.has(name)
@@ -144,27 +151,34 @@ impl Progress {
         }
     }
 
-    /// Explains the pods that wait, each reason once a minute.
+    /// Explains the pods that wait, or shows everything in the live view.
     fn waits(&mut self, now: Timestamp) -> String {
-        let mut text = String::new();
-        let groups = WaitingGroup::all(&self.status);
-        let key = |group: &WaitingGroup<'_>| (group.reason.to_owned(), group.budgets.clone());
-        self.shown.retain(|known, at| *at + REPEAT > now || groups.iter().any(|group| key(group) == *known));
-        for group in groups {
-            let Some(worst) = group.worst() else { continue };
-            let is_short = worst.outlook != Outlook::NeverClears
-                && group.since().is_some_and(|since| since + WORTH_A_LINE > now);
-            if is_short || self.shown.get(&key(&group)).is_some_and(|at| *at + REPEAT > now) {
-                continue;
-            }
-            self.shown.insert(key(&group), now);
-            let waiting = format!("waiting for {} ({}): {}\n", group.count(), group.reason, group.names());
-            text.push_str(&waiting);
-            let mut table = Table::new(&[], self.width);
-            table.sentence(&worst.message);
-            text.push_str(&table.render());
+        let Some((screen, cluster_flags)) = &mut self.screen else {
+            return self.waits.explain_new(&self.status, now, self.width);
+        };
+        let problem = self.is_silent.then_some("the API server does not answer");
+        let subject = Subject {
+            plan: None,
+            status: &self.status,
+            problem,
+            is_interrupted: self.is_interrupted,
+            cluster_flags,
+        };
+        screen.draw(|size| frame(&subject, now, size));
+        String::new()
+    }
+
+    /// Shows the pods in a live view, instead of a line for each.
+    pub fn on(self, screen: Option<Screen>, cluster_flags: String) -> Self {
+        Self { screen: screen.map(|screen| (screen, cluster_flags)), ..self }
+    }
+
+    /// Leaves the last picture of the live view on the terminal.
+    pub fn end(mut self, now: Timestamp) {
+        if self.screen.is_some() {
+            self.waits(now);
         }
-        text
+        self.screen.into_iter().for_each(|(screen, _)| screen.keep());
     }
 }
 

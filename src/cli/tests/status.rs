@@ -79,9 +79,9 @@ fn shows_a_new_plan_and_a_finished_one() {
 kernel is Failed, from 2026-12-05T22:00:00Z to 2026-12-05T23:00:00Z, run 3
   ███████████████████████░  299/300 nodes done, 1 failed
 
-NODE   PHASE    REASON     PODS GONE   DEADLINE
-x      Failed   TimedOut   2/3         -
-    1 pod left
+NODE   PHASE    TOOK   DRAIN   PODS   LONGEST WAIT
+x      Failed   -      -       2      -
+    TimedOut: 1 pod left
 ";
     assert_eq!(table(&ended, None, 100), expected);
 }

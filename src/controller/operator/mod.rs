@@ -21,6 +21,7 @@ use crate::controller::process::shutdown::{self, BackgroundTasks};
 use crate::controller::runtime::api_worker::ApiWorker;
 use crate::controller::runtime::events::Publisher;
 use crate::controller::runtime::main_loop::MainLoop;
+use crate::controller::runtime::notifications::{Notifier, NotifyOptions};
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::connection::{Access, Pings};
 use crate::controller::transport::rate_limit::RateLimit;
@@ -68,6 +69,7 @@ pub struct Options {
     pub kube_api_qps: u32,
     /// Checks start this program again, which must then call [`crate::controller::evaluator::serve`].
     pub outside: OutsideOptions,
+    pub notify: NotifyOptions,
 }
 
 /// Runs the controller until SIGTERM or SIGINT. Waits for an API server that cannot be used yet.
@@ -78,6 +80,7 @@ pub struct Options {
 pub async fn run(options: Options) -> anyhow::Result<()> {
     let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
     let outside = Outside::new(options.outside)?;
+    let notifier = Notifier::start(options.notify)?;
     let target = options.access.target().await?;
     tracing::info!("{}", target.describe());
     let server = target.server();
@@ -119,18 +122,19 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
     let observations = watch::start(&watch_client, &metrics, &health, elector.etcd_restores(), &mut tasks);
     let own_pod =
         options.own_pod.map(|pod| PodKey { namespace: pod.namespace.into(), name: pod.name.into() });
-    let main_loop = MainLoop::new(
-        Settings { max_cordoned_nodes: options.max_cordoned_nodes, own_pod, ..Settings::default() },
-        observations,
-        leadership.clone(),
-        ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone())
-            .reaching(outside, shutdown.clone()),
-        publisher,
-        metrics,
-        health,
-    )
-    .report_idle(report_idle)
-    .review_budgets(options.budget_events);
+    let main_loop =
+        MainLoop::new(
+            Settings { max_cordoned_nodes: options.max_cordoned_nodes, own_pod, ..Settings::default() },
+            observations,
+            leadership.clone(),
+            ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone())
+                .reaching(outside, notifier, shutdown.clone()),
+            publisher,
+            metrics,
+            health,
+        )
+        .report_idle(report_idle)
+        .review_budgets(options.budget_events);
 
     // The order of the shutdown: first the main loop ends, then the lease is released and the last events are sent. If a
     // request has no response yet, the server may still carry it out. Then the lease is not released, but expires.

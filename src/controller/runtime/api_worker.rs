@@ -18,6 +18,7 @@ use tokio_util::sync::CancellationToken;
 
 use super::command_plan::CommandPlan;
 use super::leadership::{Leadership, ReleaseHandle};
+use super::notifications::Notifier;
 use super::{eviction_cause, surge};
 use crate::api::DrainPlan;
 use crate::api::names::{self, FIELD_MANAGER};
@@ -47,6 +48,7 @@ pub struct ApiWorker {
     /// The plan of a command; `None` in the controller.
     own_plan: Option<CommandPlan>,
     outside: Outside,
+    notifier: Notifier,
     /// Ends the probes in progress, so that a slow one does not delay the shutdown.
     shutdown: CancellationToken,
 }
@@ -69,13 +71,28 @@ impl ApiWorker {
     }
 
     fn plain(client: Client, leadership: watch::Receiver<Leadership>, metrics: Metrics) -> Self {
-        let (rate_limit, outside, shutdown) = Default::default();
-        Self { client, leadership, metrics, rate_limit, lease: None, own_plan: None, outside, shutdown }
+        let (rate_limit, outside, notifier, shutdown) = Default::default();
+        Self {
+            client,
+            leadership,
+            metrics,
+            rate_limit,
+            lease: None,
+            own_plan: None,
+            outside,
+            notifier,
+            shutdown,
+        }
     }
 
-    /// Lets the worker reach Prometheus and Jobs.
-    pub(in crate::controller) fn reaching(self, outside: Outside, shutdown: CancellationToken) -> Self {
-        Self { outside, shutdown, ..self }
+    /// Lets the worker reach Prometheus, Jobs and the receiver of notifications.
+    pub(in crate::controller) fn reaching(
+        self,
+        outside: Outside,
+        notifier: Notifier,
+        shutdown: CancellationToken,
+    ) -> Self {
+        Self { outside, notifier, shutdown, ..self }
     }
 
     /// Returns the worker of a command. The API server does not know its plan.
@@ -174,6 +191,7 @@ impl ApiWorker {
             // A webhook or an older schema has dropped the change. Each repetition would report it again.
             events.clear();
         } else if result.is_ok() {
+            self.notifier.written(&plan, &status, &events);
             for took in drain_durations(plan.status.as_ref(), &status) {
                 self.metrics.node_drained(took);
             }

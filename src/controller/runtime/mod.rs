@@ -13,6 +13,7 @@ mod forecasts;
 pub(super) mod leadership;
 pub(super) mod main_loop;
 mod node_conditions;
+pub(super) mod notifications;
 mod plan_events;
 mod reporter;
 mod request_log;

@@ -479,9 +479,11 @@ pub fn of_pods(pods: &[&WaitingPod], name: impl Fn(&WaitingPod) -> String) -> St
 /// Joins the message and the remedy of a pod. Waiting helps no more once the node has ended.
 pub fn pod_message(wait: &Wait, node_has_ended: bool) -> String {
     let remedy = if node_has_ended && wait.outlook == Outlook::WillClear {
-        "more time may help: write longer timeouts in the next plan"
+        "more time may help: write longer timeouts in the next plan".to_owned()
+    } else if node_has_ended {
+        for_next_plan(wait.remedy.clone())
     } else {
-        wait.remedy.as_str()
+        wait.remedy.clone()
     };
     let message = wait.message.trim_end_matches('.');
     let mut letters = remedy.chars();
@@ -489,6 +491,22 @@ pub fn pod_message(wait: &Wait, node_has_ended: bool) -> String {
         Some(first) => format!("{message}. {}{}", first.to_uppercase(), letters.as_str()),
         None => message.to_owned(),
     }
+}
+
+/// Adapts a message to a node that has ended. No change of the spec starts it again, and an ended plan refuses each change.
+pub fn for_next_plan(message: String) -> String {
+    if !message.contains("spec.") && !message.contains("the spec of the plan") {
+        return message;
+    }
+    format!("{}; only a new plan or the next run takes the node again", message.replace(" in the plan", ""))
+}
+
+/// Says how to go on after a plan has failed.
+pub fn retry(plan: &str, has_unstarted: bool) -> String {
+    let flag = if has_unstarted { " --unstarted" } else { "" };
+    format!(
+        "`kubectl drainplan retry {plan}{flag}` makes a new plan for these nodes, and its --set changes the spec"
+    )
 }
 
 /// Shortens a text to `limit` bytes, behind a word if that leaves more than half of the text.

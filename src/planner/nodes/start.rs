@@ -287,8 +287,11 @@ fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         draft.obstacles().map(|(name, why)| (name.clone(), why.clone())).collect();
     for (name, (reason, message)) in obstacles {
         let Some(node) = ctx.cluster.node(&name) else { continue };
-        let message =
-            if reason == NodeReason::NodeNotReady { messages::still_dead(&node.ready) } else { message };
+        let message = if reason == NodeReason::NodeNotReady {
+            messages::still_dead(&node.ready)
+        } else {
+            messages::for_next_plan(message)
+        };
         let evicted = draft.state.restart(&name);
         let failed = NodeState::never_started(&node.uid, NodePhase::Failed, reason, message, ctx.now);
         draft.state.nodes.insert(name, NodeState { evicted, ..failed });

@@ -104,6 +104,7 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
         suspended_at,
         finished_at,
         last_run,
+        earlier_runs,
         preflight_at,
         idle_since,
         missing_nodes,
@@ -147,7 +148,7 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
             control_plane_members,
             warnings,
         ),
-        (checks, checks_from, awaiting_checks_since, jobs, job_attempts),
+        (checks, checks_from, awaiting_checks_since, jobs, job_attempts, earlier_runs),
         budgets.collect::<Vec<_>>(),
     )
 }

@@ -109,7 +109,15 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
             let is_new = !draft.is_between_runs();
             messages::between_runs(last, draft.window.next_opens().filter(|_| !(is_new && is_broken)))
         }
-        _ => result_message(draft, status, completed),
+        _ if completed
+            || status.node_counts.as_ref().is_none_or(|counts| counts.failed + counts.pending == 0) =>
+        {
+            result_message(draft, status, completed)
+        }
+        _ => {
+            let has_unstarted = status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
+            join([result_message(draft, status, completed), messages::retry(draft.name(), has_unstarted)])
+        }
     };
     Some((completed, message))
 }

@@ -146,7 +146,16 @@ pub fn blocked_on(budgets: &[BudgetStatus], nodes: &[NodeStatus]) -> Option<Stri
         }
     }
     let worst = reasons.iter().rev().max_by_key(|(_, outlook)| **outlook);
-    let most = budgets.iter().rev().max_by_key(|budget| budget.waiting_pods);
+    let outlook = |budget: &BudgetStatus| {
+        let pods = nodes.iter().flat_map(NodeStatus::waiting).filter(|pod| pod.outlook != Outlook::WillClear);
+        pods.filter(|pod| pod.namespace == budget.namespace && pod.budgets.contains(&budget.name))
+            .map(|pod| pod.outlook)
+            .max()
+    };
+    let most = budgets
+        .iter()
+        .rev()
+        .max_by_key(|budget| (of_budgets.and_then(|_| outlook(budget)), budget.waiting_pods));
     let name = match worst.filter(|(_, outlook)| most.is_none() || Some(**outlook) > of_budgets) {
         Some((reason, _)) => reason.to_string(),
         None => most.map(|most| format!("{}/{}", most.namespace, most.name))?,

@@ -4,6 +4,7 @@ pub mod changes;
 pub mod conditions;
 pub mod counts;
 pub mod events;
+mod history;
 pub mod size_limit;
 pub mod status;
 pub mod summary;

@@ -113,7 +113,8 @@ fn size(status: &DrainPlanStatus) -> usize {
     let surges: usize = status.surges.iter().map(surge).sum();
     let jobs: usize = status.jobs.iter().map(|job| NODE + job.node.len() + job.message.len()).sum();
     let checks: usize = status.checks.iter().map(|check| POD + check.message.len()).sum();
-    CONDITIONS + jobs + checks + names + nodes + budgets + yielded + unanswered + surges + moved
+    let runs: usize = status.runs().iter().map(|run| NODE + run.message.len()).sum();
+    CONDITIONS + runs + jobs + checks + names + nodes + budgets + yielded + unanswered + surges + moved
 }
 
 fn node_size(node: &NodeStatus) -> usize {
@@ -125,6 +126,7 @@ fn node_size(node: &NodeStatus) -> usize {
         + UID * node.awaiting_operators.len()
         + node.awaiting_room.iter().map(|budget| budget.len() + 3).sum::<usize>()
         + node.maintenance.as_ref().map_or(0, |maintenance| NODE + staying_pods::size(&maintenance.node_pods))
+        + node.longest_wait.as_ref().map_or(0, |wait| POD + wait.budget.as_ref().map_or(0, String::len))
         + node.name.len()
         + node.message.as_ref().map_or(0, String::len)
         + pods.sum::<usize>()

@@ -1,7 +1,7 @@
 //! The status of a plan.
 //!
-//! It is a report: the planner reads back only the fields of [`crate::planner::PlanState`]. Two more things are copied from the
-//! last status: since when a pod waits, and the pods of a node that has ended.
+//! It is a report: the planner reads back only the fields of [`crate::planner::PlanState`]. Some more things are copied from the
+//! last status: since when a pod waits, the pods of a node that has ended, and the [`history`].
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
-use super::{conditions, size_limit};
+use super::{conditions, history, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase,
     WaitingPod, condition, names,
@@ -150,6 +150,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     if draft.repeats() {
         status.last_run = ended_run(draft, &status).or(status.last_run);
     }
+    status.earlier_runs = history::earlier_runs(old, status.last_run.as_ref());
     status.conditions = conditions::of(draft, &status, &old.conditions, expected, ctx.now);
     status
 }
@@ -288,6 +289,7 @@ fn started_node(
         }
         _ => {}
     }
+    history::record_waits(&mut node, previous.nodes.get(&**name).copied(), as_stored(ctx.now).0);
     if state.phase == NodePhase::Draining {
         let waiting =
             pods.into_iter().flat_map(NodePods::waiting).filter(|judged| !judged.pod.terminating()).count();
@@ -362,6 +364,8 @@ fn empty_node(name: &Text, phase: NodePhase) -> NodeStatus {
         phase,
         reason: None,
         message: None,
+        reason_since: None,
+        longest_wait: None,
         started_at: None,
         deadline: None,
         drained_at: None,

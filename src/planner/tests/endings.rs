@@ -55,7 +55,10 @@ fn one_stuck_node_does_not_stop_the_others() {
     assert_eq!(world.phase("p"), PlanPhase::Failed);
     assert_eq!(world.status("p").progress.as_deref(), Some("2/3"));
     let ready = world.status("p").conditions.iter().find(|c| c.type_ == "Ready").unwrap().message.clone();
-    assert_eq!(ready, "2 of 3 nodes done, 1 failed; a: Blocked (BudgetNeverAllows of shop/db)");
+    assert_eq!(
+        ready,
+        "2 of 3 nodes done, 1 failed; a: Blocked (BudgetNeverAllows of shop/db); `kubectl drainplan retry p` makes a new plan for these nodes, and its --set changes the spec"
+    );
 }
 
 /// A drain of `a` that no pod leaves, at its deadline.

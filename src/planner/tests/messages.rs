@@ -185,7 +185,13 @@ fn summarizes_a_failed_plan_in_one_line() {
     world.wait(60);
     world.run(None);
     for type_ in ["Ready", "Stalled"] {
-        assert_eq!(condition(&world, "p", type_).1, format!("0 of 10 nodes done, 10 failed; {which}"));
+        assert_eq!(
+            condition(&world, "p", type_).1,
+            format!(
+                "0 of 10 nodes done, 10 failed; {which}; {}",
+                crate::planner::messages::retry("p", false)
+            )
+        );
     }
     let node = world.node_status("p", "node-7");
     assert!(node.message.as_ref().unwrap().contains("it requires 10 healthy pods"), "{node:#?}");

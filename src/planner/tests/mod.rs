@@ -16,6 +16,7 @@ mod endings;
 mod fastest;
 mod gates;
 mod health;
+mod history;
 mod idle;
 mod jobs;
 mod machines;

@@ -27,12 +27,8 @@ impl WebClient {
     /// # Errors
     /// When the address or the file cannot be used. No error quotes the address: it may be a secret.
     pub fn new(url: &str, ca_file: Option<&Path>) -> anyhow::Result<Self> {
-        const FORM: &str = "the address must look like http://HOST:PORT or https://HOST/PATH";
-        let url: Uri = url.parse().ok().context(FORM)?;
-        let scheme = url.scheme_str().filter(|scheme| ["http", "https"].contains(scheme));
-        let (scheme, host) = scheme.zip(url.authority()).context(FORM)?;
-        ensure!(!host.as_str().contains('@'), "the address must have no user name or password");
-        let mut config = Config::new(format!("{scheme}://{host}").parse().ok().context(FORM)?);
+        let (server, path) = Self::check(url)?;
+        let mut config = Config::new(server);
         let roots = match ca_file {
             Some(file) => {
                 let pem = std::fs::read(file).with_context(|| format!("cannot read {}", file.display()))?;
@@ -45,7 +41,18 @@ impl WebClient {
         config.root_cert = Some(roots.iter().map(|der| der.to_vec()).collect());
         let proxy = proxy(&config.cluster_url, None, |name| std::env::var(name).ok())?;
         let client = client::connect(&config, proxy, None, Pings::default(), None)?;
-        Ok(Self { client, path: url.path_and_query().map_or("/", |path| path.as_str()).to_owned() })
+        Ok(Self { client, path })
+    }
+
+    /// Checks an address, and returns its server and its path.
+    pub fn check(url: &str) -> anyhow::Result<(Uri, String)> {
+        const FORM: &str = "the address must look like http://HOST:PORT or https://HOST/PATH";
+        let url: Uri = url.parse().ok().context(FORM)?;
+        let scheme = url.scheme_str().filter(|scheme| ["http", "https"].contains(scheme));
+        let (scheme, host) = scheme.zip(url.authority()).context(FORM)?;
+        ensure!(!host.as_str().contains('@'), "the address must have no user name or password");
+        let path = url.path_and_query().map_or("/", |path| path.as_str());
+        Ok((format!("{scheme}://{host}").parse().ok().context(FORM)?, path.to_owned()))
     }
 }
 

@@ -1,0 +1,69 @@
+//! The phases of a plan, and what a status keeps of the past.
+
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use kube::KubeSchema;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::{NodeCounts, lenient};
+
+/// Phase of a plan.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
+pub enum PlanPhase {
+    /// The spec cannot be followed. The message of the condition Ready says what to correct.
+    Invalid,
+    /// The plan selects no node.
+    NoNodes,
+    /// The plan has not started yet.
+    Pending,
+    /// All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
+    Checked,
+    /// The plan waits for a window, and no node is in progress.
+    Scheduled,
+    /// Nodes are being drained or in maintenance.
+    Running,
+    /// spec.suspend is true.
+    Suspended,
+    /// All nodes are done.
+    Completed,
+    /// The plan has ended, and some nodes were not drained, or its checks did not pass in time.
+    Failed,
+}
+
+/// A run that has ended.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LastRun {
+    /// Number of the run, counted from 1.
+    pub run: i32,
+    /// When the run started.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub started_at: Option<Time>,
+    /// When the run ended.
+    #[serde(deserialize_with = "lenient::time")]
+    pub finished_at: Time,
+    /// How the run ended: Completed or Failed.
+    pub phase: PlanPhase,
+    /// Number of nodes in each phase at the end.
+    #[serde(default)]
+    pub node_counts: NodeCounts,
+    /// Number of pods that the run has removed from their nodes.
+    #[serde(default)]
+    pub pods_evicted: i32,
+    /// How the run ended, as a sentence.
+    #[serde(default)]
+    pub message: String,
+}
+
+/// The longest time that a node, or one of its pods, has waited for one reason.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LongestWait {
+    /// The reason of the pod or the node. docs/reasons.md lists all reasons.
+    pub reason: String,
+    /// The PodDisruptionBudget that the pod waited on, such as shop/web.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub budget: Option<String>,
+    /// The time in seconds.
+    pub seconds: i64,
+}

@@ -1,0 +1,120 @@
+//! `kubectl drainplan create`, and how a new plan reaches the cluster.
+
+use anyhow::Context as _;
+use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::LabelSelector;
+use kube::api::{ApiResource, DynamicObject, ListParams, PostParams};
+use kube::core::{PartialObjectMeta, Selector, SelectorExt as _};
+use kube::{Api, ResourceExt as _};
+use serde_json::{Value, json};
+
+use super::flags::Create;
+use crate::api::names::COMMAND_FIELD_MANAGER;
+use crate::api::{DrainPlan, Window};
+use crate::cli::args::Global;
+use crate::cli::controller_lease;
+use crate::cli::drain::flags::DryRun;
+use crate::cli::live::Live;
+use crate::cli::output::{Exit, Outcome, say, warn};
+use crate::cli::status::missing;
+use crate::cluster::only_plan;
+use crate::planner::Calendar;
+
+pub async fn run(global: &Global, arguments: &Create) -> anyhow::Result<Outcome> {
+    let plan = manifest(&arguments.name, &arguments.spec.to_spec(None)?)?;
+    let live = match arguments.dry_run {
+        DryRun::Client => None,
+        DryRun::None | DryRun::Server => Some(Live::connect(global).await?),
+    };
+    if let Some(live) = &live {
+        say(global.output, &live.context_line());
+        warn_of_typos(live, &serde_json::from_value(plan.clone())?).await;
+    }
+    let exists = format!(
+        "`kubectl delete drainplan {}{}` removes it",
+        arguments.name,
+        global.connection.cluster_flags()
+    );
+    send(global, live.as_ref(), (&plan, arguments.dry_run), &exists).await
+}
+
+/// Returns a plan as in a file. Fails if the spec has unknown fields or wrong values.
+pub fn manifest(name: &str, spec: &Value) -> anyhow::Result<Value> {
+    let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": name}, "spec": spec});
+    let read = only_plan("the command line", &plan.to_string())?.spec;
+    Calendar::of(&read).map_err(anyhow::Error::msg)?;
+    let is_short = |window: &Window| window.duration.value() < read.node_timeout().value();
+    anyhow::ensure!(
+        read.finishes_after_window() || !read.windows.iter().any(is_short),
+        "a window is shorter than timeouts.node ({}), so no node would ever be started: set a longer window, or a shorter timeouts.node",
+        read.node_timeout()
+    );
+    Ok(plan)
+}
+
+/// Returns the nodes that a plan's selector matches, or its names.
+pub fn selected(plan: &DrainPlan, all: &[&PartialObjectMeta<Node>]) -> anyhow::Result<Vec<String>> {
+    let Some(selector) = &plan.spec.nodes.selector else { return Ok(plan.spec.nodes.names.clone()) };
+    let selector = Selector::try_from(serde_json::from_value::<LabelSelector>(json!(selector))?)?;
+    Ok(all.iter().filter(|node| selector.matches(node.labels())).map(|node| node.name_any()).collect())
+}
+
+/// Warns of a selector or a name without a node. The plan waits for it.
+async fn warn_of_typos(live: &Live, plan: &DrainPlan) {
+    let Ok(all) = Api::<Node>::all(live.reader()).list_metadata(&ListParams::default()).await else { return };
+    let names = selected(plan, &all.items.iter().collect::<Vec<_>>()).unwrap_or_default();
+    if names.is_empty() && !plan.spec.nodes.may_be_none() {
+        warn(
+            "no node has these labels, so the plan waits for one; kubectl get nodes --show-labels lists them",
+        );
+    }
+    for name in names.iter().filter(|name| all.items.iter().all(|node| node.name_any() != **name)).take(3) {
+        warn(&format!(
+            "there is no node {name}, so the plan does not start; kubectl get nodes lists the nodes"
+        ));
+    }
+}
+
+/// Returns the plans as JSON. A copy of a spec then keeps its spelling.
+pub fn plans(live: &Live) -> Api<DynamicObject> {
+    Api::all_with(live.once(), &ApiResource::erase::<DrainPlan>(&()))
+}
+
+/// Creates a plan, or only shows it. `exists` says what to do if there is one with its name.
+pub async fn send(
+    global: &Global,
+    live: Option<&Live>,
+    (plan, dry_run): (&Value, DryRun),
+    exists: &str,
+) -> anyhow::Result<Outcome> {
+    let name = plan.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
+    if let Some(live) = live.filter(|_| dry_run != DryRun::Client) {
+        let params = PostParams {
+            dry_run: dry_run == DryRun::Server,
+            field_manager: Some(COMMAND_FIELD_MANAGER.into()),
+        };
+        match plans(live).create(&params, &serde_json::from_value(plan.clone())?).await {
+            Ok(_) => {}
+            Err(kube::Error::Api(status)) if status.code == 409 => {
+                anyhow::bail!("plan {name} exists already; {exists}")
+            }
+            Err(kube::Error::Api(status)) if status.code == 404 => {
+                return Err(missing(name, kube::Error::Api(status)));
+            }
+            Err(error) => return Err(error).with_context(|| format!("cannot create plan {name}")),
+        }
+        if dry_run == DryRun::None
+            && let Some(problem) = controller_lease::problem(live.once()).await
+        {
+            warn(&problem);
+        }
+    }
+    let flags = global.connection.cluster_flags();
+    Outcome::of(global.output, plan, Exit::Success, || match dry_run {
+        DryRun::None => format!(
+            "drainplan.drainplan.dev/{name} created\n`kubectl drainplan status {name} --watch{flags}` shows its progress\n"
+        ),
+        DryRun::Client => format!("drainplan.drainplan.dev/{name} created (dry run)\n"),
+        DryRun::Server => format!("drainplan.drainplan.dev/{name} created (server dry run)\n"),
+    })
+}

@@ -1,0 +1,284 @@
+//! The flags that describe a plan.
+
+use std::str::FromStr;
+
+use anyhow::{Context as _, ensure};
+use clap::{Args, ValueEnum};
+use serde::Deserialize as _;
+use serde_json::{Value, json};
+
+use crate::api::{DrainPlanSpec, IntOrPercent, PlanDuration, RequirementOperator, syntax};
+use crate::cli::drain::flags::DryRun;
+use crate::cli::drain::pod_labels::PodLabels;
+
+/// Arguments of `create`.
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("which").args(["selector", "nodes"]).required(true))]
+pub struct Create {
+    /// Name of the new DrainPlan.
+    #[arg(value_name = "PLAN", value_parser = plan_name)]
+    pub name: String,
+    /// Only show the plan: client needs no cluster, and server lets the API server check it. Add -o yaml for a file.
+    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
+    pub dry_run: DryRun,
+    #[command(flatten)]
+    pub spec: SpecFlags,
+}
+
+/// Arguments of `retry`.
+#[derive(Debug, Args)]
+pub struct Retry {
+    /// Name of the DrainPlan that has failed.
+    #[arg(value_name = "PLAN")]
+    pub plan: String,
+    /// Also take the nodes that the plan did not start, because it ended early.
+    #[arg(long)]
+    pub unstarted: bool,
+    /// Change a field of the spec in the new plan, such as timeouts.node=30m. May be repeated.
+    #[arg(long, value_name = "FIELD=VALUE")]
+    pub set: Vec<Assignment>,
+    /// Name of the new plan [default: PLAN-retry].
+    #[arg(long, value_name = "NAME", value_parser = plan_name)]
+    pub name: Option<String>,
+    /// Only show the new plan; server lets the API server check it. Add -o yaml for a file.
+    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
+    pub dry_run: DryRun,
+}
+
+/// The spec of a plan.
+#[derive(Debug, Args)]
+#[command(next_help_heading = "The plan")]
+#[group(id = "spec")]
+#[allow(clippy::struct_excessive_bools, reason = "these are flags")]
+pub struct SpecFlags {
+    /// Drain the nodes with these labels, such as pool=workers.
+    #[arg(short = 'l', long, value_name = "SELECTOR", conflicts_with = "nodes")]
+    selector: Option<PodLabels>,
+    /// Drain these nodes, in this order.
+    #[arg(long, value_name = "NODE,…", value_delimiter = ',')]
+    nodes: Vec<String>,
+    /// The maintenance to wait for on each empty node [default: Nothing].
+    #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
+    wait_for: Option<WaitFor>,
+    /// What to do with each node at the end [default: Uncordon; create needs this flag or --wait-for].
+    #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
+    then: Option<Then>,
+    /// How many nodes at once: a number, or a percentage such as 25% [default: 1].
+    #[arg(long, value_name = "N")]
+    concurrency: Option<IntOrPercent>,
+    /// Let the budgets choose the next node, instead of the names.
+    #[arg(long)]
+    fastest: bool,
+    /// How long each node may take until it is empty [default: 15m].
+    #[arg(long, value_name = "DURATION")]
+    timeout: Option<PlanDuration>,
+    /// When a window opens, as five cron fields such as '0 22 * * SAT' [default: work at any time].
+    #[arg(long, value_name = "CRON", requires = "window_duration")]
+    window: Option<String>,
+    /// How long the window stays open, such as 6h.
+    #[arg(long, value_name = "DURATION", requires = "window")]
+    window_duration: Option<PlanDuration>,
+    /// Time zone of the window, such as Europe/Berlin [default: UTC].
+    #[arg(long, value_name = "ZONE", requires = "window")]
+    time_zone: Option<String>,
+    /// Run again in each window.
+    #[arg(long, requires = "window")]
+    repeat: bool,
+    /// Evict pods with emptyDir volumes. Their data is deleted.
+    #[arg(long)]
+    delete_emptydir_data: bool,
+    /// Evict pods without a controller. Nothing creates them again.
+    #[arg(long)]
+    force: bool,
+    /// Only check the nodes, and change nothing.
+    #[arg(long)]
+    preflight: bool,
+    /// Any other field of the spec, with a value in YAML, such as pace.canary.soak=1h or jobs.maintenance=update. May be repeated.
+    #[arg(long, value_name = "FIELD=VALUE")]
+    set: Vec<Assignment>,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+#[value(rename_all = "verbatim")]
+enum WaitFor {
+    Nothing,
+    Release,
+    Reboot,
+    Upgrade,
+    Deletion,
+}
+
+#[derive(Debug, Clone, Copy, ValueEnum)]
+#[value(rename_all = "verbatim")]
+enum Then {
+    Uncordon,
+    #[value(alias = "keep-cordoned")]
+    KeepCordoned,
+}
+
+fn plan_name(name: &str) -> Result<String, &'static str> {
+    const RULE: &str = "a name has lower-case letters, digits, dashes and dots, with a letter or digit at both ends, such as kernel-patch";
+    syntax::is_subdomain(name).then(|| name.to_owned()).ok_or(RULE)
+}
+
+/// A value for a field of the spec.
+#[derive(Debug, Clone)]
+pub struct Assignment {
+    path: String,
+    value: Value,
+}
+
+impl FromStr for Assignment {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let (path, value) = text.split_once('=').ok_or("write FIELD=VALUE, such as timeouts.node=30m")?;
+        let path = path.trim().strip_prefix("spec.").unwrap_or(path.trim());
+        if path.split('.').any(|name| name.is_empty() || !name.chars().all(char::is_alphanumeric)) {
+            return Err("a field is names with dots between them; write a list or labels as one value, such as windows='[{…}]'".to_owned());
+        }
+        let value =
+            serde_saphyr::from_str(value).map_err(|error| format!("the value is no YAML: {error}"))?;
+        Ok(Self { path: path.to_owned(), value })
+    }
+}
+
+impl Assignment {
+    /// Sets the field. The value null removes it.
+    pub fn apply(&self, spec: &mut Value) -> anyhow::Result<()> {
+        let nested = |value: Value| self.path.rsplit('.').fold(value, |inner, name| json!({name: inner}));
+        // A merge alone would keep parts of the old value.
+        json_patch::merge(spec, &nested(Value::Null));
+        json_patch::merge(spec, &nested(self.value.clone()));
+        DrainPlanSpec::deserialize(&*spec)
+            .map(drop)
+            .map_err(|error| anyhow::anyhow!("{}: {error}", self.path))
+    }
+}
+
+impl SpecFlags {
+    /// Whether the flags select nodes.
+    pub fn has_nodes(&self) -> bool {
+        self.selector.is_some() || !self.nodes.is_empty()
+    }
+
+    /// Returns the spec, with only the fields that the flags set. `then` applies if they do not say what happens to an empty node.
+    pub fn to_spec(&self, then: Option<&str>) -> anyhow::Result<Value> {
+        let name = |value: &dyn std::fmt::Debug| json!(format!("{value:?}"));
+        let if_set = |is_set: bool, value: Value| is_set.then_some(value);
+        let window = self.window.as_ref().map(|schedule| {
+            let mut window = json!({"schedule": schedule, "duration": self.window_duration});
+            json_patch::merge(&mut window, &json!({"timeZone": self.time_zone}));
+            json!([window])
+        });
+        let fields = [
+            ("afterDrain.waitFor", self.wait_for.map(|what| name(&what))),
+            ("afterDrain.then", self.then.map(|what| name(&what))),
+            ("pace.maxConcurrentNodes", self.concurrency.as_ref().map(|limit| json!(limit))),
+            ("pace.order", if_set(self.fastest, json!("Fastest"))),
+            ("timeouts.node", self.timeout.as_ref().map(|timeout| json!(timeout))),
+            ("windows", window),
+            ("repeat", if_set(self.repeat, json!("EachWindow"))),
+            ("pods.emptyDir", if_set(self.delete_emptydir_data, json!("Evict"))),
+            ("pods.unmanaged", if_set(self.force, json!("Evict"))),
+            ("preflightOnly", if_set(self.preflight, json!(true))),
+        ];
+        let fields = fields
+            .into_iter()
+            .filter_map(|(path, value)| Some(Assignment { path: path.to_owned(), value: value? }));
+        let mut spec = json!({"nodes": self.selected_nodes()?});
+        fields.chain(self.set.iter().cloned()).try_for_each(|field| field.apply(&mut spec))?;
+        let waits = spec.pointer("/afterDrain/waitFor").is_some_and(|what| what != "Nothing");
+        if !waits && spec.pointer("/afterDrain/then").is_none() {
+            let then = then.context("say what happens to an empty node: --wait-for Reboot, --then Uncordon or --then KeepCordoned")?;
+            json_patch::merge(&mut spec, &json!({"afterDrain": {"then": then}}));
+        }
+        let limit = spec.pointer("/pace/maxConcurrentNodes");
+        ensure!(limit.is_none_or(|limit| limit != 0 && limit != "0%"), "--concurrency must be at least 1");
+        Ok(spec)
+    }
+
+    fn selected_nodes(&self) -> anyhow::Result<Value> {
+        let Some(PodLabels(selector)) = &self.selector else {
+            let wrong = self.nodes.iter().find(|name| !syntax::is_subdomain(name));
+            ensure!(wrong.is_none(), "{:?} cannot be the name of a node", wrong.map_or("", String::as_str));
+            return Ok(json!({"names": self.nodes}));
+        };
+        ensure!(
+            !selector.match_expressions.is_empty(),
+            "--selector is empty, and would select every node of the cluster"
+        );
+        // People write `pool=workers` as matchLabels.
+        let mut short = crate::api::PodSelector::default();
+        for requirement in &selector.match_expressions {
+            match requirement.values.as_slice() {
+                [value]
+                    if requirement.operator == RequirementOperator::In
+                        && !short.match_labels.contains_key(&requirement.key) =>
+                {
+                    short.match_labels.insert(requirement.key.clone(), value.clone());
+                }
+                _ => short.match_expressions.push(requirement.clone()),
+            }
+        }
+        Ok(json!({"selector": short}))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cli::args::{Command, parse};
+    use crate::cli::new_plan::create::manifest;
+
+    fn spec(flags: &str) -> Result<Value, String> {
+        let words = ["kubectl-drainplan", "create", "p"].into_iter().chain(flags.split('|'));
+        let Command::Create(create) =
+            parse(words.map(Into::into)).map_err(|error| error.to_string())?.command
+        else {
+            panic!()
+        };
+        let plan = create.spec.to_spec(None).and_then(|spec| manifest("p", &spec));
+        plan.map(|plan| plan["spec"].clone()).map_err(|error| format!("{error:#}"))
+    }
+
+    #[test]
+    fn flags_become_fields() {
+        let flags = "-l|pool=workers,!spot|--wait-for|reboot|--concurrency|25%|--fastest|--window|0 22 * * SAT|--window-duration|6h|\
+                     --repeat|--force|--set|spec.pace.canary={soak: 1h}|--set|maxFailedNodes=2";
+        let expected = json!({
+            "nodes": {"selector": {"matchLabels": {"pool": "workers"}, "matchExpressions": [{"key": "spot", "operator": "DoesNotExist"}]}},
+            "afterDrain": {"waitFor": "Reboot"}, "pace": {"maxConcurrentNodes": "25%", "order": "Fastest", "canary": {"soak": "1h"}},
+            "windows": [{"schedule": "0 22 * * SAT", "duration": "6h"}], "repeat": "EachWindow", "pods": {"unmanaged": "Evict"},
+            "maxFailedNodes": 2,
+        });
+        assert_eq!(spec(flags), Ok(expected));
+        assert_eq!(
+            spec("--nodes|a,b|--then|KeepCordoned"),
+            Ok(json!({"nodes": {"names": ["a", "b"]}, "afterDrain": {"then": "KeepCordoned"}}))
+        );
+    }
+
+    #[test]
+    fn refuses_flags_that_make_no_plan() {
+        for (flags, expected) in [
+            ("--then|Uncordon", "--selector"),
+            ("--nodes|a", "say what happens to an empty node"),
+            ("-l||--then|Uncordon", "would select every node"),
+            ("--nodes|A|--then|Uncordon", "\"A\" cannot be the name of a node"),
+            ("--nodes|a|--then|Uncordon|--concurrency|0", "at least 1"),
+            ("--nodes|a|--then|Uncordon|--set|pace.sook=1m", "spec.pace.sook"),
+            ("--nodes|a|--then|Uncordon|--set|timeouts.node=30", "timeouts.node: invalid type"),
+            ("--nodes|a|--then|Uncordon|--window|22:00|--window-duration|6h", "22:00"),
+            ("--nodes|a|--then|Uncordon|--window|0 0 * * *|--window-duration|6h|--time-zone|CEST", "CEST"),
+            (
+                "--nodes|a|--then|Uncordon|--window|0 0 * * *|--window-duration|5m",
+                "shorter than timeouts.node (15m)",
+            ),
+            ("--nodes|a|--then|Uncordon|--repeat", "--window"),
+        ] {
+            let error = spec(flags).unwrap_err();
+            assert!(error.contains(expected), "{flags}: {error}");
+        }
+    }
+}

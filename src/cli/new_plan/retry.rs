@@ -1,0 +1,137 @@
+//! `kubectl drainplan retry`: a new plan for the nodes that have failed. The spec of an ended plan cannot change.
+
+use std::collections::BTreeSet;
+
+use anyhow::{Context as _, bail, ensure};
+use k8s_openapi::api::core::v1::Node;
+use kube::Api;
+use kube::api::ListParams;
+use serde_json::json;
+
+use super::create;
+use super::flags::Retry;
+use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase};
+use crate::cli::args::Global;
+use crate::cli::live::Live;
+use crate::cli::output::{Outcome, say, warn};
+use crate::cli::status::missing;
+use crate::controller::transport::connection::url_path::segment;
+
+pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> {
+    let (name, flags) = (&arguments.plan, global.connection.cluster_flags());
+    let live = Live::connect(global).await?;
+    say(global.output, &live.context_line());
+    let stored = create::plans(&live).get(&segment(name)?).await.map_err(|error| missing(name, error))?;
+    let plan: DrainPlan = stored.clone().try_parse().with_context(|| format!("cannot read plan {name}"))?;
+    let Some(status) = plan.status.as_ref().filter(|status| status.run_has_ended()) else {
+        bail!("plan {name} has not ended; `kubectl drainplan status {name}{flags}` says what it waits for")
+    };
+    let ended = status.ended_run().map(|run| run.phase).or(status.phase);
+    ensure!(ended != Some(PlanPhase::Completed), "plan {name} has completed, so there is nothing to retry");
+    let (failed, unstarted) = nodes(&live, &plan, status).await?;
+    let hint = format!("plan {name} did not start {}; --unstarted takes those too", count(&unstarted));
+    let names = if arguments.unstarted { [failed, unstarted.clone()].concat() } else { failed };
+    ensure!(!names.is_empty() || unstarted.is_empty(), "no node has failed, but {hint}");
+    ensure!(
+        !names.is_empty(),
+        "plan {name} has no failed node that still exists, so there is nothing to retry"
+    );
+    if !arguments.unstarted && !unstarted.is_empty() {
+        warn(&hint);
+    }
+
+    // The new plan runs once, at its next window.
+    let mut spec = stored.data.get("spec").cloned().unwrap_or_default();
+    json_patch::merge(
+        &mut spec,
+        &json!({"nodes": null, "repeat": null, "suspend": null, "preflightOnly": null}),
+    );
+    json_patch::merge(&mut spec, &json!({"nodes": {"names": names}}));
+    arguments.set.iter().try_for_each(|field| field.apply(&mut spec))?;
+    let names: Vec<String> = spec
+        .pointer("/nodes/names")
+        .and_then(|names| serde_json::from_value(names.clone()).ok())
+        .unwrap_or_default();
+    let new_name =
+        arguments.name.clone().unwrap_or_else(|| next_name(name, status.run.filter(|_| plan.spec.repeats())));
+    let new = create::manifest(&new_name, &spec)?;
+    let window = if spec.get("windows").is_some() {
+        ", in the next window; --set windows=null starts at once"
+    } else {
+        ""
+    };
+    say(global.output, &format!("retrying {}{window}\n", count(&names)));
+    let exists = format!(
+        "`kubectl drainplan retry {new_name}{flags}` retries that one, and --name chooses another name"
+    );
+    create::send(global, Some(&live), (&new, arguments.dry_run), &exists).await
+}
+
+/// Counts and names nodes: `5 nodes (a, b, c, …)`.
+fn count(names: &[String]) -> String {
+    let first: Vec<&str> =
+        names.iter().map(String::as_str).take(3).chain((names.len() > 3).then_some("…")).collect();
+    format!("{} {} ({})", names.len(), if names.len() == 1 { "node" } else { "nodes" }, first.join(", "))
+}
+
+/// Returns the nodes that have failed, and those that were never started. Deleted nodes are left out.
+async fn nodes(
+    live: &Live,
+    plan: &DrainPlan,
+    status: &DrainPlanStatus,
+) -> anyhow::Result<(Vec<String>, Vec<String>)> {
+    let all = Api::<Node>::all(live.reader())
+        .list_metadata(&ListParams::default())
+        .await
+        .context("cannot list the nodes")?
+        .items;
+    let existing: BTreeSet<String> = all.iter().map(kube::ResourceExt::name_any).collect();
+    // A plan takes no node that has joined since its start.
+    let older: Vec<_> =
+        all.iter().filter(|node| node.metadata.creation_timestamp <= status.started_at).collect();
+    let selected = create::selected(plan, &older)?;
+    let listed =
+        status.nodes.iter().filter(|node| node.phase == NodePhase::Failed).map(|node| node.name.clone());
+    let mut failed: Vec<String> = listed.chain(status.more_failed.iter().map(ToString::to_string)).collect();
+    failed.retain(|name| existing.contains(name));
+    failed.sort_by_cached_key(|name| selected.iter().position(|other| other == name));
+    let has_ended = |name: &String| {
+        [&status.more_done, &status.more_failed, &status.more_skipped]
+            .into_iter()
+            .any(|names| names.has(name))
+            || status.nodes.iter().any(|node| node.name == *name && node.phase.has_ended())
+    };
+    let has_pending = status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
+    let unstarted =
+        selected.into_iter().filter(|name| has_pending && existing.contains(name) && !has_ended(name));
+    Ok((failed, unstarted.collect()))
+}
+
+/// Returns the name of the new plan. The same command gives the same name, so it never creates two plans.
+fn next_name(name: &str, run: Option<i32>) -> String {
+    let earlier = name.rsplit_once("-retry").and_then(|(first, number)| match number {
+        "" => Some((first, 1)),
+        _ => Some((first, number.strip_prefix('-')?.parse::<u16>().ok()?)),
+    });
+    let (first, end) = match (run, earlier) {
+        (Some(run), _) => (name, format!("-run-{run}-retry")),
+        (None, Some((first, number))) => (first, format!("-retry-{}", u32::from(number) + 1)),
+        (None, None) => (name, "-retry".to_owned()),
+    };
+    let first: String = first.chars().take(253 - end.len()).collect();
+    format!("{}{end}", first.trim_end_matches(['-', '.']))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn names_count_the_retries() {
+        let names =
+            [("k", None), ("k-retry", None), ("k-retry-9", None), ("k-retrying", None), ("k", Some(3))];
+        let expected = ["k-retry", "k-retry-2", "k-retry-10", "k-retrying-retry", "k-run-3-retry"];
+        assert_eq!(names.map(|(name, run)| next_name(name, run)), expected);
+        assert!(crate::api::syntax::is_subdomain(&next_name(&"a.".repeat(127)[..253], None)));
+    }
+}

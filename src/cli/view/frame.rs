@@ -1,0 +1,345 @@
+//! One picture of a drain: a headline, the nodes in progress, and what blocks them. It fits a window of any size.
+
+use std::collections::BTreeSet;
+
+use console::{Style, truncate_str};
+use jiff::Timestamp;
+use unicode_width::UnicodeWidthStr as _;
+
+use super::times::{length, relative};
+use crate::api::{
+    DrainPlanStatus, NodePhase, NodeStatus, Outlook, PlanPhase, Reason, condition, visible_line,
+};
+use crate::cli::status::{WaitingGroup, bar};
+use crate::cli::table::{lines_of, padded};
+
+/// What a frame shows.
+pub struct Subject<'a> {
+    /// The name of the plan; `None` for `drain`.
+    pub plan: Option<&'a str>,
+    pub status: &'a DrainPlanStatus,
+    /// Why the status may be out of date.
+    pub problem: Option<&'a str>,
+    /// Whether the user has ended the drain.
+    pub is_interrupted: bool,
+    /// The flags that select the cluster, for commands to copy.
+    pub cluster_flags: &'a str,
+}
+
+/// Lines that belong together. If room is short, the details go first.
+struct Block {
+    head: String,
+    details: Vec<String>,
+    remedy: Vec<String>,
+}
+
+/// Returns at most `height` lines of at most `width` columns.
+pub fn frame(subject: &Subject<'_>, now: Timestamp, (width, height): (usize, usize)) -> Vec<String> {
+    let mut lines = headline(subject, now, width);
+    let blockers = blockers(subject, now, width.saturating_sub(4).min(160));
+    let nodes = nodes(subject.status, now, width);
+    // The nodes leave half of the window to the blockers, if these need it.
+    let room = height.saturating_sub(lines.len() + 2);
+    let needed: usize = blockers.iter().map(|block| 1 + block.details.len() + block.remedy.len()).sum();
+    let for_nodes = nodes.len().min(room.saturating_sub(needed.min(room / 2)));
+    let nodes = first(nodes, for_nodes, "nodes");
+    let blockers = fit(blockers, room.saturating_sub(nodes.len()));
+    for part in [nodes, blockers].into_iter().filter(|part| !part.is_empty()) {
+        lines.push(String::new());
+        lines.extend(part);
+    }
+    lines.iter().take(height).map(|line| truncate_str(line, width, "…").into_owned()).collect()
+}
+
+fn paint(style: &Style, text: &str) -> String {
+    style.apply_to(visible_line(text)).to_string()
+}
+
+fn dim(text: &str) -> String {
+    paint(&Style::new().dim(), text)
+}
+
+/// Keeps the first lines, and counts the others in the last one.
+fn first(mut lines: Vec<String>, most: usize, what: &str) -> Vec<String> {
+    if lines.len() > most {
+        let more = lines.split_off(most.saturating_sub(1)).len();
+        lines.extend((most > 0).then(|| dim(&format!("and {more} more {what}"))));
+    }
+    lines
+}
+
+/// Shows as many blocks as fit with their remedies. The room that is left goes to the details, of the worst block first.
+fn fit(blocks: Vec<Block>, room: usize) -> Vec<String> {
+    let least = |block: &Block| 1 + block.remedy.len();
+    let all = blocks.len();
+    let room = room.saturating_sub(usize::from(all > 1 && blocks.iter().map(least).sum::<usize>() > room));
+    let mut used = 0;
+    let fits = |(number, block): &(usize, Block)| {
+        used += least(block);
+        used <= room || *number == 0
+    };
+    let shown: Vec<Block> = blocks.into_iter().enumerate().take_while(fits).map(|(_, block)| block).collect();
+    let more = all - shown.len();
+    let mut spare = room.saturating_sub(shown.iter().map(least).sum());
+    let mut lines = Vec::new();
+    for Block { head, mut details, remedy } in shown {
+        let is_cut = !details.split_off(spare.min(details.len())).is_empty();
+        details.last_mut().filter(|_| is_cut).into_iter().for_each(|last| last.push_str(" …"));
+        spare -= details.len();
+        lines.extend(std::iter::once(head).chain(details).chain(remedy));
+    }
+    lines.truncate(room);
+    lines.extend((more > 0).then(|| dim(&format!("and {more} more"))));
+    lines
+}
+
+/// Returns the headline. What does not fit goes into further lines.
+fn headline(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<String> {
+    let status = subject.status;
+    let phase = status.phase.unwrap_or(PlanPhase::Pending);
+    let title = match (subject.plan, phase) {
+        (Some(plan), _) => format!("{plan} is {phase:?}"),
+        (None, PlanPhase::Completed) => "Drained".to_owned(),
+        (None, PlanPhase::Failed) => "Not drained".to_owned(),
+        (None, _) if subject.is_interrupted => "Interrupted".to_owned(),
+        (None, _) => "Draining".to_owned(),
+    };
+    let colour = match phase {
+        PlanPhase::Completed => Style::new().green(),
+        PlanPhase::Failed | PlanPhase::Invalid | PlanPhase::NoNodes => Style::new().red(),
+        _ => Style::new().cyan(),
+    };
+    let counts = status.node_counts.clone().unwrap_or_default();
+    let evicted = status.pod_counts.as_ref().map_or(0, |pods| pods.evicted);
+    let ended = status.finished_at.as_ref().or(status.ended_run().map(|run| &run.finished_at));
+    let elapsed =
+        status.started_at.as_ref().map(|at| length(ended.map_or(now, |end| end.0).duration_since(at.0)));
+    let next = match (&status.expected_end, &status.next_window) {
+        (_, Some(opens)) if phase == PlanPhase::Scheduled => {
+            Some(format!("next window in {}", length(opens.0.duration_since(now))))
+        }
+        _ if ended.is_some() || subject.is_interrupted => None,
+        (Some(end), _) if end.0 > now => Some(format!("ends in about {}", length(end.0.duration_since(now)))),
+        (Some(_), _) => Some("later than expected".to_owned()),
+        (None, _) => (phase == PlanPhase::Running).then(|| "end unknown".to_owned()),
+    };
+    let parts = [
+        elapsed.map(
+            |elapsed| if ended.is_some() { format!("took {elapsed}") } else { format!("for {elapsed}") },
+        ),
+        Some(format!("{}/{} nodes done", counts.done, counts.total)),
+        (counts.failed > 0).then(|| format!("{} failed", counts.failed)),
+        Some(format!("{evicted} {} evicted", if evicted == 1 { "pod" } else { "pods" })),
+        next,
+    ];
+    let mut lines = vec![paint(&colour.bold(), &title)];
+    for part in parts.into_iter().flatten() {
+        match lines.last_mut().filter(|line| console::measure_text_width(line) + 3 + part.width() <= width) {
+            Some(line) => line.extend([dim(" · "), part]),
+            None => lines.push(part),
+        }
+    }
+    lines
+}
+
+/// Returns a line for each node in progress.
+fn nodes(status: &DrainPlanStatus, now: Timestamp, width: usize) -> Vec<String> {
+    let nodes: Vec<&NodeStatus> = status.nodes.iter().filter(|node| node.phase.is_in_progress()).collect();
+    let pods = |node: &NodeStatus| {
+        // A terminating pod counts as evicted but still exists.
+        let gone = node.pods_evicted.saturating_sub(node.pods_terminating).max(0);
+        (gone, gone.saturating_add(node.pods_left))
+    };
+    let numbers = |node: &NodeStatus| format!("{}/{} pods", pods(node).0, pods(node).1);
+    let name_width = nodes.iter().map(|node| node.name.width()).max().unwrap_or(0).min(width / 3);
+    let numbers_width = nodes.iter().map(|node| numbers(node).len()).max().unwrap_or(0);
+    let line = |node: &&NodeStatus| {
+        let (gone, all) = pods(node);
+        let worst = node.waiting().map(|pod| pod.outlook).max();
+        let is_empty = node.phase == NodePhase::Maintenance && all == 0;
+        let bar = paint(
+            &colour(worst.unwrap_or(Outlook::WillClear)),
+            &bar(if is_empty { (1, 1) } else { (gone, all) }, (width / 6).min(24)),
+        );
+        let since = node.started_at.as_ref().map(|at| format!("for {}", length(now.duration_since(at.0))));
+        let doing = match (&node.message, node.reason.is_some() || node.phase == NodePhase::Maintenance) {
+            (Some(message), true) => {
+                // The cause comes before the deadline, because a narrow window cuts the line.
+                let cause = message.strip_prefix("in maintenance").and_then(|rest| rest.split_once(": "));
+                let left =
+                    node.deadline.as_ref().map(|at| format!("; {} left", length(at.0.duration_since(now))));
+                relative(cause.map_or(message, |(_, cause)| cause), now) + &left.unwrap_or_default()
+            }
+            _ => node.waiting().next().map(|pod| pod.reason.clone()).unwrap_or_default(),
+        };
+        let name = padded(&truncate_str(&visible_line(&node.name), name_width, "…"), name_width);
+        let (numbers, since) = (numbers(node), since.unwrap_or_default());
+        format!("{name}  {bar}  {numbers:>numbers_width$}  {since:<15}  {}", dim(&doing))
+            .trim_end()
+            .to_owned()
+    };
+    nodes.iter().map(line).collect()
+}
+
+fn colour(outlook: Outlook) -> Style {
+    match outlook {
+        Outlook::WillClear => Style::new().green(),
+        Outlook::MayClear => Style::new().yellow(),
+        Outlook::NeverClears => Style::new().red(),
+    }
+}
+
+/// Returns what holds the drain up, each cause once, the worst first.
+fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
+    let status = subject.status;
+    let wrapped = |text: &str| lines_of(&relative(text, now), width.saturating_sub(2));
+    let note = |style: Style, head: &str, text: &str| Block {
+        head: paint(&style.bold(), head),
+        details: wrapped(text).iter().map(|line| format!("  {line}")).collect(),
+        remedy: Vec::new(),
+    };
+    let mut blocks: Vec<Block> = subject
+        .problem
+        .map(|why| note(Style::new().red(), "This view may be old", why))
+        .into_iter()
+        .collect();
+    let groups = WaitingGroup::all(status);
+    let is_idle = status.nodes.iter().all(|node| !node.phase.is_in_progress());
+    // No node and no pod says what an idle plan waits for.
+    let ready = status.conditions.iter().find(|found| found.type_ == condition::READY);
+    if let Some(ready) = ready.filter(|_| is_idle && groups.is_empty() && !status.run_has_ended()) {
+        blocks.push(note(Style::new().yellow(), &ready.reason, &ready.message));
+    }
+    let mut with_command = BTreeSet::new();
+    for group in &groups {
+        let Some((mut block, worst)) = of_pods(group, now, &wrapped).zip(group.worst()) else { continue };
+        // One command repairs all budgets of a namespace. It helps where a change of the budget does.
+        let reason = Reason::parse(group.reason);
+        let is_repairable = matches!(reason, Some(Reason::BudgetNeverAllows | Reason::BudgetCountsNone))
+            && worst.message.contains(" write ");
+        if is_repairable && with_command.insert(&worst.namespace) {
+            let command =
+                format!("kubectl drainplan doctor --fix -n {}{}", worst.namespace, subject.cluster_flags);
+            block.remedy.push(format!("  → {}", paint(&Style::new().bold(), &command)));
+        }
+        blocks.push(block);
+    }
+    let is_unexplained = |node: &&NodeStatus| {
+        node.waiting.is_empty() && matches!(node.phase, NodePhase::Failed | NodePhase::Pending)
+    };
+    for node in
+        status.nodes.iter().filter(is_unexplained).filter(|node| node.phase == NodePhase::Failed || !is_idle)
+    {
+        let (style, verb) = if node.phase == NodePhase::Failed {
+            (Style::new().red(), "failed")
+        } else {
+            (Style::new().yellow(), "waits")
+        };
+        let head = format!("{} {verb}: {}", node.name, node.reason.as_deref().unwrap_or_default());
+        blocks.push(note(style, &head, node.message.as_deref().unwrap_or_default()));
+    }
+    blocks
+}
+
+fn of_pods(
+    group: &WaitingGroup<'_>,
+    now: Timestamp,
+    wrapped: &impl Fn(&str) -> Vec<String>,
+) -> Option<Block> {
+    let worst = group.worst()?;
+    let outlook = match worst.outlook {
+        Outlook::WillClear => "waiting helps",
+        Outlook::MayClear => "waiting may help",
+        Outlook::NeverClears => "waiting does not help",
+    };
+    let cause = std::iter::once(group.reason)
+        .chain(group.budgets.iter().map(String::as_str))
+        .collect::<Vec<_>>()
+        .join(" ");
+    let since = length(now.duration_since(group.since()?));
+    let head = format!(
+        "{} {}",
+        paint(&colour(worst.outlook).bold(), &cause),
+        dim(&format!("· {} for {since} · {outlook}", group.count()))
+    );
+    if worst.outlook == Outlook::WillClear {
+        return Some(Block { head, details: Vec::new(), remedy: Vec::new() });
+    }
+    // The remedy is the last sentence of a message.
+    let (why, remedy) = worst.message.rsplit_once(". ").unwrap_or((&worst.message, ""));
+    let details = wrapped(&format!("{}: {why}.", group.names())).into_iter().map(|line| format!("  {line}"));
+    let marks = std::iter::once("→").chain(std::iter::repeat(" "));
+    let remedy: Vec<String> =
+        wrapped(remedy).iter().zip(marks).map(|(line, mark)| format!("  {mark} {line}")).collect();
+    Some(Block { head, details: details.collect(), remedy })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    /// A drain of many nodes, each with a budget that never allows an eviction and one that is exhausted.
+    fn shown(nodes: usize, size: (usize, usize)) -> Vec<String> {
+        let since = "2026-12-05T21:59:20Z";
+        let node = |number| {
+            let pod = |budget: &str, reason, outlook, message| {
+                json!({"namespace": "shop", "pod": "web\u{1b}[2J", "budgets": [budget],
+                "reason": reason, "outlook": outlook, "since": since, "message": message})
+            };
+            let never = format!(
+                "It needs 1 pod since {since}{}. In the budget write maxUnavailable: 1",
+                " and 名前".repeat(number)
+            );
+            json!({"name": format!("worker-{number}"), "phase": "Draining", "startedAt": since, "podsLeft": 2, "podsEvicted": 6,
+                "waiting": [pod(&format!("db-{number}"), "BudgetNeverAllows", "NeverClears", never), pod("web", "BudgetExhausted", "WillClear", String::new())]})
+        };
+        let status = json!({"phase": "Running", "startedAt": "2026-12-05T21:58:48Z", "expectedEnd": "2026-12-05T22:15:00Z",
+            "nodes": (0..nodes).map(node).collect::<Vec<_>>(), "podCounts": {"evicted": 43, "waiting": 2, "terminating": 0},
+            "nodeCounts": {"total": 5, "pending": 2, "draining": 1, "maintenance": 0, "done": 2, "failed": 0, "skipped": 0, "blocked": 0}});
+        let status = serde_json::from_value(status).unwrap();
+        let subject = Subject {
+            plan: None,
+            status: &status,
+            problem: None,
+            is_interrupted: false,
+            cluster_flags: " --context lab",
+        };
+        let lines = frame(&subject, "2026-12-05T22:00:00Z".parse().unwrap(), size);
+        lines.iter().map(|line| console::strip_ansi_codes(line).trim_end().to_owned()).collect()
+    }
+
+    #[test]
+    fn shows_headline_nodes_and_blockers() {
+        let expected = "\
+Draining · for 1 min 12 s · 2/5 nodes done · 43 pods evicted · ends in about 15 min
+
+worker-0  ████████████░░░░  6/8 pods  for 40 s         BudgetNeverAllows
+
+BudgetNeverAllows shop/db-0 · 1 pod for 40 s · waiting does not help
+  shop/web<U+001B>[2J on worker-0: It needs 1 pod for 40 s.
+  → In the budget write maxUnavailable: 1
+  → kubectl drainplan doctor --fix -n shop --context lab
+BudgetExhausted shop/web · 1 pod for 40 s · waiting helps";
+        assert_eq!(shown(1, (100, 24)).join("\n"), expected);
+    }
+
+    #[test]
+    fn fits_any_window_and_keeps_the_worst_remedy() {
+        for nodes in [0, 1, 7, 60] {
+            for (width, height) in [0, 1, 7, 40, 79, 199]
+                .into_iter()
+                .flat_map(|width| [0, 1, 5, 12, 23, 49].map(|height| (width, height)))
+            {
+                let lines = shown(nodes, (width, height));
+                assert!(
+                    lines.len() <= height && lines.iter().all(|line| line.width() <= width.max(1)),
+                    "{lines:#?}"
+                );
+                let has_remedy = lines.iter().any(|line| line.contains("doctor --fix"));
+                assert!(has_remedy || nodes == 0 || width < 79 || height < 12, "{lines:#?}");
+            }
+        }
+    }
+}

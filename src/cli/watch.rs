@@ -1,0 +1,228 @@
+//! `kubectl drainplan status --watch`: a live view on a terminal, and otherwise a line for each thing that happens.
+
+use std::io::Write as _;
+use std::time::Duration;
+
+use anyhow::Context as _;
+use futures::StreamExt as _;
+use jiff::Timestamp;
+use kube::runtime::WatchStreamExt as _;
+use kube::runtime::watcher::{self, Event, watcher};
+use kube::{Api, ResourceExt as _};
+
+use super::args::{Format, Global, Status};
+use super::failure::sentence;
+use super::live::Live;
+use super::output::{Outcome, warn};
+use super::view::frame::{Subject, frame};
+use super::view::screen::Screen;
+use super::waits::Waits;
+use super::{controller_lease, status, table};
+use crate::api::{DrainPlan, Reason, condition, visible};
+use crate::controller::transport::connection::url_path::segment;
+use crate::planner::{self, events_between};
+
+/// How often the times in the view are renewed, and the size of the window is read.
+const TICK: Duration = Duration::from_millis(250);
+
+/// How often the view checks that a controller is running.
+const LEASE_CHECK: Duration = Duration::from_secs(20);
+
+/// What was shown so far.
+struct Shown<'a> {
+    global: &'a Global,
+    screen: Option<Screen>,
+    plan: Option<DrainPlan>,
+    /// Why the plan may not be up to date.
+    problem: Option<String>,
+    waits: Waits,
+    last_document: String,
+}
+
+/// Runs `status`, with or without `--watch`.
+pub(super) async fn run(global: &Global, arguments: &Status) -> anyhow::Result<Outcome> {
+    let live = Live::connect(global).await?;
+    let plans: Api<DrainPlan> = Api::all(live.once());
+    let plan = plans
+        .get(&segment(&arguments.plan)?)
+        .await
+        .map_err(|error| status::missing(&arguments.plan, error))?;
+    let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
+    // Only a controller can finish the deletion of a plan.
+    let is_over = has_ended && plan.metadata.deletion_timestamp.is_none();
+    let problem = if is_over { None } else { controller_lease::problem(live.once()).await };
+    if arguments.watch {
+        follow(global, plans, &arguments.plan, problem).await
+    } else {
+        status::format(global, &plan, problem.as_deref())
+    }
+}
+
+/// Shows the plan at every change until it has ended. `problem` says why no controller seems to be running.
+async fn follow(
+    global: &Global,
+    plans: Api<DrainPlan>,
+    name: &str,
+    problem: Option<String>,
+) -> anyhow::Result<Outcome> {
+    let client = plans.clone().into_client();
+    let only = watcher::Config::default().fields(&format!("metadata.name={name}"));
+    let mut events = std::pin::pin!(watcher(plans, only).default_backoff());
+    let screen = Screen::open(global.output);
+    let mut shown =
+        Shown { global, screen, plan: None, problem, waits: Waits::default(), last_document: String::new() };
+    let checks = futures::stream::repeat(client).then(|client| async {
+        tokio::time::sleep(LEASE_CHECK).await;
+        controller_lease::problem(client).await
+    });
+    let mut checks = std::pin::pin!(checks);
+    let (mut tick, mut exists) = (tokio::time::interval(TICK), true);
+    loop {
+        let event = tokio::select! {
+            event = events.next() => event.with_context(|| format!("the watch of plan {name} has ended"))?,
+            Some(problem) = checks.next() => {
+                shown.check_controller(problem);
+                continue;
+            }
+            _ = tick.tick() => {
+                shown.renew()?;
+                continue;
+            }
+        };
+        match event {
+            Ok(Event::Apply(plan) | Event::InitApply(plan)) => {
+                exists = true;
+                if plan.status.as_ref().is_some_and(|status| status.finished_at.is_some()) {
+                    return shown.end(&plan);
+                }
+                shown.change(plan)?;
+            }
+            Ok(Event::Init) => exists = false,
+            Ok(Event::InitDone) if exists => {}
+            // The plan may also have been deleted while the watch was interrupted.
+            Ok(Event::Delete(_) | Event::InitDone) => {
+                return Ok(Outcome::success(format!("plan {name} was deleted\n")));
+            }
+            // The API server may be restarting. The watch starts again by itself.
+            Err(error) => shown
+                .interrupt(format!("the watch of plan {name} is interrupted: {}", sentence(&error.into()))),
+        }
+    }
+}
+
+impl Shown<'_> {
+    fn is_lines(&self) -> bool {
+        self.screen.is_none() && self.global.output == Format::Table
+    }
+
+    fn interrupt(&mut self, why: String) {
+        if self.screen.is_none() && self.problem.as_ref() != Some(&why) {
+            warn(&why);
+        }
+        self.problem = Some(why);
+    }
+
+    /// Takes in why no controller seems to be running, or that one does.
+    fn check_controller(&mut self, problem: Option<String>) {
+        match problem {
+            Some(why) => self.interrupt(why),
+            None => drop(self.problem.take_if(|why| why.starts_with("No controller"))),
+        }
+    }
+
+    fn change(&mut self, plan: DrainPlan) -> anyhow::Result<()> {
+        // A later change shows that a controller is running.
+        self.problem.take_if(|_| self.plan.is_some());
+        if self.screen.is_none() && (self.plan.is_none() || !self.is_lines()) {
+            let outcome = status::format(self.global, &plan, self.problem.as_deref())?;
+            self.print_document(outcome.text())?;
+            // The table has explained these.
+            plan.status.iter().for_each(|status| drop(self.waits.explain_new(status, Timestamp::MAX, 0)));
+        } else if self.is_lines() {
+            self.print_events(&plan)?;
+        }
+        self.plan = Some(plan);
+        self.renew()
+    }
+
+    /// Shows what time alone has changed.
+    fn renew(&mut self) -> anyhow::Result<()> {
+        let (Some(plan), now) = (&self.plan, Timestamp::now()) else { return Ok(()) };
+        let none = crate::api::DrainPlanStatus::default();
+        let status = plan.status.as_ref().unwrap_or(&none);
+        if let Some(screen) = &mut self.screen {
+            let (name, cluster_flags) = (plan.name_any(), &self.global.connection.cluster_flags());
+            let unseen = status
+                .phase
+                .is_none()
+                .then_some("No controller has processed the plan yet. Is drainplan-controller running?");
+            let subject = Subject {
+                plan: Some(&name),
+                status,
+                problem: self.problem.as_deref().or(unseen),
+                is_interrupted: false,
+                cluster_flags,
+            };
+            screen.draw(|size| frame(&subject, now, size));
+        } else if self.is_lines() {
+            print(&self.waits.explain_new(status, now, table::width()))?;
+        }
+        Ok(())
+    }
+
+    /// Prints the events of the plan, as the controller publishes them. The waits and the end have lines of their own.
+    fn print_events(&self, plan: &DrainPlan) -> anyhow::Result<()> {
+        let Some(new) = &plan.status else { return Ok(()) };
+        let old = self.plan.as_ref().and_then(|old| old.status.as_ref());
+        let events = events_between(&plan.name_any(), old, new).into_iter().filter(|event| {
+            let is_end = new.finished_at.is_some() && ["Completed", "Failed"].contains(&event.reason);
+            event.subject == planner::Subject::Plan && Reason::parse(event.reason).is_none() && !is_end
+        });
+        let phase =
+            new.phase.filter(|_| new.finished_at.is_none() && old.and_then(|old| old.phase) != new.phase);
+        let phase = phase.map(|phase| format!("{} is {phase:?}", plan.name_any()));
+        print(
+            &phase
+                .into_iter()
+                .chain(events.map(|event| event.note))
+                .map(|line| line + "\n")
+                .collect::<String>(),
+        )
+    }
+
+    fn print_document(&mut self, text: &str) -> anyhow::Result<()> {
+        if self.last_document != text {
+            text.clone_into(&mut self.last_document);
+            print(&format!("{}{text}", if self.global.output == Format::Yaml { "---\n" } else { "" }))?;
+        }
+        Ok(())
+    }
+
+    /// Replaces the view by the status of the ended plan.
+    fn end(mut self, plan: &DrainPlan) -> anyhow::Result<Outcome> {
+        if self.is_lines() && self.plan.is_some() {
+            self.print_events(plan)?;
+            print("\n")?;
+        }
+        let was_live = self.screen.take().is_some();
+        let outcome = status::format(self.global, plan, None)?;
+        self.print_document(outcome.text())?;
+        // The first lines of a long status have left the window.
+        let ready = plan
+            .status
+            .iter()
+            .flat_map(|status| &status.conditions)
+            .find(|found| found.type_ == condition::READY);
+        let is_long = outcome.text().lines().count() >= usize::from(console::Term::stdout().size().0);
+        if let Some(ready) = ready.filter(|_| was_live && is_long) {
+            let verdict = format!("{} is {}: {}", plan.name_any(), ready.reason, ready.message);
+            print(&format!("\n{}\n", table::lines_of(&verdict, table::width()).join("\n")))?;
+        }
+        Ok(outcome.printed())
+    }
+}
+
+fn print(text: &str) -> anyhow::Result<()> {
+    let mut out = std::io::stdout().lock();
+    out.write_all(visible(text).as_bytes()).and_then(|()| out.flush()).context("cannot write the status")
+}

@@ -1,0 +1,268 @@
+//! Messages to a chat when a run starts, is blocked, stalls, fails or completes.
+//!
+//! A message follows from one successful write of a status, so no other leader sends it again. A thread of its own sends the messages.
+//! The address is a secret: no log line may have it, also none of a library.
+
+use std::path::{Path, PathBuf};
+use std::sync::mpsc::{SyncSender, sync_channel};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::time::{Duration, Instant};
+
+use anyhow::Context as _;
+use foldhash::HashMap;
+use http::StatusCode;
+use http::header::CONTENT_TYPE;
+use kube::ResourceExt as _;
+use kube::client::Body;
+use serde_json::{Value, json};
+
+use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, Reason, condition, visible_line};
+use crate::controller::transport::connection::web::WebClient;
+use crate::planner::{PlanEvent, Severity, Subject};
+
+const TIMEOUT: Duration = Duration::from_secs(10);
+/// The pauses before further attempts, if the receiver has certainly not shown the message.
+const RETRIES: [Duration; 3] = [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(20)];
+const MAX_QUEUED: usize = 100;
+/// A plan that is blocked or stalled again for the same reason gets no new message for so long.
+const COOLDOWN: Duration = Duration::from_mins(30);
+/// Discord accepts 2,000 characters.
+const MAX_CHARACTERS: usize = 1500;
+
+/// The flags for notifications.
+#[derive(Debug, Clone, Default)]
+pub struct NotifyOptions {
+    /// A file with the address of the receiver.
+    pub url_file: Option<PathBuf>,
+    pub cluster_name: Option<String>,
+}
+
+/// Queues messages, and never waits. The default one drops them.
+#[derive(Clone, Default)]
+pub struct Notifier {
+    queue: Option<SyncSender<Value>>,
+    cluster_name: Option<Arc<str>>,
+    /// When each plan, by uid and run, last had a message for a reason.
+    sent: Arc<Mutex<HashMap<(String, &'static str), Instant>>>,
+}
+
+/// What happened to a plan.
+#[derive(Debug, PartialEq, Eq)]
+struct Notice {
+    verb: &'static str,
+    /// The reason of a wait, which may come and go.
+    wait: Option<&'static str>,
+    sentence: String,
+}
+
+impl Notifier {
+    /// Checks the address, and starts the thread.
+    pub fn start(NotifyOptions { url_file, cluster_name }: NotifyOptions) -> anyhow::Result<Self> {
+        let Some(file) = url_file else { return Ok(Self::default()) };
+        receiver(&file).context("cannot use --notify-url-file")?;
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+        let (queue, messages) = sync_channel(MAX_QUEUED);
+        std::thread::Builder::new()
+            .spawn(move || messages.iter().for_each(|message| deliver(&runtime, &file, &message)))?;
+        Ok(Self { queue: Some(queue), cluster_name: cluster_name.map(Into::into), sent: Arc::default() })
+    }
+
+    /// Queues the messages about a status that was written, with its events.
+    pub fn written(&self, before: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) {
+        let Some(queue) = self.queue.as_ref().filter(|_| !before.spec.preflight_only) else { return };
+        let run = format!("{}/{}", before.uid().unwrap_or_default(), status.current_run());
+        let mut sent = self.sent.lock().unwrap_or_else(PoisonError::into_inner);
+        sent.retain(|_, at| at.elapsed() < COOLDOWN);
+        for Notice { verb, wait, sentence } in notices(before.status.as_ref(), status, events) {
+            if let Some(reason) = wait {
+                if sent.contains_key(&(run.clone(), reason)) {
+                    continue;
+                }
+                sent.insert((run.clone(), reason), Instant::now());
+            }
+            let cluster = self.cluster_name.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
+            let run = status.run.map(|run| format!(", run {run},")).unwrap_or_default();
+            let text = format!("{cluster}DrainPlan {}{run} {verb}", before.name_any());
+            if queue.try_send(payload(&text, &sentence)).is_err() {
+                tracing::warn!(
+                    plan = before.name_any(),
+                    "a notification is dropped: {MAX_QUEUED} wait for the receiver"
+                );
+            }
+        }
+    }
+}
+
+/// Returns the start of a run, and the most important kind of the other events.
+fn notices(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus, events: &[PlanEvent]) -> Vec<Notice> {
+    // A repeating plan often finds no node that needs it.
+    if new.run_has_ended() && new.node_counts.as_ref().is_none_or(|counts| counts.total == 0) {
+        return Vec::new();
+    }
+    let ready = new.conditions.iter().find(|found| found.type_ == condition::READY);
+    let is_new_run = new.started_at.is_some()
+        && old.is_none_or(|old| old.started_at.is_none() || old.current_run() != new.current_run());
+    let start = ready.filter(|_| is_new_run && !new.run_has_ended() && new.phase == Some(PlanPhase::Running));
+    let start = start.map(|ready| {
+        // The rest of the message is the state of this moment.
+        let counts = ready.message.split("; ").next().unwrap_or_default();
+        Notice { verb: "has started", wait: None, sentence: counts.to_owned() }
+    });
+    let ranked = events.iter().filter(|event| event.subject == Subject::Plan).filter_map(|event| {
+        let (rank, verb, wait) = match event.reason {
+            "Completed" => (0, "has completed", None),
+            "Failed" => (0, "has failed", None),
+            reason if new.stalled_reason() == Some(reason) => (1, "is stalled", Some(reason)),
+            _ if event.severity == Severity::Warning && event.action == "Wait" => {
+                (2, "is blocked", Some(cause(new, event)))
+            }
+            _ => return None,
+        };
+        Some((rank, Notice { verb, wait, sentence: event.note.clone() }))
+    });
+    let ranked: Vec<(i32, Notice)> = ranked.collect();
+    let best = ranked.iter().map(|(rank, _)| *rank).min();
+    start
+        .into_iter()
+        .chain(ranked.into_iter().filter(|(rank, _)| Some(*rank) == best).map(|(_, notice)| notice))
+        .collect()
+}
+
+/// Returns the reason of a wait. For a blocked node it is that of its worst pod.
+fn cause(status: &DrainPlanStatus, event: &PlanEvent) -> &'static str {
+    let node = status.nodes.iter().find(|node| {
+        event.reason == "NodeBlocked" && event.note.starts_with(&format!("node {}:", node.name))
+    });
+    node.and_then(|node| Reason::parse(&node.waiting.first()?.reason)).map_or(event.reason, Reason::as_str)
+}
+
+/// Returns the JSON for a message. Slack shows the block, which is never parsed. Its relatives show the text, as code.
+fn payload(title: &str, sentence: &str) -> Value {
+    let mut text: String = format!("{}\n{}", visible_line(title), visible_line(sentence));
+    if let Some((end, _)) = text.char_indices().nth(MAX_CHARACTERS) {
+        text.replace_range(end.., " …");
+    }
+    // Some receivers find mentions and addresses even in code. A space of no width breaks both.
+    let text = text.replace('@', "@\u{200b}").replace("://", ":\u{200b}//").replace('`', "'");
+    let text = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    let short: String = text.chars().take(3000).collect();
+    json!({
+        "text": format!("```\n{text}\n```"),
+        "blocks": [{"type": "section", "text": {"type": "plain_text", "text": short, "emoji": false}}],
+        "unfurl_links": false,
+        "unfurl_media": false,
+    })
+}
+
+/// Reads the address. The Secret may have changed since the last message.
+fn receiver(file: &Path) -> anyhow::Result<String> {
+    let url = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+    let url = url.trim_start_matches('\u{feff}').trim().to_owned();
+    WebClient::check(&url)?;
+    Ok(url)
+}
+
+fn deliver(runtime: &tokio::runtime::Runtime, file: &Path, message: &Value) {
+    let mut pauses = RETRIES.into_iter();
+    loop {
+        let quiet = tracing::subscriber::NoSubscriber::default();
+        let Err((why, may_repeat)) =
+            tracing::subscriber::with_default(quiet, || runtime.block_on(send(file, message)))
+        else {
+            return;
+        };
+        match pauses.next().filter(|_| may_repeat) {
+            Some(pause) => std::thread::sleep(pause),
+            None => return tracing::warn!("a notification was not delivered: {why}"),
+        }
+    }
+}
+
+/// Sends a message once. The error has no part of the address, and says whether another attempt makes sense.
+async fn send(file: &Path, message: &Value) -> Result<(), (String, bool)> {
+    let wrong = |error: anyhow::Error| (format!("--notify-url-file: {error}"), false);
+    let web = WebClient::new(&receiver(file).map_err(wrong)?, None).map_err(wrong)?;
+    let request = http::Request::post(&web.path).header(CONTENT_TYPE, "application/json");
+    let request =
+        request.body(Body::from(message.to_string().into_bytes())).map_err(|error| wrong(error.into()))?;
+    match tokio::time::timeout(TIMEOUT, web.client.send(request))
+        .await
+        .map(|response| response.map(|response| response.status()))
+    {
+        Ok(Ok(code)) if code.is_success() => Ok(()),
+        Ok(Ok(code)) => Err((
+            format!("the receiver answers {code}"),
+            code.is_server_error() || code == StatusCode::TOO_MANY_REQUESTS,
+        )),
+        Ok(Err(error)) => {
+            let is_connect = |cause: &(dyn std::error::Error + 'static)| {
+                cause
+                    .downcast_ref::<hyper_util::client::legacy::Error>()
+                    .is_some_and(hyper_util::client::legacy::Error::is_connect)
+            };
+            let is_unsent = anyhow::Chain::new(&error).any(is_connect);
+            let why = if is_unsent {
+                "no connection to the receiver: check its name, its certificate and the network"
+            } else {
+                "the connection broke"
+            };
+            Err((why.to_owned(), is_unsent))
+        }
+        Err(_) => Err((format!("the receiver did not answer within {} s", TIMEOUT.as_secs()), false)),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::planner::events_between;
+
+    #[test]
+    fn text_from_the_cluster_stays_text() {
+        let message = payload(
+            "p has failed",
+            "denied: <!channel> @everyone <@U1> ``` [x](https://example.com) &lt; \u{1b}",
+        );
+        let expected = "p has failed\ndenied: &lt;!channel&gt; @\u{200b}everyone &lt;@\u{200b}U1&gt; ''' [x](https:\u{200b}//example.com) &amp;lt; &lt;U+001B&gt;";
+        assert_eq!(
+            message["blocks"][0]["text"],
+            json!({"type": "plain_text", "text": expected, "emoji": false})
+        );
+        assert_eq!(message["text"], format!("```\n{expected}\n```"));
+        assert!(payload("p", &"é".repeat(5000))["text"].as_str().unwrap().chars().count() < 2000);
+    }
+
+    #[test]
+    fn only_changes_are_worth_a_message() {
+        let status = |phase: &str, changes: Value| {
+            let counts = json!({"total": 1, "pending": 1, "draining": 0, "maintenance": 0, "done": 0, "failed": 0, "skipped": 0, "blocked": 0});
+            let mut status = json!({"phase": phase, "startedAt": "2026-12-05T22:00:00Z", "nodeCounts": counts, "conditions": [{"type": "Ready",
+                "status": "False", "reason": "Any", "message": "m", "lastTransitionTime": "2026-12-05T22:00:00Z"}]});
+            json_patch::merge(&mut status, &changes);
+            serde_json::from_value::<DrainPlanStatus>(status).unwrap()
+        };
+        let verbs = |old: Option<&DrainPlanStatus>, new: &DrainPlanStatus| {
+            notices(old, new, &events_between("p", old, new))
+                .into_iter()
+                .map(|notice| notice.verb)
+                .collect::<Vec<_>>()
+        };
+        let (running, end) = (status("Running", json!({})), json!({"finishedAt": "2026-12-05T23:00:00Z"}));
+        assert_eq!(verbs(None, &running), ["has started"]);
+        assert_eq!(verbs(Some(&running), &status("Running", json!({"run": 2}))), ["has started"]);
+        assert!(verbs(Some(&running), &running).is_empty());
+        assert!(verbs(Some(&status("Suspended", json!({}))), &running).is_empty());
+        assert_eq!(verbs(Some(&running), &status("Failed", end.clone())), ["has failed"]);
+        assert_eq!(verbs(None, &status("Completed", end)), ["has completed"]);
+        assert!(
+            verbs(
+                None,
+                &status(
+                    "Completed",
+                    json!({"finishedAt": "2026-12-05T23:00:00Z", "nodeCounts": {"total": 0}})
+                )
+            )
+            .is_empty()
+        );
+    }
+}
