@@ -114,9 +114,9 @@ fn sources() -> io::Result<BTreeSet<PathBuf>> {
     let missing =
         MENU.iter().flat_map(|(_, pages)| *pages).find(|(page, _)| !sources.contains(Path::new(page)));
     match missing {
-        Some((page, _)) => {
-            Err(io::Error::other(format!("the menu in site/main.rs has {page}, which does not exist")))
-        }
+        Some((page, _)) => Err(io::Error::other(format!(
+            "the menu in site/generator/main.rs has {page}, which does not exist"
+        ))),
         None => Ok(sources),
     }
 }
