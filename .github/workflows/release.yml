@@ -28,8 +28,38 @@ jobs:
         path: programs
         if-no-files-found: error
 
+  # Only the plugin: the controller runs on Linux.
+  plugins:
+    strategy:
+      matrix:
+        include:
+        - {platform: darwin-arm64, runner: macos-15, program: kubectl-drainplan}
+        - {platform: darwin-amd64, runner: macos-15-intel, program: kubectl-drainplan}
+        # With a static C runtime, users need no Visual C++ Redistributable.
+        - {platform: windows-amd64, runner: windows-2025, program: kubectl-drainplan.exe, flags: -C target-feature=+crt-static}
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    defaults:
+      run: {shell: bash}
+    env:
+      RUSTFLAGS: ${{ matrix.flags }}
+      PLUGIN: plugins/${{ matrix.platform }}/${{ matrix.program }}
+    steps:
+    # The program contains the files of the lab, with the same line ends on all systems.
+    - run: git config --global core.autocrlf false
+    - uses: actions/checkout@v6
+    - run: cargo build --release --locked --bin kubectl-drainplan
+    - run: mkdir -p "${PLUGIN%/*}" && cp "target/release/${PLUGIN##*/}" "$PLUGIN"
+    - name: Run the plugin once
+      run: '"$PLUGIN" budgets --all-namespaces --from src/cli/tests/shop.yaml'
+    - uses: actions/upload-artifact@v5
+      with:
+        name: plugins-${{ matrix.platform }}
+        path: plugins
+        if-no-files-found: error
+
   release:
-    needs: programs
+    needs: [programs, plugins]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     permissions:
@@ -40,12 +70,15 @@ jobs:
       attestations: write
     env:
       PROGRAMS: programs
+      PLUGINS: plugins
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
       with: {go-version-file: hack/tools/go.mod, cache: false}
     - uses: actions/download-artifact@v6
       with: {path: programs, pattern: programs-*, merge-multiple: true}
+    - uses: actions/download-artifact@v6
+      with: {path: plugins, pattern: plugins-*, merge-multiple: true}
     # Artifacts lose the permission to execute.
     - run: chmod +x programs/*/*
     - name: Read version and names
