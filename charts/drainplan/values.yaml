@@ -57,6 +57,14 @@ prometheus:
     secret: ""
     key: token
 
+# Messages about plans, for Slack or another receiver of its webhooks.
+notifications:
+  # The address of the webhook: the name of a Secret in the namespace of the release, and the key in it
+  secret: ""
+  key: url
+  # The name of this cluster in the messages
+  clusterName: ""
+
 # For clusters with the Prometheus Operator and Grafana.
 monitoring:
   podMonitor: false

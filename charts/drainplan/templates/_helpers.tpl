@@ -74,6 +74,7 @@
 {{- $_ := set $container "args" $args }}
 {{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
 {{- include "drainplan.configurePrometheus" (list ($values.prometheus | default dict) $pod.spec) }}
+{{- include "drainplan.configureNotifications" (list ($values.notifications | default dict) $pod.spec) }}
 {{- $_ := set $container "args" (concat $container.args $values.extraArgs) }}
 {{- with include "drainplan.port" (index . 0) }}
 {{- $_ := set (index $container.ports 0) "containerPort" (atoi .) }}
@@ -113,13 +114,35 @@
 {{- else }}
 {{- $_ := set $volume "configMap" (dict "name" $source.configMap "items" $items) }}
 {{- end }}
+{{- include "drainplan.mountFile" (list $pod $volume $file) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Adds the flags for notifications, and mounts the address. Takes (list .Values.notifications spec). */}}
+{{- define "drainplan.configureNotifications" }}
+{{- $notifications := index . 0 }}
+{{- $pod := index . 1 }}
+{{- $container := index $pod.containers 0 }}
+{{- with $notifications.secret }}
+{{- $items := list (dict "key" ($notifications.key | default "url") "path" "url") }}
+{{- include "drainplan.mountFile" (list $pod (dict "name" "notify-url" "secret" (dict "secretName" . "items" $items)) "url") }}
+{{- end }}
+{{- with $notifications.clusterName }}
+{{- $_ := set $container "args" (append $container.args (print "--cluster-name=" .)) }}
+{{- end }}
+{{- end }}
+
+{{- /* Mounts a volume NAME, and passes its file to the controller with --NAME-file. Takes (list spec volume file). */}}
+{{- define "drainplan.mountFile" }}
+{{- $pod := index . 0 }}
+{{- $volume := index . 1 }}
+{{- $container := index $pod.containers 0 }}
 {{- $_ := set $pod "volumes" (append ($pod.volumes | default list) $volume) }}
 {{- /* A whole directory: the kubelet does not update a file that is mounted with subPath. */}}
-{{- $mount := dict "name" $name "mountPath" (print "/etc/drainplan/" $name) "readOnly" true }}
+{{- $mount := dict "name" $volume.name "mountPath" (print "/etc/drainplan/" $volume.name) "readOnly" true }}
 {{- $_ := set $container "volumeMounts" (append ($container.volumeMounts | default list) $mount) }}
-{{- $_ := set $container "args" (append $container.args (printf "--%s-file=%s/%s" $name $mount.mountPath $file)) }}
-{{- end }}
-{{- end }}
+{{- $_ := set $container "args" (append $container.args (printf "--%s-file=%s/%s" $volume.name $mount.mountPath (index . 2))) }}
 {{- end }}
 
 {{- /* Sets the values in the pods that reboot nodes. Takes (list $ spec). */}}
