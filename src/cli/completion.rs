@@ -28,9 +28,14 @@ pub(super) fn script(shell: Shell) -> Outcome {
     Outcome::success(String::from_utf8_lossy(&script).into_owned())
 }
 
-/// Returns the program that kubectl asks for words.
+/// Returns the program that kubectl asks for words. On Windows it is a batch file, `kubectl_complete-drainplan.cmd`.
 pub(super) fn kubectl_script() -> Outcome {
-    Outcome::success("#!/bin/sh\nexec kubectl drainplan __complete \"$@\"\n".to_owned())
+    let script = if cfg!(windows) {
+        "@kubectl drainplan __complete %*\r\n"
+    } else {
+        "#!/bin/sh\nexec kubectl drainplan __complete \"$@\"\n"
+    };
+    Outcome::success(script.to_owned())
 }
 
 /// Writes a man page for each command.

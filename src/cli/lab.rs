@@ -4,7 +4,6 @@ use std::convert::Infallible;
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::net::Ipv4Addr;
 use std::ops::ControlFlow;
-use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
@@ -64,7 +63,7 @@ pub(super) async fn run(global: &Global, arguments: &args::Lab) -> anyhow::Resul
     let path = format!("/{:016x}{:016x}", secret(), secret());
     let url = format!("http://{}{path}/lab/", listener.local_addr()?);
     println!("The lab with {nodes} nodes and {pods} pods of your cluster: {url}\nCtrl-C ends it.");
-    open_browser(&url);
+    open_browser(url);
     axum::serve(listener, Router::new().nest(&path, pages(lab)).layer(from_fn(refuse_other_sites))).await?;
     Ok(Outcome::success(String::new()))
 }
@@ -158,19 +157,10 @@ async fn respond(State(lab): State<Arc<Lab>>, request: String) -> Result<String,
 }
 
 /// Opens the page if there is a desktop. It does not matter if that fails: the address was printed.
-fn open_browser(url: &str) {
+fn open_browser(url: String) {
     let has = |name: &str| std::env::var_os(name).is_some();
-    let program = if cfg!(target_os = "macos") {
-        "open"
-    } else if has("DISPLAY") || has("WAYLAND_DISPLAY") {
-        "xdg-open"
-    } else {
-        return;
-    };
-    let _ = Command::new(program)
-        .arg(url)
-        .stdin(Stdio::null())
-        .stdout(Stdio::null())
-        .stderr(Stdio::null())
-        .spawn();
+    if cfg!(any(target_os = "macos", windows)) || has("DISPLAY") || has("WAYLAND_DISPLAY") {
+        // The lab must answer while the browser starts.
+        std::thread::spawn(move || open::that_detached(url));
+    }
 }

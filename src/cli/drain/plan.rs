@@ -83,8 +83,6 @@ fn user() -> String {
 }
 
 fn host() -> String {
-    let name =
-        std::fs::read_to_string("/proc/sys/kernel/hostname").ok().or_else(|| std::env::var("HOSTNAME").ok());
-    let name = name.map(|name| name.trim().replace('/', "-"));
+    let name = hostname::get().ok().map(|name| name.to_string_lossy().trim().replace('/', "-"));
     name.filter(|name| !name.is_empty()).unwrap_or_else(|| "localhost".to_owned())
 }

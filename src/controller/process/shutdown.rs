@@ -4,33 +4,82 @@ use std::io;
 
 use anyhow::anyhow;
 use foldhash::HashMap;
-use tokio::signal::unix::{SignalKind, signal};
+#[cfg(unix)]
+use tokio::signal::unix::{self, SignalKind};
+#[cfg(windows)]
+use tokio::signal::windows;
 use tokio::task::{self, JoinSet};
 use tokio_util::sync::CancellationToken;
 
-/// Returns a token that SIGTERM, SIGINT and SIGHUP (the terminal is gone) cancel. A second signal ends the process at once.
+/// Returns a token that a signal cancels. A second signal ends the process at once.
 pub fn on_signals() -> io::Result<CancellationToken> {
-    let (mut terminate, mut interrupt) = (signal(SignalKind::terminate())?, signal(SignalKind::interrupt())?);
-    let mut hang_up = signal(SignalKind::hangup())?;
+    let mut signals = Signals::listen()?;
     let shutdown = CancellationToken::new();
     let token = shutdown.clone();
     tokio::spawn(async move {
-        let mut signals = 0;
-        loop {
-            let kind = tokio::select! {
-                _ = terminate.recv() => SignalKind::terminate(),
-                _ = interrupt.recv() => SignalKind::interrupt(),
-                _ = hang_up.recv() => SignalKind::hangup(),
-            };
-            signals += 1;
-            if signals > 1 {
-                std::process::exit(128 + kind.as_raw_value());
-            }
-            tracing::info!("shutting down; a second signal ends the process at once");
-            token.cancel();
-        }
+        signals.next().await;
+        tracing::info!("shutting down; a second signal ends the process at once");
+        token.cancel();
+        std::process::exit(128 + signals.next().await);
     });
     Ok(shutdown)
+}
+
+/// SIGTERM, SIGINT and SIGHUP (the terminal is gone).
+#[cfg(unix)]
+struct Signals {
+    terminate: unix::Signal,
+    interrupt: unix::Signal,
+    hang_up: unix::Signal,
+}
+
+#[cfg(unix)]
+impl Signals {
+    fn listen() -> io::Result<Self> {
+        Ok(Self {
+            terminate: unix::signal(SignalKind::terminate())?,
+            interrupt: unix::signal(SignalKind::interrupt())?,
+            hang_up: unix::signal(SignalKind::hangup())?,
+        })
+    }
+
+    /// Waits for a signal, and returns its number.
+    async fn next(&mut self) -> i32 {
+        let kind = tokio::select! {
+            _ = self.terminate.recv() => SignalKind::terminate(),
+            _ = self.interrupt.recv() => SignalKind::interrupt(),
+            _ = self.hang_up.recv() => SignalKind::hangup(),
+        };
+        kind.as_raw_value()
+    }
+}
+
+/// Ctrl-C, Ctrl-Break, and the closing of the console. A closed console leaves the process 5 s.
+#[cfg(windows)]
+struct Signals {
+    interrupt: windows::CtrlC,
+    ctrl_break: windows::CtrlBreak,
+    close: windows::CtrlClose,
+}
+
+#[cfg(windows)]
+impl Signals {
+    fn listen() -> io::Result<Self> {
+        Ok(Self {
+            interrupt: windows::ctrl_c()?,
+            ctrl_break: windows::ctrl_break()?,
+            close: windows::ctrl_close()?,
+        })
+    }
+
+    /// Waits for a signal, and returns the number of SIGINT or SIGHUP, so that exit codes are the same on all systems.
+    async fn next(&mut self) -> i32 {
+        tokio::select! {
+            _ = self.interrupt.recv() => 2,
+            _ = self.ctrl_break.recv() => 2,
+            _ = self.close.recv() => 1,
+        }
+    }
 }
 
 /// The tasks that run as long as the process. The end of one is an error until the process shuts down: without a watch,

@@ -37,7 +37,12 @@ pub fn run(exec: &ExecConfig) -> anyhow::Result<Printed> {
     }
     let info = json!({"apiVersion": exec.api_version, "kind": "ExecCredential", "spec": spec});
     let variables = exec.env.iter().flatten().filter_map(|pair| pair.get("name").zip(pair.get("value")));
-    let output = Command::new(program)
+    // kubectl also finds `gcloud.cmd` by the name `gcloud`. `Command` adds only `.exe`.
+    #[cfg(windows)]
+    let file = which::which(program).unwrap_or_else(|_| program.into());
+    #[cfg(not(windows))]
+    let file = program;
+    let output = Command::new(file)
         .args(exec.args.iter().flatten())
         .envs(variables)
         .env("KUBERNETES_EXEC_INFO", info.to_string())

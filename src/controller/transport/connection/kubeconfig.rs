@@ -34,7 +34,7 @@ impl Files {
     fn of_environment() -> Self {
         Self::Default(match std::env::var_os("KUBECONFIG").filter(|list| !list.is_empty()) {
             Some(list) => std::env::split_paths(&list).filter(|path| !path.as_os_str().is_empty()).collect(),
-            None => std::env::home_dir().map(|home| home.join(".kube/config")).into_iter().collect(),
+            None => default_file().into_iter().collect(),
         })
     }
 
@@ -73,6 +73,22 @@ impl Files {
         let file = self.paths().iter().find(|path| Kubeconfig::read_from(path).is_ok_and(defines))?;
         Some(Stored { file: file.clone(), user: user.to_owned() })
     }
+}
+
+/// Returns `~/.kube/config`. Windows has up to three home directories; as in client-go, the first one with that file counts.
+fn default_file() -> Option<PathBuf> {
+    let file_in = |home: PathBuf| home.join(".kube").join("config");
+    if cfg!(windows) {
+        let variable = |name| std::env::var_os(name).filter(|value| !value.is_empty());
+        let on_drive = variable("HOMEDRIVE").zip(variable("HOMEPATH"));
+        let homes = [variable("HOME"), on_drive.map(|(drive, path)| [drive, path].into_iter().collect())];
+        let mut files = homes.into_iter().flatten().map(|home| file_in(home.into()));
+        if let Some(file) = files.find(|file| file.exists()) {
+            return Some(file);
+        }
+    }
+    // On Windows this is `USERPROFILE`.
+    std::env::home_dir().map(file_in)
 }
 
 fn is_absent(error: &KubeconfigError) -> bool {
