@@ -20,7 +20,7 @@ PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features plante
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
-SLOW := fidelity bench-budgets site-check monitoring-check testbed-check install-check demo-selfcheck unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
+SLOW := fidelity bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
@@ -217,8 +217,8 @@ site-check: site build # Drives the site in Chromium, and compares the lab with 
 site-images: site # Takes the pictures in docs/images.
 	@site/test/run site/test/images.mjs
 
-.PHONY: dist workflows-check install-check clean
-dist: # Writes all files of a release into target/dist. [VERSION=0.1.0 PROGRAMS=directory REGISTRY=ghcr.io/drainplan]
+.PHONY: dist workflows-check install-check plugin-check cross-check clean
+dist: # Writes all files of a release into target/dist. [VERSION=0.1.0 PROGRAMS=directory PLUGINS=directory REGISTRY=ghcr.io/drainplan]
 	@$(STAGE) "packages" release/dist $(VERSION)
 
 workflows-check: # Checks .github/workflows.
@@ -226,6 +226,12 @@ workflows-check: # Checks .github/workflows.
 
 install-check: testbed workflows-check # Follows docs/install.md with the files of make dist. [PROGRAMS=directory of ready programs]
 	@$(STAGE) "install, upgrade, remove" e2e/install-check
+
+plugin-check: testbed # Installs the plugin from git, the crate and the archive; each drains a node and serves the lab. [ONLY="git crate archive" PROGRAMS=directory]
+	@$(STAGE) "ways to install the plugin" e2e/plugin-check $(ONLY)
+
+cross-check: # Runs clippy on the programs for macOS and Windows. Needs rustup, and Zig or micromamba. [TARGETS=aarch64-apple-darwin]
+	@$(STAGE) "lints for macOS and Windows" hack/cross-check $(TARGETS)
 
 clean: # Removes the build directory. The control plane and tools in ~/.cache/drainplan stay.
 	@cargo clean

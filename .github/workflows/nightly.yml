@@ -38,6 +38,9 @@ jobs:
           ~/.cache/drainplan
           ~/.cache/go-build
         key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
+    # For Zig.
+    - if: matrix.part == 'cross-check'
+      uses: mamba-org/setup-micromamba@v2.0.5
     # Some parts run the programs in a user namespace, which Ubuntu forbids by default.
     - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
     - run: make "$PART"
