@@ -51,7 +51,11 @@ jobs:
     - run: cargo build --release --locked --bin kubectl-drainplan
     - run: mkdir -p "${PLUGIN%/*}" && cp "target/release/${PLUGIN##*/}" "$PLUGIN"
     - name: Run the plugin once
-      run: '"$PLUGIN" budgets --all-namespaces --from src/cli/tests/shop.yaml'
+      # The file has a budget that blocks, so the exit code is 3.
+      run: |
+        code=0
+        "$PLUGIN" budgets --all-namespaces --from src/cli/tests/shop.yaml || code=$?
+        [[ $code == 3 ]]
     - uses: actions/upload-artifact@v5
       with:
         name: plugins-${{ matrix.platform }}
