@@ -89,6 +89,31 @@ node_kubelet() {
     esac
 }
 
+# node_reboot NAME [--when-drained] NODE…: imitates reboots. Only the boot ID in
+# the status of the Node changes.
+node_reboot() {
+    local usage="usage: e2e/testbed reboot NAME [--when-drained] NODE…" dir node when_drained=''
+    (($# >= 2)) || die "$usage"
+    dir=$(cluster_dir "$1")
+    shift
+    [[ $1 != --when-drained ]] || { when_drained=yes && shift; }
+    (($#)) || die "$usage"
+    for node; do
+        [[ $node != -* ]] || die "$usage"
+    done
+    simulator "$dir" get "${@/#/node/}" >/dev/null
+
+    for node; do
+        if [[ $when_drained ]]; then
+            simulator "$dir" wait --for=condition=MaintenanceInProgress --timeout=10m "node/$node" >/dev/null ||
+                die "no plan has asked for the maintenance of node $node"
+        fi
+        simulator "$dir" patch "node/$node" --subresource=status --patch \
+            '{"status":{"nodeInfo":{"bootID":"'"$(</proc/sys/kernel/random/uuid)"'"}}}' >/dev/null
+        printf 'node/%s rebooted\n' "$node"
+    done
+}
+
 # pods_unready DIR NODE: sets the pods of a dead node to not Ready. The node
 # lifecycle controller does so only if it detects the silence itself.
 pods_unready() {
