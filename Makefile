@@ -31,7 +31,7 @@ help:
 check: fmt-check planted-check clippy deny unit crds-check fuzz-quick ## Runs all checks that need no control plane.
 
 test: ## Runs all checks as CI does: those of make check, and the tests on a real control plane.
-	@start=$$(date +%s); $(MAKE) disk-space check download-check clusters && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+	@start=$$(date +%s); $(MAKE) disk-space check download-check clusters tutorial-check && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
 test-nodes: ## Runs the image, the chart and the reboot component on real kubelets; needs root. [ONLY=word CLUSTERS=3]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
@@ -137,9 +137,12 @@ conformance: testbed # Tests with another version of Kubernetes: parity and 18 e
 	@$(STAGE) "Kubernetes $(K8S): parity" env N=60 SEED=1 $(E2E) parity
 	@$(STAGE) "Kubernetes $(K8S): cases" $(E2E) 1 3 5 6 8 9 10 11 23 28 29 60 91 97 134 181 230 240
 
-.PHONY: clusters e2e e2e-slow storm situations cases durations
+.PHONY: clusters tutorial-check e2e e2e-slow storm situations cases durations
 clusters: testbed build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=5]
 	@$(STAGE) "tests on control planes" $(E2E) $(ONLY) $(ON_PLANES)
+
+tutorial-check: testbed build # Runs the commands of docs/tutorial.md, and compares their output with the page.
+	@$(STAGE) "tutorial" e2e/tutorial-check $(DEBUG)
 
 e2e: testbed # Runs the end-to-end cases of e2e/cases/. [PLANES=5]
 	@$(STAGE) "end-to-end cases" $(E2E) cases $(ON_PLANES)
