@@ -207,7 +207,7 @@ demo-selfcheck: testbed build # Checks that the demo notices a drain that ends d
 evidence: # Runs test-slow at full length and bench-drain, and writes target/evidence.md. [PART="parity fuzz-long" ROUNDS=5]
 	@PART="$(PART)" hack/evidence target/evidence.md "bench-drain:ROUNDS=$(or $(ROUNDS),5) RECORD=docs/benchmarks.md" $(patsubst parity,parity:N=2000,$(SLOW))
 
-.PHONY: site site-serve site-check site-images
+.PHONY: site site-serve site-check site-images live-view-picture
 site: # Builds the documents and the lab into target/site, for any web server.
 	@$(STAGE) "site" site/build
 
@@ -217,8 +217,11 @@ site-serve: site # Shows the site on 127.0.0.1. [PORT=8000]
 site-check: site build # Drives the site in Chromium, and compares the lab with `kubectl drainplan forecast`. Needs Node.js. [ONLY=word]
 	@$(STAGE) "site in a browser" site/test/run $(if $(ONLY),--test-name-pattern='$(ONLY)') site/test/test.mjs
 
-site-images: site # Takes the pictures in docs/images.
+site-images: site # Takes the pictures of the lab in docs/images.
 	@site/test/run site/test/images.mjs
+
+live-view-picture: testbed build # Takes docs/images/live-view.png from a real drain. Needs tmux.
+	@$(STAGE) "picture of the live view" hack/live-view-picture $(DEBUG)
 
 .PHONY: dist workflows-check install-check plugin-check cross-check clean
 dist: # Writes all files of a release into target/dist. [VERSION=0.1.0 PROGRAMS=directory PLUGINS=directory REGISTRY=ghcr.io/drainplan]
