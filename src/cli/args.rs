@@ -304,6 +304,13 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
             .check()
             .map_err(|problem| clap::Error::raw(ErrorKind::ArgumentConflict, format!("{problem}\n")))?;
     }
+    if let Command::Create(create) = &cli.command {
+        let wrong = |problem: anyhow::Error| format!("{}\n", crate::api::visible_line(&problem.to_string()));
+        create
+            .spec
+            .to_spec(None)
+            .map_err(|problem| clap::Error::raw(ErrorKind::ValueValidation, wrong(problem)))?;
+    }
     let problem = match &cli.command {
         Command::Drain(_) => "drain needs a cluster: remove --from",
         Command::Status(_) => "status reads the plan from a cluster: remove --from",

@@ -127,7 +127,7 @@ fn headline(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<String> 
         elapsed.map(
             |elapsed| if ended.is_some() { format!("took {elapsed}") } else { format!("for {elapsed}") },
         ),
-        Some(format!("{}/{} nodes done", counts.done, counts.total)),
+        (counts.total > 0).then(|| format!("{}/{} nodes done", counts.done, counts.total)),
         (counts.failed > 0).then(|| format!("{} failed", counts.failed)),
         Some(format!("{evicted} {} evicted", if evicted == 1 { "pod" } else { "pods" })),
         next,

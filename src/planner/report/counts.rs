@@ -128,15 +128,18 @@ fn convert(numbers: &Numbers) -> BudgetNumbers {
     }
 }
 
-/// Names the budget with the most waiting pods, and how many other causes there are: `shop/web +2`. Another reason that needs more
+/// Names the worst budget, of equal ones that with the most waiting pods, and how many other causes there are: `shop/web +2`. Another reason that needs more
 /// than time stands first if no budget is as bad: `LocalData +1`.
 pub fn blocked_on(budgets: &[BudgetStatus], nodes: &[NodeStatus]) -> Option<String> {
     let mut reasons: BTreeMap<Reason, Outlook> = BTreeMap::new();
-    let mut of_budgets = None;
+    let mut outlooks: BTreeMap<(&String, &String), Outlook> = BTreeMap::new();
     for pod in nodes.iter().flat_map(NodeStatus::waiting).filter(|pod| pod.outlook != Outlook::WillClear) {
         match Reason::parse(&pod.reason) {
             Some(reason) if reason.is_about_budgets() && !pod.budgets.is_empty() => {
-                of_budgets = of_budgets.max(Some(pod.outlook));
+                for budget in &pod.budgets {
+                    let worst = outlooks.entry((&pod.namespace, budget)).or_insert(pod.outlook);
+                    *worst = pod.outlook.max(*worst);
+                }
             }
             Some(Reason::AwaitingOrder) | None => {}
             Some(reason) => {
@@ -145,17 +148,10 @@ pub fn blocked_on(budgets: &[BudgetStatus], nodes: &[NodeStatus]) -> Option<Stri
             }
         }
     }
+    let of_budgets = outlooks.values().max().copied();
     let worst = reasons.iter().rev().max_by_key(|(_, outlook)| **outlook);
-    let outlook = |budget: &BudgetStatus| {
-        let pods = nodes.iter().flat_map(NodeStatus::waiting).filter(|pod| pod.outlook != Outlook::WillClear);
-        pods.filter(|pod| pod.namespace == budget.namespace && pod.budgets.contains(&budget.name))
-            .map(|pod| pod.outlook)
-            .max()
-    };
-    let most = budgets
-        .iter()
-        .rev()
-        .max_by_key(|budget| (of_budgets.and_then(|_| outlook(budget)), budget.waiting_pods));
+    let outlook = |budget: &BudgetStatus| outlooks.get(&(&budget.namespace, &budget.name)).copied();
+    let most = budgets.iter().rev().max_by_key(|budget| (outlook(budget), budget.waiting_pods));
     let name = match worst.filter(|(_, outlook)| most.is_none() || Some(**outlook) > of_budgets) {
         Some((reason, _)) => reason.to_string(),
         None => most.map(|most| format!("{}/{}", most.namespace, most.name))?,

@@ -19,7 +19,8 @@ pub fn record_waits(node: &mut NodeStatus, old: Option<&NodeStatus>, now: Timest
     node.reason_since = since.or(Some(Time(now))).filter(|_| goes_on && node.reason.is_some());
     let Some(old) = old else { return };
     node.longest_wait.clone_from(&old.longest_wait);
-    if !old.phase.is_in_progress() {
+    // A blocked node that fails without a start has waited too.
+    if old.phase.has_ended() {
         return;
     }
     let is_same =
