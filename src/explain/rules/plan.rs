@@ -16,7 +16,7 @@ pub const DRAIN_LABEL: &str = "cluster.x-k8s.io/drain";
 
 /// Returns the action for a pod, and its order.
 pub fn action(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> (PodAction, i32) {
-    if pod.labels.get(names::JOB).is_some() {
+    if is_of_plan_job(pod) {
         // An eviction would fail the Job of a plan, and the logs of a finished one are still needed.
         return (if pod.finished() { PodAction::Skip } else { PodAction::AwaitCompletion }, 0);
     }
@@ -37,6 +37,11 @@ pub fn action(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> (PodAction, i
         _ => PodAction::Evict,
     };
     (action, 0)
+}
+
+/// Whether a pod belongs to a Job of a plan. The label alone must not let any pod block a drain for ever.
+fn is_of_plan_job(pod: &Pod) -> bool {
+    pod.restart_policy != RestartPolicy::Always && pod.labels.get(names::JOB).is_some()
 }
 
 /// Whether the owner of a pod is a custom resource of the kind DaemonSet, such as that of OpenKruise.
@@ -217,6 +222,17 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
     if case.action != PodAction::AwaitCompletion || pod.terminating() {
         return None;
+    }
+    if is_of_plan_job(pod) {
+        return Some(Explanation {
+            outlook: Outlook::MayClear,
+            message: "This pod belongs to a Job of a DrainPlan, and an eviction would fail that Job."
+                .to_owned(),
+            remedy: format!(
+                "nothing to change: wait until the pod has finished; to evict it now, remove its label {}",
+                names::JOB
+            ),
+        });
     }
     let waits = format!(
         "The plan does not evict this pod, but waits until it finishes (spec.pods.rules, or the label {DRAIN_LABEL})"

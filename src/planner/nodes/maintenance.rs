@@ -136,7 +136,10 @@ fn maintenance_job(
     (deadline, is_free): (Timestamp, bool),
 ) -> Result<(), Unfinished> {
     let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
-    let may_start = is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend;
+    // Another member may have failed while the Job waited.
+    let at_risk = is_job_to_come(draft, node).then(|| control_plane::obstacle(draft, ctx, node)).flatten();
+    let may_start =
+        is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend && at_risk.is_none();
     let result = jobs::run(draft, ctx, (&node.name, JobStep::Maintenance), deadline, may_start);
     let job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance);
     if job.is_some_and(|job| job.phase == JobPhase::Interrupted) && state.has_rebooted(node) {
@@ -149,6 +152,9 @@ fn maintenance_job(
         }
         Unfinished::Waiting(why) if is_pending && draft.plan.spec.suspend => {
             Unfinished::Waiting(format!("{why}: the plan is suspended"))
+        }
+        Unfinished::Waiting(why) if let Some((_, risk)) = at_risk => {
+            Unfinished::Waiting(format!("{why}: {risk}"))
         }
         other => other,
     })
@@ -178,11 +184,11 @@ fn is_given_up(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> bool {
         jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance).is_some_and(|job| job.uid.is_some());
     let has_begun = || {
         let is_done = spec.wait_for() != WaitFor::Nothing && work(draft, node, state).is_ok();
-        has_job || is_done || !node.is_ready() || state.maintenance.registered_again
+        is_done || !node.is_ready() || state.maintenance.registered_again
     };
     let is_selected = draft.selection.contains(&node.name)
         || spec.nodes.names.iter().any(|name| **name == *node.name)
-        || (spec.nodes.selector.is_some() && spec.expects_return() && has_begun());
+        || (spec.nodes.selector.is_some() && (has_job || (spec.expects_return() && has_begun())));
     !is_selected || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid())
 }
 

@@ -174,6 +174,7 @@ fn a_repeating_plan_waits_for_a_person_after_a_failed_job() {
 fn no_rule_evicts_the_pod_of_a_job() {
     let rules = json!({"pods": {"rules": [{"action": "Evict"}]}});
     let mut world = World::new().node("a").service("job", &["a"], None).plan("p", &over(&["a"], &rules));
+    world.set_pod("job-0", |pod| pod.restart_policy = crate::cluster::RestartPolicy::Never);
     world.set_pod("job-0", |pod| pod.labels = Labels::new([(names::JOB.into(), "maintenance".into())]));
     world.run(None);
     assert_eq!(world.node_status("p", "a").waiting[0].reason, "AwaitingCompletion");
@@ -220,4 +221,39 @@ fn a_later_plan_warns_of_a_node_that_was_left_cordoned() {
     let mut world = world.plan("q", &over(&["a"], &json!({"preflightOnly": true})));
     world.run(None);
     assert_eq!(world.status("q").warnings[0].reason, "WasLeftCordoned");
+}
+
+#[test]
+fn a_job_may_change_the_labels_that_select_its_node() {
+    let mut world = with_jobs(
+        "Nothing",
+        &json!({"jobs": {"beforeDrain": null, "afterReturn": null}, "afterDrain": {"then": "KeepCordoned"}}),
+    );
+    world.add_label("a", "pool", "retired");
+    world.run(None);
+    world.ends(JobStep::Maintenance, JobView::Succeeded);
+    assert_eq!((world.state("a").as_str(), world.cordoned("a")), ("Done -", true));
+}
+
+#[test]
+fn a_job_that_had_to_wait_does_not_take_the_last_healthy_members() {
+    let mut world =
+        fleet(&["a", "b", "c"], "Reboot", &json!({"jobs": {"beforeDrain": "x", "maintenance": "y"}}));
+    ["a", "b", "c"]
+        .iter()
+        .for_each(|node| world.add_label(node, "node-role.kubernetes.io/control-plane", ""));
+    world.run(None);
+    world.edit_plan("p", |plan| plan.spec.suspend = true);
+    world.ends(JobStep::BeforeDrain, JobView::Succeeded);
+    world.set_node("b", |node| node.ready = "False".into());
+    world.edit_plan("p", |plan| plan.spec.suspend = false);
+    world.run(None);
+    assert!(
+        world.running().is_empty() && world.message_of("a").contains("has not started: "),
+        "{}",
+        world.message_of("a")
+    );
+    world.set_node("b", |node| node.ready = "True".into());
+    world.run(None);
+    assert_eq!(world.running(), [("a", JobStep::Maintenance)]);
 }
