@@ -301,7 +301,7 @@ pub fn budget(chance: &mut Chance, of: &WorkloadSetup, name: &str) -> BudgetSetu
         }
         _ => {
             budget.max_unavailable = None;
-            let most = if chance.percent(15) { replicas } else { replicas - 1 };
+            let most = if chance.percent(15) { replicas } else { replicas.saturating_sub(1) };
             budget.min_available = Some(Amount::Int(chance.int(0, most)));
         }
     }
