@@ -1143,6 +1143,12 @@ spec:
               observedGeneration: -1
             description: What the controller has done, and what it waits for.
             properties:
+              awaitedChecksSeconds:
+                description: >-
+                  Seconds that the plan has waited for its checks before a pause, such as the end
+                  of a window. They count for timeouts.checks.
+                format: int32
+                type: integer
               awaitingChecksSince:
                 description: >-
                   Since when only checks keep the plan from going on. timeouts.checks counts from

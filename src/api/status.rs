@@ -103,6 +103,9 @@ pub struct DrainPlanStatus {
     /// Since when only checks keep the plan from going on. timeouts.checks counts from then.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_checks_since: Option<Time>,
+    /// Seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks.
+    #[serde(default, skip_serializing_if = "is_zero")]
+    pub awaited_checks_seconds: i32,
     /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub jobs: Vec<JobStatus>,

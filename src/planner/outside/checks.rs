@@ -3,7 +3,7 @@
 //! The time counts from the last uncordon at the earliest, because operators report late. It ends with an answer that was asked for
 //! after that time, never with the clock alone.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{CheckResult, NodeReason};
 use crate::cluster::Text;
@@ -65,7 +65,8 @@ pub fn failing(draft: &PlanDraft<'_>) -> Option<String> {
 
 /// Records whether only the checks keep the plan from going on, and since when.
 ///
-/// A check that passes for a moment does not start the time again. Otherwise a flapping one could hold the plan for ever.
+/// A check that passes for a moment does not start the time again. Otherwise a flapping one could hold the plan for ever. Neither
+/// does the end of a window, which may be shorter than the timeout.
 pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, completes_next: bool) {
     let is_paused = draft.plan.spec.suspend
         || matches!(draft.stalled, Some(Stall::InvalidSpec(_)))
@@ -75,8 +76,16 @@ pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, completes_n
     let of_nodes = || draft.pending.values().chain(&draft.others_pending).find(is_check).cloned();
     let why = if completes_next { obstacle(draft, ctx) } else { of_nodes().filter(|_| !is_busy) };
     draft.outside.awaited = why.map(|(_, message)| message);
-    if is_paused || is_busy || draft.plan.spec.checks.is_empty() {
-        draft.state.awaiting_checks_since = None;
+    if is_busy || draft.plan.spec.checks.is_empty() {
+        (draft.state.awaiting_checks_since, draft.state.awaited_checks_seconds) = (None, 0);
+    } else if is_paused {
+        let waited = draft
+            .state
+            .awaiting_checks_since
+            .take()
+            .map_or(0, |since| ctx.now.duration_since(since).as_secs().max(0));
+        let waited = i32::try_from(waited).unwrap_or(i32::MAX);
+        draft.state.awaited_checks_seconds = draft.state.awaited_checks_seconds.saturating_add(waited);
     } else if draft.outside.awaited.is_some() {
         draft.state.awaiting_checks_since.get_or_insert(next_second(ctx.now).0);
     }
@@ -85,7 +94,12 @@ pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, completes_n
 /// Returns when the plan fails if the checks still hold it.
 pub fn deadline(draft: &PlanDraft<'_>) -> Option<Timestamp> {
     let since = draft.state.awaiting_checks_since.filter(|_| draft.outside.awaited.is_some())?;
-    Some(since.saturating_add(draft.plan.spec.checks_timeout().value()).unwrap_or(Timestamp::MAX))
+    let waited = SignedDuration::from_secs(draft.state.awaited_checks_seconds.into());
+    Some(
+        since
+            .saturating_add(draft.plan.spec.checks_timeout().value().saturating_sub(waited))
+            .unwrap_or(Timestamp::MAX),
+    )
 }
 
 /// Returns why the plan ends, if it has waited for `timeouts.checks`.

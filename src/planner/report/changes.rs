@@ -117,6 +117,7 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
         checks,
         checks_from,
         awaiting_checks_since,
+        awaited_checks_seconds,
         jobs,
         job_attempts,
         node_counts,
@@ -148,7 +149,15 @@ fn report(status: &DrainPlanStatus) -> impl PartialEq {
             control_plane_members,
             warnings,
         ),
-        (checks, checks_from, awaiting_checks_since, jobs, job_attempts, earlier_runs),
+        (
+            checks,
+            checks_from,
+            awaiting_checks_since,
+            awaited_checks_seconds,
+            jobs,
+            job_attempts,
+            earlier_runs,
+        ),
         budgets.collect::<Vec<_>>(),
     )
 }

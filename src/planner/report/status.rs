@@ -124,6 +124,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         checks: check_results(draft),
         checks_from: draft.state.checks_from.map(Time),
         awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),
+        awaited_checks_seconds: draft.state.awaited_checks_seconds,
         jobs: draft.state.jobs.clone(),
         job_attempts: draft.state.job_attempts,
         yielded: draft.state.yielded.clone(),

@@ -35,6 +35,8 @@ pub struct PlanState {
     pub checks_from: Option<Timestamp>,
     /// Since when only checks keep the plan from going on.
     pub awaiting_checks_since: Option<Timestamp>,
+    /// The seconds of that wait before it was paused.
+    pub awaited_checks_seconds: i32,
     /// The Jobs of nodes, in the order in which they were added.
     pub jobs: Vec<JobStatus>,
     /// How many starts of nodes have had Jobs, in all runs.
@@ -126,6 +128,7 @@ impl Default for PlanState {
             idle_since: None,
             checks_from: None,
             awaiting_checks_since: None,
+            awaited_checks_seconds: 0,
             jobs: Vec::new(),
             job_attempts: 0,
             missing: BTreeSet::new(),
@@ -182,6 +185,7 @@ impl PlanState {
             idle_since: status.idle_since.as_ref().map(|time| time.0),
             checks_from: status.checks_from.as_ref().map(|time| time.0),
             awaiting_checks_since: status.awaiting_checks_since.as_ref().map(|time| time.0),
+            awaited_checks_seconds: status.awaited_checks_seconds,
             jobs: status.jobs.clone(),
             job_attempts: status.job_attempts,
             missing: status.missing_nodes.iter().cloned().collect(),

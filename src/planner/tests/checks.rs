@@ -138,3 +138,17 @@ fn a_preflight_evaluates_checks_and_its_results_count() {
     world.run(None);
     assert_eq!(world.in_progress(), ["a"]);
 }
+
+#[test]
+fn the_waits_of_several_windows_add_up() {
+    let mut world = checked(&json!({"windows": [{"schedule": "0 * * * *", "duration": "4m"}]}));
+    for _ in 0..2 {
+        world.reports(CheckResult::Failing, 240);
+        assert_eq!(world.phase("p"), PlanPhase::Scheduled);
+        world.after(3360);
+    }
+    world.reports(CheckResult::Failing, 119);
+    assert_eq!(world.phase("p"), PlanPhase::Running);
+    world.after(1);
+    assert_eq!(world.phase("p"), PlanPhase::Failed);
+}
