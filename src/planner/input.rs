@@ -7,7 +7,7 @@ use jiff::SignedDuration;
 use kube::core::ObjectMeta;
 
 use crate::api::{DrainPlan, IntOrPercent};
-use crate::cluster::PodKey;
+use crate::cluster::{PodKey, Text};
 use crate::explain::Thresholds;
 
 /// The plans of a cluster, as last observed.
@@ -20,6 +20,8 @@ pub struct Plans {
     pub just_reported: HashSet<String>,
     /// The uids of plans whose status is being written. Even an urgent status has to wait for that.
     pub being_written: HashSet<String>,
+    /// The nodes in progress in those statuses, each after the uid of its plan.
+    pub nodes_being_written: Vec<(String, Text)>,
 }
 
 /// A plan of which only the metadata can be read.

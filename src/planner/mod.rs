@@ -105,6 +105,7 @@ pub fn decide(
     }
 
     let mut cleanup = holders::find_holders(&mut ctx, &known, &plans.unreadable);
+    holders::add_unwritten(&mut ctx, &known, &plans.nodes_being_written);
     cleanup.extend(surge::restore(&ctx, &known));
     let mut drafts: Vec<PlanDraft<'_>> =
         known.iter().map(|known| advance::advance(&mut ctx, known)).collect();

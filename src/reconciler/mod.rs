@@ -185,6 +185,7 @@ impl Reconciler {
         let plans = Plans {
             just_reported: self.status_writes.recent(now.steady),
             being_written: self.status_writes.in_progress(),
+            nodes_being_written: self.status_writes.nodes_in_progress(),
             ..self.plans.view()
         };
         Some(decide(&plans, &self.cluster, &self.memory, now.wall, &self.settings, &mut self.cache))

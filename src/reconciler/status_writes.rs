@@ -7,6 +7,7 @@ use foldhash::{HashMap, HashSet};
 
 use super::plans::PlanStore;
 use crate::api::{DrainPlan, DrainPlanStatus};
+use crate::cluster::Text;
 use crate::planner::{StatusChange, compare_status};
 
 /// The shortest pause between two writes of a status in which no phase has changed.
@@ -86,6 +87,15 @@ impl StatusWrites {
     /// Returns the plans whose status is being written.
     pub fn in_progress(&self) -> HashSet<String> {
         self.in_progress.keys().cloned().collect()
+    }
+
+    /// Returns the nodes in progress in those statuses, each after the uid of its plan.
+    pub fn nodes_in_progress(&self) -> Vec<(String, Text)> {
+        let nodes = self
+            .in_progress
+            .iter()
+            .flat_map(|(uid, status)| status.nodes.iter().map(move |node| (uid, node)));
+        nodes.map(|(uid, node)| (uid.clone(), node.as_str().into())).collect()
     }
 
     /// Returns when the report of a plan is due that had to wait.

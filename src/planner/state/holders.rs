@@ -92,6 +92,23 @@ pub fn find_holders(
     cleanup
 }
 
+/// Adds the nodes that a plan starts with a status that is being written. Otherwise an older plan could take the last place
+/// under a limit that all plans share.
+pub fn add_unwritten(ctx: &mut Context<'_>, plans: &[KnownPlan], nodes: &[(String, Text)]) {
+    for (uid, node) in nodes {
+        if ctx.holders.contains_key(node) {
+            continue;
+        }
+        let mut plans = plans.iter().map(|known| &known.plan);
+        let Some(plan) = plans.find(|plan| plan.metadata.uid.as_ref() == Some(uid)) else { continue };
+        ctx.start(
+            node,
+            Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.settings.is_command },
+        );
+        ctx.going_down.extend(plan.spec.has_maintenance().then(|| node.clone()));
+    }
+}
+
 /// Records that the pods of a node in progress are down, or will be.
 fn count_outage(ctx: &mut Context<'_>, node: &Text, state: &NodeState) {
     ctx.going_down.insert(node.clone());

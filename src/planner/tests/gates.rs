@@ -132,6 +132,31 @@ fn limits_cordoned_nodes_over_all_plans() {
 }
 
 #[test]
+fn a_start_that_is_being_written_counts_for_an_older_plan() {
+    for shares_control_plane in [false, true] {
+        let mut world = nodes(&["a", "b", "c"]);
+        if shares_control_plane {
+            for name in ["a", "b", "c"] {
+                labelled(&mut world, name, "node-role.kubernetes.io/control-plane", "");
+            }
+        } else {
+            world.settings.max_cordoned_nodes = "1".parse().unwrap();
+        }
+        world = world.plan("p", &over(&["a"], &json!({}))).plan("q", &over(&["b"], &json!({})));
+        world.catch_up();
+        let started = |world: &World| {
+            let decision = world.decide().plans.into_iter().find(|decision| decision.plan == "p");
+            decision.unwrap().status.unwrap().node_counts.unwrap().draining
+        };
+        assert_eq!(started(&world), 1);
+        let uid = world.decide().plans.into_iter().find(|decision| decision.plan == "q").unwrap().uid;
+        world.plans.being_written.insert(uid.clone());
+        world.plans.nodes_being_written.push((uid, "b".into()));
+        assert_eq!(started(&world), 0);
+    }
+}
+
+#[test]
 fn one_node_may_always_be_cordoned() {
     let mut world = nodes(&["a", "b"]);
     world.settings.max_cordoned_nodes = "1%".parse().unwrap();
