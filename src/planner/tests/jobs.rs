@@ -239,9 +239,9 @@ fn a_job_may_change_the_labels_that_select_its_node() {
 fn a_job_that_had_to_wait_does_not_take_the_last_healthy_members() {
     let mut world =
         fleet(&["a", "b", "c"], "Reboot", &json!({"jobs": {"beforeDrain": "x", "maintenance": "y"}}));
-    ["a", "b", "c"]
-        .iter()
-        .for_each(|node| world.add_label(node, "node-role.kubernetes.io/control-plane", ""));
+    for node in ["a", "b", "c"] {
+        world.add_label(node, "node-role.kubernetes.io/control-plane", "");
+    }
     world.run(None);
     world.edit_plan("p", |plan| plan.spec.suspend = true);
     world.ends(JobStep::BeforeDrain, JobView::Succeeded);
