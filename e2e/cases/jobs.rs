@@ -1,6 +1,6 @@
 //! The Jobs of plans, with the real Job controller.
 
-use std::collections::BTreeMap;
+use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{JobPhase, JobStatus, JobStep, PlanPhase, names};
@@ -54,10 +54,10 @@ impl Jobs {
     /// Returns the steps of all pods that a node has had, in order.
     fn steps_on(&self, node: &str) -> Vec<String> {
         self.pods.with(|record| {
-            let mut seen = BTreeMap::new();
+            let mut seen = BTreeSet::new();
             let pods =
                 record.events.iter().map(|event| &event.object).filter(|pod| harness::node_of(pod) == node);
-            let new = pods.filter(|pod| seen.insert(pod.uid(), ()).is_none());
+            let new = pods.filter(|pod| seen.insert(pod.uid()));
             new.filter_map(|pod| pod.labels().get(names::JOB).cloned()).collect()
         })
     }

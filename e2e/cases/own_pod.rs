@@ -278,7 +278,7 @@ async fn does_not_evict_itself_without_another_node(env: CaseEnv) -> Result<()> 
     env.ensure_untouched(&watched, &node)?;
     let of_node = report(&status, &node)?;
     ensure!(of_node.reason.as_deref() == Some(NodeReason::Blocked.as_str()), "{:?}", of_node.reason);
-    env.says("ReturnsToNode/NeverClears/controller", waiting(of_node, &own.name_any())?)?;
+    env.says_for_next_plan("ReturnsToNode/NeverClears/controller", waiting(of_node, &own.name_any())?)?;
     processes.stop_all().await
 }
 

@@ -66,7 +66,7 @@ async fn bare_pods_and_local_data_need_permission(env: CaseEnv) -> Result<()> {
         let failed_as = report.reason.as_deref();
         ensure!(failed_as == Some(NodeReason::Blocked.as_str()), "node {node} failed as {failed_as:?}");
         let pod = pods.first().context("no pod")?.name_any();
-        env.says(row, waiting(report, &pod)?)?;
+        env.says_for_next_plan(row, waiting(report, &pod)?)?;
         env.explains(row, &env.name, &pod).await?;
         env.ensure_untouched(&watched, node)?;
     }

@@ -97,7 +97,7 @@ async fn safe_to_evict_false_protects_a_pod(env: CaseEnv) -> Result<()> {
     let failed = report(&status, node)?;
     ensure!(failed.reason.as_deref() == Some(NodeReason::Blocked.as_str()), "failed as {:?}", failed.reason);
     let pod = pods.first().context("no pod")?.name_any();
-    env.says("Protected/NeverClears", waiting(failed, &pod)?)?;
+    env.says_for_next_plan("Protected/NeverClears", waiting(failed, &pod)?)?;
     env.explains("Protected/NeverClears", &env.name, &pod).await?;
     env.ensure_untouched(&watched, node)?;
 

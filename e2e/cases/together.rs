@@ -107,7 +107,7 @@ async fn leaves_a_pod_that_would_return(env: CaseEnv) -> Result<()> {
     ensure!(of_node.phase == NodePhase::Failed, "{node} is {:?}", of_node.phase);
     ensure!(of_node.reason.as_deref() == Some(NodeReason::Blocked.as_str()), "{:?}", of_node.reason);
     let name = agent.iter().map(kube::ResourceExt::name_any).collect::<String>();
-    env.says("ReturnsToNode/NeverClears", waiting(of_node, &name)?)?;
+    env.says_for_next_plan("ReturnsToNode/NeverClears", waiting(of_node, &name)?)?;
     env.explains("ReturnsToNode/NeverClears", &env.name, &name).await?;
     let reasons: BTreeMap<&str, &str> =
         of_node.waiting.iter().map(|pod| (pod.pod.as_str(), pod.reason.as_str())).collect();

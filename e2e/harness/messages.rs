@@ -34,9 +34,20 @@ fn row(name: &str) -> Result<Row> {
 impl CaseEnv {
     /// Compares the status of a waiting pod with a row.
     pub fn says(&self, name: &str, waiting: &WaitingPod) -> Result<()> {
+        self.compare(&row(name)?, waiting)
+    }
+
+    /// Does the same for a node that has failed, and a row whose remedy is a change of the spec.
+    pub fn says_for_next_plan(&self, name: &str, waiting: &WaitingPod) -> Result<()> {
         let row = row(name)?;
+        let change = row.remedy.replace(" in the plan", "");
+        let remedy = format!("{change}; only a new plan or the next run takes the node again");
+        self.compare(&Row { remedy, ..row }, waiting)
+    }
+
+    fn compare(&self, row: &Row, waiting: &WaitingPod) -> Result<()> {
         row.compare(&self.of_status(waiting)).map_err(|error| anyhow!("{}: {error}", waiting.pod))?;
-        add(&self.compared.status, name);
+        add(&self.compared.status, &row.name);
         Ok(())
     }
 
