@@ -104,3 +104,11 @@ pub enum CheckResult {
     /// There is no result yet.
     Unknown,
 }
+
+impl CheckResult {
+    /// Whether the check has a result, and does not pass.
+    #[must_use]
+    pub fn is_bad(self) -> bool {
+        !matches!(self, Self::Passing | Self::Unknown)
+    }
+}

@@ -174,10 +174,16 @@ impl DrainPlanStatus {
         self.last_run.iter().chain(&self.earlier_runs).collect()
     }
 
+    /// Returns the condition of a type.
+    #[must_use]
+    pub fn condition(&self, type_: &str) -> Option<&Condition> {
+        self.conditions.iter().find(|found| found.type_ == type_)
+    }
+
     /// Returns the reason of the condition `Stalled`, if the plan has it.
     #[must_use]
     pub fn stalled_reason(&self) -> Option<&str> {
-        self.conditions.iter().find(|found| found.type_ == condition::STALLED).map(|found| &*found.reason)
+        self.condition(condition::STALLED).map(|found| &*found.reason)
     }
 
     /// Returns the number of the current run.
@@ -337,6 +343,13 @@ impl NodeStatus {
     /// Returns the listed waiting pods.
     pub fn waiting(&self) -> impl Iterator<Item = &WaitingPod> {
         self.waiting.iter().map(AsRef::as_ref)
+    }
+
+    /// Returns how many pods are gone, and of how many. A terminating pod counts as evicted but still exists.
+    #[must_use]
+    pub fn pods_gone(&self) -> (i32, i32) {
+        let gone = self.pods_evicted.saturating_sub(self.pods_terminating).max(0);
+        (gone, gone.saturating_add(self.pods_left))
     }
 }
 

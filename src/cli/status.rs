@@ -9,10 +9,7 @@ use super::args::Global;
 use super::history;
 use super::output::{Exit, Outcome};
 use super::table::{self, Table, instant};
-use crate::api::{
-    CheckResult, CheckStatus, DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod,
-    condition,
-};
+use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod, condition};
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
 const MAX_NODES: usize = 20;
@@ -58,9 +55,8 @@ fn is_blocked(plan: &DrainPlan) -> bool {
     let Some(status) = plan.status.as_ref().filter(|status| status.phase.is_some()) else { return false };
     let is_true =
         |type_: &str| status.conditions.iter().any(|found| found.type_ == type_ && found.status == "True");
-    let is_bad = |check: &CheckStatus| !matches!(check.result, CheckResult::Passing | CheckResult::Unknown);
     let is_held = status.awaiting_checks_since.is_some() || status.phase == Some(PlanPhase::Checked);
-    (is_held && status.checks.iter().any(is_bad))
+    (is_held && status.checks.iter().any(|check| check.result.is_bad()))
         || is_true(condition::STALLED)
         || (status.finished_at.is_none() && is_true(condition::DRAIN_BLOCKED))
 }
@@ -78,7 +74,7 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
     let head = [Some(headline(plan, &name, status)), overview(status)];
     let mut text: String = head.into_iter().flatten().flat_map(|line| [line, "\n".to_owned()]).collect();
     let mut messages = Table::new(&[], width);
-    if let Some(ready) = status.conditions.iter().find(|found| found.type_ == condition::READY) {
+    if let Some(ready) = status.condition(condition::READY) {
         messages.sentence(&ready.message);
     }
     if let Some(problem) = problem {
@@ -174,9 +170,7 @@ fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
     let more = shown.len().saturating_sub(MAX_NODES) + status.more_failed.len() + status.more_skipped.len();
     let mut table = Table::new(&["NODE", "PHASE", "REASON", "PODS GONE", "DEADLINE"], width);
     for (_, node) in shown.iter().take(MAX_NODES) {
-        // A terminating pod counts as evicted but still exists.
-        let gone = node.pods_evicted.saturating_sub(node.pods_terminating).max(0);
-        let total = gone.saturating_add(node.pods_left);
+        let (gone, total) = node.pods_gone();
         let pods = format!("{gone}/{total}");
         let active = node.phase.is_in_progress();
         table.row(vec![

@@ -208,11 +208,7 @@ impl Shown<'_> {
         let outcome = status::format(self.global, plan, None)?;
         self.print_document(outcome.text())?;
         // The first lines of a long status have left the window.
-        let ready = plan
-            .status
-            .iter()
-            .flat_map(|status| &status.conditions)
-            .find(|found| found.type_ == condition::READY);
+        let ready = plan.status.as_ref().and_then(|status| status.condition(condition::READY));
         let is_long = outcome.text().lines().count() >= usize::from(console::Term::stdout().size().0);
         if let Some(ready) = ready.filter(|_| was_live && is_long) {
             let verdict = format!("{} is {}: {}", plan.name_any(), ready.reason, ready.message);

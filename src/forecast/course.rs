@@ -216,8 +216,10 @@ fn cannot_start(status: &DrainPlanStatus) -> bool {
 }
 
 fn why_it_does_not_end(status: &DrainPlanStatus) -> Option<String> {
-    let find = |type_| status.conditions.iter().find(|condition| condition.type_ == type_);
-    find(condition::STALLED).or_else(|| find(condition::READY)).map(|condition| condition.message.clone())
+    status
+        .condition(condition::STALLED)
+        .or_else(|| status.condition(condition::READY))
+        .map(|condition| condition.message.clone())
 }
 
 /// Treats the Job of a maintenance as somebody who works on the node and releases it. The other Jobs take no time.
@@ -386,9 +388,9 @@ fn pause(status: &DrainPlanStatus, soaks: bool, now: Timestamp) -> Option<WaitCo
     if status.phase != Some(PlanPhase::Running) {
         return None;
     }
-    let find = |type_| status.conditions.iter().find(|condition| condition.type_ == type_);
-    let ready = find(condition::READY);
-    let is_unhealthy = find(condition::NODES_HEALTHY).is_some_and(|healthy| healthy.status == "False");
+    let ready = status.condition(condition::READY);
+    let is_unhealthy =
+        status.condition(condition::NODES_HEALTHY).is_some_and(|healthy| healthy.status == "False");
     let is_observed =
         |node: &NodeStatus| node.canary == Some(CanaryPhase::Observed) && node.phase == NodePhase::Done;
     let owner = status.moved.first();

@@ -145,16 +145,14 @@ fn headline(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<String> 
 /// Returns a line for each node in progress.
 fn nodes(status: &DrainPlanStatus, now: Timestamp, width: usize) -> Vec<String> {
     let nodes: Vec<&NodeStatus> = status.nodes.iter().filter(|node| node.phase.is_in_progress()).collect();
-    let pods = |node: &NodeStatus| {
-        // A terminating pod counts as evicted but still exists.
-        let gone = node.pods_evicted.saturating_sub(node.pods_terminating).max(0);
-        (gone, gone.saturating_add(node.pods_left))
+    let numbers = |node: &NodeStatus| {
+        let (gone, all) = node.pods_gone();
+        format!("{gone}/{all} pods")
     };
-    let numbers = |node: &NodeStatus| format!("{}/{} pods", pods(node).0, pods(node).1);
     let name_width = nodes.iter().map(|node| node.name.width()).max().unwrap_or(0).min(width / 3);
     let numbers_width = nodes.iter().map(|node| numbers(node).len()).max().unwrap_or(0);
     let line = |node: &&NodeStatus| {
-        let (gone, all) = pods(node);
+        let (gone, all) = node.pods_gone();
         let worst = node.waiting().map(|pod| pod.outlook).max();
         let is_empty = node.phase == NodePhase::Maintenance && all == 0;
         let bar = paint(
@@ -206,7 +204,7 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
     let groups = WaitingGroup::all(status);
     let is_idle = status.nodes.iter().all(|node| !node.phase.is_in_progress());
     // No node and no pod says what an idle plan waits for.
-    let ready = status.conditions.iter().find(|found| found.type_ == condition::READY);
+    let ready = status.condition(condition::READY);
     if let Some(ready) = ready.filter(|_| is_idle && groups.is_empty() && !status.run_has_ended()) {
         blocks.push(note(Style::new().yellow(), &ready.reason, &ready.message));
     }

@@ -99,7 +99,7 @@ fn notices(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus, events: &[PlanE
     if new.run_has_ended() && new.node_counts.as_ref().is_none_or(|counts| counts.total == 0) {
         return Vec::new();
     }
-    let ready = new.conditions.iter().find(|found| found.type_ == condition::READY);
+    let ready = new.condition(condition::READY);
     let is_new_run = new.started_at.is_some()
         && old.is_none_or(|old| old.started_at.is_none() || old.current_run() != new.current_run());
     let start = ready.filter(|_| is_new_run && !new.run_has_ended() && new.phase == Some(PlanPhase::Running));

@@ -20,6 +20,7 @@ use crate::planner::outside::jobs::{self, Unfinished};
 use crate::planner::request::NodeChange;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::next_second;
 use crate::planner::state::{marks, node_patch};
 
 /// The progress of maintenance, with a sentence.
@@ -306,7 +307,7 @@ fn leaving_load_balancers(
 ) -> Option<Progress> {
     let time = draft.plan.spec.leave_load_balancers().filter(|_| !node_patch::is_announced(node))?;
     if marks::missing(&draft.plan.spec, node).is_empty() {
-        state.maintenance.excluded_since.get_or_insert_with(|| staying_pods::next_second(ctx.now));
+        state.maintenance.excluded_since.get_or_insert_with(|| next_second(ctx.now));
     }
     let since = state.maintenance.excluded_since.as_ref();
     let until = since.map(|since| since.0.saturating_add(time).unwrap_or(Timestamp::MAX));
@@ -325,7 +326,7 @@ fn await_pods(
     event: &str,
 ) -> Progress {
     let spec = &draft.plan.spec;
-    state.maintenance.ready_since.get_or_insert_with(|| staying_pods::next_second(ctx.now));
+    state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now));
     if !spec.awaits_node_pods() {
         // The field may have been switched off to get past a pod.
         state.maintenance.node_pods.clear();

@@ -68,7 +68,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 fn has_result(draft: &PlanDraft<'_>) -> bool {
     draft.plan.status.as_ref().is_some_and(|status| {
         status.observed_generation == draft.plan.metadata.generation
-            && status.conditions.iter().any(|found| found.type_ == condition::PREFLIGHT_PASSED)
+            && status.condition(condition::PREFLIGHT_PASSED).is_some()
     })
 }
 

@@ -6,13 +6,13 @@
 use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{DrainPlanSpec, NodeReason};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::messages::{self, Obstacle};
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::next_second;
 
 /// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
 const SETTLING: SignedDuration = SignedDuration::from_secs(10);
@@ -121,12 +121,6 @@ pub fn stays_well(
     ctx.wake(until);
     let last = pods.into_iter().max_by_key(|pod| (pod.running.since, pod.restarts()));
     Err(Unwell::Settling { until, last: last.map(messages::pod_with_restarts) })
-}
-
-/// Rounds a time up. A status stores whole seconds, and a wait must not become shorter by that.
-pub fn next_second(now: Timestamp) -> Time {
-    let second = now.as_second() + i64::from(now.subsec_nanosecond() > 0);
-    Time(Timestamp::from_second(second).unwrap_or(now))
 }
 
 /// Returns the recorded pods if the node and all of them are Ready, or else a sentence about what is missing.

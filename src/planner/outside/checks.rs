@@ -10,7 +10,7 @@ use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::messages::{self, Obstacle};
-use crate::planner::nodes::staying_pods::next_second;
+use crate::planner::state::seconds::next_second;
 
 /// Records from when on results count: from the moment at which the plan has released all nodes that it is finished with.
 pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {

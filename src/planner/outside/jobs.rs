@@ -12,7 +12,6 @@
 use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, WaitFor};
 use crate::cluster::{Pod, Text};
@@ -20,8 +19,8 @@ use crate::memory::JobView;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
-use crate::planner::nodes::staying_pods::next_second;
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::{as_stored, next_second};
 
 /// How long a plan waits until an ended Job has its time to live, or a deleted one is gone.
 const SETTLING: SignedDuration = SignedDuration::from_mins(2);
@@ -65,8 +64,7 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 fn enter(job: &mut JobStatus, phase: JobPhase, message: String, now: Timestamp) {
-    let since = Time(Timestamp::from_second(now.as_second()).unwrap_or(now));
-    (job.phase, job.since, job.message) = (phase, since, messages::bounded(message, 512));
+    (job.phase, job.since, job.message) = (phase, as_stored(now), messages::bounded(message, 512));
 }
 
 /// Runs the Job of a node in progress for a step, if the plan has one. Without `may_start` a Job that has not started waits.
@@ -89,7 +87,7 @@ pub fn run(
         // A node that is back just before its deadline still gets its work undone.
         let least = job.since.0.checked_add(draft.plan.spec.node_timeout().value()).ok();
         let least = least.filter(|_| step == JobStep::AfterReturn).unwrap_or_default();
-        job.deadline = Time(Timestamp::from_second(deadline.max(least).as_second()).unwrap_or(deadline));
+        job.deadline = as_stored(deadline.max(least));
     }
     if job.phase == JobPhase::Pending {
         match template {
@@ -124,8 +122,8 @@ fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep),
         draft.state.job_attempts = draft.state.job_attempts.wrapping_add(1);
         draft.state.job_attempts
     });
-    let since = Timestamp::from_second(now.as_second()).unwrap_or(now);
-    let deadline = since.saturating_add(draft.plan.spec.node_timeout().value()).unwrap_or(Timestamp::MAX);
+    let since = as_stored(now);
+    let deadline = since.0.saturating_add(draft.plan.spec.node_timeout().value()).unwrap_or(Timestamp::MAX);
     draft.state.jobs.push(JobStatus {
         name: name(draft.uid(), node, step, attempt),
         namespace: String::new(),
@@ -141,7 +139,7 @@ fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep),
             .filter(|_| step == JobStep::BeforeDrain)
             .map(ToOwned::to_owned),
         phase: JobPhase::Pending,
-        since: Time(since),
+        since,
         deadline: next_second(deadline),
         message: String::new(),
     });

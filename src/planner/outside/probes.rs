@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator};
 use crate::memory::{ObjectsProbe, Probe, Sample, Verdict};
@@ -11,6 +10,7 @@ use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::messages;
 use crate::planner::request::Request;
+use crate::planner::state::seconds::as_stored;
 
 /// The time between two probes while a plan works, and otherwise.
 const OFTEN: SignedDuration = SignedDuration::from_secs(5);
@@ -134,8 +134,7 @@ fn status_of(draft: &PlanDraft<'_>, check: &Check, sample: Option<&Sample>, now:
     let earlier = old.filter(|old| old.result == result && result != CheckResult::Passing);
     // Another plan may have asked the same before.
     let since = since.max(draft.plan.metadata.creation_timestamp.as_ref().map_or(since, |created| created.0));
-    let whole_second = Timestamp::from_second(since.as_second()).ok().map(Time);
-    let since = earlier.and_then(|old| old.since.clone()).or(whole_second);
+    let since = earlier.and_then(|old| old.since.clone()).or(Some(as_stored(since)));
     CheckStatus { name: check.name.clone(), result, since, message: messages::bounded(message, 512) }
 }
 

@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
-    CheckResult, CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NodePhase, NodeReason, NodeStatus,
-    Outlook, PlanPhase, Reason, SurgedDeployment, WaitingPod, WarningReason, condition,
+    CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
+    Reason, SurgedDeployment, WaitingPod, WarningReason, condition,
 };
 use crate::cluster::Node;
 use crate::planner::draft::Stall;
@@ -67,7 +67,7 @@ fn on_plan_and_node(
 }
 
 fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
-    let ready = new.conditions.iter().find(|condition| condition.type_ == condition::READY);
+    let ready = new.condition(condition::READY);
     let message = ready.map(|condition| condition.message.clone()).unwrap_or_default();
     let mut events = Vec::new();
     let mut add = |severity, reason, action, note| {
@@ -98,7 +98,7 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
         }
     }
     let stalled = |status: &DrainPlanStatus| {
-        let stalled = status.conditions.iter().find(|condition| condition.type_ == condition::STALLED)?;
+        let stalled = status.condition(condition::STALLED)?;
         let reason = Stall::REASONS.iter().find(|reason| **reason == stalled.reason)?;
         Some((*reason, stalled.message.clone()))
     };
@@ -222,9 +222,11 @@ fn of_surges(plan: &str, old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Pl
 /// A check that begins to hold the plan. A check that fails during the maintenance of a node is nothing unusual.
 fn of_checks(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     let holding = |status: &DrainPlanStatus| {
-        let is_bad =
-            |check: &&CheckStatus| !matches!(check.result, CheckResult::Passing | CheckResult::Unknown);
-        let first = status.checks.iter().find(is_bad).filter(|_| status.awaiting_checks_since.is_some());
+        let first = status
+            .checks
+            .iter()
+            .find(|check| check.result.is_bad())
+            .filter(|_| status.awaiting_checks_since.is_some());
         first.cloned()
     };
     let is_new = |check: &CheckStatus| {
@@ -267,7 +269,7 @@ fn of_released_nodes(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEv
             || new.nodes.iter().any(|known| known.name == *name && !is_held_by_other(known))
     };
     let closed = new.conditions.iter().find(|it| it.type_ == condition::WINDOW_OPEN && it.status == "False");
-    let ready = new.conditions.iter().find(|it| it.type_ == condition::READY);
+    let ready = new.condition(condition::READY);
     let why = match closed {
         _ if new.finished_at.is_some() || new.last_run != old.last_run => "the plan has ended",
         _ if ready.is_some_and(|ready| ready.reason == ENDING) => "the plan is ending",

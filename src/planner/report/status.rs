@@ -26,6 +26,7 @@ use crate::planner::nodes::node_pods::{JudgedPod, NodePods};
 use crate::planner::nodes::{deletions, moved_owners, operators};
 use crate::planner::outside::{checks, jobs};
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::as_stored;
 
 /// How many waiting pods are listed for a node, and for a plan.
 const MAX_WAITING_OF_NODE: usize = 20;
@@ -158,12 +159,6 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
 
 fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {
     draft.outside.checks.iter().map(|(status, _)| status.clone()).collect()
-}
-
-/// Returns a time in whole seconds, as the API server stores it. A time that each decision computes anew would otherwise never
-/// equal the stored one. The other times are read back from the status.
-fn as_stored(at: Timestamp) -> Time {
-    Time(Timestamp::from_second(at.as_second()).unwrap_or(at))
 }
 
 /// Returns the status between two runs: that of the last run, with the start of the next one.

@@ -5,4 +5,5 @@ pub mod holders;
 pub mod marks;
 pub mod node_patch;
 pub mod plan_state;
+pub mod seconds;
 pub mod selection;
