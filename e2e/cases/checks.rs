@@ -198,6 +198,13 @@ async fn ready_check(env: &CaseEnv, nodes: &[String], project: &str) -> Result<(
     plan.delete().await
 }
 
+/// Returns the spec of a plan for one node.
+pub fn with_checks(node: &String, checks: Value) -> Value {
+    let mut spec = over(std::slice::from_ref(node), "2m", "Uncordon");
+    spec["checks"] = checks;
+    spec
+}
+
 fn node_check(name: &str, node: &str, expression: &str) -> Value {
     json!({"name": name, "objects": {"apiVersion": "v1", "kind": "Node", "name": node}, "expression": expression, "for": "0s"})
 }
@@ -205,13 +212,11 @@ fn node_check(name: &str, node: &str, expression: &str) -> Value {
 async fn a_bad_expression_stops_only_its_check(env: CaseEnv) -> Result<()> {
     let [a, b] = env.nodes(["a", "b"], 10).await?;
     let nodes = env.record_nodes().await?;
-    let with = |node: &String, checks: Value| {
-        let mut spec = over(std::slice::from_ref(node), "2m", "Uncordon");
-        spec["checks"] = checks;
-        spec
-    };
     let wrong = env
-        .plan("wrong", with(&a, json!([node_check("typo", &a, "has(object.spec) &&\n  status.ready")])))
+        .plan(
+            "wrong",
+            with_checks(&a, json!([node_check("typo", &a, "has(object.spec) &&\n  status.ready")])),
+        )
         .await?;
     says(&wrong, &["check typo: the expression is wrong at line 2, column 3: status is unknown"]).await?;
     let last = wrong.statuses().pop().context("no status")?;
@@ -224,8 +229,8 @@ async fn a_bad_expression_stops_only_its_check(env: CaseEnv) -> Result<()> {
         node_check("memory", &a, &format!("['a']{}.size() > 0", doubled(60))),
         node_check("good", &a, "has(object.metadata.uid)"),
     ]);
-    let endless = env.plan("endless", with(&a, checks)).await?;
-    let good = env.plan("good", with(&b, json!([node_check("good", &b, "has(object.spec)")]))).await?;
+    let endless = env.plan("endless", with_checks(&a, checks)).await?;
+    let good = env.plan("good", with_checks(&b, json!([node_check("good", &b, "has(object.spec)")]))).await?;
     good.ends(PlanPhase::Completed, TIMEOUT).await?;
     // On a busy machine the probe's own timeout comes first.
     has_result(&endless, "time", CheckResult::Error, "").await?;

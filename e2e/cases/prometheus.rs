@@ -18,8 +18,8 @@ use tokio::process::{Child, Command};
 use tokio::task::JoinSet;
 
 use super::case::{Case, own};
-use super::checks::has_result;
-use super::support::{TIMEOUT, over, says};
+use super::checks::{has_result, with_checks};
+use super::support::{TIMEOUT, says};
 
 pub fn cases() -> Vec<Case> {
     vec![own!(363, an_alert_holds_a_plan_back)]
@@ -59,11 +59,6 @@ async fn start_prometheus(env: &CaseEnv, address: &str, target: SocketAddr) -> R
 async fn an_alert_holds_a_plan_back(env: CaseEnv) -> Result<()> {
     let [a, b] = env.nodes(["a", "b"], 10).await?;
     let nodes = env.record_nodes().await?;
-    let with = |node: &String, checks: Value| {
-        let mut spec = over(std::slice::from_ref(node), "2m", "Uncordon");
-        spec["checks"] = checks;
-        spec
-    };
     // A result of more than 1 MB needs few series if their labels are long.
     let wide = (0..600).fold(String::new(), |mut text, number| {
         let _ = writeln!(text, "wide{{n=\"{number:02000}\"}} 1");
@@ -78,7 +73,7 @@ async fn an_alert_holds_a_plan_back(env: CaseEnv) -> Result<()> {
 
     let faults =
         json!([{"name": "huge", "query": "wide or absent(wide)"}, {"name": "alerts", "query": "ALERTS"}]);
-    let faulty = env.plan("faulty", with(&b, faults)).await?;
+    let faulty = env.plan("faulty", with_checks(&b, faults)).await?;
     has_result(&faulty, "huge", CheckResult::Invalid, "the controller has no --prometheus-url").await?;
     // On another address of the loopback no other test takes the port while it is free.
     let address = TcpListener::bind("127.0.36.3:0").await?.local_addr()?.to_string();
@@ -90,14 +85,14 @@ async fn an_alert_holds_a_plan_back(env: CaseEnv) -> Result<()> {
     let mut prometheus = start_prometheus(&env, &address, exporter).await?;
     has_result(&faulty, "huge", CheckResult::Error, "has more than 1 MB").await?;
     has_result(&faulty, "alerts", CheckResult::Failing, "DiskBroken").await?;
-    let wrong = env.plan("wrong", with(&b, json!([{"name": "typo", "query": "up{job=="}]))).await?;
+    let wrong = env.plan("wrong", with_checks(&b, json!([{"name": "typo", "query": "up{job=="}]))).await?;
     says(&wrong, &["check typo: Prometheus refuses the query:", "1:8: parse error"]).await?;
 
     let sample: Value =
         serde_saphyr::from_str(&std::fs::read_to_string(in_repository("manifests/checks/alerts.yaml"))?)?;
     let mut checks = sample.pointer("/spec/checks").cloned().context("no checks")?;
     checks[0]["for"] = json!("1s");
-    let plan = env.plan("plan", with(&a, checks)).await?;
+    let plan = env.plan("plan", with_checks(&a, checks)).await?;
     says(&plan, &["fails since", "the query returns 1 series: DiskBroken"]).await?;
     env.ensure_untouched(&nodes, &a)?;
     is_broken.store(false, Ordering::Relaxed);
