@@ -11,37 +11,101 @@ use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
-use kube::api::{ApiResource, DynamicObject, Patch, PatchParams, PostParams};
+use kube::api::{ApiResource, DynamicObject, ListParams, Patch, PatchParams, PostParams};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, own};
+use super::fleet::{boot, label};
 use super::spellings::{apply_until, plan};
 use super::support::{TIMEOUT, report};
 use super::surge;
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(260, finishes_what_3cfe0d1_stored), own!(261, finishes_what_4b890a5_stored)]
+    vec![
+        own!(260, finishes_what_3cfe0d1_stored),
+        own!(261, finishes_what_4b890a5_stored),
+        own!(264, finishes_what_b6490d3_stored),
+    ]
 }
 
 /// Pods with this annotation are not Ready.
 const NOT_READY: &str = "sim.drainplan.dev/ready";
+/// Pods with this annotation end by themselves.
+const COMPLETES: &str = "sim.drainplan.dev/complete-after";
 
 async fn finishes_what_3cfe0d1_stored(env: CaseEnv) -> Result<()> {
     let stored = upgrade_from(&env, "3cfe0d1").await?;
+    env.installation.controller.start().await?;
     finish_plans(&env, &stored).await
 }
 
 async fn finishes_what_4b890a5_stored(env: CaseEnv) -> Result<()> {
     surge::install(&env, "surge").await?;
     let stored = upgrade_from(&env, "4b890a5").await?;
+    env.installation.controller.start().await?;
     finish_plans(&env, &stored).await?;
+    finish_surge(&env).await?;
+    restore_backup(&env, "4b890a5").await
+}
 
-    ends(&env, "surge", PlanPhase::Completed).await?;
+async fn finishes_what_b6490d3_stored(env: CaseEnv) -> Result<()> {
+    surge::install(&env, "surge").await?;
+    env.installation.add_component("jobs").await?;
+    let mut stored = upgrade_from(&env, "b6490d3").await?;
+    let controller = env.installation.controller.with(&["--jobs-namespace", names::JOBS_NAMESPACE])?;
+    controller.start().await?;
+    stored.retain(|name, _| !["job", "canary", "checked"].contains(&name.as_str()));
+    tokio::try_join!(finish_plans(&env, &stored), finish_job(&env), finish_canary(&env), finish_check(&env))?;
+    finish_surge(&env).await?;
+    restore_backup(&env, "b6490d3").await
+}
+
+/// The Job that runs is followed to its end, and only the one that was still to come is created.
+async fn finish_job(env: &CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let (selector, end) = (format!("--selector={}=maintenance", names::JOB), format!("{COMPLETES}=100ms"));
+    testbed.kubectl(&["annotate", "pods", "-n", names::JOBS_NAMESPACE, &selector, &end]).await?;
+    boot(env, "job").await?;
+    ends(env, "job", PlanPhase::Completed).await?;
+    let pods =
+        Api::<Pod>::namespaced(env.client(), names::JOBS_NAMESPACE).list(&ListParams::default()).await?;
+    let mut steps: Vec<&String> = pods.iter().filter_map(|pod| pod.labels().get(names::JOB)).collect();
+    steps.sort();
+    ensure!(steps == ["after-return", "before-drain", "maintenance"], "pods of Jobs: {steps:?}");
+    env.node_becomes("job", false, &[]).await
+}
+
+/// The canary is still observed, and is not maintained again.
+async fn finish_canary(env: &CaseEnv) -> Result<()> {
+    let plan = PlanRun::watch(env.client(), "canary").await?;
+    plan.change(json!({"pace": {"canary": {"soak": "2h"}}})).await?;
+    let holds = |status: &DrainPlanStatus| {
+        let follower = report(status, "follower").ok().and_then(|node| node.reason.as_deref());
+        status.observed_generation == Some(2) && follower == Some("AwaitingCanary")
+    };
+    plan.shows("that the canary holds the next node", TIMEOUT, holds).await?;
+    plan.change(json!({"pace": {"canary": {"soak": "1s"}}})).await?;
+    boot(env, "follower").await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_becomes("canary", false, &[]).await?;
+    env.node_becomes("follower", false, &[]).await
+}
+
+async fn finish_check(env: &CaseEnv) -> Result<()> {
+    label(env, "checked", "repaired", Some("true")).await?;
+    ends(env, "checked", PlanPhase::Completed).await.map(drop)
+}
+
+async fn finish_surge(env: &CaseEnv) -> Result<()> {
+    ends(env, "surge", PlanPhase::Completed).await?;
     env.node_becomes("surge", false, &[]).await?;
     let single = Api::<Deployment>::namespaced(env.client(), "default").get("single").await?;
     ensure!(single.spec.replicas == Some(1), "the extra replica stays: {:?}", single.spec.replicas);
+    Ok(())
+}
 
+async fn restore_backup(env: &CaseEnv, release: &str) -> Result<()> {
     let budgets: Api<PodDisruptionBudget> = Api::namespaced(env.client(), "shop");
     let allows_none = async || {
         let spec = serde_json::to_value(budgets.get("cart").await?.spec)?;
@@ -49,7 +113,7 @@ async fn finishes_what_4b890a5_stored(env: CaseEnv) -> Result<()> {
     };
     ensure!(!allows_none().await?, "doctor --fix had not changed the budget");
     let mut restore = Command::new(program("kubectl-drainplan")?);
-    restore.args(["doctor", "--restore"]).arg(folder("4b890a5").join("doctor-backup.yaml"));
+    restore.args(["doctor", "--restore"]).arg(folder(release).join("doctor-backup.yaml"));
     restore.arg("--kubeconfig").arg(env.installation.testbed.kubeconfig());
     command(restore).await?;
     ensure!(allows_none().await?, "the budget is not as it was before doctor --fix");
@@ -61,7 +125,7 @@ fn folder(release: &str) -> PathBuf {
     harness::in_repository("e2e/released").join(release)
 }
 
-/// Puts the objects of a release on the cluster under its CRD, and upgrades. Returns its plans by name, as they were stored.
+/// Puts the objects of a release on the cluster under its CRD, and upgrades the CRD. Returns its plans by name, as they were stored.
 async fn upgrade_from(env: &CaseEnv, release: &str) -> Result<BTreeMap<String, Value>> {
     let testbed = &env.installation.testbed;
     env.installation.kill_controller().await?;
@@ -77,13 +141,15 @@ async fn upgrade_from(env: &CaseEnv, release: &str) -> Result<BTreeMap<String, V
     apply_until(env, &plan("probe", &first["spec"]), "the old CRD is served", |answer| answer.is_accepted)
         .await?;
 
-    // Otherwise owners create pods of their own before the recorded ones are there.
-    testbed.component("pause", "kube-controller-manager").await?;
+    // Otherwise owners create pods of their own before the recorded ones are there. A controller manager that was only paused
+    // would do that too, because its watch of pods may catch up last.
+    testbed.component("stop", "kube-controller-manager").await?;
     let stored = restore(&env.client(), objects).await?;
-    testbed.component("resume", "kube-controller-manager").await?;
+    testbed.component("start", "kube-controller-manager").await?;
     let pods = Recorder::<Pod>::start(Api::all(env.client()), None).await?;
     pods.until("the pods are as they were", TIMEOUT, |record| {
-        match record.now.values().find(|pod| is_ready(pod) == pod.annotations().contains_key(NOT_READY)) {
+        let mut running = record.now.values().filter(|pod| !pod.annotations().contains_key(COMPLETES));
+        match running.find(|pod| is_ready(pod) == pod.annotations().contains_key(NOT_READY)) {
             Some(pod) => Check::NotYet(pod.name_any()),
             None => Check::Found(()),
         }
@@ -103,7 +169,6 @@ async fn upgrade_from(env: &CaseEnv, release: &str) -> Result<BTreeMap<String, V
             "the upgrade has changed the status of {name}: {now:?}"
         );
     }
-    env.installation.controller.start().await?;
     Ok(stored)
 }
 
@@ -114,6 +179,12 @@ async fn restore(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, 
         let mut object: DynamicObject = serde_json::from_value(moved(object, &uids, SignedDuration::ZERO))?;
         let uid = object.metadata.uid.take().context("an object without a UID")?;
         (object.metadata.resource_version, object.metadata.managed_fields) = (None, None);
+        if object.types.as_ref().is_some_and(|types| types.kind == "Job") {
+            // The API server makes the selector from the new UID.
+            let labels = json!({"controller-uid": null, "batch.kubernetes.io/controller-uid": null});
+            let generated = json!({"spec": {"selector": null, "template": {"metadata": {"labels": labels}}}});
+            json_patch::merge(&mut object.data, &generated);
+        }
         let created =
             api(client, &serde_json::to_value(&object)?)?.create(&PostParams::default(), &object).await;
         let created = created.with_context(|| format!("creating {}", object.name_any()))?;
@@ -133,8 +204,10 @@ async fn restore(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, 
     for object in objects.iter().map(|object| moved(object, &uids, since_start(object).unwrap_or_default())) {
         let (api, metadata) = (api(client, &object)?, &object["metadata"]);
         let name = metadata["name"].as_str().context("an object without a name")?;
-        if object["kind"] == "DrainPlan" {
+        if object["kind"] == "DrainPlan" || object["kind"] == "Job" {
             api.patch_status(name, &params, &Patch::Merge(json!({"status": object["status"]}))).await?;
+        }
+        if object["kind"] == "DrainPlan" {
             plans.insert(name.to_owned(), object.clone());
         }
         // Field managers come last, because each other write changes them. They say who has cordoned a node or added a replica.
