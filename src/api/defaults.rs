@@ -107,7 +107,7 @@ impl DrainPlanSpec {
         self.pace.as_ref().and_then(|pace| pace.canary.as_ref())
     }
 
-    /// Whether the plan may take the only control-plane node.
+    /// Whether the plan may take a control-plane node without which the API server is down.
     #[must_use]
     pub fn allows_control_plane_outage(&self) -> bool {
         self.pace.as_ref().and_then(|pace| pace.allow_control_plane_outage).unwrap_or(false)

@@ -46,7 +46,8 @@ pub struct Pace {
     /// Nodes that go first and alone. The others start when these have stayed well for a time. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub canary: Option<Canary>,
-    /// Take the only control-plane node, although the API server is down during its maintenance. Default: false.
+    /// Take the only control-plane node, or one of only two etcd members, although the API server is down during its
+    /// maintenance. Default: false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_control_plane_outage: Option<bool>,
 }

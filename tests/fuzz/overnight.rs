@@ -74,6 +74,9 @@ pub fn fill(chance: &mut Chance, scenario: &mut Scenario) {
         takes: chance.millis(500, 50_000),
         well,
     };
+    if members == 2 && chance.percent(70) {
+        spec["pace"]["allowControlPlaneOutage"] = json!(true);
+    }
     scenario.plans = vec![(Duration::ZERO, plan(PLAN, &spec))];
     scenario.actors = vec![(PLAN.to_owned(), setup)];
     scenario.update = Some((PLAN.to_owned(), update));

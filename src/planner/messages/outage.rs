@@ -93,7 +93,7 @@ pub fn daemon_budget(
     unready: Option<&str>,
 ) -> String {
     let nodes = (!nodes.is_empty()).then(|| format!("; in progress: {}", list(nodes)));
-    let unready = unready.map(|pod| format!("; {pod}"));
+    let unready = unready.map(|pod| format!("; {pod}: repair it, or set spec.pods.daemonSetBudgets: Ignore"));
     format!(
         "budget {}/{} needs {desired} of {expected} DaemonSet pods Ready, and would have {left} without this node{}{}",
         budget.namespace,
@@ -117,7 +117,15 @@ pub fn daemon_budget_exceeded(budget: &Pdb) -> String {
 pub fn only_control_plane(role: &str) -> String {
     format!(
         "this is the only {role} node: add another one, remove it from the plan, or accept an outage of the API server with \
-         pace.allowControlPlaneOutage: true"
+         spec.pace.allowControlPlaneOutage: true"
+    )
+}
+
+/// Only one other node runs etcd.
+pub fn two_etcd_members(other: &str) -> String {
+    format!(
+        "etcd has only two members, on this node and on {other}, and loses its quorum when either is down: add a third member, or \
+         accept an outage of the API server with spec.pace.allowControlPlaneOutage: true"
     )
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{NodePhase, NodeReason, WaitFor, WarningReason};
-use crate::cluster::{Cluster, Node, Pod, Text};
+use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages::{self, Obstacle};
@@ -32,7 +32,8 @@ pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option
         |other: &Arc<Node>| Some(messages::control_plane_at_risk(&other.name, &problem(draft, ctx, other)?));
     let message = only_member(draft, ctx.cluster, node)
         .or_else(|| others().find_map(unavailable))
-        .or_else(|| missing_members(draft, ctx, node))?;
+        .or_else(|| missing_members(draft, ctx, node))
+        .or_else(|| second_of_two(draft, ctx.cluster, node))?;
     Some((NodeReason::ControlPlaneAtRisk, message))
 }
 
@@ -47,13 +48,31 @@ fn is_any_held(ctx: &Context<'_>) -> bool {
 
 /// No other node runs an API server, or no other node runs etcd.
 fn only_member(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<String> {
-    let is_only = |has: fn(&Node) -> bool| {
+    let is_only = |has: &dyn Fn(&Node) -> bool| {
         has(node) && cluster.control_plane_nodes().all(|other| other.name == node.name || !has(other))
     };
-    let role = [("control-plane", Node::has_api_role as fn(&Node) -> bool), ("etcd", Node::has_etcd_role)]
-        .into_iter()
-        .find(|(_, has)| is_only(*has))?;
-    (!draft.plan.spec.allows_control_plane_outage()).then(|| messages::only_control_plane(role.0))
+    let role = if is_only(&Node::has_api_role) {
+        "control-plane"
+    } else {
+        is_only(&|member| runs_etcd(cluster, member)).then_some("etcd")?
+    };
+    (!draft.plan.spec.allows_control_plane_outage()).then(|| messages::only_control_plane(role))
+}
+
+/// The node is one of exactly two members of etcd. The majority of two is two, so neither is spare.
+fn second_of_two(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<String> {
+    if draft.plan.spec.allows_control_plane_outage() || !runs_etcd(cluster, node) {
+        return None;
+    }
+    let mut others =
+        cluster.control_plane_nodes().filter(|other| other.name != node.name && runs_etcd(cluster, other));
+    let other = others.next()?;
+    others.next().is_none().then(|| messages::two_etcd_members(&other.name))
+}
+
+/// k3s and RKE2 give the nodes of etcd a role. kubeadm, kOps and OpenShift only run a static pod, such as `etcd-NODE`.
+fn runs_etcd(cluster: &Cluster, node: &Node) -> bool {
+    node.has_etcd_role() || static_pods(cluster, node).any(|pod| pod.name.starts_with("etcd-"))
 }
 
 /// Returns why a member is unavailable.
@@ -77,8 +96,13 @@ fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<St
     (has < expected).then(|| format!("is new and has {has} of {expected} static pods"))
 }
 
+/// Any tenant can create a pod with the annotation of a mirror pod. No kubelet starts such a pod, so it never gets a status.
 fn static_pods<'a>(cluster: &'a Cluster, node: &'a Node) -> impl Iterator<Item = &'a Arc<Pod>> {
-    cluster.pods_on(&node.name).filter(|pod| pod.mirror && !pod.finished())
+    let is_real = |pod: &Pod| {
+        let has_waiting_container = pod.trouble.as_ref().is_some_and(|trouble| trouble.waiting.is_some());
+        &*pod.namespace == "kube-system" || pod.phase != PodPhase::Pending || has_waiting_container
+    };
+    cluster.pods_on(&node.name).filter(move |pod| pod.mirror && !pod.finished() && is_real(pod))
 }
 
 /// Whether a member has all roles of another one.

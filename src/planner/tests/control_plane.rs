@@ -43,8 +43,8 @@ fn all_roles_go_one_at_a_time_and_with_their_static_pods() {
 /// Otherwise the pods of the first member could land on the second one, and would be moved twice.
 #[test]
 fn a_member_that_waits_for_its_turn_has_the_pending_taint() {
-    let mut world = all_at_once(&["a", "b"], "Reboot");
-    members(&mut world, &["a", "b"], "control-plane");
+    let mut world = all_at_once(&["a", "b", "c"], "Reboot");
+    members(&mut world, &["a", "b", "c"], "control-plane");
     world.run(None);
     assert_eq!((world.in_progress(), world.marked("b")), (vec!["a"], true));
 }
@@ -101,7 +101,7 @@ fn three_healthy_members_of_the_same_role_outside_the_plan_are_enough() {
 
 #[test]
 fn an_upgrade_takes_the_control_plane_first_with_a_canary_of_its_own() {
-    let pace = json!({"maxConcurrentNodes": 3, "canary": {"soak": "1m"}});
+    let pace = json!({"maxConcurrentNodes": 3, "canary": {"soak": "1m"}, "allowControlPlaneOutage": true});
     let mut world = fleet(&["a", "b", "c", "x", "y"], "Upgrade", &json!({"pace": pace}));
     members(&mut world, &["x", "y"], "control-plane");
     world.run(None);
@@ -142,6 +142,62 @@ fn the_only_member_of_a_role_needs_permission() {
 }
 
 #[test]
+fn one_of_two_etcd_members_needs_permission() {
+    for has_static_pods in [true, false] {
+        let mut world = all_at_once(&["a", "b", "c"], "Reboot");
+        world.add_label("c", "node-role.kubernetes.io/control-plane", "");
+        world.add_label("c", "pool", "other");
+        if has_static_pods {
+            members(&mut world, &["a", "b"], "control-plane");
+        } else {
+            world.add_label("a", "node-role.kubernetes.io/etcd", "true");
+            world.add_label("b", "node-role.kubernetes.io/etcd", "true");
+        }
+        world.run(None);
+        assert!(world.in_progress().is_empty());
+        world.assert_says("etcd has only two members, on this node and on b");
+        world.edit_plan("p", |plan| {
+            plan.spec.pace.get_or_insert_default().allow_control_plane_outage = Some(true);
+        });
+        world.run(None);
+        assert_eq!(world.in_progress(), ["a"]);
+    }
+}
+
+#[test]
+fn the_only_etcd_pod_needs_permission_beside_another_api_server() {
+    let mut world = all_at_once(&["a", "b"], "Reboot");
+    members(&mut world, &["a"], "control-plane");
+    world.add_label("b", "node-role.kubernetes.io/control-plane", "");
+    world.run(None);
+    world.assert_says("a: this is the only etcd node");
+    assert_eq!(world.in_progress(), ["b"]);
+}
+
+#[test]
+fn a_mirror_pod_of_a_tenant_is_no_static_pod() {
+    let forged = |node| Pod {
+        mirror: true,
+        owner: None,
+        ready: false,
+        phase: PodPhase::Pending,
+        ..pod("etcd-forged", "forged", Some(node))
+    };
+    let mut world = all_at_once(&["a", "b", "c"], "Reboot");
+    members(&mut world, &["a", "b", "c"], "control-plane");
+    world.cluster.apply_pod(forged("b"));
+    world.run(None);
+    assert_eq!(world.in_progress(), ["a"], "it holds no member back");
+
+    let mut world = fleet(&["a", "b", "c"], "Reboot", &json!({"nodes": {"selector": null, "names": ["a"]}}));
+    members(&mut world, &["a", "b"], "control-plane");
+    world.add_label("c", "node-role.kubernetes.io/control-plane", "");
+    world.cluster.apply_pod(forged("c"));
+    world.run(None);
+    world.assert_says("etcd has only two members");
+}
+
+#[test]
 fn the_controller_stays_on_the_only_node() {
     let spec = json!({"pace": {"allowControlPlaneOutage": true}});
     let mut world =
@@ -152,4 +208,18 @@ fn the_controller_stays_on_the_only_node() {
     assert_eq!(world.evicted, ["web-0"]);
     maintain_member(&mut world, "a");
     assert_eq!(world.phase("p"), PlanPhase::Completed);
+}
+
+#[test]
+fn the_labels_of_the_controller_keep_no_pod_of_a_tenant_on_the_only_node() {
+    let spec = json!({"pace": {"allowControlPlaneOutage": true}});
+    let mut world = fleet(&["a"], "Reboot", &spec).service("web", &["a"], None);
+    let labels = [("app.kubernetes.io/name", "drainplan"), ("app.kubernetes.io/component", "controller")];
+    world.set_pod("web-0", |pod| {
+        pod.labels = Labels::new(labels.map(|(key, value)| (key.into(), value.into())))
+    });
+    world.settings.own_pod =
+        Some(crate::cluster::PodKey { namespace: "drainplan-system".into(), name: "own".into() });
+    world.run(None);
+    assert_eq!(world.evicted, ["web-0"]);
 }

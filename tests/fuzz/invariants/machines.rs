@@ -13,6 +13,7 @@ use super::verdict::{Verdict, hold};
 
 const OUT: &str = "10 no more machines are out of service than maxConcurrentNodes";
 const QUORUM: &str = "10 at most one member of the control plane is out of service";
+const TWO_MEMBERS: &str = "10 one of two members of etcd goes down only with consent";
 const DAEMONS: &str = "10 a budget over DaemonSet pods holds";
 const BROKEN: &str = "11 a bad update breaks only nodes that were in progress together";
 
@@ -58,6 +59,10 @@ impl Machines {
         hold(OUT, out.len() <= limit, || format!("{node} goes down, and {out:?} are out of service"))?;
         let members = out.iter().filter(|name| self.members.contains(**name)).count();
         hold(QUORUM, members <= 1, || format!("{node} goes down, and {out:?} are out of service"))?;
+        let has_spare = self.members.len() > 2 || !self.members.contains(node);
+        hold(TWO_MEMBERS, has_spare || plan.spec.allows_control_plane_outage(), || {
+            format!("{node} goes down")
+        })?;
         // Each machine has one pod of the DaemonSet. A budget that allows none allows one.
         let budget = world.store().cluster().budgets().find(|budget| &*budget.name == "agent");
         let Some(Amount::Int(allowed)) = budget.and_then(|budget| budget.max_unavailable.as_ref()) else {
