@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{JobPhase, JobStatus, JobStep, PlanPhase, names};
-use harness::{CaseEnv, Check, Controller, PlanRun, Recorder, Template, TestNamespace};
+use harness::{CaseEnv, Check, Controller, PlanRun, Recorder, Template, TestNamespace, nodes};
 use k8s_openapi::api::batch::v1::{CronJob, Job};
 use k8s_openapi::api::core::v1::{Pod, ResourceQuota};
-use kube::api::DeleteParams;
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
@@ -18,7 +18,7 @@ pub fn cases() -> Vec<Case> {
     vec![own!(364, each_job_runs_once_whatever_crashes), own!(365, a_job_that_goes_wrong_says_why)]
 }
 
-const NAMESPACE: &str = "drainplan-jobs";
+const NAMESPACE: &str = names::JOBS_NAMESPACE;
 
 /// The component, a controller that uses it, and a record of the pods of all Jobs.
 struct Jobs {
@@ -63,9 +63,13 @@ impl Jobs {
     }
 
     async fn plan(&self, node: &str, jobs: Value) -> Result<PlanRun> {
+        self.plan_until("Nothing", node, jobs).await
+    }
+
+    async fn plan_until(&self, wait_for: &str, node: &str, jobs: Value) -> Result<PlanRun> {
         let nodes = self.env.nodes([node], 10).await?;
         let mut spec = over(&nodes, "2m", "Uncordon");
-        spec["jobs"] = jobs;
+        (spec["jobs"], spec["afterDrain"]["waitFor"]) = (jobs, json!(wait_for));
         self.env.plan(node, spec).await
     }
 
@@ -131,7 +135,7 @@ async fn each_job_runs_once_whatever_crashes(env: CaseEnv) -> Result<()> {
         let steps = jobs.steps_on(node);
         ensure!(steps == JobStep::ALL.map(JobStep::label), "after {kills} crashes {node} has had {steps:?}");
     }
-    let all = jobs.api().list(&kube::api::ListParams::default()).await?.items;
+    let all = jobs.api().list(&ListParams::default()).await?.items;
     let times: Vec<_> = all.iter().map(|job| job.spec.as_ref()?.ttl_seconds_after_finished).collect();
     ensure!(times == [Some(3600); 6], "times to live: {times:?}");
     Ok(())
@@ -151,7 +155,15 @@ async fn a_job_that_goes_wrong_says_why(env: CaseEnv) -> Result<()> {
     jobs.template("quick", &quick()).await?;
     jobs.template("fails", &quick().sim("exit-code", "7")).await?;
     jobs.template("hangs", &Template::new()).await?;
-    tokio::try_join!(fails(&jobs), hangs(&jobs), is_deleted(&jobs), outlasts_its_plan(&jobs))?;
+    jobs.template("pending", &Template::new().sim("start", "never")).await?;
+    tokio::try_join!(
+        fails(&jobs),
+        hangs(&jobs),
+        is_deleted(&jobs),
+        outlasts_its_plan(&jobs),
+        never_starts(&jobs),
+        loses_its_pod(&jobs)
+    )?;
     late.ends(PlanPhase::Completed, TIMEOUT).await?;
 
     let quota = json!({"metadata": {"name": "none"}, "spec": {"hard": {"count/jobs.batch": "0"}}});
@@ -193,6 +205,33 @@ async fn hangs(jobs: &Jobs) -> Result<()> {
     ends_with(&plan, "MaintenanceJobFailed", "had not ended at its deadline, and is deleted").await?;
     ensure!(jobs.api().get_opt(&job.name).await?.is_none(), "the Job still exists");
     Ok(())
+}
+
+/// The machine is shutting down for another reason, and its kubelet rejects the pod.
+async fn never_starts(jobs: &Jobs) -> Result<()> {
+    let plan = jobs.plan_until("Reboot", "rejected", json!({"maintenance": "pending"})).await?;
+    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
+    let pods: Api<Pod> = Api::namespaced(jobs.env.client(), NAMESPACE);
+    let rejected = Patch::Merge(json!({"status": {"phase": "Failed", "reason": "NodeShutdown"}}));
+    for pod in pods.list(&ListParams::default().labels(&format!("job-name={}", job.name))).await? {
+        pods.patch_status(&pod.name_any(), &PatchParams::default(), &rejected).await?;
+    }
+    nodes::tells(jobs.env.client(), &plan.name, json!({"bootID": "second-boot"})).await?;
+    ends_with(&plan, "MaintenanceJobFailed", "its container never started (NodeShutdown)").await
+}
+
+/// The Job reboots the machine, and its pod is removed meanwhile.
+async fn loses_its_pod(jobs: &Jobs) -> Result<()> {
+    let plan = jobs.plan_until("Reboot", "collected", json!({"maintenance": "hangs"})).await?;
+    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
+    let (testbed, name) = (&jobs.env.installation.testbed, format!("job/{}", job.name));
+    let has_run = r"--for=jsonpath={.metadata.annotations.drainplan\.dev/ran}";
+    testbed.kubectl(&["wait", "-n", NAMESPACE, &name, "--timeout=2m", has_run]).await?;
+    testbed
+        .kubectl(&["delete", "pods", "-n", NAMESPACE, &format!("--selector=job-name={}", job.name)])
+        .await?;
+    nodes::tells(jobs.env.client(), &plan.name, json!({"bootID": "second-boot"})).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }
 
 async fn is_deleted(jobs: &Jobs) -> Result<()> {

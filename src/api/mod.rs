@@ -38,8 +38,8 @@ pub use node_counts::NodeCounts;
 pub use node_names::{NodeNames, except};
 pub use pace::{Canary, NodeOrder, Pace};
 pub use pods::{
-    Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Protected, Surge, Unbudgeted,
-    WhenBlocked,
+    DaemonSetBudgets, Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Protected, Surge,
+    Unbudgeted, WhenBlocked,
 };
 pub use reasons::{Finding, NodeReason, Outlook, Reason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenNone};
@@ -109,12 +109,17 @@ pub mod names {
     pub const FINALIZER: &str = "drainplan.dev/nodes";
     /// Label of namespaces whose pods a plan may delete (`onNodeTimeout: DeletePods`); the value is true.
     pub const ALLOW_DELETE: &str = "drainplan.dev/allow-delete";
-    /// Label of the Jobs of plans, and of their pods; the value is the step, such as maintenance. No drain evicts such a pod.
+    /// Label of the Jobs of plans, and of their pods; the value is the step, such as maintenance. Anybody can write it, so it
+    /// counts only in the namespace of these Jobs.
     pub const JOB: &str = "drainplan.dev/job";
+    /// Namespace of the Jobs of plans in the manifests and in the chart.
+    pub const JOBS_NAMESPACE: &str = "drainplan-jobs";
     /// Annotation on the template of a Job that runs on the node itself; the value is true.
     pub const ON_NODE: &str = "drainplan.dev/on-node";
     /// Annotation on a Job that the controller has started. The controller never starts it again.
     pub const JOB_STARTED: &str = "drainplan.dev/started";
+    /// Annotation on a Job whose containers the controller has seen running. It outlasts the pod, which goes with a deleted Node.
+    pub const JOB_RAN: &str = "drainplan.dev/ran";
     /// Prefix of all these names.
     pub const PREFIX: &str = "drainplan.dev/";
 }

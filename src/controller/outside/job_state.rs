@@ -1,9 +1,10 @@
 //! What a Job and its pod say about how the Job goes, or how it has ended.
 
 use k8s_openapi::api::batch::v1::{Job, JobCondition};
-use k8s_openapi::api::core::v1::{ContainerStatus, Pod, PodStatus};
+use k8s_openapi::api::core::v1::{ContainerStateTerminated, ContainerStatus, Pod, PodStatus};
 use kube::ResourceExt as _;
 
+use crate::api::names;
 use crate::memory::JobView;
 
 /// Returns the condition with which a Job has ended.
@@ -26,10 +27,63 @@ pub fn view(job: &Job, pod: Option<&Pod>) -> JobView {
             is_cut_off: false,
         },
         Some(_) => match pod {
+            Some(pod) if !has_run(job) && !has_started(pod) => never_started(pod),
             Some(pod) => failure(pod),
-            None => JobView::Failed { how: "its pod is gone".to_owned(), is_cut_off: true },
+            None => JobView::Failed { how: "its pod is gone".to_owned(), is_cut_off: has_run(job) },
         },
     }
+}
+
+/// Whether the controller has seen that the containers of the Job have started.
+pub fn has_run(job: &Job) -> bool {
+    job.annotations().contains_key(names::JOB_RAN)
+}
+
+/// Whether all containers of a pod have started, and not only its init containers.
+///
+/// The kubelet reports a container that never started like one that it has lost: as `ContainerStatusUnknown`, with the exit code 137.
+/// Only for the lost one it also counts a restart, or keeps a last state (`kubelet_pods.go: convertToAPIContainerStatuses`).
+pub fn has_started(pod: &Pod) -> bool {
+    let has_started = |container: &ContainerStatus| {
+        let (state, last) = (container.state.as_ref(), container.last_state.as_ref());
+        let since = state.and_then(|state| state.terminated.as_ref()?.started_at.as_ref());
+        state.is_some_and(|state| state.running.is_some())
+            || since.is_some_and(|since| since.0.as_second() > 0)
+            || last.is_some_and(|last| last.terminated.is_some())
+            || container.restart_count > 0
+    };
+    let containers = pod.status.as_ref().and_then(|status| status.container_statuses.as_deref());
+    containers.is_some_and(|containers| !containers.is_empty() && containers.iter().all(has_started))
+}
+
+/// A Job that has not done its work has failed, whatever happens to its node.
+fn never_started(pod: &Pod) -> JobView {
+    let cause = pod.status.as_ref().map_or_else(String::new, |status| {
+        match failed_container(status).filter(|ended| !is_made_up(ended)) {
+            Some(ended) => format!(": {}", exit_code(status, ended)),
+            None => status.reason.as_ref().map(|reason| format!(" ({reason})")).unwrap_or_default(),
+        }
+    });
+    JobView::Failed { how: format!("its container never started{cause}"), is_cut_off: false }
+}
+
+/// Returns a container that has failed. The kubelet makes up a failure for containers that it did not find, so those come last.
+fn failed_container(status: &PodStatus) -> Option<&ContainerStateTerminated> {
+    let ended = containers(status).filter_map(|container| container.state.as_ref()?.terminated.as_ref());
+    ended.filter(|ended| ended.exit_code != 0).min_by_key(|ended| is_made_up(ended))
+}
+
+fn is_made_up(ended: &ContainerStateTerminated) -> bool {
+    ended.reason.as_deref() == Some("ContainerStatusUnknown")
+}
+
+fn reason<'a>(status: &'a PodStatus, failed: &'a ContainerStateTerminated) -> Option<&'a str> {
+    status.reason.as_deref().or(failed.reason.as_deref()).filter(|reason| *reason != "Error")
+}
+
+fn exit_code(status: &PodStatus, failed: &ContainerStateTerminated) -> String {
+    let reason = reason(status, failed).map(|reason| format!(" ({reason})")).unwrap_or_default();
+    format!("exit code {}{reason}", failed.exit_code)
 }
 
 fn containers(status: &PodStatus) -> impl Iterator<Item = &ContainerStatus> {
@@ -39,27 +93,20 @@ fn containers(status: &PodStatus) -> impl Iterator<Item = &ContainerStatus> {
 /// A shell reports a signal as 128 and its number. After a reboot the runtime reports 255, or the kubelet 137.
 fn failure(pod: &Pod) -> JobView {
     let status = pod.status.clone().unwrap_or_default();
-    let ended = containers(&status).filter_map(|container| container.state.as_ref()?.terminated.as_ref());
-    let failed = ended.into_iter().find(|ended| ended.exit_code != 0);
     let is_shutdown = matches!(status.reason.as_deref(), Some("Terminated" | "NodeShutdown"));
-    let Some(failed) = failed else {
+    let Some(failed) = failed_container(&status) else {
         let reason = status.reason.as_deref().unwrap_or("no reason");
         return JobView::Failed {
             how: format!("its pod ended without an exit code ({reason})"),
             is_cut_off: is_shutdown,
         };
     };
-    let reason = status.reason.as_deref().or(failed.reason.as_deref()).filter(|reason| *reason != "Error");
-    let is_signal = match reason {
+    let is_signal = match reason(&status, failed) {
         Some("OOMKilled" | "Evicted") => false,
         Some("Unknown" | "ContainerStatusUnknown") => true,
         _ => (129..=192).contains(&failed.exit_code),
     };
-    let reason = reason.map(|reason| format!(" ({reason})")).unwrap_or_default();
-    JobView::Failed {
-        how: format!("exit code {}{reason}", failed.exit_code),
-        is_cut_off: is_signal || is_shutdown,
-    }
+    JobView::Failed { how: exit_code(&status, failed), is_cut_off: is_signal || is_shutdown }
 }
 
 /// Returns why the pod of a Job does not run. Events outlast a Job that is deleted at its deadline.
@@ -124,12 +171,53 @@ mod tests {
             (255, "Unknown", None, "exit code 255 (Unknown)", true),
             (1, "Error", Some("Terminated"), "exit code 1 (Terminated)", true),
         ] {
-            let state = json!({"terminated": {"exitCode": code, "reason": reason}});
+            let state = json!({"terminated": {"exitCode": code, "reason": reason, "startedAt": "2027-01-15T08:00:00Z"}});
             let pod = json!({"reason": of_pod, "containerStatuses": container(&state)});
             assert_eq!(seen(&failed, Some(pod)), JobView::Failed { how: how.to_owned(), is_cut_off });
         }
         let refused = seen(&failed, Some(json!({"reason": "OutOfcpu"})));
         assert!(matches!(refused, JobView::Failed { how, is_cut_off: false } if how.contains("OutOfcpu")));
+    }
+
+    #[test]
+    fn a_job_whose_container_never_started_is_not_cut_off() {
+        let failed = json!([{"type": "Failed", "status": "True", "reason": "BackoffLimitExceeded"}]);
+        let made_up =
+            container(&json!({"terminated": {"exitCode": 137, "reason": "ContainerStatusUnknown"}}));
+        let killed =
+            container(&json!({"terminated": {"exitCode": 143, "startedAt": "2027-01-15T08:00:00Z"}}));
+        let pulling = container(&json!({"waiting": {"reason": "ImagePullBackOff"}}));
+        for (pod, cause) in [
+            (json!({"reason": "NodeShutdown"}), " (NodeShutdown)"),
+            (json!({"reason": "NodeShutdown", "containerStatuses": made_up}), " (NodeShutdown)"),
+            (json!({"reason": "Terminated", "containerStatuses": pulling}), " (Terminated)"),
+            (json!({"containerStatuses": made_up}), ""),
+            (json!({"containerStatuses": made_up, "initContainerStatuses": killed}), ": exit code 143"),
+            (json!({"containerStatuses": [killed[0], made_up[0]]}), ": exit code 143"),
+        ] {
+            let how = format!("its container never started{cause}");
+            assert_eq!(seen(&failed, Some(pod)), JobView::Failed { how, is_cut_off: false });
+        }
+        // After a reboot the kubelet may not find a container that was running.
+        for sign in [json!({"restartCount": 1}), json!({"lastState": {"terminated": {"exitCode": 137}}})] {
+            let mut lost = made_up.clone();
+            json_patch::merge(&mut lost[0], &sign);
+            let view = seen(&failed, Some(json!({"containerStatuses": lost})));
+            assert!(matches!(view, JobView::Failed { is_cut_off: true, .. }), "{view:?}");
+        }
+    }
+
+    #[test]
+    fn a_pod_that_is_gone_was_cut_off_only_if_it_was_seen_running() {
+        for (annotations, is_cut_off) in [(json!({}), false), (json!({names::JOB_RAN: "true"}), true)] {
+            let status = json!({"conditions": [{"type": "Failed", "status": "True"}]});
+            let job = json!({"metadata": {"annotations": annotations}, "status": status});
+            let how = "its pod is gone".to_owned();
+            assert_eq!(
+                view(&serde_json::from_value(job).unwrap(), None),
+                JobView::Failed { how, is_cut_off }
+            );
+        }
     }
 
     #[test]

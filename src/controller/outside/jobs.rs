@@ -110,7 +110,13 @@ async fn run(client: &Client, jobs: &Api<Job>, job: &Job) -> Result<JobView, kub
     let pods: Api<Pod> = Api::namespaced(client.clone(), &job.namespace().unwrap_or_default());
     let of_job = format!("batch.kubernetes.io/controller-uid={}", job.uid().unwrap_or_default());
     let pods = pods.list(&ListParams::default().labels(&of_job)).await?;
-    Ok(job_state::view(job, pods.items.last()))
+    let pod = pods.items.last();
+    if job_state::ending(job).is_none() && !job_state::has_run(job) && pod.is_some_and(job_state::has_started)
+    {
+        let metadata = json!({"uid": job.metadata.uid, "annotations": {names::JOB_RAN: "true"}});
+        patch(jobs, job, &json!({"metadata": metadata})).await?;
+    }
+    Ok(job_state::view(job, pod))
 }
 
 async fn settle(jobs: &Api<Job>, listed: &JobStatus, job: &Job) -> Result<JobView, kube::Error> {

@@ -54,7 +54,9 @@ pub fn job(template: CronJob, purpose: &Purpose<'_>) -> Result<Job, String> {
         ..ObjectMeta::default()
     };
     label(&mut metadata.labels);
-    metadata.annotations.iter_mut().for_each(|annotations| drop(annotations.remove(names::JOB_STARTED)));
+    if let Some(annotations) = &mut metadata.annotations {
+        annotations.retain(|key, _| ![names::JOB_STARTED, names::JOB_RAN].contains(&key.as_str()));
+    }
     // All other fields repeat pods, run several, or remove the Job.
     let spec = JobSpec {
         template: spec.template,
