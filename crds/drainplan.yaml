@@ -489,7 +489,9 @@ spec:
                   started.
                 properties:
                   allowControlPlaneOutage:
-                    description: "Take the only control-plane node, although the API server is down during its maintenance. Default: false."
+                    description: |-
+                      Take the only control-plane node, or one of only two etcd members, although the API server is down during its
+                      maintenance. Default: false.
                     type: boolean
                   awaitCapacity:
                     description: |-
@@ -578,6 +580,18 @@ spec:
               pods:
                 description: Which pods may be evicted, in which order, and how.
                 properties:
+                  daemonSetBudgets:
+                    description: |-
+                      Whether a node waits with its maintenance while a PodDisruptionBudget over DaemonSet pods does not allow one more of
+                      these pods to be down. Default: Honor.
+
+                      Possible enum values:
+                       - `Honor`: Take only as many nodes as these budgets allow.
+                       - `Ignore`: Take nodes whatever these budgets say.
+                    enum:
+                    - Honor
+                    - Ignore
+                    type: string
                   emptyDir:
                     description: |-
                       Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. Default: Refuse.

@@ -7,7 +7,7 @@ use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::names;
+use drainplan::api::{PlanPhase, names};
 use harness::{CaseEnv, Custom, Request, Template, command, cordoned, program};
 use k8s_openapi::api::core::v1::{Pod, ServiceAccount};
 use k8s_openapi::api::rbac::v1::ClusterRoleBinding;
@@ -18,13 +18,14 @@ use tokio::time::{Instant, sleep};
 
 use super::case::{Case, own, shared, slow};
 use super::drain_command::{ended, node, run, start, text};
-use super::support::TIMEOUT;
+use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
         shared!(250, drain_stays_with_its_cluster_after_a_401),
         shared!(251, running_drain_keeps_its_nodes),
         own!(252, odd_names_reach_no_other_object),
+        shared!(254, labels_of_a_tenant_veto_no_drain),
         // It needs user namespaces.
         slow!(253, pod_uses_its_service_account_only_without_a_kubeconfig),
     ]
@@ -287,4 +288,25 @@ async fn pod_uses_its_service_account_only_without_a_kubeconfig(env: CaseEnv) ->
         );
     }
     Ok(())
+}
+
+async fn labels_of_a_tenant_veto_no_drain(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["command", "plan"], 110).await?;
+    for node in &nodes {
+        let labels =
+            json!({"app": "squatter", names::JOB: "maintenance", "cluster.x-k8s.io/drain": "wait-completed"});
+        let mut pod = Template::new()
+            .annotation(names::DO_NOT_DISRUPT, "true")
+            .json(&labels, env.namespace.node_labels());
+        let place = json!({"metadata": {"name": node}, "spec": {"nodeName": node, "restartPolicy": "Never"}});
+        json_patch::merge(&mut pod, &place);
+        env.namespace.add::<Pod>(pod).await?;
+    }
+    env.namespace.all_ready("squatter", 2).await?;
+    let output = run(&env, &["drain", &nodes[0], "--force", "--timeout=2m"]).await?;
+    ensure!(output.status.success(), "{}", text(&output));
+    let mut spec = over(&nodes[1..], "2m", "Uncordon");
+    spec["pods"] = json!({"unmanaged": "Evict", "protected": "Ignore", "rules": [{"action": "Evict"}]});
+    env.plan("plan", spec).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.namespace.pods_until("squatter", "no pod is left", <[Pod]>::is_empty).await.map(drop)
 }

@@ -153,6 +153,7 @@ fn wrong_plans() -> Vec<Wrong> {
         wrong(json!({"pods": {"surge": "Always"}}), r#"supported values: "Never", "WhenBlocked""#),
         wrong(json!({"pods": {"gracePeriodSeconds": 0}}), "should be greater than or equal to 1"),
         wrong(json!({"pods": {"protected": "Maybe"}}), r#"supported values: "Honor", "Ignore""#),
+        wrong(json!({"pods": {"daemonSetBudgets": "Maybe"}}), r#"supported values: "Honor", "Ignore""#),
         wrong(json!({"pods": {"unbudgeted": "Two"}}), r#"supported values: "AllAtOnce", "OneAtATime""#),
         wrong(json!({"pods": {"unbudgetedWait": "0s"}}), ZERO),
         wrong(json!({"pods": {"unbudgetedWait": "soon"}}), DURATION),

@@ -60,6 +60,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
         &[
             ("docs/operations.md", "Operations"),
             ("docs/upgrade.md", "Upgrades"),
+            ("SECURITY.md", "Security"),
             ("docs/metrics.md", "Metrics and alerts"),
             ("docs/benchmarks.md", "Benchmarks"),
             ("CHANGELOG.md", "Changes"),
@@ -110,7 +111,7 @@ fn sources() -> io::Result<BTreeSet<PathBuf>> {
         fs::read_dir("docs")?.map(|entry| entry.map(|entry| entry.path())).collect::<io::Result<Vec<_>>>()?;
     let docs = docs.into_iter().filter(|path| path.extension().is_some_and(|end| end == "md"));
     let sources: BTreeSet<PathBuf> =
-        docs.chain(["README.md", "CONTRIBUTING.md", "CHANGELOG.md"].map(PathBuf::from)).collect();
+        docs.chain(["README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md"].map(PathBuf::from)).collect();
     let missing =
         MENU.iter().flat_map(|(_, pages)| *pages).find(|(page, _)| !sources.contains(Path::new(page)));
     match missing {

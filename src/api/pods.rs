@@ -24,6 +24,10 @@ pub struct PodPolicy {
     /// cluster-autoscaler.kubernetes.io/safe-to-evict=false. Default: Honor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub protected: Option<Protected>,
+    /// Whether a node waits with its maintenance while a PodDisruptionBudget over DaemonSet pods does not allow one more of
+    /// these pods to be down. Default: Honor.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub daemon_set_budgets: Option<DaemonSetBudgets>,
     /// Grace period for all evicted pods, instead of their own. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1))]
@@ -87,6 +91,16 @@ pub enum Protected {
     #[default]
     Honor,
     /// Evict them like other pods.
+    Ignore,
+}
+
+/// Whether to honor PodDisruptionBudgets over DaemonSet pods.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
+pub enum DaemonSetBudgets {
+    /// Take only as many nodes as these budgets allow.
+    #[default]
+    Honor,
+    /// Take nodes whatever these budgets say.
     Ignore,
 }
 

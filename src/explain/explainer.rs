@@ -17,7 +17,7 @@ use super::judgement::{Judgement, Thresholds, Treatment, Wait};
 use super::rules::case::Case;
 use super::snapshot::Snapshot;
 use super::{messages, missing_pods, node_waits, remarks, rules};
-use crate::api::{Outlook, PodPolicy};
+use crate::api::{Outlook, PodPolicy, names};
 use crate::budget::{self, BudgetState, Cause, Moved, Verdict};
 use crate::cluster::{BudgetKey, Cluster, OwnerRef, Pdb, Pod, SameAs, Text};
 use crate::memory::{Anomaly, Memory, Refusal, Right};
@@ -63,13 +63,26 @@ impl<'a> Explainer<'a> {
         thresholds: &'a Thresholds,
     ) -> Self {
         Self {
-            snapshot: Snapshot { cluster, memory, clock, thresholds },
+            snapshot: Snapshot {
+                cluster,
+                memory,
+                clock,
+                thresholds,
+                jobs_namespace: Some(names::JOBS_NAMESPACE),
+            },
             evictions: memory.evictions.namespaces(),
             cache: RefCell::default(),
             namespaces: RefCell::default(),
             details: RefCell::default(),
             anomalies: RefCell::default(),
         }
+    }
+
+    /// Looks for the Jobs of plans in this namespace instead of `drainplan-jobs`. With `None` no pod belongs to a plan.
+    #[must_use]
+    pub fn with_jobs_in(mut self, namespace: Option<&'a str>) -> Self {
+        self.snapshot.jobs_namespace = namespace;
+        self
     }
 
     /// Reuses what the last decision has found out.
@@ -122,7 +135,7 @@ impl<'a> Explainer<'a> {
         } else {
             budget::verdict(cluster, pod)
         };
-        let (action, order) = rules::action(cluster, pod, policy);
+        let (action, order) = rules::action(self.snapshot, pod, policy);
         let treatment = rules::treatment(cluster, pod, policy, action, clock);
         let budgets: Vec<&Pdb> = cluster.budgets_of(pod).map(AsRef::as_ref).collect();
         let spends = if verdict.cause.depends_on_disruptions_allowed() { budgets.as_slice() } else { &[] };

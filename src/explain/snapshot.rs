@@ -14,6 +14,8 @@ pub struct Snapshot<'a> {
     pub memory: &'a Memory,
     pub clock: &'a Clock,
     pub thresholds: &'a Thresholds,
+    /// The namespace in which plans run their Jobs.
+    pub jobs_namespace: Option<&'a str>,
 }
 
 impl Snapshot<'_> {

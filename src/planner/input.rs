@@ -6,7 +6,7 @@ use foldhash::HashSet;
 use jiff::SignedDuration;
 use kube::core::ObjectMeta;
 
-use crate::api::{DrainPlan, IntOrPercent};
+use crate::api::{DrainPlan, IntOrPercent, names};
 use crate::cluster::{PodKey, Text};
 use crate::explain::Thresholds;
 
@@ -83,6 +83,8 @@ pub struct Settings {
     pub new_pod_delay: SignedDuration,
     /// The pod that this controller runs in; `None` outside the cluster.
     pub own_pod: Option<PodKey>,
+    /// The namespace in which plans run their Jobs. No drain evicts the pods of these Jobs.
+    pub jobs_namespace: Option<String>,
     /// Whether a person runs the only plan with `kubectl drainplan drain`. The plans of the controller are unknown then, and it
     /// drains what it is told to, as `kubectl drain` does.
     pub is_command: bool,
@@ -104,6 +106,7 @@ impl Default for Settings {
             max_cordoned_nodes,
             new_pod_delay: seconds(30),
             own_pod: None,
+            jobs_namespace: Some(names::JOBS_NAMESPACE.to_owned()),
             is_command: false,
             ended_commands: HashSet::default(),
             assumes_checks_pass: false,

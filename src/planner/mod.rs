@@ -73,7 +73,8 @@ pub fn decide(
     cache.known_pods.begin_decision();
 
     let clock = Clock::new(now);
-    let explainer = Explainer::new(cluster, memory, &clock, &settings.thresholds);
+    let explainer = Explainer::new(cluster, memory, &clock, &settings.thresholds)
+        .with_jobs_in(settings.jobs_namespace.as_deref());
     let mut ctx = Context {
         cluster,
         memory,

@@ -79,6 +79,7 @@ pub struct Options {
 /// unexpectedly.
 pub async fn run(options: Options) -> anyhow::Result<()> {
     let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
+    let jobs_namespace = options.outside.jobs_namespace.clone();
     let outside = Outside::new(options.outside)?;
     let notifier = Notifier::start(options.notify)?;
     let target = options.access.target().await?;
@@ -124,7 +125,12 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         options.own_pod.map(|pod| PodKey { namespace: pod.namespace.into(), name: pod.name.into() });
     let main_loop =
         MainLoop::new(
-            Settings { max_cordoned_nodes: options.max_cordoned_nodes, own_pod, ..Settings::default() },
+            Settings {
+                max_cordoned_nodes: options.max_cordoned_nodes,
+                own_pod,
+                jobs_namespace,
+                ..Settings::default()
+            },
             observations,
             leadership.clone(),
             ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone())

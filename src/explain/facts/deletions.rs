@@ -175,7 +175,13 @@ mod tests {
     fn end(cluster: &Cluster, pod: &Pod) -> (Option<String>, bool) {
         let (memory, thresholds) = (Memory::default(), Thresholds::default());
         let clock = Clock::new(Timestamp::UNIX_EPOCH);
-        let snapshot = Snapshot { cluster, memory: &memory, clock: &clock, thresholds: &thresholds };
+        let snapshot = Snapshot {
+            cluster,
+            memory: &memory,
+            clock: &clock,
+            thresholds: &thresholds,
+            jobs_namespace: None,
+        };
         (unusual_end(&snapshot, pod), delay(&snapshot, pod).is_some())
     }
 

@@ -10,13 +10,15 @@ use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Te
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
+use crate::explain::snapshot::Snapshot;
 
 /// The label that says how a drain treats a pod (Cluster API).
 pub const DRAIN_LABEL: &str = "cluster.x-k8s.io/drain";
 
 /// Returns the action for a pod, and its order.
-pub fn action(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> (PodAction, i32) {
-    if is_of_plan_job(pod) {
+pub fn action(snapshot: Snapshot<'_>, pod: &Pod, policy: &PodPolicy) -> (PodAction, i32) {
+    let cluster = snapshot.cluster;
+    if is_of_plan_job(snapshot, pod) {
         // An eviction would fail the Job of a plan, and the logs of a finished one are still needed.
         return (if pod.finished() { PodAction::Skip } else { PodAction::AwaitCompletion }, 0);
     }
@@ -39,9 +41,11 @@ pub fn action(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> (PodAction, i
     (action, 0)
 }
 
-/// Whether a pod belongs to a Job of a plan. The label alone must not let any pod block a drain for ever.
-fn is_of_plan_job(pod: &Pod) -> bool {
-    pod.restart_policy != RestartPolicy::Always && pod.labels.get(names::JOB).is_some()
+/// Whether a pod belongs to a Job of a plan. No rule overrides that, so it depends on the namespace, in which no tenant can write.
+fn is_of_plan_job(snapshot: Snapshot<'_>, pod: &Pod) -> bool {
+    snapshot.jobs_namespace == Some(&*pod.namespace)
+        && pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "Job" && !owner.is_custom())
+        && pod.labels.get(names::JOB).is_some()
 }
 
 /// Whether the owner of a pod is a custom resource of the kind DaemonSet, such as that of OpenKruise.
@@ -223,7 +227,7 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
     if case.action != PodAction::AwaitCompletion || pod.terminating() {
         return None;
     }
-    if is_of_plan_job(pod) {
+    if is_of_plan_job(case.snapshot, pod) {
         return Some(Explanation {
             outlook: Outlook::MayClear,
             message: "This pod belongs to a Job of a DrainPlan, and an eviction would fail that Job."

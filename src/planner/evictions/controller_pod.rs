@@ -21,10 +21,15 @@ pub fn is_own(own: Option<&PodKey>, pod: &Pod) -> bool {
 
 /// Whether a pod is one of the controller. A forecast does not know the own pod, and goes by the labels of the manifests.
 pub fn is_replica(ctx: &Context<'_>, pod: &Pod) -> bool {
-    let own = ctx.settings.own_pod.as_ref().and_then(|own| ctx.cluster.pod(own));
     let has = |key: &str, value: &str| pod.labels.get(key).is_some_and(|found| &**found == value);
-    own.is_some_and(|own| own.uid == pod.uid || replicas(ctx.cluster, own).any(|other| other.uid == pod.uid))
-        || (has("app.kubernetes.io/name", "drainplan") && has("app.kubernetes.io/component", "controller"))
+    let own = ctx.settings.own_pod.as_ref();
+    // Any tenant can write these labels.
+    let has_labels = own.is_none_or(|own| own.namespace == pod.namespace)
+        && has("app.kubernetes.io/name", "drainplan")
+        && has("app.kubernetes.io/component", "controller");
+    let is_beside =
+        |own: &Pod| own.uid == pod.uid || replicas(ctx.cluster, own).any(|other| other.uid == pod.uid);
+    has_labels || own.and_then(|own| ctx.cluster.pod(own)).is_some_and(|own| is_beside(own))
 }
 
 /// What to do with the own pod.

@@ -41,7 +41,8 @@ pub fn find<'j>(jobs: &'j [JobStatus], node: &str, step: JobStep) -> Option<&'j 
 /// Whether a pod belongs to a Job of this plan for this node.
 pub fn has_pod(draft: &PlanDraft<'_>, node: &str, pod: &Pod) -> bool {
     let owner = pod.owner.as_ref().map(|owner| &*owner.uid);
-    owner.is_some() && draft.state.jobs.iter().any(|job| job.node == node && job.uid.as_deref() == owner)
+    let owns = |job: &JobStatus| job.namespace == *pod.namespace && job.uid.as_deref() == owner;
+    owner.is_some() && draft.state.jobs.iter().any(|job| job.node == node && owns(job))
 }
 
 /// Records the results of the Jobs that have ended.

@@ -36,6 +36,21 @@ fn it_does_not_limit_nodes_without_such_a_pod_or_plans_without_maintenance() {
 }
 
 #[test]
+fn the_author_of_a_plan_can_override_the_budget_of_a_broken_daemon_set() {
+    let mut world = with_budget("Reboot", "minAvailable", 3);
+    world.add_label("d", "pool", "other");
+    world.crash("agent-d");
+    assert!(world.in_progress().is_empty());
+    world.assert_says("repair it, or set spec.pods.daemonSetBudgets: Ignore");
+    world.edit_plan("p", |plan| {
+        plan.spec.pods.get_or_insert_default().daemon_set_budgets =
+            Some(crate::api::DaemonSetBudgets::Ignore);
+    });
+    world.run(None);
+    assert!(["a", "b", "c"].iter().all(|node| world.announced(node)));
+}
+
+#[test]
 fn all_plans_share_it() {
     let other = fleet_plan("Reboot", &json!({"nodes": {"selector": null, "names": ["d"]}}));
     let mut world = with_budget("Reboot", "minAvailable", 3).plan("a-plan", &other);

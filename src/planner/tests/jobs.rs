@@ -170,13 +170,40 @@ fn a_repeating_plan_waits_for_a_person_after_a_failed_job() {
     );
 }
 
-#[test]
-fn no_rule_evicts_the_pod_of_a_job() {
+/// Returns a plan that evicts all pods, after its first steps on a node whose pod `shop/job-0` has the label of Jobs.
+fn with_labelled_pod(jobs_namespace: Option<&str>, (api_version, kind): (&str, &str)) -> World {
     let rules = json!({"pods": {"rules": [{"action": "Evict"}]}});
     let mut world = World::new().node("a").service("job", &["a"], None).plan("p", &over(&["a"], &rules));
-    world.set_pod("job-0", |pod| pod.restart_policy = crate::cluster::RestartPolicy::Never);
-    world.set_pod("job-0", |pod| pod.labels = Labels::new([(names::JOB.into(), "maintenance".into())]));
+    world.settings.jobs_namespace = jobs_namespace.map(Into::into);
+    world.set_pod("job-0", |pod| {
+        pod.restart_policy = crate::cluster::RestartPolicy::Never;
+        pod.labels = Labels::new([(names::JOB.into(), "maintenance".into())]);
+        pod.owner =
+            Some(Arc::new(OwnerRef { api_version: api_version.into(), kind: kind.into(), ..owner("other") }));
+    });
     world.run(None);
+    world
+}
+
+#[test]
+fn the_label_of_jobs_protects_no_pod_of_a_tenant() {
+    for (jobs_namespace, owner) in [
+        (Some(names::JOBS_NAMESPACE), ("batch/v1", "Job")),
+        (None, ("batch/v1", "Job")),
+        (Some("shop"), ("apps/v1", "ReplicaSet")),
+        (Some("shop"), ("batch.volcano.sh/v1alpha1", "Job")),
+    ] {
+        assert_eq!(
+            with_labelled_pod(jobs_namespace, owner).evicted,
+            ["job-0"],
+            "{jobs_namespace:?} {owner:?}"
+        );
+    }
+}
+
+#[test]
+fn no_rule_evicts_the_pod_of_a_job() {
+    let mut world = with_labelled_pod(Some("shop"), ("batch/v1", "Job"));
     assert_eq!(world.node_status("p", "a").waiting[0].reason, "AwaitingCompletion");
     world.set_pod("job-0", |pod| pod.phase = PodPhase::Failed);
     world.run(None);
