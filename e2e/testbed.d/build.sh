@@ -185,8 +185,9 @@ build_one() {
     fi
     local made=$dir/.$name.building log=$dir/$name.build.log
     # GOOS and GOARCH may be set for another machine, but these run here.
-    if ! env -u GOOS -u GOARCH GOWORK=off CGO_ENABLED=0 \
-        nice go build -C "$module" -mod=$mode -buildvcs=false -trimpath -v -p "$JOBS" \
+    # The linker drops all debug information. The compiler is a fifth faster without making it, and with fewer garbage collections.
+    if ! env -u GOOS -u GOARCH GOWORK=off CGO_ENABLED=0 GOGC=400 \
+        nice go build -C "$module" -mod=$mode -buildvcs=false -trimpath -gcflags=all=-dwarf=false -v -p "$JOBS" \
         -ldflags "$ldflags" -o "$made" "$package" 2>&1 |
         build_progress "$name" "$number" "$log"; then
         say "building $name failed:"
