@@ -260,6 +260,8 @@ reasons! {
         PodCameBack,
         /// More nodes are in progress than the cluster can spare, and `pace.awaitCapacity` is not set.
         CapacityExceeded,
+        /// A pod needs something that drainplan cannot count, such as resource claims, so its replacement may find no node.
+        CapacityUnknown,
         /// The plan takes a node that an earlier plan has left cordoned after a failed maintenance.
         WasLeftCordoned,
     }

@@ -33,7 +33,7 @@ pub struct Placement {
     pub unmodelled: Option<Unmodelled>,
 }
 
-/// Something in the spec of a pod that only the real scheduler understands.
+/// Something about a pod that only the real scheduler understands.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub enum Unmodelled {
     OtherScheduler,
@@ -42,6 +42,63 @@ pub enum Unmodelled {
     Group,
     /// A toleration with the operator `Gt` or `Lt`.
     ComparingToleration,
+    /// A disk that the spec names without a claim. It counts towards attach limits, and keeps other users of the disk away.
+    InlineDisk,
+    /// A setting that only kubelets support that declare it (`nodedeclaredfeatures`).
+    NodeFeature,
+    /// An extended resource that a DeviceClass provides instead of the node.
+    Devices,
+    /// A claim whose PersistentVolume is not known.
+    UnknownVolume,
+    /// A volume that has labels for its zone or region instead of a node affinity (`volumezone`).
+    VolumeZone,
+    /// An ephemeral volume that needs free storage on the next node.
+    StorageCapacity,
+    /// More volumes than other nodes are known to take (`nodevolumelimits`).
+    AttachLimit,
+}
+
+impl Unmodelled {
+    /// Returns its name for programs, and what to say about one pod and about several.
+    #[must_use]
+    pub const fn words(self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Self::OtherScheduler => ("OtherScheduler", "has another scheduler", "have another scheduler"),
+            Self::ResourceClaims => ("ResourceClaims", "uses resource claims", "use resource claims"),
+            Self::Gates => ("SchedulingGates", "has scheduling gates", "have scheduling gates"),
+            Self::Group => ("SchedulingGroup", "is scheduled in a group", "are scheduled in groups"),
+            Self::ComparingToleration => {
+                ("Tolerations", "has a toleration with Gt or Lt", "have tolerations with Gt or Lt")
+            }
+            Self::InlineDisk => ("InlineDisks", "has a disk without a claim", "have disks without claims"),
+            Self::NodeFeature => (
+                "NodeFeatures",
+                "needs a feature that nodes must declare",
+                "need features that nodes must declare",
+            ),
+            Self::Devices => {
+                ("Devices", "requests a resource from a DeviceClass", "request resources from a DeviceClass")
+            }
+            Self::UnknownVolume => {
+                ("UnknownVolumes", "has a claim without a known volume", "have claims without a known volume")
+            }
+            Self::VolumeZone => (
+                "VolumeZones",
+                "has a volume with zone labels instead of a node affinity",
+                "have volumes with zone labels instead of a node affinity",
+            ),
+            Self::StorageCapacity => (
+                "StorageCapacity",
+                "needs storage for an ephemeral volume",
+                "need storage for ephemeral volumes",
+            ),
+            Self::AttachLimit => (
+                "AttachLimits",
+                "has a volume that may exceed the attach limits of other nodes",
+                "have volumes that may exceed the attach limits of other nodes",
+            ),
+        }
+    }
 }
 
 /// A port of a node.

@@ -273,12 +273,18 @@ impl Pod {
     pub fn priority(&self) -> i32 {
         self.placement.as_ref().map_or(0, |placement| placement.priority)
     }
-    /// Returns the claims that its replacement has too. The claim of an ephemeral volume begins with the name of its pod.
+    /// Returns all its claims.
+    pub fn claim_keys(&self) -> impl Iterator<Item = PodKey> {
+        self.claims.iter().map(|claim| PodKey { namespace: self.namespace.clone(), name: claim.clone() })
+    }
+    /// Whether a claim is that of an ephemeral volume. Such a claim begins with the name of its pod.
+    #[must_use]
+    pub fn is_ephemeral(&self, claim: &PodKey) -> bool {
+        claim.name.strip_prefix(&*self.name).is_some_and(|volume| volume.starts_with('-'))
+    }
+    /// Returns the claims that its replacement has too.
     pub fn lasting_claims(&self) -> impl Iterator<Item = PodKey> {
-        let is_own =
-            |claim: &&Text| claim.strip_prefix(&*self.name).is_some_and(|volume| volume.starts_with('-'));
-        let key = |claim: &Text| PodKey { namespace: self.namespace.clone(), name: claim.clone() };
-        self.claims.iter().filter(move |claim| !is_own(claim)).map(key)
+        self.claim_keys().filter(|claim| !self.is_ephemeral(claim))
     }
     /// Returns when a protection with a duration ends. As in Karpenter it counts from the start of the pod.
     #[must_use]

@@ -29,6 +29,12 @@ pub struct PersistentVolume {
     pub nodes: Vec<NodeTerm>,
     /// Pods on several nodes can use it at the same time.
     pub shared: bool,
+    /// Its CSI driver, or the one that has replaced its in-tree plugin.
+    pub driver: Option<Text>,
+    /// A label names its zone or region.
+    pub has_zone_label: bool,
+    /// The phase is Released: its claim was deleted, and another one may have that name now.
+    pub released: bool,
 }
 
 /// All VolumeAttachments and PersistentVolumes.
@@ -42,6 +48,8 @@ pub struct Volumes {
     persistent: HashMap<Text, PersistentVolume>,
     /// The names of the volumes that refer to each claim. A released volume still does.
     by_claim: HashMap<PodKey, Vec<Text>>,
+    /// The number of the last change of a PersistentVolume.
+    revision: u64,
 }
 
 impl Volumes {
@@ -68,16 +76,19 @@ impl Volumes {
     }
     /// Adds or replaces a volume. Returns whether something has changed.
     pub fn add(&mut self, volume: PersistentVolume) -> bool {
-        let changed = self.persistent.get(&volume.name) != Some(&volume);
+        if self.persistent.get(&volume.name) == Some(&volume) {
+            return false;
+        }
         self.remove(&volume.name);
         if let Some(claim) = &volume.claim {
             self.by_claim.entry(claim.clone()).or_default().push(volume.name.clone());
         }
         self.persistent.insert(volume.name.clone(), volume);
-        changed
+        true
     }
     /// Removes a volume.
     pub fn remove(&mut self, name: &str) {
+        self.revision += 1;
         let Some(claim) = self.persistent.remove(name).and_then(|volume| volume.claim) else { return };
         if let Some(names) = self.by_claim.get_mut(&claim) {
             names.retain(|other| **other != *name);
@@ -91,6 +102,11 @@ impl Volumes {
         self.persistent.keys()
     }
 
+    /// Returns a number that changes with every PersistentVolume.
+    #[must_use]
+    pub fn revision(&self) -> u64 {
+        self.revision
+    }
     /// Returns the attachment of that name.
     #[must_use]
     pub fn attachment(&self, name: &str) -> Option<&VolumeAttachment> {
@@ -115,11 +131,12 @@ impl Volumes {
         names.filter_map(|name| self.persistent.get(name)).any(|volume| volume.shared)
     }
 
-    /// Returns the volume of a claim, if exactly one refers to it.
+    /// Returns the volume of a claim, if exactly one refers to it that is not released.
     #[must_use]
     pub fn of_claim(&self, claim: &PodKey) -> Option<&PersistentVolume> {
-        let [name] = self.by_claim.get(claim)?.as_slice() else { return None };
-        self.persistent.get(name)
+        let volumes = self.by_claim.get(claim)?.iter().filter_map(|name| self.persistent.get(name));
+        let mut bound = volumes.filter(|volume| !volume.released);
+        bound.next().filter(|_| bound.next().is_none())
     }
     /// Returns the claim that a volume is bound to.
     #[must_use]

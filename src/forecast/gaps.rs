@@ -8,6 +8,7 @@ use super::course::Course;
 use crate::api::{DrainPlan, JobStep, Reason, condition};
 use crate::cluster::{Cluster, Pod, Unmodelled};
 use crate::planner::selects;
+use crate::scheduler::unmodelled;
 
 /// Something that the forecast ignores. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -48,21 +49,9 @@ pub fn of(cluster: &Cluster, plan: &DrainPlan, course: &Course) -> Vec<NotChecke
 type Gap = (&'static str, &'static str, &'static str);
 
 fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
-    let of_spec =
-        pod.placement.as_ref().and_then(|placement| placement.unmodelled).map(|feature| match feature {
-            Unmodelled::OtherScheduler => {
-                ("OtherScheduler", "has another scheduler", "have another scheduler")
-            }
-            Unmodelled::ResourceClaims => ("ResourceClaims", "uses resource claims", "use resource claims"),
-            Unmodelled::Gates => ("SchedulingGates", "has scheduling gates", "have scheduling gates"),
-            Unmodelled::Group => ("SchedulingGroup", "is scheduled in a group", "are scheduled in groups"),
-            Unmodelled::ComparingToleration => {
-                ("Tolerations", "has a toleration with Gt or Lt", "have tolerations with Gt or Lt")
-            }
-        });
+    let unknown = unmodelled(cluster, pod).filter(|what| *what != Unmodelled::UnknownVolume);
+    // This is said even if no volume at all is known.
     let lacks_volume = pod.lasting_claims().any(|claim| cluster.volumes.of_claim(&claim).is_none());
-    let volume =
-        ("UnknownVolumes", "has a claim without a known volume", "have claims without a known volume");
     let finalizers = ("Finalizers", "has finalizers", "have finalizers");
     // The Job controller removes its own.
     let is_held = pod.finalizers.iter().any(|finalizer| &**finalizer != "batch.kubernetes.io/job-tracking");
@@ -72,10 +61,11 @@ fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
         "are not Ready, and their replacements may fail too",
     );
     let is_failing = pod.node.is_some() && !pod.ready && !pod.terminating();
-    of_spec
+    unknown
+        .map(Unmodelled::words)
         .into_iter()
         .chain(is_failing.then_some(failing))
-        .chain(lacks_volume.then_some(volume))
+        .chain(lacks_volume.then_some(Unmodelled::UnknownVolume.words()))
         .chain(is_held.then_some(finalizers))
 }
 

@@ -508,6 +508,22 @@ fn says_what_it_ignores() {
 }
 
 #[test]
+fn nodes_with_resource_claims_go_one_at_a_time() {
+    let run = |spec: Value| {
+        let nodes = ["a", "b", "c"];
+        let objects = Objects::nodes(&["a", "b", "c", "d"]).service("web", &nodes, 1);
+        let mut plan = over(&nodes);
+        plan["pace"] = json!({"maxConcurrentNodes": 3, "awaitCapacity": true});
+        plan["afterDrain"]["waitFor"] = json!("Release");
+        let forecast = forecast(&objects.change("Pod", "web", &json!({"spec": spec})).ask(&plan)).unwrap();
+        let reasons: Vec<String> = forecast.warnings.iter().map(|warning| warning.reason.clone()).collect();
+        (forecast.seconds.unwrap() / 60, reasons)
+    };
+    assert_eq!(run(json!({})), (5, vec![]));
+    assert_eq!(run(json!({"resourceClaims": [{"name": "gpu"}]})), (15, vec!["CapacityUnknown".to_owned()]));
+}
+
+#[test]
 fn the_page_explains_its_bars_and_the_time_after_the_last_node() {
     let objects = Objects::nodes(&["a", "b", "spare"])
         .service("web", &["a", "a"], 40)

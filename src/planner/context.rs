@@ -12,6 +12,7 @@ use super::input::Settings;
 use super::nodes::known_capacity::KnownCapacity;
 use super::nodes::known_pods::KnownPods;
 use super::nodes::long_preflight::LongPreflight;
+use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
 use crate::explain::Explainer;
@@ -21,6 +22,8 @@ use crate::memory::Memory;
 pub struct Context<'a> {
     pub cluster: &'a Cluster,
     pub memory: &'a Memory,
+    /// All readable plans with their written states, the oldest first.
+    pub plans: &'a [KnownPlan],
     pub explainer: Explainer<'a>,
     pub selections: Selections,
     pub known_pods: RefCell<KnownPods>,

@@ -78,6 +78,7 @@ pub fn decide(
     let mut ctx = Context {
         cluster,
         memory,
+        plans: &known,
         explainer: explainer.reusing(std::mem::take(&mut cache.explained)),
         selections: std::mem::take(&mut cache.selections),
         known_pods: RefCell::new(std::mem::take(&mut cache.known_pods)),

@@ -1,13 +1,12 @@
 //! Whether a pod fits a node, and which pods it would preempt.
 
 use std::cmp::Reverse;
-use std::sync::{Arc, LazyLock};
+use std::sync::Arc;
 
 use super::load::Load;
 use super::neighbours::{Neighbours, Scene};
+use super::reach::{ANYWHERE, volume_affinities};
 use crate::cluster::{Node, NodeTerm, Placement, Pod};
-
-static ANYWHERE: LazyLock<Placement> = LazyLock::new(Placement::default);
 
 /// Why a pod does not fit a node. The scheduler checks in this order.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,8 +49,7 @@ impl<'a> Fit<'a> {
     #[must_use]
     pub fn new(scene: Scene<'a>, pod: &'a Pod) -> Self {
         let placement = pod.placement.as_deref().unwrap_or(&ANYWHERE);
-        let volumes = pod.lasting_claims().filter_map(|claim| scene.cluster.volumes.of_claim(&claim));
-        let volumes = volumes.map(|volume| &*volume.nodes).filter(|terms| !terms.is_empty()).collect();
+        let volumes = volume_affinities(scene.cluster, pod);
         Self { scene, pod, placement, volumes, neighbours: Neighbours::find(scene, pod, placement) }
     }
 

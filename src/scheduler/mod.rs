@@ -5,22 +5,31 @@
 //!
 //! | file | content |
 //! | --- | --- |
+//! | `attach_limits.rs` | whether the volumes that move may be more than nodes can attach |
 //! | `fit.rs` | [`Fit`]: whether a pod fits a node, and which pods it would preempt |
 //! | `load.rs` | what the pods of a node use together |
 //! | `neighbours.rs` | affinity, anti-affinity and topology spread |
+//! | `reach.rs` | the nodes that a pod can use, whatever runs there |
 //! | `replacements.rs` | which pods of a node would find no other |
+//! | `unknown.rs` | what the real scheduler checks for a pod, and this model does not |
 //! | `vacancies.rs` | whether the cluster can spare one more node while others are away |
 
+mod attach_limits;
 mod fit;
 mod load;
 mod neighbours;
+mod reach;
 mod replacements;
 #[cfg(test)]
 mod tests;
+mod unknown;
 mod vacancies;
 
+pub use attach_limits::{AttachLimits, VolumeCounts};
 pub use fit::{Fit, Misfit, Preemption};
 pub use load::{Load, Rank};
 pub use neighbours::{Moves, Scene};
-pub use replacements::{is_tied_to, without_other_node};
+pub use reach::{Reach, is_tied_to};
+pub use replacements::without_other_node;
+pub use unknown::unmodelled;
 pub use vacancies::{Loads, Vacancies};

@@ -5,31 +5,8 @@ use foldhash::HashMap;
 use super::fit::Fit;
 use super::load::Load;
 use super::neighbours::{Moves, Scene};
-use crate::cluster::{Cluster, Node, NodeTerm, Operator, Pod, Selector, Text};
-
-const HOSTNAME: &str = "kubernetes.io/hostname";
-
-/// Whether the spec or a volume of a pod names this node and no other. A new node would not help such a pod.
-#[must_use]
-pub fn is_tied_to(cluster: &Cluster, pod: &Pod, node: &Node) -> bool {
-    let names_it = |selector: &Selector| {
-        selector.requirements.iter().any(|wanted| {
-            let own =
-                node.labels.get(&wanted.key).filter(|own| &*wanted.key == HOSTNAME || **own == node.name);
-            wanted.operator == Operator::In
-                && own.is_some_and(|own| wanted.values.iter().all(|value| value == own))
-        })
-    };
-    let is_only = |term: &NodeTerm| {
-        names_it(&term.labels)
-            || term.names.as_ref().is_some_and(|names| names.iter().all(|name| *name == node.name))
-    };
-    let are_only = |terms: &[NodeTerm]| !terms.is_empty() && terms.iter().all(is_only);
-    pod.placement.as_ref().is_some_and(|placement| names_it(&placement.labels) || are_only(&placement.terms))
-        || pod
-            .lasting_claims()
-            .any(|claim| cluster.volumes.of_claim(&claim).is_some_and(|volume| are_only(&volume.nodes)))
-}
+use super::unknown::uses_devices;
+use crate::cluster::{Cluster, Node, Pod, Text};
 
 /// Returns those pods whose replacements find no other node, if the pods leave their node in this order.
 ///
@@ -38,7 +15,7 @@ pub fn is_tied_to(cluster: &Cluster, pod: &Pod, node: &Node) -> bool {
 pub fn without_other_node<'p>(cluster: &Cluster, node: &Node, pods: &[&'p Pod]) -> Vec<&'p Pod> {
     let is_certain = |pod: &&Pod| {
         let is_known = pod.placement.as_ref().is_none_or(|of| of.near.is_empty() && of.unmodelled.is_none());
-        is_known && pod.owner.is_some() && !pod.tolerates_cordon()
+        is_known && !uses_devices(cluster, pod) && pod.owner.is_some() && !pod.tolerates_cordon()
     };
     let mut moves: Moves = pods.iter().map(|pod| (pod.uid.clone(), None)).collect();
     let mut loads: HashMap<&Text, Load> = HashMap::default();

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::*;
-use crate::cluster::{Cluster, Files, Pod};
+use crate::cluster::{Cluster, Files, Pod, Unmodelled};
 
 fn with(mut object: Value, more: &Value) -> Value {
     json_patch::merge(&mut object, more);
@@ -153,4 +153,72 @@ fn finds_the_pods_that_have_nowhere_to_go() {
     let left: Vec<&str> = without_other_node(&cluster, node, &pods).iter().map(|pod| &*pod.name).collect();
     assert_eq!(left, ["db", "zonal", "web-2"]);
     assert_eq!(pods.map(|pod| is_tied_to(&cluster, pod, node)), [true, false, false, false]);
+}
+
+fn volume(name: &str, claim: &str, more: &Value) -> Value {
+    let spec = json!({"claimRef": {"namespace": "shop", "name": claim}});
+    with(
+        json!({"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": name}, "spec": spec}),
+        more,
+    )
+}
+
+#[test]
+fn names_what_it_does_not_know() {
+    let only = |key: &str, value: &str| {
+        let term = json!({"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]});
+        json!({"spec": {"nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}}})
+    };
+    let labelled = json!({"metadata": {"labels": {"topology.kubernetes.io/zone": "za"}}});
+    let volumes = [
+        volume("zonal", "zonal", &with(only("zone", "za"), &labelled)),
+        volume("retained", "zonal", &json!({"status": {"phase": "Released"}})),
+        volume("labelled", "labelled", &labelled),
+        volume("local", "web-local", &only("host", "a")),
+        volume("remote", "web-remote", &only("zone", "za")),
+    ];
+    let claim =
+        |name: &str| json!({"volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": name}}]});
+    let source = |name: &str, kind: &str| json!({"volumes": [{"name": name, kind: {}}]});
+    let container = |container: Value| json!({"containers": [container]});
+    let requests = |name: &str| container(json!({"resources": {"requests": {name: 1}}}));
+    let restarts = |action: &str| container(json!({"restartPolicyRules": [{"action": action}]}));
+    for (spec, expected) in [
+        (json!({"schedulerName": "default-scheduler", "hostNetwork": true}), None),
+        (json!({"schedulerName": "volcano"}), Some(Unmodelled::OtherScheduler)),
+        (json!({"resourceClaims": [{"name": "gpu"}]}), Some(Unmodelled::ResourceClaims)),
+        (requests("example.com/gpu"), Some(Unmodelled::Devices)),
+        (requests("example.com/plugin"), None),
+        (requests("memory"), None),
+        (source("disk", "rbd"), Some(Unmodelled::InlineDisk)),
+        (source("disk", "vsphereVolume"), Some(Unmodelled::InlineDisk)),
+        (source("share", "nfs"), None),
+        (json!({"hostNetwork": true, "hostUsers": false}), Some(Unmodelled::NodeFeature)),
+        (restarts("RestartAllContainers"), Some(Unmodelled::NodeFeature)),
+        (restarts("Restart"), None),
+        (
+            container(json!({"volumeMounts": [{"bindMountOptions": ["noexec"]}]})),
+            Some(Unmodelled::NodeFeature),
+        ),
+        (claim("zonal"), None),
+        (claim("labelled"), Some(Unmodelled::VolumeZone)),
+        (claim("unbound"), Some(Unmodelled::UnknownVolume)),
+        (source("local", "ephemeral"), Some(Unmodelled::StorageCapacity)),
+        (source("remote", "ephemeral"), None),
+    ] {
+        let mut cluster = cluster(&[&volumes[..], &[pod("shop/web", &with(on("a"), &spec))]].concat());
+        let allocatable = crate::cluster::Resources::new([("example.com/plugin".into(), 1000)]);
+        cluster.apply_node(crate::cluster::Node { allocatable, ..(**cluster.node("a").unwrap()).clone() });
+        assert_eq!(unmodelled(&cluster, named(&cluster, "web")), expected, "{spec}");
+    }
+}
+
+#[test]
+fn in_tree_disks_count_for_their_csi_driver() {
+    let cluster = cluster(&[
+        volume("old", "old", &json!({"spec": {"awsElasticBlockStore": {"volumeID": "1"}}})),
+        volume("new", "new", &json!({"spec": {"csi": {"driver": "ebs.csi.aws.com"}}})),
+    ]);
+    let drivers: Vec<_> = cluster.volumes.persistent().map(|volume| volume.driver.as_deref()).collect();
+    assert_eq!(drivers, [Some("ebs.csi.aws.com"); 2]);
 }

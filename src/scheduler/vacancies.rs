@@ -3,15 +3,18 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::fit::Fit;
 use super::load::{Load, Rank};
 use super::neighbours::{Moves, Scene};
+use super::reach::{ANYWHERE, Reach};
 use crate::cluster::{Cluster, Node, Placement, Pod, Resources, Text};
 
-/// For how many sizes of pods, the largest, it is checked that no other order of arrival leaves them without a gap.
-const SIZES: usize = 8;
+/// Checking a pod against other orders of arrival costs a look at each node and at each pod that moves. There are so many looks.
+const MAX_LOOKS: usize = 100_000;
+/// So many pods are checked in a cluster of any size.
+const MIN_CHECKED: usize = 16;
 
 /// The loads of the nodes. Each is counted again only when its pods have changed.
 #[derive(Debug, Default)]
@@ -144,12 +147,31 @@ impl<'a> Vacancies<'a> {
         lifted
     }
 
-    /// Returns a large pod that has found a node, but might not if it came last.
+    /// Returns a pod that has found a node, but might not if it came last.
     fn at_risk(&self) -> Option<&Arc<Pod>> {
-        let mut largest: Vec<_> = self.placed.iter().rev().collect();
-        largest.dedup_by_key(|((size, _), _)| *size);
-        let pods = largest.into_iter().take(SIZES).map(|(_, (pod, _))| pod);
-        pods.into_iter().find(|pod| !self.keeps_a_gap(pod) && self.fits_later(pod))
+        let checked = (MAX_LOOKS / (self.nodes.len() + self.placed.len()).max(1)).max(MIN_CHECKED);
+        self.unlike_pods().take(checked).find(|pod| !self.keeps_a_gap(pod) && self.fits_later(pod))
+    }
+
+    /// Returns one of each kind of the placed pods. Of those that can use the same nodes the largest comes first, and all such
+    /// first ones come before the second largest.
+    fn unlike_pods(&self) -> impl Iterator<Item = &Arc<Pod>> {
+        let mut requests: HashMap<_, HashSet<&Resources>> = HashMap::default();
+        let mut unlike = Vec::new();
+        for (pod, _) in self.placed.values().rev() {
+            let placement = pod.placement.as_deref().unwrap_or(&ANYWHERE);
+            let has_neighbours = !(placement.near.is_empty() && placement.apart.is_empty())
+                || !placement.spread.is_empty()
+                || self.cluster.pods_that_may_avoid(&pod.namespace).next().is_some();
+            // Affinity and spread depend on labels, which the pods of an owner share.
+            let owner = pod.owner.as_ref().filter(|_| has_neighbours).map(|owner| &owner.uid);
+            let seen = requests.entry((Reach::of(self.cluster, pod), owner)).or_default();
+            if seen.insert(&placement.requests) {
+                unlike.push((seen.len(), pod));
+            }
+        }
+        unlike.sort_by_key(|(place, _)| *place);
+        unlike.into_iter().map(|(_, pod)| pod)
     }
 
     /// Whether a gap is left for a pod, however the other pods spread over the nodes that it can use.

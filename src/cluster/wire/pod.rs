@@ -72,6 +72,9 @@ struct Spec {
     #[serde(deserialize_with = "or_default")]
     scheduling_gates: Vec<IgnoredAny>,
     scheduling_group: Option<IgnoredAny>,
+    #[serde(deserialize_with = "or_default")]
+    host_network: bool,
+    host_users: Option<bool>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -81,6 +84,16 @@ struct Volume {
     empty_dir: Option<IgnoredAny>,
     persistent_volume_claim: Option<ClaimSource>,
     ephemeral: Option<IgnoredAny>,
+    aws_elastic_block_store: Option<IgnoredAny>,
+    azure_disk: Option<IgnoredAny>,
+    cinder: Option<IgnoredAny>,
+    gce_persistent_disk: Option<IgnoredAny>,
+    iscsi: Option<IgnoredAny>,
+    #[serde(rename = "portworxVolume")]
+    portworx: Option<IgnoredAny>,
+    rbd: Option<IgnoredAny>,
+    #[serde(rename = "vsphereVolume")]
+    vsphere: Option<IgnoredAny>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -96,17 +109,28 @@ impl Spec {
     }
 
     fn unmodelled(&self) -> Option<Unmodelled> {
+        let needs_feature = (self.host_network && self.host_users == Some(false))
+            || self.all_containers().any(ContainerSpec::needs_node_feature);
         let features = [
             (!matches!(self.scheduler_name.as_str(), "" | "default-scheduler"), Unmodelled::OtherScheduler),
             (!self.resource_claims.is_empty(), Unmodelled::ResourceClaims),
             (!self.scheduling_gates.is_empty(), Unmodelled::Gates),
             (self.scheduling_group.is_some(), Unmodelled::Group),
+            (self.volumes.iter().any(Volume::is_disk), Unmodelled::InlineDisk),
+            (needs_feature, Unmodelled::NodeFeature),
         ];
         features.into_iter().find_map(|(is_used, feature)| is_used.then_some(feature))
     }
 }
 
 impl Volume {
+    /// Whether it names a disk that the scheduler looks at (`volumerestrictions`, `nodevolumelimits`).
+    fn is_disk(&self) -> bool {
+        let of_clouds =
+            [self.aws_elastic_block_store, self.azure_disk, self.cinder, self.gce_persistent_disk];
+        of_clouds.iter().chain(&[self.iscsi, self.portworx, self.rbd, self.vsphere]).any(Option::is_some)
+    }
+
     /// Returns the name of its claim. The claim of an ephemeral volume is named after the pod
     /// (`k8s.io/component-helpers/storage/ephemeral: VolumeClaimName`).
     fn claim(&self, pod: &str) -> Option<SmolStr> {

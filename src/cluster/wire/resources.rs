@@ -71,6 +71,32 @@ pub(super) struct ContainerSpec {
     pub(super) lifecycle: Lifecycle,
     #[serde(deserialize_with = "or_default")]
     ports: Vec<Port>,
+    #[serde(deserialize_with = "or_default")]
+    restart_policy_rules: Vec<RestartRule>,
+    #[serde(deserialize_with = "or_default")]
+    volume_mounts: Vec<Mount>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct RestartRule {
+    #[serde(deserialize_with = "or_default")]
+    action: SmolStr,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+struct Mount {
+    #[serde(deserialize_with = "or_default")]
+    bind_mount_options: Vec<SmolStr>,
+}
+
+impl ContainerSpec {
+    /// Whether it runs only on nodes that declare a feature (`component-helpers/nodedeclaredfeatures`).
+    pub(super) fn needs_node_feature(&self) -> bool {
+        self.restart_policy_rules.iter().any(|rule| rule.action == "RestartAllContainers")
+            || self.volume_mounts.iter().any(|mount| !mount.bind_mount_options.is_empty())
+    }
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]

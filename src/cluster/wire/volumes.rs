@@ -1,6 +1,7 @@
 //! VolumeAttachments and PersistentVolumes as the API server sends them.
 
 use serde::Deserialize;
+use serde::de::IgnoredAny;
 use smol_str::SmolStr;
 
 use crate::cluster::interner::Interner;
@@ -8,6 +9,14 @@ use crate::cluster::{PersistentVolume, PodKey, VolumeAttachment};
 
 use super::meta::{Meta, or_default};
 use super::placement::RequiredTerms;
+
+/// The labels of a volume that the scheduler compares with those of nodes (`volumezone`).
+const ZONE_LABELS: [&str; 4] = [
+    "topology.kubernetes.io/zone",
+    "topology.kubernetes.io/region",
+    "failure-domain.beta.kubernetes.io/zone",
+    "failure-domain.beta.kubernetes.io/region",
+];
 
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default)]
@@ -47,6 +56,15 @@ pub(crate) struct WirePersistentVolume {
     pub(super) metadata: Meta,
     #[serde(deserialize_with = "or_default")]
     spec: VolumeSpec,
+    #[serde(deserialize_with = "or_default")]
+    status: VolumeStatus,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct VolumeStatus {
+    #[serde(deserialize_with = "or_default")]
+    phase: SmolStr,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -57,6 +75,36 @@ struct VolumeSpec {
     node_affinity: VolumeAffinity,
     #[serde(deserialize_with = "or_default")]
     access_modes: Vec<SmolStr>,
+    csi: Option<CsiSource>,
+    aws_elastic_block_store: Option<IgnoredAny>,
+    azure_disk: Option<IgnoredAny>,
+    cinder: Option<IgnoredAny>,
+    gce_persistent_disk: Option<IgnoredAny>,
+    portworx_volume: Option<IgnoredAny>,
+    vsphere_volume: Option<IgnoredAny>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct CsiSource {
+    #[serde(deserialize_with = "or_default")]
+    driver: SmolStr,
+}
+
+impl VolumeSpec {
+    /// Returns the CSI driver. In-tree disks count for their successors (`k8s.io/csi-translation-lib`).
+    fn driver(&self) -> Option<&str> {
+        let in_tree = [
+            (self.aws_elastic_block_store, "ebs.csi.aws.com"),
+            (self.azure_disk, "disk.csi.azure.com"),
+            (self.cinder, "cinder.csi.openstack.org"),
+            (self.gce_persistent_disk, "pd.csi.storage.gke.io"),
+            (self.portworx_volume, "pxd.portworx.com"),
+            (self.vsphere_volume, "csi.vsphere.vmware.com"),
+        ];
+        let successor = in_tree.into_iter().find_map(|(source, driver)| source.map(|_| driver));
+        self.csi.as_ref().map(|csi| csi.driver.as_str()).or(successor)
+    }
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -90,7 +138,8 @@ impl WireVolumeAttachment {
 
 impl WirePersistentVolume {
     pub(super) fn into_volume(self, interner: &mut Interner) -> PersistentVolume {
-        let Self { metadata, spec } = self;
+        let Self { metadata, spec, status } = self;
+        let driver = spec.driver().map(|driver| interner.text(driver));
         let claim = spec.claim_ref.map(|claim| PodKey {
             namespace: interner.text(&claim.namespace),
             name: claim.name.as_str().into(),
@@ -101,6 +150,9 @@ impl WirePersistentVolume {
             claim,
             nodes: spec.node_affinity.required.read(interner),
             shared: spec.access_modes.iter().any(|mode| mode.ends_with("Many")),
+            driver,
+            has_zone_label: ZONE_LABELS.iter().any(|label| metadata.labels.contains_key(*label)),
+            released: status.phase == "Released",
         }
     }
 }

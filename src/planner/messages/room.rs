@@ -1,6 +1,7 @@
 //! Sentences about pods that find no room.
 
-use crate::cluster::Pod;
+use crate::api::MovedOwner;
+use crate::cluster::{Pod, Unmodelled};
 
 /// A preflight finds that a node would fail.
 pub fn never_empty(why: &str) -> String {
@@ -27,4 +28,37 @@ pub fn capacity_exceeded(nodes: usize, pod: &Pod) -> String {
          take only as many nodes as the cluster can spare",
         pod.namespace, pod.name
     )
+}
+
+/// The model of the scheduler cannot place a pod.
+pub fn unknown_room(pod: &Pod, what: Unmodelled) -> String {
+    let (_, needs, _) = what.words();
+    format!("pod {}/{} {needs}, so it is not known where it fits", pod.namespace, pod.name)
+}
+
+/// A node with such a pod waits for a node in progress.
+pub fn awaiting_node_back(unknown: &str, away: &str) -> String {
+    format!("not before {away} is back (pace.awaitCapacity): {unknown}")
+}
+
+/// A node waits for such a pod of another node.
+pub fn awaiting_binding(unknown: &str) -> String {
+    format!("not before a replacement has a node (pace.awaitCapacity): {unknown}")
+}
+
+/// An owner has no pod that shows what the next one needs.
+pub fn awaiting_creation(owner: &MovedOwner) -> String {
+    format!(
+        "not before {} {}/{} has a pod again (pace.awaitCapacity): it is not known how much room that needs",
+        owner.kind, owner.namespace, owner.name
+    )
+}
+
+/// The plan moves such a pod.
+pub fn capacity_unknown(unknown: &str, awaits_capacity: bool) -> String {
+    if awaits_capacity {
+        format!("{unknown}; nodes with such pods go one at a time (pace.awaitCapacity)")
+    } else {
+        format!("{unknown}; set pace.awaitCapacity: true to take nodes with such pods one at a time")
+    }
 }

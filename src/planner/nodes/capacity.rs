@@ -1,16 +1,18 @@
 //! `pace.awaitCapacity`: a node waits while its pods would find no room, but will when the nodes in progress are back.
 //!
-//! If no node comes back, nothing waits: an autoscaler adds nodes only for Pending pods.
+//! If no node comes back, nothing waits: an autoscaler adds nodes only for Pending pods. [`super::caution`] decides about pods
+//! whose room cannot be counted.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use super::caution::{self, Caution};
 use super::known_capacity::{Away, Refusals};
-use super::node_pods::NodePods;
-use super::{gates, judge, moved_owners, room};
-use crate::api::{MovedOwner, NodeReason, Then, WaitFor, WarningReason};
+use super::moving_pods::{is_replaced, leaving, nodes_return, on_their_way};
+use super::{gates, judge, room};
+use crate::api::{NodeReason, WarningReason};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -32,6 +34,7 @@ pub struct Capacity<'a> {
     answers: HashMap<Text, bool>,
     /// Why the first one was refused.
     refusal: Option<Obstacle>,
+    caution: Caution<'a>,
 }
 
 impl<'a> Capacity<'a> {
@@ -42,6 +45,9 @@ impl<'a> Capacity<'a> {
         }
         let is_examined = self.answers.len() * ctx.cluster.node_count() < MAX_LOOKS || self.refusal.is_none();
         if is_examined && !self.answers.contains_key(&node.name) {
+            if let Some(why) = self.caution.obstacle(draft, ctx, node) {
+                return Some((NodeReason::AwaitingCapacity, why));
+            }
             let lacking = self.lacking(draft, ctx, node);
             self.answers.insert(node.name.clone(), lacking.is_none());
             let message = lacking.map(|pod| messages::awaiting_capacity(&node.name, &pod));
@@ -55,8 +61,14 @@ impl<'a> Capacity<'a> {
         self.refusal.is_some()
     }
 
+    /// Warns if the room for a pod was not known.
+    pub fn warn(&mut self, draft: &mut PlanDraft<'_>) {
+        self.caution.warn(draft);
+    }
+
     /// Counts a node that is about to be started. Warns if the plan does not wait for room that it lacks.
     pub fn take(&mut self, draft: &mut PlanDraft<'_>, ctx: &Context<'a>, node: &Node) {
+        self.caution.take(draft, ctx, node);
         // A node that has ended is uncordoned before the pods of this one look for room.
         let is_in_progress = |name: &Text| draft.state.nodes.get(name).is_some_and(NodeState::is_in_progress);
         if needs_warning(draft, ctx)
@@ -100,16 +112,18 @@ impl<'a> Capacity<'a> {
     }
 }
 
-/// Warns in a preflight if the cluster cannot spare as many nodes as the plan would start together.
+/// Warns in a preflight if the cluster cannot spare as many nodes as the plan would start together, or if that is not known.
 pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let limit = draft.plan.spec.max_concurrent_nodes(draft.total);
-    if limit < 2 || !needs_warning(draft, ctx) || !nodes_return(draft) {
-        return;
-    }
     let can_start = |name: &&Text| matches!(draft.pending.get(*name), Some((NodeReason::PreflightOnly, _)));
     let nodes = draft.remaining.in_order.iter().filter(can_start).filter_map(|name| ctx.cluster.node(name));
+    let nodes: Vec<&Node> = nodes.map(AsRef::as_ref).collect();
+    caution::check(draft, ctx, &nodes, limit);
+    if limit < 2 || !needs_warning(draft, ctx) || !nodes_return(&draft.plan.spec) {
+        return;
+    }
     let mut domains: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();
-    for node in nodes.filter(|node| !ctx.cluster.is_control_plane(&node.name)) {
+    for node in nodes.into_iter().filter(|node| !ctx.cluster.is_control_plane(&node.name)) {
         let domain = draft.plan.spec.topology_key().map_or("", |key| gates::domain_of(node, key));
         domains.entry(domain).or_default().push(node);
     }
@@ -139,10 +153,6 @@ fn needs_warning(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
         && draft.state.warnings.iter().all(|warning| warning.reason != reason)
 }
 
-fn nodes_return(draft: &PlanDraft<'_>) -> bool {
-    draft.plan.spec.then() == Some(Then::Uncordon) && draft.plan.spec.wait_for() != WaitFor::Deletion
-}
-
 /// Returns the nodes that the plan has started, and not released yet.
 fn held<'c>(draft: &'c PlanDraft<'_>, ctx: &'c Context<'_>) -> impl Iterator<Item = &'c Text> {
     ctx.holders.iter().filter(|(_, holder)| holder.uid == draft.uid()).map(|(name, _)| name)
@@ -150,7 +160,8 @@ fn held<'c>(draft: &'c PlanDraft<'_>, ctx: &'c Context<'_>) -> impl Iterator<Ite
 
 fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
     let returns = |name: &&Text| {
-        nodes_return(draft) && ctx.cluster.node(name).is_some_and(|node| !node.is_cordoned_by_others())
+        nodes_return(&draft.plan.spec)
+            && ctx.cluster.node(name).is_some_and(|node| !node.is_cordoned_by_others())
     };
     let returning: Vec<Text> = held(draft, ctx).filter(returns).cloned().collect();
     if returning.is_empty() {
@@ -165,7 +176,7 @@ fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
             pods.extend(ctx.cluster.pods_on(name).filter(moves).cloned());
         }
     }
-    pods.extend(draft.state.moved.values().flat_map(|owner| on_their_way(ctx, owner)));
+    pods.extend(draft.state.moved.values().filter_map(|owner| on_their_way(ctx, owner)).flatten());
     Away {
         revision: ctx.cluster.room_revision(),
         counts_risks: draft.plan.spec.awaits_capacity(),
@@ -173,27 +184,4 @@ fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
         returning,
         pods,
     }
-}
-
-/// Returns the pods that have yet to be evicted, and that will be created again.
-fn leaving(pods: &NodePods) -> Vec<Arc<Pod>> {
-    pods.to_evict().map(|judged| &judged.pod).filter(|pod| is_replaced(pod)).cloned().collect()
-}
-
-fn is_replaced(pod: &Pod) -> bool {
-    pod.owner.is_some() && !pod.finished()
-}
-
-/// Returns the replacements of an owner that have no node yet. Another pod stands in for each that does not exist yet.
-fn on_their_way(ctx: &Context<'_>, owner: &MovedOwner) -> Vec<Arc<Pod>> {
-    let Some(awaited) = moved_owners::awaited_pods(ctx, owner) else { return Vec::new() };
-    let pods = ctx.cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself());
-    let (ending, present): (Vec<&Arc<Pod>>, Vec<&Arc<Pod>>) = pods.partition(|pod| pod.terminating());
-    let missing = usize::try_from(awaited).unwrap_or(0).saturating_sub(present.len());
-    let copies = present.iter().map(|pod| {
-        let uid = format!("like {}", pod.uid).into();
-        Arc::new(Pod { uid, node: None, claims: Box::default(), ..Pod::clone(pod) })
-    });
-    let stand_ins = ending.into_iter().cloned().chain(copies).take(missing);
-    present.iter().copied().filter(|pod| pod.node.is_none()).cloned().chain(stand_ins).collect()
 }

@@ -6,12 +6,13 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use crate::cluster::{Pod, Text};
-use crate::scheduler::Loads;
+use crate::scheduler::{Loads, VolumeCounts};
 
 /// The loads of the nodes, and the nodes that the cluster could not spare.
 #[derive(Debug, Default)]
 pub struct KnownCapacity {
     pub loads: Loads,
+    pub volumes: VolumeCounts,
     /// By the uid of the plan.
     pub refusals: HashMap<String, Refusals>,
 }

@@ -3,6 +3,7 @@
 pub mod accepted_returns;
 pub mod canary;
 mod capacity;
+mod caution;
 pub mod command_end;
 pub mod control_plane;
 pub mod daemon_budgets;
@@ -17,6 +18,7 @@ pub mod known_pods;
 pub mod long_preflight;
 pub mod maintenance;
 pub mod moved_owners;
+mod moving_pods;
 pub mod node_pods;
 pub mod not_back;
 pub mod operators;

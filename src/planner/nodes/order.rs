@@ -146,6 +146,11 @@ impl<'a> Queue<'a> {
             race.start(ctx, &node.name);
         }
     }
+
+    /// Warns if a node has waited because the room for a pod is not known.
+    pub fn warn(&mut self, draft: &mut PlanDraft<'_>) {
+        self.crowd.capacity.warn(draft);
+    }
 }
 
 /// What the nodes in progress take from the next one: room, and turns of budgets.

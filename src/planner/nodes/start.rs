@@ -158,6 +158,7 @@ fn start_candidates<'c>(
             draft.upcoming.push(node.name.clone());
         }
     }
+    candidates.warn(draft);
     if let Some(common) = common_reason {
         // Nodes that wait for their turn have this reason, too.
         let all = draft.pending.values_mut().chain(&mut draft.others_pending);

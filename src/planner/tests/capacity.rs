@@ -2,14 +2,14 @@
 
 use super::fastest::{in_progress, ready_message};
 use super::*;
-use crate::cluster::{Placement, Resources};
+use crate::cluster::{NodeTerm, PersistentVolume, Placement, PodKey, Resources};
 
 fn cpus(cpus: i64) -> Resources {
     Resources::new([("cpu".into(), cpus * 1000)])
 }
 
 /// Nodes with so many CPUs, and on each a pod of its own owner for each request.
-fn fleet(nodes: &[(&str, i64, &[i64])]) -> World {
+pub fn fleet(nodes: &[(&str, i64, &[i64])]) -> World {
     let mut world = World::new();
     for (node, size, requests) in nodes {
         world.set_node(node, |node| node.allocatable = cpus(*size));
@@ -23,9 +23,32 @@ fn fleet(nodes: &[(&str, i64, &[i64])]) -> World {
     world
 }
 
-fn spec(nodes: &[&str], waits: bool) -> Value {
+pub fn spec(nodes: &[&str], waits: bool) -> Value {
     let pace = json!({"maxConcurrentNodes": "100%", "awaitCapacity": waits});
     over(nodes, &json!({"pace": pace, "afterDrain": {"waitFor": "Release"}}))
+}
+
+pub fn edit_pod(world: &mut World, name: &str, edit: impl FnOnce(&mut Pod)) {
+    let mut pod = Pod::clone(world.cluster.pods().find(|pod| &*pod.name == name).unwrap());
+    edit(&mut pod);
+    world.cluster.apply_pod(pod);
+}
+
+pub fn in_zone(zone: &str) -> Selector {
+    let requirement = Requirement { key: "zone".into(), operator: Operator::In, values: vec![zone.into()] };
+    Selector { requirements: vec![requirement] }
+}
+
+pub fn set_zone(world: &mut World, node: &str, zone: &str) {
+    world.set_node(node, |node| node.labels = Labels::new([("zone".into(), zone.into())]));
+}
+
+/// Gives a pod a claim, and returns a volume for it.
+pub fn claim(world: &mut World, pod: &str) -> PersistentVolume {
+    let name = Text::from(format!("data-{pod}"));
+    edit_pod(world, pod, |pod| pod.claims = [name.clone()].into());
+    let claim = Some(PodKey { namespace: "shop".into(), name: name.clone() });
+    PersistentVolume { name, claim, ..PersistentVolume::default() }
 }
 
 /// Four nodes that can spare two of them.
@@ -115,4 +138,55 @@ fn a_kept_answer_ends_with_the_pod_that_took_the_room() {
     assert!(!starts_c(&world));
     world.set_node("d", |node| node.allocatable = cpus(6));
     assert!(starts_c(&world));
+}
+
+#[test]
+fn a_large_pod_is_not_hidden_by_one_of_its_size_that_goes_elsewhere() {
+    for by_volume in [false, true] {
+        let nodes = [("a", 8, &[3, 3][..]), ("b", 4, &[1, 1]), ("c", 4, &[1]), ("d", 4, &[1]), ("e", 8, &[])];
+        let mut world = fleet(&nodes).plan("p", &spec(&["a", "b"], true));
+        for (node, zone) in [("a", "x"), ("b", "x"), ("c", "x"), ("d", "x"), ("e", "y")] {
+            set_zone(&mut world, node, zone);
+        }
+        for (pod, zone) in [("a0", "x"), ("a1", "y"), ("b0", "x"), ("b1", "x")] {
+            if by_volume {
+                let nodes = vec![NodeTerm { labels: in_zone(zone), ..NodeTerm::default() }];
+                let volume = PersistentVolume { nodes, ..claim(&mut world, pod) };
+                world.cluster.volumes.add(volume);
+            } else {
+                edit_pod(&mut world, pod, |pod| {
+                    Arc::make_mut(pod.placement.as_mut().unwrap()).labels = in_zone(zone);
+                });
+            }
+        }
+        world.step();
+        assert_eq!(in_progress(&world), ["a"], "by volume: {by_volume}");
+        assert!(ready_message(&world).contains("pod shop/a0 may find no node"), "{}", ready_message(&world));
+    }
+}
+
+#[test]
+fn an_owner_without_any_pod_still_needs_room() {
+    let mut world =
+        fleet(&[("a", 4, &[3]), ("b", 4, &[3]), ("c", 4, &[])]).plan("p", &spec(&["a", "b"], true));
+    world.run(None);
+    assert_eq!((in_progress(&world), world.cluster.pods_of("a0").count()), (vec!["a"], 0));
+    let said = "b: not before ReplicaSet shop/a0 has a pod again";
+    assert!(ready_message(&world).contains(said), "{}", ready_message(&world));
+
+    world.cluster.apply_pod(Pod { ready: false, ..pod("small", "a0", Some("c")) });
+    world.step();
+    assert_eq!(in_progress(&world), ["a", "b"]);
+}
+
+#[test]
+fn one_pod_stands_in_for_several_that_are_missing() {
+    let nodes = [("a", 4, &[2, 2][..]), ("b", 4, &[2, 2]), ("c", 4, &[2]), ("d", 4, &[])];
+    let mut world = fleet(&nodes).plan("p", &spec(&["a", "b"], true));
+    world.cluster.apply_workload(workload("web", 3));
+    for name in ["a0", "a1", "c0"] {
+        edit_pod(&mut world, name, |pod| pod.owner = Some(Arc::new(owner("web"))));
+    }
+    world.run(None);
+    assert_eq!((in_progress(&world), world.cluster.pods_of("web").count()), (vec!["a"], 1));
 }

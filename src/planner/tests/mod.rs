@@ -4,6 +4,7 @@
 
 mod canary;
 mod capacity;
+mod caution;
 mod checks;
 mod claims;
 mod command;

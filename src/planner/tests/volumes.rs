@@ -16,8 +16,7 @@ fn attach(world: &mut World, name: &str, volume: &str, claim: (&str, &str), atta
         name: volume.into(),
         uid: volume.into(),
         claim: Some(PodKey { namespace: claim.0.into(), name: claim.1.into() }),
-        nodes: Vec::new(),
-        shared: false,
+        ..PersistentVolume::default()
     });
     volumes.attach(VolumeAttachment {
         name: name.into(),

@@ -56,6 +56,7 @@ const SPEC: &[Field] = &[
     field(4, "terminationGracePeriodSeconds", One(Number)),
     field(7, "nodeSelector", Map(Text)),
     field(10, "nodeName", One(Text)),
+    field(11, "hostNetwork", One(Bool)),
     field(
         18,
         "affinity",
@@ -109,6 +110,7 @@ const SPEC: &[Field] = &[
             field(8, "matchLabelKeys", List(Text)),
         ])),
     ),
+    field(37, "hostUsers", One(Bool)),
     field(38, "schedulingGates", List(Message(&[]))),
     field(39, "resourceClaims", List(Message(&[]))),
     field(40, "resources", One(Message(RESOURCES))),
@@ -117,7 +119,15 @@ const SPEC: &[Field] = &[
 
 const VOLUME_SOURCE: &[Field] = &[
     field(2, "emptyDir", One(Message(&[]))),
+    field(3, "gcePersistentDisk", One(Message(&[]))),
+    field(4, "awsElasticBlockStore", One(Message(&[]))),
+    field(8, "iscsi", One(Message(&[]))),
     field(10, "persistentVolumeClaim", One(Message(&[field(1, "claimName", One(Text))]))),
+    field(11, "rbd", One(Message(&[]))),
+    field(13, "cinder", One(Message(&[]))),
+    field(20, "vsphereVolume", One(Message(&[]))),
+    field(22, "azureDisk", One(Message(&[]))),
+    field(24, "portworxVolume", One(Message(&[]))),
     field(29, "ephemeral", One(Message(&[]))),
 ];
 
@@ -132,9 +142,11 @@ const CONTAINER: &[Field] = &[
         ])),
     ),
     field(8, "resources", One(Message(RESOURCES))),
+    field(9, "volumeMounts", List(Message(&[field(8, "bindMountOptions", List(Text))]))),
     field(11, "readinessProbe", One(Message(PROBE))),
     field(12, "lifecycle", One(Message(&[field(2, "preStop", One(Message(HOOK)))]))),
     field(24, "restartPolicy", One(Text)),
+    field(25, "restartPolicyRules", List(Message(&[field(1, "action", One(Text))]))),
 ];
 
 const PROBE: &[Field] =
