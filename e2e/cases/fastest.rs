@@ -1,12 +1,12 @@
 //! `pace.awaitCapacity` and `pace.order: Fastest`.
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{PlanPhase, names};
+use drainplan::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{CaseEnv, Check, Recorder, Template, is_ready, terminating};
 use kube::ResourceExt as _;
-use serde_json::json;
+use serde_json::{Value, json};
 
-use super::case::{Case, shared};
+use super::case::{Case, alone, shared};
 use super::fleet::ensure_order;
 use super::support::{TIMEOUT, over, says};
 
@@ -14,6 +14,10 @@ pub fn cases() -> Vec<Case> {
     vec![
         shared!(350, takes_only_the_nodes_that_the_cluster_can_spare),
         shared!(351, a_starting_replacement_holds_back_only_its_owner),
+        // Such pods hold back the plans of other cases too.
+        alone!(393, nodes_with_resource_claims_go_one_at_a_time),
+        alone!(394, two_plans_take_turns_with_devices),
+        alone!(395, volumes_stay_below_attach_limits),
     ]
 }
 
@@ -90,4 +94,173 @@ async fn a_starting_replacement_holds_back_only_its_owner(env: CaseEnv) -> Resul
     ensure!(env.accepted()?.len() == 3, "evictions: {:#?}", env.evictions()?);
     plan.delete().await?;
     plan.gone(TIMEOUT).await
+}
+
+async fn minor_version(env: &CaseEnv) -> Result<u32> {
+    Ok(env.client().apiserver_version().await?.minor.trim_end_matches('+').parse()?)
+}
+
+/// Creates objects, and returns the file that has them.
+async fn create(env: &CaseEnv, file: &str, objects: Vec<Value>) -> Result<String> {
+    let file = env.installation.testbed.dir().join(env.named(file)).to_string_lossy().into_owned();
+    std::fs::write(&file, json!({"apiVersion": "v1", "kind": "List", "items": objects}).to_string())?;
+    env.installation.testbed.kubectl(&["create", "-n", &env.name, "-f", &file]).await?;
+    Ok(file)
+}
+
+async fn delete(env: &CaseEnv, file: &str) -> Result<()> {
+    env.installation.testbed.kubectl(&["delete", "--wait=false", "-n", &env.name, "-f", file]).await.map(drop)
+}
+
+fn object(api_version: &str, kind: &str, name: &str, spec: &Value) -> Value {
+    json!({"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, "spec": spec})
+}
+
+/// Returns a Deployment or a StatefulSet whose pods have more in their spec.
+fn workload(env: &CaseEnv, kind: &str, name: &str, replicas: usize, more: &Value) -> Value {
+    let mut template = Template::new().json(&json!({"app": name}), env.namespace.node_labels());
+    json_patch::merge(&mut template["spec"], more);
+    let spec =
+        json!({"replicas": replicas, "selector": {"matchLabels": {"app": name}}, "template": template});
+    object("apps/v1", kind, name, &spec)
+}
+
+const DRA: &str = "resource.k8s.io/v1";
+
+/// Returns a DeviceClass with the name of the case, and a ResourceSlice with one GPU for each node.
+fn gpus(env: &CaseEnv, nodes: &[String]) -> Vec<Value> {
+    let driver = format!("{}.example.com", env.name);
+    let selectors = json!({"selectors": [{"cel": {"expression": format!("device.driver == '{driver}'")}}]});
+    let slice = |node: &String| {
+        let pool = json!({"name": node, "generation": 1, "resourceSliceCount": 1});
+        let spec = json!({"driver": driver, "nodeName": node, "pool": pool, "devices": [{"name": "gpu"}]});
+        object(DRA, "ResourceSlice", node, &spec)
+    };
+    nodes.iter().map(slice).chain([object(DRA, "DeviceClass", &env.name, &selectors)]).collect()
+}
+
+/// Returns a plan that may take all its nodes at once, and waits for room and for their release.
+fn all_at_once(nodes: &[String]) -> Value {
+    let mut spec = over(nodes, "3m", "Uncordon");
+    spec["afterDrain"]["waitFor"] = json!("Release");
+    spec["pace"] = json!({"maxConcurrentNodes": nodes.len(), "awaitCapacity": true});
+    spec
+}
+
+fn warns(status: &DrainPlanStatus, of: &str) -> bool {
+    status.warnings.iter().any(|warning| warning.reason == "CapacityUnknown" && warning.message.contains(of))
+}
+
+async fn nodes_with_resource_claims_go_one_at_a_time(env: CaseEnv) -> Result<()> {
+    ensure!(
+        minor_version(&env).await? >= 34,
+        "this case needs Kubernetes 1.34, which has resource.k8s.io/v1"
+    );
+    let nodes = env.nodes(["a", "b", "c"], 110).await?;
+    let apps = ["one", "two", "three"];
+    let mut objects = gpus(&env, &nodes);
+    let request = json!({"name": "gpu", "exactly": {"deviceClassName": env.name}});
+    objects.push(object(
+        DRA,
+        "ResourceClaimTemplate",
+        "gpu",
+        &json!({"spec": {"devices": {"requests": [request]}}}),
+    ));
+    let claims = json!({"resourceClaims": [{"name": "gpu", "resourceClaimTemplateName": "gpu"}]});
+    objects.extend(apps.map(|app| workload(&env, "Deployment", app, 1, &claims)));
+    let file = create(&env, "objects.json", objects).await?;
+    for app in apps {
+        env.namespace.all_ready(app, 1).await?;
+    }
+    env.nodes(["d"], 110).await?;
+    let last_gpu =
+        create(&env, "gpu.json", gpus(&env, &[env.named("d")]).into_iter().take(1).collect()).await?;
+
+    let mut spec = all_at_once(&nodes);
+    spec["preflightOnly"] = json!(true);
+    let plan = env.plan("plan", spec).await?;
+    plan.shows("a warning", TIMEOUT, |status| warns(status, "uses resource claims")).await?;
+    plan.change(json!({"preflightOnly": false})).await?;
+    let [a, b, c] = &nodes;
+    says(&plan, &[&format!("not before {a} is back (pace.awaitCapacity): pod {}/", env.name)]).await?;
+    for node in &nodes {
+        plan.starts_maintenance(node, TIMEOUT).await?;
+        for app in apps {
+            env.namespace.all_ready(app, 1).await?;
+        }
+        env.annotate_node(node, names::RELEASE, Some(&plan.name)).await?;
+    }
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(warns(&status, "go one at a time"), "{:?}", status.warnings);
+    ensure_order(&plan, &nodes, &[&[a], &[b], &[c]])?;
+    delete(&env, &file).await?;
+    delete(&env, &last_gpu).await
+}
+
+async fn two_plans_take_turns_with_devices(env: CaseEnv) -> Result<()> {
+    ensure!(
+        minor_version(&env).await? >= 36,
+        "this case needs Kubernetes 1.36, which takes extended resources from devices"
+    );
+    let nodes = env.nodes(["a", "b"], 110).await?;
+    let gpu = json!({format!("deviceclass.resource.kubernetes.io/{}", env.name): 1});
+    let container = json!({"name": "main", "image": "registry.example/main:1", "resources": {"limits": gpu}});
+    let mut objects = gpus(&env, &nodes);
+    objects.push(workload(&env, "Deployment", "train", 2, &json!({"containers": [container]})));
+    let file = create(&env, "objects.json", objects).await?;
+    env.namespace.all_ready("train", 2).await?;
+
+    // No GPU is free, so the first replacement is Pending until its node is back.
+    let [a, b] = &nodes;
+    let first = env.plan("first", all_at_once(std::slice::from_ref(a))).await?;
+    first.starts_maintenance(a, TIMEOUT).await?;
+    let second = env.plan("second", all_at_once(std::slice::from_ref(b))).await?;
+    says(&second, &[&format!("not before {a} is back"), "requests a resource from a DeviceClass"]).await?;
+    ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);
+    env.annotate_node(a, names::RELEASE, Some(&first.name)).await?;
+    second.starts_maintenance(b, TIMEOUT).await?;
+    env.namespace.pods_until("train", "a Ready pod", |pods| pods.iter().any(is_ready)).await?;
+    env.annotate_node(b, names::RELEASE, Some(&second.name)).await?;
+    second.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.namespace.all_ready("train", 2).await?;
+    delete(&env, &file).await
+}
+
+async fn volumes_stay_below_attach_limits(env: CaseEnv) -> Result<()> {
+    const PODS: usize = 9;
+    let nodes = env.nodes(["a", "b", "c"], 110).await?;
+    let driver = format!("{}.example.com", env.name);
+    let limit = |node: &String| {
+        let drivers = json!({"drivers": [{"name": driver, "nodeID": node, "allocatable": {"count": 7}}]});
+        object("storage.k8s.io/v1", "CSINode", node, &drivers)
+    };
+    let mut objects: Vec<Value> = nodes.iter().map(limit).collect();
+    let wanted = json!({"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}});
+    for number in 0..PODS {
+        let (name, claim) = (env.named(&number.to_string()), format!("data-db-{number}"));
+        let spec = json!({"capacity": {"storage": "1Gi"}, "accessModes": ["ReadWriteOnce"],
+            "csi": {"driver": driver, "volumeHandle": name}, "claimRef": {"namespace": env.name, "name": claim}});
+        objects.push(object("v1", "PersistentVolume", &name, &spec));
+    }
+    let mut set = workload(&env, "StatefulSet", "db", PODS, &json!({}));
+    set["spec"]["podManagementPolicy"] = json!("Parallel");
+    set["spec"]["volumeClaimTemplates"] = json!([{"metadata": {"name": "data"}, "spec": wanted}]);
+    objects.push(set);
+    let file = create(&env, "objects.json", objects).await?;
+    env.namespace.all_ready("db", PODS).await?;
+
+    // One node has room for all pods, but cannot attach their volumes.
+    let [a, b, _] = nodes;
+    let nodes = [a, b];
+    let plan = env.plan("plan", all_at_once(&nodes)).await?;
+    plan.shows("a warning", TIMEOUT, |status| warns(status, "may exceed the attach limits")).await?;
+    for node in &nodes {
+        plan.starts_maintenance(node, TIMEOUT).await?;
+        env.namespace.all_ready("db", PODS).await?;
+        env.annotate_node(node, names::RELEASE, Some(&plan.name)).await?;
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let [a, b] = &nodes;
+    ensure_order(&plan, &nodes, &[&[a], &[b]])?;
+    delete(&env, &file).await
 }

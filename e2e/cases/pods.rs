@@ -215,6 +215,7 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
         {"labelSelector": selector, "namespaces": ["a", "b"], "namespaceSelector": {}, "topologyKey": "zone"}]});
     let container = |name: &str| json!({"name": name, "image": "any", "env": [{"name": "A", "value": "b"}], "resources": {"requests": {"cpu": "1500m", "memory": "1Gi"}}});
     let sidecar = json!({"name": "sidecar", "image": "any", "restartPolicy": "Always",
+        "volumeMounts": [{"name": "scratch", "mountPath": "/scratch"}],
         "ports": [{"containerPort": 53, "hostPort": 5353, "protocol": "UDP", "hostIP": "10.0.0.1"}, {"containerPort": 80}],
         "readinessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7, "periodSeconds": 3},
         "lifecycle": {"preStop": {"exec": {"command": ["sleep", "4"]}}}});
@@ -232,12 +233,20 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
             "nodeName": env.named("unknown"),
             "runtimeClassName": env.name, "priorityClassName": "system-cluster-critical", "schedulerName": "other",
             "resourceClaims": [{"name": "gpu", "resourceClaimName": "gpu"}],
-            "restartPolicy": "Always", "terminationGracePeriodSeconds": 0, "nodeSelector": {"pool": "any"},
+            "restartPolicy": "Always", "terminationGracePeriodSeconds": 0, "nodeSelector": {"pool": "any"}, "hostUsers": false,
             "volumes": [
                 {"name": "scratch", "emptyDir": {"sizeLimit": "1Gi"}},
                 {"name": "data", "persistentVolumeClaim": {"claimName": "data"}},
                 {"name": "own", "ephemeral": {"volumeClaimTemplate": {"spec": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}}}},
                 {"name": "settings", "configMap": {"name": "settings"}},
+                {"name": "aws", "awsElasticBlockStore": {"volumeID": "1"}},
+                {"name": "azure", "azureDisk": {"diskName": "1", "diskURI": "https://example.com/1"}},
+                {"name": "cinder", "cinder": {"volumeID": "1"}},
+                {"name": "gce", "gcePersistentDisk": {"pdName": "1"}},
+                {"name": "iscsi", "iscsi": {"targetPortal": "10.0.0.1", "iqn": "iqn.2026-01.com.example:1", "lun": 0}},
+                {"name": "portworx", "portworxVolume": {"volumeID": "1"}},
+                {"name": "rbd", "rbd": {"monitors": ["10.0.0.1"], "image": "1"}},
+                {"name": "vsphere", "vsphereVolume": {"volumePath": "1"}},
             ],
             "initContainers": [sidecar, container("first")], "containers": [container("web"), container("log")],
             "resources": {"requests": {"cpu": "4"}},
