@@ -129,6 +129,9 @@ pub fn serve() -> anyhow::Result<()> {
 
 #[derive(Deserialize)]
 struct List<'a> {
+    #[serde(rename = "apiVersion")]
+    api_version: Option<String>,
+    kind: Option<String>,
     #[serde(default)]
     metadata: kube::core::ListMeta,
     #[serde(borrow)]
@@ -136,10 +139,17 @@ struct List<'a> {
 }
 
 fn evaluate(expression: &Expression, list: &str) -> serde_json::Result<Page> {
-    let List { metadata, items } = serde_json::from_str(list)?;
+    let List { api_version, kind, metadata, items } = serde_json::from_str(list)?;
+    // The items of a built-in kind have neither field. Only their list does: a NodeList has Nodes.
+    let kind = kind.as_deref().and_then(|kind| kind.strip_suffix("List"));
+    let types = [("apiVersion", api_version.as_deref()), ("kind", kind)];
     let mut page = Page { next: metadata.continue_.unwrap_or_default(), ..Page::default() };
     for item in items.into_iter().flatten() {
-        let object: serde_json::Value = serde_json::from_str(item.get())?;
+        let mut fields: serde_json::Map<String, serde_json::Value> = serde_json::from_str(item.get())?;
+        for (field, value) in types.into_iter().filter_map(|(field, value)| Some((field, value?))) {
+            fields.entry(field).or_insert_with(|| value.into());
+        }
+        let object = serde_json::Value::Object(fields);
         let parts = ["/metadata/namespace", "/metadata/name"].map(|path| object.pointer(path)?.as_str());
         let name = parts.into_iter().flatten().collect::<Vec<_>>().join("/");
         page.objects += 1;
@@ -152,4 +162,22 @@ fn evaluate(expression: &Expression, list: &str) -> serde_json::Result<Page> {
         page.named.extend((page.failing <= MAX_NAMES).then_some(named));
     }
     Ok(page)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_object_has_its_kind_and_version() {
+        let expression =
+            Expression::compile("object.kind == 'Deployment' && object.apiVersion == 'apps/v1'").unwrap();
+        for list in [
+            r#"{"apiVersion": "apps/v1", "kind": "DeploymentList", "items": [{}]}"#,
+            r#"{"apiVersion": "v1", "kind": "OtherList", "items": [{"apiVersion": "apps/v1", "kind": "Deployment"}]}"#,
+        ] {
+            let page = evaluate(&expression, list).unwrap();
+            assert_eq!((page.objects, page.failing), (1, 0), "{list}: {page:?}");
+        }
+    }
 }

@@ -1,116 +1,51 @@
-//! The CEL expression of a check. No message of this file has a value of an object.
+//! The CEL expression of a check. No message of this folder has a value of an object.
+//!
+//! An expression is true only if it is true in an admission policy too. [`checker`] refuses what the API server refuses to compile,
+//! with the signatures in [`types`]. [`functions`] and [`time`] add to the CEL crate.
+
+mod checker;
+mod functions;
+mod time;
+mod types;
 
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use cel::common::ast::{CallExpr, EntryExpr, Expr};
-use cel::{Context, Env, ExecutionError, IdedExpr, Program, Value};
+use cel::{Context, DeclarationError, Env, ExecutionError, IdedExpr, Program, Value};
 
-/// The name of the object in an expression.
-const VARIABLE: &str = "object";
-/// How deep loops such as `all` and `exists` may be nested.
-const MAX_LOOPS: usize = 2;
+use checker::{Mistake, VARIABLE};
 
 /// An expression that is ready to be evaluated.
 pub struct Expression {
     env: Arc<Env>,
-    program: Program,
+    checked: IdedExpr,
     source: String,
 }
 
 impl Expression {
-    /// Parses an expression, and checks its names and loops. The error has the position.
+    /// Parses an expression, and checks its names, loops and types. The error has the position.
     pub fn compile(source: &str) -> Result<Self, String> {
-        let mut env = Env::stdlib();
-        env.add_extension(cel::extensions::strings).map_err(|error| error.to_string())?;
+        let env = Arc::new(environment().map_err(|error| error.to_string())?);
         let program = env.compile(source).map_err(|errors| match errors.errors.first() {
             Some(first) => wrong(first.pos, first.msg.split(" expecting {").next().unwrap_or_default()),
             None => wrong((1, 1), "it cannot be read"),
         })?;
-        let compiled = Self { env: Arc::new(env), program, source: source.to_owned() };
-        compiled.check(compiled.program.expression(), &[VARIABLE], 0)?;
-        Ok(compiled)
-    }
-
-    /// Checks a part of the expression, which is inside so many loops.
-    fn check(&self, part: &IdedExpr, variables: &[&str], loops: usize) -> Result<(), String> {
-        let at = |why: String| Err(wrong(self.position(part), &why));
-        let mut inner: Vec<&IdedExpr> = Vec::new();
-        match &part.expr {
-            Expr::Ident(name)
-                if !variables.contains(&name.as_str()) && self.is_undeclared(part.expr.clone()) =>
-            {
-                return at(format!(
-                    "{name} is unknown; paths begin with {VARIABLE}, and a text needs quotes"
-                ));
-            }
-            Expr::Comprehension(_) if loops >= MAX_LOOPS => {
-                return at(format!("loops may be nested at most {MAX_LOOPS} deep"));
-            }
-            Expr::Comprehension(each) => {
-                let own = [&each.iter_var, &each.accu_var].into_iter().chain(&each.iter_var2);
-                let inside: Vec<&str> = variables.iter().copied().chain(own.map(String::as_str)).collect();
-                for part in [&each.loop_cond, &each.loop_step, &each.result] {
-                    self.check(part, &inside, loops + 1)?;
-                }
-                inner.extend([&each.iter_range, &each.accu_init]);
-            }
-            Expr::Call(call) => {
-                // `optional.of(x)` looks like a method of a variable.
-                let is_prefix =
-                    |target: &&IdedExpr| matches!(&target.expr, Expr::Ident(name) if name == "optional");
-                let target = call.target.as_deref().filter(|target| !is_prefix(target));
-                if target.is_some() == call.target.is_some() && self.is_unknown_function(call) {
-                    return at(format!("there is no function {}", call.func_name));
-                }
-                inner.extend(target.into_iter().chain(&call.args));
-            }
-            Expr::Select(select) => inner.push(&select.operand),
-            Expr::List(list) => inner.extend(&list.elements),
-            Expr::Map(map) => {
-                for entry in &map.entries {
-                    if let EntryExpr::MapEntry(entry) = &entry.expr {
-                        inner.extend([&entry.key, &entry.value]);
-                    }
-                }
-            }
-            Expr::Struct(value) => return at(format!("there is no type {}", value.type_name)),
-            Expr::Ident(_) | Expr::Literal(_) | Expr::Unspecified => {}
-        }
-        inner.into_iter().try_for_each(|part| self.check(part, variables, loops))
-    }
-
-    /// Calls a function without its arguments: one that exists only misses them. Operators have no such names.
-    fn is_unknown_function(&self, call: &CallExpr) -> bool {
-        let empty_list =
-            || Box::new(IdedExpr { id: 0, expr: Expr::List(cel::common::ast::ListExpr::default()) });
-        let target = call.target.as_ref().map(|_| empty_list());
-        call.func_name.starts_with(|first: char| first.is_ascii_alphabetic())
-            && self.is_undeclared(Expr::Call(CallExpr {
-                func_name: call.func_name.clone(),
-                target,
-                args: Vec::new(),
-            }))
-    }
-
-    fn is_undeclared(&self, expr: Expr) -> bool {
-        let result = Context::with_env(Arc::clone(&self.env)).resolve(&IdedExpr { id: 0, expr });
-        matches!(result, Err(ExecutionError::UndeclaredReference(_)))
-    }
-
-    /// Returns the line and the column of a part, counted from 1.
-    fn position(&self, part: &IdedExpr) -> (usize, usize) {
-        let offset = self.program.source_info().offset_for(part.id).map_or(0, |(start, _)| start as usize);
-        let before = self.source.get(..offset).unwrap_or_default();
-        let line = before.rsplit('\n').next().unwrap_or_default();
-        (before.matches('\n').count() + 1, line.chars().count() + 1)
+        let mut checked = program.expression().clone();
+        checker::check(&mut checked, &Context::with_env(Arc::clone(&env)))
+            .map_err(|Mistake { id, why }| wrong(position(&program, source, id), &why))?;
+        Ok(Self { env, checked, source: source.to_owned() })
     }
 
     /// Returns whether the expression is true for an object, or why nobody can say.
     pub fn holds_for(&self, object: serde_json::Value) -> Result<bool, String> {
         let mut context = Context::with_env(Arc::clone(&self.env));
         context.add_variable_from_value(VARIABLE, value_of(object));
-        match self.program.execute(&context) {
+        let mismatch = functions::add_comparisons(&mut context).map_err(|error| error.to_string())?;
+        let result = context.resolve(&self.checked);
+        if let Some((a, b)) = mismatch.get() {
+            return Err(format!("cannot compare {a} with {b}"));
+        }
+        match result {
             Ok(Value::Bool(holds)) => Ok(holds),
             Ok(_) => Err("the result is neither true nor false".to_owned()),
             // A key may have been computed from a value.
@@ -119,6 +54,9 @@ impl Expression {
             }
             Err(ExecutionError::NoSuchKey(_)) => Err("a field is missing".to_owned()),
             Err(ExecutionError::IndexOutOfBounds(_)) => Err("a list is too short".to_owned()),
+            Err(ExecutionError::FunctionError { function, .. }) => {
+                Err(format!("a value does not fit {function}"))
+            }
             Err(ExecutionError::NoSuchOverload(error)) => Err(error.to_string()),
             Err(_) => Err("a value does not fit its operator or function".to_owned()),
         }
@@ -132,6 +70,22 @@ impl Expression {
             || has("['", "']")
             || has("[\"", "\"]")
     }
+}
+
+fn environment() -> Result<Env, DeclarationError> {
+    let mut env = Env::stdlib();
+    env.add_extension(cel::extensions::strings)?;
+    env.add_extension(functions::extension)?;
+    env.add_extension(time::extension)?;
+    Ok(env)
+}
+
+/// Returns the line and the column of a part, counted from 1.
+fn position(program: &Program, source: &str, id: u64) -> (usize, usize) {
+    let offset = program.source_info().offset_for(id).map_or(0, |(start, _)| start as usize);
+    let before = source.get(..offset).unwrap_or_default();
+    let line = before.rsplit('\n').next().unwrap_or_default();
+    (before.matches('\n').count() + 1, line.chars().count() + 1)
 }
 
 fn wrong((line, column): (impl std::fmt::Display, impl std::fmt::Display), why: &str) -> String {
@@ -182,6 +136,43 @@ mod tests {
         assert_eq!(evaluate("object.status.ready == object.spec.replicas"), Ok(false));
     }
 
+    /// An end-to-end case compares the same table with the API server.
+    #[test]
+    fn judges_each_expression_of_the_table() {
+        let table: serde_json::Value =
+            serde_saphyr::from_str(include_str!("../../../../e2e/cases/checks/expressions.yaml")).unwrap();
+        let rows = |group: &str| table[group].as_array().unwrap().iter();
+        let judge = |source: &serde_json::Value| {
+            Expression::compile(source.as_str().unwrap())
+                .map(|compiled| compiled.holds_for(table["object"].clone()))
+        };
+        let mut wrong = Vec::new();
+        for (group, expected) in [("passes", true), ("fails", false)] {
+            let results = rows(group).map(|source| (source, judge(source)));
+            wrong.extend(results.filter(|(_, result)| *result != Ok(Ok(expected))));
+        }
+        for group in ["invalid", "errors"] {
+            for row in rows(group) {
+                match (group, judge(&row[0])) {
+                    ("invalid", Err(why)) | ("errors", Ok(Err(why)))
+                        if why.contains(row[1].as_str().unwrap()) => {}
+                    (_, result) => wrong.push((row, result)),
+                }
+            }
+        }
+        let wrong: Vec<String> = wrong.iter().map(|(row, result)| format!("{row}: {result:?}")).collect();
+        assert!(wrong.is_empty(), "{}", wrong.join("\n"));
+    }
+
+    #[test]
+    fn a_field_alone_is_an_expression() {
+        let expression = Expression::compile("object.ready").unwrap();
+        for ready in [true, false] {
+            assert_eq!(expression.holds_for(json!({"ready": ready})), Ok(ready));
+        }
+        assert!(expression.holds_for(json!({"ready": "true"})).is_err());
+    }
+
     #[test]
     fn says_where_an_expression_is_wrong() {
         for (source, expected) in [
@@ -211,6 +202,9 @@ mod tests {
             "''.matches(object.spec.password + '(')",
             "[true][object.spec.replicas]",
             "object.spec.replicas / 0 == 1",
+            "object.spec.password != object.spec.replicas",
+            "timestamp(object.spec.password) > timestamp('2026-01-01T00:00:00Z')",
+            "[object.spec.password].sum() > 0",
         ] {
             let error = evaluate(source).unwrap_err();
             assert!(!error.contains("hunter") && !error.contains('3'), "{source}: {error}");
