@@ -82,6 +82,8 @@ struct Arguments {
     #[arg(long, value_name = "DURATION", default_value = "24h")]
     budget_events: DurationOrZero,
     /// The address of Prometheus, for the checks of plans. Example: `http://prometheus.monitoring:9090`
+    ///
+    /// It may have a path prefix, and parameters that are sent with each query.
     #[arg(long, value_name = "URL")]
     prometheus_url: Option<String>,
     /// The certificate authority of Prometheus, as PEM. Default: the public authorities
@@ -90,6 +92,15 @@ struct Arguments {
     /// A bearer token for Prometheus. The file is read again for each query
     #[arg(long, value_name = "FILE", requires = "prometheus_url")]
     prometheus_token_file: Option<PathBuf>,
+    /// The user name for basic authentication with Prometheus. The file is read again for each query
+    #[arg(long, value_name = "FILE", requires = "prometheus_url")]
+    prometheus_username_file: Option<PathBuf>,
+    /// The password for basic authentication with Prometheus. The file is read again for each query
+    #[arg(long, value_name = "FILE", requires = "prometheus_url")]
+    prometheus_password_file: Option<PathBuf>,
+    /// The tenant of Mimir or Cortex. It is sent as the header X-Scope-OrgID
+    #[arg(long, value_name = "NAME", requires = "prometheus_url", value_parser = NonEmptyStringValueParser::new())]
+    prometheus_tenant: Option<String>,
     /// The namespace of the Jobs of plans, and of their templates. Without it no plan can run a Job
     #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
     jobs_namespace: Option<String>,
@@ -183,6 +194,9 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
             prometheus_url: arguments.prometheus_url,
             prometheus_ca_file: arguments.prometheus_ca_file,
             prometheus_token_file: arguments.prometheus_token_file,
+            prometheus_username_file: arguments.prometheus_username_file,
+            prometheus_password_file: arguments.prometheus_password_file,
+            prometheus_tenant: arguments.prometheus_tenant,
             jobs_namespace: arguments.jobs_namespace,
         },
     };

@@ -21,7 +21,7 @@ use kube::Client;
 
 use crate::api::CheckResult;
 use crate::memory::{Probe, Verdict};
-use prometheus::Prometheus;
+use prometheus::{Login, Prometheus};
 
 /// How long one probe may take.
 const PROBE_TIMEOUT: Duration = Duration::from_secs(30);
@@ -32,6 +32,9 @@ pub struct OutsideOptions {
     pub prometheus_url: Option<String>,
     pub prometheus_ca_file: Option<PathBuf>,
     pub prometheus_token_file: Option<PathBuf>,
+    pub prometheus_username_file: Option<PathBuf>,
+    pub prometheus_password_file: Option<PathBuf>,
+    pub prometheus_tenant: Option<String>,
     /// The namespace of all Jobs and their templates.
     pub jobs_namespace: Option<String>,
 }
@@ -46,12 +49,25 @@ pub(super) struct Outside {
 impl Outside {
     /// Checks the flags. Nothing is connected yet.
     pub fn new(options: OutsideOptions) -> anyhow::Result<Self> {
-        let OutsideOptions { prometheus_url, prometheus_ca_file, prometheus_token_file, jobs_namespace } =
-            options;
-        let prometheus = prometheus_url
-            .map(|url| Prometheus::new(&url, prometheus_ca_file.as_deref(), prometheus_token_file));
+        let files = (
+            options.prometheus_token_file,
+            options.prometheus_username_file,
+            options.prometheus_password_file,
+        );
+        let login = match files {
+            (None, None, None) => None,
+            (Some(file), None, None) => Some(Login::Token(file)),
+            (None, Some(username_file), Some(password_file)) => {
+                Some(Login::Basic { username_file, password_file })
+            }
+            _ => anyhow::bail!(
+                "set either --prometheus-token-file, or both --prometheus-username-file and --prometheus-password-file"
+            ),
+        };
+        let (ca_file, tenant) = (options.prometheus_ca_file.as_deref(), options.prometheus_tenant.as_deref());
+        let prometheus = options.prometheus_url.map(|url| Prometheus::new(&url, ca_file, login, tenant));
         let prometheus = prometheus.transpose().context("cannot use the flags for Prometheus")?.map(Arc::new);
-        Ok(Self { prometheus, jobs_namespace: jobs_namespace.map(Into::into) })
+        Ok(Self { prometheus, jobs_namespace: options.jobs_namespace.map(Into::into) })
     }
 
     /// Answers a probe. Each failure is an answer too.

@@ -81,6 +81,15 @@ mod tests {
             ("https://10.1.2.3", None, vec![https, ("NO_PROXY", "10.0.0.0/8")], None),
             ("https://[fd00::1]:6443", None, vec![https, ("NO_PROXY", "[fd00::1]:6443")], None),
             ("https://[fd00::1:443]", None, vec![https, ("NO_PROXY", "fd00::1:443")], None),
+            // The chart's NO_PROXY, in a pod.
+            ("https://10.96.0.1", None, vec![https, ("NO_PROXY", "10.96.0.1,.svc,.cluster.local")], None),
+            ("https://[fd00::1]", None, vec![https, ("NO_PROXY", "fd00::1,.svc,.cluster.local")], None),
+            (
+                "https://prometheus.monitoring.svc:9090",
+                None,
+                vec![https, ("NO_PROXY", "10.96.0.1,.svc")],
+                None,
+            ),
             ("https://127.0.0.1:6443", None, vec![https], None),
             ("https://localhost:6443", None, vec![https], None),
             ("https://[::1]:6443", None, vec![https], None),
