@@ -45,8 +45,10 @@ crds:
 
 # The Prometheus that answers the queries of plans (checks). The Secrets and the ConfigMap are in the namespace of the release.
 prometheus:
-  # For example http://prometheus-operated.monitoring.svc:9090
+  # For example http://prometheus-operated.monitoring.svc:9090. It may have a path prefix and parameters.
   url: ""
+  # The tenant of Mimir or Cortex, for the header X-Scope-OrgID
+  tenant: ""
   # The CA certificate for an https URL: the name of a ConfigMap or of a Secret, and the key in it
   ca:
     configMap: ""
@@ -56,6 +58,21 @@ prometheus:
   token:
     secret: ""
     key: token
+  # Basic authentication instead of a token: the name of a Secret, and the keys in it
+  basicAuth:
+    secret: ""
+    usernameKey: username
+    passwordKey: password
+
+# The proxy for https addresses of Prometheus and of notifications (HTTPS_PROXY). The API server is always reached directly.
+proxy:
+  # For example http://proxy.example.com:3128
+  url: ""
+  # Instead of url, for an address with a password: the name of a Secret in the namespace of the release, and the key in it
+  secret: ""
+  key: url
+  # More hosts, domains and networks to reach directly (NO_PROXY), besides .svc and .cluster.local. Example: [.example.com, 10.0.0.0/8]
+  noProxy: []
 
 # Messages about plans, for Slack or another receiver of its webhooks.
 notifications:

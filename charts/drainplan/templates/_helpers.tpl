@@ -74,6 +74,7 @@
 {{- $_ := set $container "args" $args }}
 {{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
 {{- include "drainplan.configurePrometheus" (list ($values.prometheus | default dict) $pod.spec) }}
+{{- include "drainplan.configureProxy" (list ($values.proxy | default dict) $container) }}
 {{- include "drainplan.configureNotifications" (list ($values.notifications | default dict) $pod.spec) }}
 {{- $_ := set $container "args" (concat $container.args $values.extraArgs) }}
 {{- with include "drainplan.port" (index . 0) }}
@@ -97,6 +98,22 @@
 {{- with $prometheus.url }}
 {{- $_ := set $container "args" (append $container.args (print "--prometheus-url=" .)) }}
 {{- end }}
+{{- with $prometheus.tenant }}
+{{- $_ := required "prometheus.tenant needs prometheus.url" $prometheus.url }}
+{{- $_ := set $container "args" (append $container.args (print "--prometheus-tenant=" .)) }}
+{{- end }}
+{{- $basicAuth := $prometheus.basicAuth | default dict }}
+{{- if $basicAuth.secret }}
+{{- $_ := required "prometheus.basicAuth needs prometheus.url" $prometheus.url }}
+{{- if ($prometheus.token | default dict).secret }}
+{{- fail "set only one of prometheus.token.secret and prometheus.basicAuth.secret" }}
+{{- end }}
+{{- range $file := list "username" "password" }}
+{{- $items := list (dict "key" (index $basicAuth (print $file "Key") | default $file) "path" $file) }}
+{{- $volume := dict "name" (print "prometheus-" $file) "secret" (dict "secretName" $basicAuth.secret "items" $items) }}
+{{- include "drainplan.mountFile" (list $pod $volume $file) }}
+{{- end }}
+{{- end }}
 {{- range $file, $defaultKey := dict "ca" "ca.crt" "token" "token" }}
 {{- $source := index $prometheus $file | default dict }}
 {{- if and $source.secret $source.configMap }}
@@ -116,6 +133,27 @@
 {{- end }}
 {{- include "drainplan.mountFile" (list $pod $volume $file) }}
 {{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Sets HTTPS_PROXY and NO_PROXY. Takes (list .Values.proxy container). */}}
+{{- define "drainplan.configureProxy" }}
+{{- $proxy := index . 0 }}
+{{- $container := index . 1 }}
+{{- if and $proxy.url $proxy.secret }}
+{{- fail "set only one of proxy.url and proxy.secret" }}
+{{- else if or $proxy.url $proxy.secret }}
+{{- $address := dict "name" "HTTPS_PROXY" }}
+{{- if $proxy.secret }}
+{{- $_ := set $address "valueFrom" (dict "secretKeyRef" (dict "name" $proxy.secret "key" ($proxy.key | default "url"))) }}
+{{- else }}
+{{- $_ := set $address "value" $proxy.url }}
+{{- end }}
+{{- /* HTTPS_PROXY would apply to the API server, too. The kubelet fills in the address that the controller connects to. */}}
+{{- $direct := concat (list "$(KUBERNETES_SERVICE_HOST)" ".svc" ".cluster.local") ($proxy.noProxy | default list) }}
+{{- $_ := set $container "env" (concat $container.env (list $address (dict "name" "NO_PROXY" "value" (join "," $direct)))) }}
+{{- else if $proxy.noProxy }}
+{{- fail "proxy.noProxy needs proxy.url or proxy.secret" }}
 {{- end }}
 {{- end }}
 
