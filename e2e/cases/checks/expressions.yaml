@@ -121,7 +121,6 @@ invalid:
 - ["[object.status.?phase] != ['Failed']", "cannot compare list(optional(dyn)) with list(string)"]
 - ["dyn(object.status.?phase) != 'Failed'", "is an optional"]
 - ["object.status.phase.orValue('') != ''", "orValue needs an optional"]
-- ["[?object.status.phase].size() == 1", "only an optional may follow ?"]
 # Types that differ for every object.
 - ["1 != '1'", "cannot compare int with string"]
 - ["size(object.spec.ports) != '0'", "cannot compare int with string"]
@@ -173,6 +172,7 @@ invalid:
 - ["timestamp(object.status.started).getHours() == 22", "getHours does not take (timestamp)"]
 - ["string(duration('1m')) == '60s'", "string does not take (duration)"]
 - ["now() > timestamp(object.status.started)", "there is no function now in checks"]
+- ["object.spec.ports.existsOne(p, p == 80)", "column 19: write exists_one"]
 - ["sum(object.spec.ports) > 0", "write x.sum("]
 - ["object.spec.cpu.int() > 0", "write int(x)"]
 

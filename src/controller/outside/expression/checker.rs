@@ -248,7 +248,7 @@ fn optional_select(id: u64, select: SelectExpr) -> Expr {
 fn no_function(call: &CallExpr) -> String {
     let name = &call.func_name;
     match name.as_str() {
-        op::ALL | op::EXISTS | op::EXISTS_ONE | "existsOne" => {
+        op::ALL | op::EXISTS | op::EXISTS_ONE => {
             format!("in a check {name} takes one variable and a condition, as in list.{name}(x, x > 0)")
         }
         _ if call.target.is_none() && !types::method(name).is_empty() => {

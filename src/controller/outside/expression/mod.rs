@@ -1,7 +1,7 @@
 //! The CEL expression of a check. No message of this folder has a value of an object.
 //!
-//! An expression is true only if it is true in an admission policy too. [`checker`] refuses what the API server refuses to compile,
-//! with the signatures in [`types`]. [`functions`] and [`time`] add to the CEL crate.
+//! [`checker`] refuses what the API server refuses in an admission policy, with the signatures in [`types`]. [`functions`] and
+//! [`time`] add to the CEL crate. `docs/checks.md` lists the differences that remain.
 
 mod checker;
 mod functions;
@@ -11,7 +11,7 @@ mod types;
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use cel::{Context, DeclarationError, Env, ExecutionError, IdedExpr, Program, Value};
+use cel::{Context, DeclarationError, Env, ExecutionError, IdedExpr, Value};
 
 use checker::{Mistake, VARIABLE};
 
@@ -30,9 +30,16 @@ impl Expression {
             Some(first) => wrong(first.pos, first.msg.split(" expecting {").next().unwrap_or_default()),
             None => wrong((1, 1), "it cannot be read"),
         })?;
+        // Only the crate has this name for the macro. An environment without macros shows it as a call.
+        if let Some(offset) = source.find("existsOne")
+            && Env::default().compile(source).is_ok_and(|plain| plain.references().has_function("existsOne"))
+        {
+            return Err(wrong(position(source, offset), "write exists_one, with one variable"));
+        }
+        let offset = |id| program.source_info().offset_for(id).map_or(0, |(start, _)| start as usize);
         let mut checked = program.expression().clone();
         checker::check(&mut checked, &Context::with_env(Arc::clone(&env)))
-            .map_err(|Mistake { id, why }| wrong(position(&program, source, id), &why))?;
+            .map_err(|Mistake { id, why }| wrong(position(source, offset(id)), &why))?;
         Ok(Self { env, checked, source: source.to_owned() })
     }
 
@@ -80,9 +87,8 @@ fn environment() -> Result<Env, DeclarationError> {
     Ok(env)
 }
 
-/// Returns the line and the column of a part, counted from 1.
-fn position(program: &Program, source: &str, id: u64) -> (usize, usize) {
-    let offset = program.source_info().offset_for(id).map_or(0, |(start, _)| start as usize);
+/// Returns the line and the column of a byte, counted from 1.
+fn position(source: &str, offset: usize) -> (usize, usize) {
     let before = source.get(..offset).unwrap_or_default();
     let line = before.rsplit('\n').next().unwrap_or_default();
     (before.matches('\n').count() + 1, line.chars().count() + 1)
@@ -183,6 +189,7 @@ mod tests {
             ("false && now() > 1", "there is no function now"),
             ("[1].all(a, a > 0) && a > 0", "column 22: a is unknown"),
             ("[1].all(a, [1].all(b, [1].all(c, true)))", "loops may be nested at most 2 deep"),
+            ("[?object.a].size() == 1", "only an optional may follow ?"),
             ("object.a == (", "line 1, column 14: "),
         ] {
             let error = Expression::compile(source).err().unwrap();
