@@ -1,13 +1,19 @@
 //! Checks on objects.
 
+use std::process::Stdio;
+
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{CheckResult, DrainPlanStatus, PlanPhase, names};
 use futures::{StreamExt as _, TryStreamExt as _};
-use harness::{CaseEnv, Custom, PlanRun, in_repository, program};
+use harness::{CaseEnv, Custom, PlanRun, in_effect, in_repository, program};
+use k8s_openapi::api::admissionregistration::v1::{
+    ValidatingAdmissionPolicy, ValidatingAdmissionPolicyBinding,
+};
 use k8s_openapi::api::rbac::v1::ClusterRole;
 use kube::Api;
-use kube::api::{ApiResource, DynamicObject, GroupVersionKind, Patch, PatchParams, PostParams};
+use kube::api::{ApiResource, DeleteParams, DynamicObject, GroupVersionKind, Patch, PatchParams, PostParams};
 use serde_json::{Value, json};
+use tokio::io::AsyncWriteExt as _;
 
 use super::case::{Case, alone, shared, slow};
 use super::support::{TIMEOUT, over, says};
@@ -18,6 +24,8 @@ pub fn cases() -> Vec<Case> {
         alone!(361, ready_checks_tell_healthy_from_unhealthy),
         alone!(362, a_bad_expression_stops_only_its_check),
         slow!(366, a_check_refuses_ten_thousand_objects),
+        shared!(380, an_expression_passes_only_if_the_api_server_agrees),
+        shared!(381, a_comparison_of_different_types_holds_the_plan),
     ]
 }
 
@@ -239,6 +247,139 @@ async fn a_bad_expression_stops_only_its_check(env: CaseEnv) -> Result<()> {
     ensure!(env.installation.controller.runs(), "the controller has ended");
     endless.delete().await?;
     env.ensure_untouched(&nodes, &a)
+}
+
+async fn a_comparison_of_different_types_holds_the_plan(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 10).await?;
+    let nodes = env.record_nodes().await?;
+    let checks = |expression| json!([node_check("node", &a, expression)]);
+    let plan = env.plan("plan", with_checks(&a, checks("object.status.?phase != 'Failed'"))).await?;
+    has_result(&plan, "node", CheckResult::Invalid, "write object.status.?phase.orValue('')").await?;
+    plan.shows("the phase Invalid", TIMEOUT, |status| status.phase == Some(PlanPhase::Invalid)).await?;
+    plan.change(json!({"checks": checks("object.status.capacity.pods != 0")})).await?;
+    has_result(&plan, "node", CheckResult::Failing, "(cannot compare string with int)").await?;
+    env.ensure_untouched(&nodes, &a)?;
+    let right = "object.kind == 'Node' && object.apiVersion == 'v1' && object.status.capacity.pods != '0'";
+    plan.change(json!({"checks": checks(right)})).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+const SAMPLE: Custom =
+    Custom { group: "expressions.example.com", kind: "Sample", plural: "samples", scaled: false };
+
+/// What a check or an admission policy says about an expression.
+#[derive(Debug, PartialEq)]
+enum Outcome {
+    True,
+    False,
+    /// The expression does not compile, or its evaluation fails.
+    Refused(String),
+}
+
+async fn an_expression_passes_only_if_the_api_server_agrees(env: CaseEnv) -> Result<()> {
+    let table = documents("e2e/cases/checks/expressions.yaml")?.pop().context("no table")?;
+    let mut rows = Vec::new();
+    for group in ["passes", "fails", "invalid", "errors"] {
+        for row in table[group].as_array().context(group)? {
+            rows.push((group, row.as_str().or(row[0].as_str()).context("no expression")?.to_owned()));
+        }
+    }
+    SAMPLE.define(env.client()).await?;
+    SAMPLE.create(env.client(), &env.namespace.name, "sample", json!({})).await?;
+    let samples = objects(&env, &GroupVersionKind::gvk(SAMPLE.group, "v1", SAMPLE.kind), SAMPLE.plural);
+    let sample = samples.patch("sample", &PatchParams::default(), &Patch::Merge(&table["object"])).await?;
+    let list = json!({"items": [sample]});
+
+    let expressions: Vec<&str> = rows.iter().map(|(_, expression)| expression.as_str()).collect();
+    let theirs = outcomes_in_a_policy(&env, &samples, &expressions).await?;
+    let mut wrong = Vec::new();
+    for ((group, expression), theirs) in rows.iter().zip(theirs) {
+        let ours = outcome_in_a_check(expression, &list).await?;
+        let is_right = match (*group, &ours) {
+            ("passes", Outcome::True) | ("fails", Outcome::False) => ours == theirs,
+            ("invalid" | "errors", Outcome::Refused(_)) => true,
+            _ => false,
+        };
+        wrong.extend(
+            (!is_right).then(|| format!("{group}: {expression}\n  check: {ours:?}\n  policy: {theirs:?}")),
+        );
+    }
+    ensure!(wrong.is_empty(), "{}", wrong.join("\n"));
+    Ok(())
+}
+
+/// Evaluates an expression as the controller does: in its evaluator, which answers each line with a line.
+async fn outcome_in_a_check(expression: &str, list: &Value) -> Result<Outcome> {
+    let mut command = tokio::process::Command::new(program("drainplan-controller")?);
+    command.arg(drainplan::controller::evaluator::ARGUMENT).stdin(Stdio::piped()).stdout(Stdio::piped());
+    let mut process = command.kill_on_drop(true).spawn()?;
+    let lines = format!("{}\n{list}\n", json!(expression));
+    process.stdin.take().context("no pipe")?.write_all(lines.as_bytes()).await?;
+    let output = process.wait_with_output().await?;
+    ensure!(output.status.success(), "{expression}: {}", output.status);
+    let reply: Value =
+        serde_json::from_str(String::from_utf8(output.stdout)?.lines().last().context("no reply")?)?;
+    Ok(match (reply["Ok"]["objects"].as_u64(), reply["Ok"]["named"][0].as_str()) {
+        (Some(1), None) => Outcome::True,
+        (Some(1), Some(name)) if name.ends_with("/sample") => Outcome::False,
+        _ => Outcome::Refused(reply.to_string()),
+    })
+}
+
+/// Lets the API server compile each expression, and evaluate it for the sample.
+async fn outcomes_in_a_policy(
+    env: &CaseEnv,
+    samples: &Api<DynamicObject>,
+    expressions: &[&str],
+) -> Result<Vec<Outcome>> {
+    const IS_FALSE: &str = "the expression is false";
+    let name = env.named("expressions");
+    let policy = |validations: Value| {
+        let rule = json!({"apiGroups": [SAMPLE.group], "apiVersions": ["v1"], "operations": ["UPDATE"], "resources": [SAMPLE.plural]});
+        let spec = json!({"matchConstraints": {"resourceRules": [rule]}, "validations": validations});
+        serde_json::from_value(json!({"metadata": {"name": name}, "spec": spec}))
+    };
+    let policies = Api::<ValidatingAdmissionPolicy>::all(env.client());
+    // One policy has all expressions that compile. An annotation of the request chooses one of them.
+    let validation = |row: &str, expression: &str| json!({"expression": format!("object.metadata.annotations.row != '{row}' || ({expression})"), "message": IS_FALSE});
+    let (mut validations, mut refusals) = (vec![validation("probe", "false")], Vec::new());
+    let dry_run = PostParams { dry_run: true, ..PostParams::default() };
+    for (row, expression) in expressions.iter().enumerate() {
+        match policies.create(&dry_run, &policy(json!([{"expression": expression}]))?).await {
+            Ok(_) => {
+                validations.push(validation(&row.to_string(), expression));
+                refusals.push(None);
+            }
+            Err(kube::Error::Api(status)) if status.code == 422 => refusals.push(Some(status.message)),
+            Err(error) => return Err(error.into()),
+        }
+    }
+    policies.create(&PostParams::default(), &policy(json!(validations))?).await?;
+    let bindings = Api::<ValidatingAdmissionPolicyBinding>::all(env.client());
+    let binding =
+        json!({"metadata": {"name": name}, "spec": {"policyName": name, "validationActions": ["Deny"]}});
+    bindings.create(&PostParams::default(), &serde_json::from_value(binding)?).await?;
+
+    let ask = |row: String| async move {
+        let patch = Patch::Merge(json!({"metadata": {"annotations": {"row": row}}}));
+        samples.patch("sample", &PatchParams::default().dry_run(), &patch).await
+    };
+    in_effect::refusal(IS_FALSE, || ask("probe".to_owned())).await?;
+    let mut outcomes = Vec::new();
+    for (row, refusal) in refusals.into_iter().enumerate() {
+        outcomes.push(match refusal {
+            Some(why) => Outcome::Refused(why),
+            None => match ask(row.to_string()).await {
+                Ok(_) => Outcome::True,
+                Err(kube::Error::Api(status)) if status.message.ends_with(IS_FALSE) => Outcome::False,
+                Err(kube::Error::Api(status)) if status.code == 422 => Outcome::Refused(status.message),
+                Err(error) => return Err(error.into()),
+            },
+        });
+    }
+    bindings.delete(&name, &DeleteParams::default()).await?;
+    policies.delete(&name, &DeleteParams::default()).await?;
+    Ok(outcomes)
 }
 
 async fn a_check_refuses_ten_thousand_objects(env: CaseEnv) -> Result<()> {

@@ -1,4 +1,4 @@
-//! Checks on a real Prometheus.
+//! Checks with a query, on a real Prometheus and on a server that imitates one.
 
 use std::fmt::Write as _;
 use std::net::SocketAddr;
@@ -8,13 +8,15 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 use anyhow::{Context as _, Result, ensure};
 use axum::Router;
+use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::Html;
-use axum::routing::{any, get};
+use axum::routing::{any, get, post};
 use drainplan::api::{CheckResult, PlanPhase};
 use harness::{CaseEnv, in_repository};
 use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tokio::process::{Child, Command};
+use tokio::sync::watch;
 use tokio::task::JoinSet;
 
 use super::case::{Case, own};
@@ -22,7 +24,7 @@ use super::checks::{has_result, with_checks};
 use super::support::{TIMEOUT, says};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(363, an_alert_holds_a_plan_back)]
+    vec![own!(363, an_alert_holds_a_plan_back), own!(382, a_query_holds_and_releases_a_plan)]
 }
 
 /// Serves routes until the set is dropped.
@@ -31,6 +33,48 @@ async fn serve(servers: &mut JoinSet<()>, address: &str, routes: Router) -> Resu
     let address = listener.local_addr()?;
     servers.spawn(async { drop(axum::serve(listener, routes).await) });
     Ok(address)
+}
+
+async fn a_query_holds_and_releases_a_plan(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 10).await?;
+    let nodes = env.record_nodes().await?;
+    let success = |series: Value, field: &str, value: Value| json!({"status": "success", "data": {"resultType": "vector", "result": series}, field: value});
+    let alert = json!([{"metric": {"alertname": "DiskBroken"}, "value": [1, "1"]}]);
+    let (answer, present) = watch::channel(success(alert, "isPartial", json!(false)));
+    let query = post(async move |uri: Uri, headers: HeaderMap, form: String| {
+        let has = |name: &str, value: &str| headers.get(name).is_some_and(|found| found == value);
+        // The credentials are ops:hunter2.
+        let is_allowed = has("authorization", "Basic b3BzOmh1bnRlcjI=") && has("x-scope-orgid", "platform");
+        if is_allowed && uri.query() == Some("dedup=true") && form.ends_with("query=ALERTS") {
+            (StatusCode::OK, present.borrow().to_string())
+        } else {
+            (StatusCode::UNAUTHORIZED, String::new())
+        }
+    });
+    let mut servers = JoinSet::new();
+    let address =
+        serve(&mut servers, "127.0.0.1:0", Router::new().route("/prom/api/v1/query", query)).await?;
+    let dir = env.installation.testbed.dir();
+    std::fs::write(dir.join("username"), "ops")?;
+    std::fs::write(dir.join("password"), "hunter2\n")?;
+    env.installation.kill_controller().await?;
+    let controller = env.installation.controller.with(&[
+        &format!("--prometheus-url=http://{address}/prom?dedup=true"),
+        &format!("--prometheus-username-file={}", dir.join("username").display()),
+        &format!("--prometheus-password-file={}", dir.join("password").display()),
+        "--prometheus-tenant=platform",
+    ])?;
+    controller.start().await?;
+
+    let plan = env
+        .plan("plan", with_checks(&a, json!([{"name": "alerts", "query": "ALERTS", "for": "0s"}])))
+        .await?;
+    has_result(&plan, "alerts", CheckResult::Failing, "DiskBroken").await?;
+    answer.send(success(json!([]), "isPartial", json!(true)))?;
+    has_result(&plan, "alerts", CheckResult::Error, "isPartial").await?;
+    env.ensure_untouched(&nodes, &a)?;
+    answer.send(success(json!([]), "warnings", json!(["PromQL info: metric might not be a counter"])))?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }
 
 /// Starts Prometheus under a path prefix, with one target and one alert.
