@@ -17,7 +17,6 @@ use super::args::Scope;
 use super::failure;
 use super::output::warn;
 use crate::cluster::{Cluster, Kind, ObjectEvent, Watched};
-use crate::controller::process::health::Health;
 use crate::controller::transport::connection::url_path::segment;
 use crate::controller::transport::watch::{self, WATCH_SECONDS};
 
@@ -81,7 +80,7 @@ struct Reader {
 
 impl Reader {
     async fn read<K: Kind<Scope = NamespaceResourceScope>>(&self) -> anyhow::Result<()> {
-        let client = self.client::<K>();
+        let client = self.client();
         let api = match &self.scope {
             Scope::All => Api::all(client),
             Scope::One(namespace) => {
@@ -98,7 +97,7 @@ impl Reader {
 
     /// A user with permissions for one namespace only continues without these objects.
     async fn read_cluster_scoped<K: Kind<Scope = ClusterResourceScope>>(&self) -> anyhow::Result<()> {
-        match self.pages(&Api::<Watched<K>>::all(self.client::<K>())).await {
+        match self.pages(&Api::<Watched<K>>::all(self.client())).await {
             Err(error) if self.scope != Scope::All && failure::is_forbidden(&error) => {
                 warn(&format!("no permission to list {}; continuing without them", K::KIND.plural()));
                 Ok(())
@@ -107,8 +106,8 @@ impl Reader {
         }
     }
 
-    fn client<K: Kind>(&self) -> Client {
-        watch::client(&self.client, K::KIND.name(), &Health::new(Duration::MAX, []))
+    fn client(&self) -> Client {
+        watch::client(&self.client)
     }
 
     async fn pages<K: Kind>(&self, api: &Api<Watched<K>>) -> anyhow::Result<()> {

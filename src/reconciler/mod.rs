@@ -65,6 +65,7 @@ impl Reconciler {
             handover: LeaseHandover::default(),
             timer: DecisionTimer::default(),
             pod_watch: WatchFreshness::default(),
+            interrupted_watches: HashSet::default(),
             tasks: Tasks::default(),
             random: Random::new(seed),
             requests: Vec::new(),
@@ -149,6 +150,17 @@ impl Reconciler {
         self.timer.soon(now.steady);
     }
 
+    /// Takes in that the watch of a kind may miss changes. There are no decisions until it has caught up.
+    pub fn watch_interrupted(&mut self, kind: &'static str) {
+        self.interrupted_watches.insert(kind);
+    }
+
+    /// Takes in that the watch of a kind has delivered all changes that it had missed.
+    pub fn watch_caught_up(&mut self, kind: &'static str, now: Now) {
+        self.interrupted_watches.remove(kind);
+        self.timer.soon(now.steady);
+    }
+
     /// Records that the cluster could not be watched for a while.
     pub fn record_watch_gap(&mut self, length: Duration, now: Now) {
         let from = now.wall.checked_sub(length).unwrap_or(now.wall);
@@ -167,7 +179,8 @@ impl Reconciler {
 
     // --- 2. decide ---
 
-    /// Decides, if this process is the leader, its view is recent, and everything was listed once. [`Self::follow`] must be next.
+    /// Decides, if this process is the leader, its view is recent and has no gap, and everything was listed once.
+    /// [`Self::follow`] must be next.
     pub fn decide(&mut self, may_decide: bool, now: Now) -> Option<Decisions> {
         self.timer.begin(now.steady);
         if !may_decide {
@@ -177,7 +190,8 @@ impl Reconciler {
             (self.memory.probes, self.memory.jobs) = Default::default();
             self.clear_cache();
         }
-        if !may_decide || self.handover.is_releasing() || !self.synced() || !self.has_read_plans(now) {
+        let is_current = self.synced() && self.interrupted_watches.is_empty();
+        if !may_decide || self.handover.is_releasing() || !is_current || !self.has_read_plans(now) {
             return None;
         }
         self.memory.expire(now.wall);

@@ -1,6 +1,6 @@
 //! What the [`Reconciler`] remembers between two decisions.
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 
 use super::eviction_pace::EvictionPace;
 use super::lease_handover::LeaseHandover;
@@ -28,6 +28,8 @@ pub struct Reconciler {
     pub(super) handover: LeaseHandover,
     pub(super) timer: DecisionTimer,
     pub(super) pod_watch: WatchFreshness,
+    /// The kinds whose watch has failed, and has not proved yet that it is current again.
+    pub(super) interrupted_watches: HashSet<&'static str>,
     pub(super) tasks: Tasks,
     pub(super) random: Random,
     /// Requests that nobody has taken yet.

@@ -14,9 +14,16 @@ use crate::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
 
 /// One event of a watch.
 pub enum Observation {
-    Object { kind: ObjectKind, event: Box<ObjectEvent> },
+    Object {
+        kind: ObjectKind,
+        event: Box<ObjectEvent>,
+    },
     Plan(Box<Event<DeserializeGuard<DrainPlan>>>),
     Intermediaries(Intermediaries),
+    /// The watch of this kind may miss changes from now on.
+    WatchInterrupted(&'static str),
+    /// The observations before this one contain all changes that the watch of this kind had missed.
+    WatchCaughtUp(&'static str),
 }
 
 impl Observation {
@@ -27,7 +34,7 @@ impl Observation {
                 matches!(**event, ObjectEvent::ListCompleted(_)).then(|| kind.name())
             }
             Self::Plan(event) => matches!(**event, Event::InitDone).then_some(PLAN_KIND),
-            Self::Intermediaries(_) => None,
+            Self::Intermediaries(_) | Self::WatchInterrupted(_) | Self::WatchCaughtUp(_) => None,
         }
     }
 
@@ -39,6 +46,8 @@ impl Observation {
                 reconciler.observe_plan(plan_change(*event, metrics), now);
             }
             Self::Intermediaries(all) => drop(reconciler.observe(ObjectEvent::Intermediaries(all), now)),
+            Self::WatchInterrupted(kind) => reconciler.watch_interrupted(kind),
+            Self::WatchCaughtUp(kind) => reconciler.watch_caught_up(kind, now),
             Self::Object { kind, event } => {
                 metrics.watch_event(kind.name());
                 let Some(observed) = reconciler.observe(*event, now) else { return };

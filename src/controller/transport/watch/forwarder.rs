@@ -8,9 +8,9 @@ use tokio::sync::{mpsc, watch};
 use tokio::time::Instant;
 
 use super::backoff::Backoff;
+use super::continuity::Continuity;
 use super::objects::Events;
-use super::requests::{WATCH_SECONDS, received};
-use crate::cluster::ObjectKind;
+use super::requests::WATCH_SECONDS;
 use crate::controller::process::error_text::with_causes;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
@@ -20,10 +20,13 @@ use crate::controller::transport::observation::Observation;
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 /// How often the log tells the progress of a long list.
 const LIST_REPORTS: Duration = Duration::from_secs(5);
+/// Up to so many objects are listed again after a failure. They fit on one page, which arrives sooner than a watch catches up.
+const FEW_OBJECTS: usize = 500;
 
 /// Forwards the events of one watch to the main loop, and restarts the watch when it fails.
 pub struct Forwarder {
     pub kind: &'static str,
+    pub continuity: Continuity,
     pub sender: mpsc::Sender<Observation>,
     pub metrics: Metrics,
     pub health: Health,
@@ -51,12 +54,14 @@ impl Forwarder {
             (is_streamed, start(config), ListProgress::new())
         };
         let (mut is_streamed, mut events, mut list) = begin(true);
-        let mut backoff = Backoff::new();
+        // A server that answers 410 works again, so the failures before that do not delay the list.
+        let (mut failures, mut expiries) = (Backoff::new(), Backoff::new());
         let mut was_listed = false;
         loop {
             let event = tokio::select! {
                 event = events.next() => event,
                 Ok(()) = self.etcd_restores.changed() => {
+                    self.continuity.interrupt().await;
                     (is_streamed, events, list) = begin(true);
                     continue;
                 }
@@ -74,15 +79,13 @@ impl Forwarder {
                 Some(Ok(event)) => {
                     self.health.watch_active(kind);
                     list.take_in(&event, kind, &self.health);
-                    if matches!(event, watcher::Event::InitDone) {
-                        was_listed = true;
-                        // A list of pods is no watch: what it says may be a minute old.
-                        if is_streamed && kind != ObjectKind::Pod.name() {
-                            received(kind, &self.health);
-                        }
-                    }
+                    let ends_list = matches!(event, watcher::Event::InitDone);
                     if self.sender.send(observation(event)).await.is_err() {
                         return Ok(());
+                    }
+                    if ends_list {
+                        was_listed = true;
+                        self.continuity.listed(list.started).await;
                     }
                 }
                 Some(Err(watcher::Error::InitialListFailed(error)))
@@ -100,37 +103,45 @@ impl Forwarder {
                 Some(Err(watcher::Error::WatchStartFailed(error)))
                     if self.is_command && is_forbidden(&error) =>
                 {
-                    // The API server has responded, so this view is as good as it can be for this user.
-                    let _ = self.health.watch_received(kind);
+                    // A list is the best view for this user. But a restarted API server may refuse every user for a moment.
+                    if self.continuity.follows_list() {
+                        self.continuity.confirm().await;
+                    } else {
+                        self.continuity.interrupt().await;
+                    }
                     tokio::time::sleep(POLL_INTERVAL).await;
                     (is_streamed, events, list) = begin(is_streamed);
                 }
                 Some(Err(error)) => {
-                    self.metrics.watch_restart(kind);
-                    let (why, wait) = (why(&error), backoff.next());
-                    if backoff.is_first() {
-                        tracing::warn!(kind, why, "a watch failed; retrying until it works");
-                    } else {
-                        tracing::debug!(kind, why, "a watch failed again");
-                    }
-                    self.health.watch_failed(kind, why);
-                    if needs_list(&error) {
+                    let backoff = if has_expired(&error) { &mut expiries } else { &mut failures };
+                    let wait = self.fail(&error, backoff).await;
+                    if needs_list(&error) || list.has_few_objects() {
                         (is_streamed, events, list) = begin(true);
-                    } else if has_expired(&error) {
-                        list = ListProgress::new();
                     }
                     tokio::time::sleep(wait).await;
                 }
             }
         }
     }
-}
 
-impl Forwarder {
+    /// Reports a failure. Returns how long to wait.
+    async fn fail(&self, error: &watcher::Error, backoff: &mut Backoff) -> Duration {
+        let (kind, why, wait) = (self.kind, why(error), backoff.next());
+        self.continuity.interrupt().await;
+        self.metrics.watch_restart(kind);
+        if backoff.is_first() {
+            tracing::warn!(kind, why, "a watch failed; retrying until it works");
+        } else {
+            tracing::debug!(kind, why, "a watch failed again");
+        }
+        self.health.watch_failed(kind, why);
+        wait
+    }
+
     /// Keeps the view of a kind fresh that the user may not list.
     async fn stay_without_list(self) -> anyhow::Result<()> {
         while !self.sender.is_closed() {
-            let _ = self.health.watch_received(self.kind);
+            self.continuity.confirm().await;
             tokio::time::sleep(POLL_INTERVAL).await;
         }
         Ok(())
@@ -173,6 +184,10 @@ impl ListProgress {
         }
     }
 
+    fn has_few_objects(&self) -> bool {
+        self.state == ListState::Complete && self.objects <= FEW_OBJECTS
+    }
+
     /// Reports the progress of long lists.
     fn take_in<T>(&mut self, event: &watcher::Event<T>, kind: &'static str, health: &Health) {
         match event {
@@ -203,12 +218,14 @@ impl ListProgress {
 /// Whether the server refuses to continue the watch. The resource may have been deleted and created again; then no event
 /// names the objects that have vanished, so the watch has to start with a new list.
 fn needs_list(error: &watcher::Error) -> bool {
-    matches!(error, watcher::Error::WatchStartFailed(kube::Error::Api(status)) if matches!(status.code, 400 | 404 | 410))
+    has_expired(error)
+        || matches!(error, watcher::Error::WatchStartFailed(kube::Error::Api(status)) if matches!(status.code, 400 | 404))
 }
 
-/// Whether the watch lists again by itself, because the server does not know the last version any more.
+/// Whether the watch cannot continue from its last version.
 fn has_expired(error: &watcher::Error) -> bool {
-    matches!(error, watcher::Error::WatchError(status) if status.code == 410)
+    use watcher::Error::{WatchError, WatchStartFailed};
+    matches!(error, WatchError(status) | WatchStartFailed(kube::Error::Api(status)) if status.code == 410)
 }
 
 fn why(error: &watcher::Error) -> String {
@@ -258,6 +275,7 @@ mod tests {
         health.watch_listed("DrainPlan");
         let forwarder = Forwarder {
             kind: PLAN_KIND,
+            continuity: Continuity::new(PLAN_KIND, sender.clone(), health.clone()),
             sender,
             metrics: Metrics::new(),
             health: health.clone(),
@@ -279,8 +297,7 @@ mod tests {
     async fn until_listed(receiver: &mut mpsc::Receiver<Observation>) {
         loop {
             let observation = tokio::time::timeout(Duration::from_hours(1), receiver.recv()).await;
-            let Some(Observation::Plan(event)) = observation.expect("no list") else { panic!("no watch") };
-            if matches!(*event, watcher::Event::InitDone) {
+            if observation.expect("no list").expect("no watch").completed_list().is_some() {
                 // The forwarder first polls the next event of its script.
                 tokio::task::yield_now().await;
                 return;
@@ -325,32 +342,15 @@ mod tests {
     async fn lists_again_at_once_when_a_watch_has_expired() {
         use watcher::Error::WatchError;
         use watcher::Event::{Init, InitDone};
-        let script = vec![Ok(Init), Ok(InitDone), Err(WatchError(status(410))), Ok(Init), Ok(InitDone)];
-        let (mut receiver, _, starts) = run(vec![script]);
+        let expires = vec![Ok(Init), Ok(InitDone), Err(WatchError(status(410)))];
+        let (mut receiver, _, starts) = run(vec![expires, vec![Ok(Init), Ok(InitDone)]]);
         until_listed(&mut receiver).await;
         let start = Instant::now();
         until_listed(&mut receiver).await;
         assert!(start.elapsed() <= Duration::from_millis(250), "{:?}", start.elapsed());
-        assert_eq!(starts.lock().unwrap().len(), 1);
+        assert_eq!(starts.lock().unwrap().len(), 2);
     }
 
-    #[tokio::test(start_paused = true)]
-    async fn continues_a_broken_watch_without_a_new_list() {
-        use watcher::Error::{WatchFailed, WatchStartFailed};
-        use watcher::Event::{Init, InitDone};
-        let script = vec![
-            Ok(Init),
-            Ok(InitDone),
-            Err(WatchFailed(kube::Error::LinesCodecMaxLineLengthExceeded)),
-            Err(WatchStartFailed(kube::Error::Api(status(429)))),
-            Ok(Init),
-            Ok(InitDone),
-        ];
-        let (mut receiver, _, starts) = run(vec![script]);
-        until_listed(&mut receiver).await;
-        until_listed(&mut receiver).await;
-        assert_eq!(starts.lock().unwrap().len(), 1);
-    }
     /// Kubernetes 1.31 has no streamed lists. A newer API server may end one early.
     #[tokio::test(start_paused = true)]
     async fn reads_page_by_page_when_the_list_is_not_streamed() {

@@ -1,16 +1,19 @@
 //! The watches: one for each kind of object. Their events go to the main loop as [`Observation`]s.
 //!
-//! A failed watch is retried within 5 s. Until it works again, the cluster stays as it was last seen, and `/readyz` says
-//! so after 10 s. A new list removes the objects that have vanished.
+//! A failed watch is retried within 5 s. Nothing is decided until it has proved that it is current ([`continuity`]), and
+//! `/readyz` says so after 10 s. A new list removes the objects that have vanished.
 //!
-//! A dead connection looks like a watch without news. So the server ends each watch after 15 s with a bookmark, and the
+//! A dead connection looks like a watch without news. So the server ends each watch after 15 s, and the
 //! watch continues from there. After a longer silence [`Health`] reports the view of the cluster as too old.
 
 mod backoff;
+mod continuity;
 mod forwarder;
 mod objects;
 mod reach;
 mod requests;
+#[cfg(test)]
+mod tests;
 
 use std::time::Duration;
 
@@ -28,6 +31,7 @@ use crate::cluster::{Kind, ObjectKind, Watched, WireObject, kinds};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::{Metrics, PLAN_KIND};
 use crate::controller::process::shutdown::BackgroundTasks;
+use continuity::Continuity;
 use forwarder::Forwarder;
 use objects::Events;
 pub use objects::{object_event, watch};
@@ -130,9 +134,11 @@ impl Watches<'_> {
         K: Resource<DynamicType = ()> + Clone + Send + 'static,
         T: Send + 'static,
     {
-        let objects: Api<K> = Api::all(requests::client(self.client, kind, self.health));
+        let continuity = Continuity::new(kind, self.sender.clone(), self.health.clone());
+        let objects: Api<K> = Api::all(continuity.client(requests::client(self.client)));
         let forwarder = Forwarder {
             kind,
+            continuity,
             sender: self.sender.clone(),
             metrics: self.metrics.clone(),
             health: self.health.clone(),

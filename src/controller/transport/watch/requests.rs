@@ -1,17 +1,17 @@
 //! The requests of the watches.
 
+use std::fmt::Display;
+use std::str::FromStr;
 use std::time::Duration;
 
 use http::header::RETRY_AFTER;
 use http::{Request, Response, StatusCode, Uri};
-use http_body_util::BodyExt as _;
 use kube::Client;
 use kube::client::Body;
 use tokio::time::{Instant, timeout};
 use tower::service_fn;
 
 use super::backoff::Backoff;
-use crate::controller::process::health::Health;
 use crate::controller::transport::call::REQUEST_TIMEOUT;
 
 /// The server ends each watch after this time.
@@ -24,62 +24,52 @@ const WATCH_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long one page of a list is retried. After that the list starts again with its first page.
 const PAGE_RETRIES: Duration = Duration::from_secs(30);
 
-/// Returns a client that reports to [`Health`] whenever the server sends something on a watch of this kind.
-pub fn client(client: &Client, kind: &'static str, health: &Health) -> Client {
-    let (client, health) = (client.clone(), health.clone());
+/// Returns a client for lists and watches, with a timeout for each kind of request.
+pub fn client(client: &Client) -> Client {
+    let client = client.clone();
     let service = service_fn(move |request: Request<Body>| {
-        let (client, health) = (client.clone(), health.clone());
+        let client = client.clone();
         async move {
             let query = request.uri().query().unwrap_or_default();
-            let is_watch = query.contains("watch=true");
-            let is_list = query.contains("sendInitialEvents=true");
-            let response = if is_list {
+            if query.contains("sendInitialEvents=true") {
                 fail_after(REQUEST_TIMEOUT, client.send(streamed_list(request)?)).await
-            } else if is_watch {
+            } else if query.contains("watch=true") {
                 fail_after(WATCH_TIMEOUT, client.send(request)).await
             } else if query.contains("continue=") {
                 next_page(&client, request).await
             } else {
                 fail_after(REQUEST_TIMEOUT, client.send(request)).await
-            }?;
-            let is_fresh = is_watch && response.status().is_success();
-            if is_fresh && !is_list {
-                received(kind, &health);
             }
-            Ok::<_, kube::Error>(response.map(|body| {
-                body.map_frame(move |frame| {
-                    if is_fresh {
-                        received(kind, &health);
-                    }
-                    frame
-                })
-            }))
         }
     });
     Client::new(service, "")
 }
 
-/// Reports that the server has sent something on a watch.
-pub fn received(kind: &str, health: &Health) {
-    if let Some(time) = health.watch_received(kind) {
-        tracing::info!(kind, "the watch is in sync again after {time:.1?}");
-    }
-}
-
 /// Changes the request of a watch that begins with a list. kube would accept an old list, and only allows it the time of
 /// a watch.
 fn streamed_list(request: Request<Body>) -> Result<Request<Body>, kube::Error> {
-    let (mut parts, body) = request.into_parts();
-    let uri = parts.uri.to_string();
-    let uri = uri.replace("&resourceVersion=0", "&resourceVersion=");
-    let time = |seconds: u32| format!("timeoutSeconds={seconds}");
-    let uri = uri.replace(&time(WATCH_SECONDS), &time(LIST_SECONDS)).parse::<Uri>();
-    parts.uri = uri.map_err(|error| kube::Error::HttpError(error.into()))?;
-    Ok(Request::from_parts(parts, body))
+    with_parameter(with_parameter(request, "resourceVersion", "")?, "timeoutSeconds", LIST_SECONDS)
+}
+
+/// Returns the value of a parameter of the query.
+pub fn parameter<T: FromStr>(uri: &Uri, name: &str) -> Option<T> {
+    uri.query()?.split('&').find_map(|pair| pair.strip_prefix(name)?.strip_prefix('='))?.parse().ok()
+}
+
+/// Replaces the value of a parameter of the query.
+pub fn with_parameter(
+    mut request: Request<Body>,
+    name: &str,
+    value: impl Display,
+) -> Result<Request<Body>, kube::Error> {
+    let old: String = parameter(request.uri(), name).unwrap_or_default();
+    let uri = request.uri().to_string().replace(&format!("&{name}={old}"), &format!("&{name}={value}"));
+    *request.uri_mut() = uri.parse::<Uri>().map_err(|error| kube::Error::HttpError(error.into()))?;
+    Ok(request)
 }
 
 /// Returns an error if the response takes longer than `limit`.
-async fn fail_after<T>(
+pub async fn fail_after<T>(
     limit: Duration,
     request: impl Future<Output = Result<T, kube::Error>>,
 ) -> Result<T, kube::Error> {
@@ -130,7 +120,6 @@ mod tests {
 
     use super::*;
     use crate::api::DrainPlan;
-    use crate::controller::process::metrics::PLAN_KIND;
 
     /// Three pages: the second one gets a 429 first, then a broken connection.
     #[tokio::test(start_paused = true)]
@@ -157,9 +146,7 @@ mod tests {
                 Ok(Response::new(Body::from(list.to_string().into_bytes())))
             }
         });
-        let health = Health::new(Duration::from_hours(1), []);
-        let plans: Api<DeserializeGuard<DrainPlan>> =
-            Api::all(client(&Client::new(server, ""), PLAN_KIND, &health));
+        let plans: Api<DeserializeGuard<DrainPlan>> = Api::all(client(&Client::new(server, "")));
         let mut events = watcher(plans, watcher::Config::default()).boxed();
         while !matches!(events.next().await.unwrap().unwrap(), watcher::Event::InitDone) {}
         assert_eq!(*pages.lock().unwrap(), ['1', '2', '2', '2', '3']);
