@@ -74,6 +74,11 @@ impl Process {
     pub fn behind_since(&self, now: Timestamp) -> Timestamp {
         self.watches.values().map(|watch| watch.behind_since(now)).min().unwrap_or(now)
     }
+    /// Returns a watch that has failed, and has not delivered yet what it missed.
+    #[must_use]
+    pub fn interrupted_watch(&self) -> Option<Stream> {
+        self.watches.iter().find_map(|(stream, watch)| watch.is_interrupted.then_some(*stream))
+    }
 }
 
 /// The lease, which decides which process is the leader.
@@ -103,6 +108,13 @@ impl Stream {
     pub fn all() -> impl Iterator<Item = Self> {
         ObjectKind::ALL.into_iter().map(Self::Objects).chain([Self::Plans])
     }
+
+    pub(super) fn kind(self) -> &'static str {
+        match self {
+            Self::Plans => "DrainPlan",
+            Self::Objects(kind) => kind.name(),
+        }
+    }
 }
 
 /// One watch of one process.
@@ -114,6 +126,10 @@ pub struct Watch {
     pub(super) last: Timestamp,
     /// Events are lost since then, until the next list.
     pub(super) broken_since: Option<Timestamp>,
+    /// Whether the process has noticed a failure, and the watch has not caught up since.
+    pub(super) is_interrupted: bool,
+    /// When it last caught up.
+    pub(super) caught_up_at: Option<Timestamp>,
     /// No event arrives before this time.
     pub(super) stalled_until: Timestamp,
     pub(super) delivered: VecDeque<(Timestamp, Message)>,
@@ -126,6 +142,8 @@ pub(super) enum Message {
     Listed(StoredChange),
     Complete,
     Changed(StoredChange),
+    /// The messages before this one contain all that an interrupted watch had missed.
+    CaughtUp,
 }
 
 impl Watch {
@@ -134,6 +152,8 @@ impl Watch {
             pending: VecDeque::new(),
             last: now,
             broken_since: Some(now),
+            is_interrupted: false,
+            caught_up_at: None,
             stalled_until: now,
             delivered: VecDeque::new(),
             random,

@@ -346,11 +346,12 @@ impl WorldState {
             .filter(|process| self.leader_time_left(*process).is_some())
     }
 
-    /// Returns since when a process is the leader; the end of time when it is not.
+    /// Returns since when a process is the leader without a gap in its watches; the end of time when it is not the leader.
     #[must_use]
     pub fn led_since(&self, process: usize) -> Timestamp {
         let since = self.lease.since.filter(|_| self.leader() == Some(process));
-        since.unwrap_or(Timestamp::MAX)
+        let watches = self.processes.get(process).into_iter().flat_map(|process| process.watches.values());
+        watches.filter_map(|watch| watch.caught_up_at).fold(since.unwrap_or(Timestamp::MAX), Timestamp::max)
     }
 
     /// Returns the operator of a workload.

@@ -24,7 +24,10 @@ fn after(seconds: i64) -> Timestamp {
 
 /// Six pods of a service with a budget on nodes a and b, spares c and d.
 fn service() -> World {
-    let mut world = world();
+    service_in(world())
+}
+
+fn service_in(mut world: World) -> World {
     for node in ["a", "b"] {
         world.add_node(&NodeSetup::new(node, "old", 8));
     }
@@ -209,6 +212,35 @@ fn drains_and_uncordons_the_nodes_of_a_plan() {
     }
     assert_eq!(world.store().plan("p").unwrap().metadata.finalizers, Some(vec![]));
     assert!(world.pods_of("shop/web").iter().all(|pod| pod.ready));
+}
+
+/// A pod is deleted during the fault, and the budget's status does not say so. Then a plan begins.
+#[test]
+fn evicts_nothing_until_the_watches_have_caught_up() {
+    let pods = Stream::Objects(ObjectKind::Pod);
+    let restart = ScenarioStep::ServerRestarts(Duration::from_secs(3));
+    let failure = ScenarioStep::WatchFails(0, pods, Duration::from_secs(6));
+    // The seed decides in which order the watches come back.
+    for (fault, seed) in (1..=8).map(|seed| (&restart, seed)).chain([(&failure, 1)]) {
+        let mut world = service_in(World::new(START, Timing::default(), Settings::default(), seed));
+        world.add_process();
+        world.run(after(30));
+        world.apply(ScenarioStep::ManagerStops);
+        world.apply(fault.clone());
+        world.apply(ScenarioStep::DeletePod("shop/web".to_owned(), 0));
+        let whole =
+            |node: &&str| world.store().cluster().pods_on(node).filter(|pod| !pod.terminating()).count() == 3;
+        let node = ["a", "b"].into_iter().find(whole).unwrap();
+        world.apply(ScenarioStep::CreatePlan(Box::new(plan("p", &over(&[node])))));
+        world.run(after(45));
+        let healthy = world.pods_of("shop/web").iter().filter(|pod| pod.ready && !pod.terminating()).count();
+        assert_eq!(healthy, 5, "{fault:?}, seed {seed}");
+
+        world.apply(ScenarioStep::ManagerStarts);
+        world.run(after(90));
+        let status = world.store().plan("p").unwrap().status.clone().unwrap();
+        assert_eq!(status.phase, Some(PlanPhase::Completed), "{fault:?}, seed {seed}: {status:#?}");
+    }
 }
 
 #[test]

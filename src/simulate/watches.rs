@@ -31,7 +31,7 @@ pub(super) fn watch(world: &mut WorldState, process: usize, stream: Stream) -> O
     world.processes.get_mut(process)?.watches.get_mut(&stream)
 }
 
-fn send(world: &mut WorldState, process: usize, stream: Stream, message: Message) {
+pub(super) fn send(world: &mut WorldState, process: usize, stream: Stream, message: Message) {
     let (now, span) = (world.now, world.timing.watch);
     let Some(life) = world.processes.get(process).map(|process| process.life) else { return };
     let Some(watch) = watch(world, process, stream) else { return };
@@ -61,6 +61,9 @@ pub(super) fn deliver(world: &mut WorldState, process: usize, life: u32, stream:
             watch.delivered.pop_front();
         }
     }
+    if matches!(message, Message::CaughtUp) {
+        (watch.is_interrupted, watch.caught_up_at) = (false, Some(now));
+    }
     world.count_step();
     take_in(world, process, stream, message);
 }
@@ -69,6 +72,9 @@ fn take_in(world: &mut WorldState, process: usize, stream: Stream, message: Mess
     let moment = world.clocks(process);
     let Some(process_) = world.processes.get_mut(process) else { return };
     match stream {
+        _ if matches!(message, Message::CaughtUp) => {
+            process_.reconciler.watch_caught_up(stream.kind(), moment)
+        }
         Stream::Plans => {
             let Some(change) = plan_change(message) else { return };
             process_.reconciler.observe_plan(change, moment);
@@ -93,8 +99,9 @@ pub(super) fn relist(world: &mut WorldState, process: usize, life: u32, stream: 
     // The process starts the list itself, so this event has no delay.
     take_in(world, process, stream, Message::Listing);
     let listed = listed(world, stream).into_iter().map(Message::Listed);
-    let list: Vec<Message> = listed.chain([Message::Complete]).collect();
+    let mut list: Vec<Message> = listed.chain([Message::Complete]).collect();
     let Some(watch) = watch(world, process, stream) else { return };
+    list.extend(watch.is_interrupted.then_some(Message::CaughtUp));
     let behind_since = watch.broken_since.take();
     watch.pending.clear();
     watch.delivered.clear();
@@ -156,6 +163,7 @@ fn plan_change(message: Message) -> Option<PlanChange> {
         Message::Listing => PlanChange::Listing,
         Message::Listed(change) => PlanChange::Listed(seen(change)?),
         Message::Complete => PlanChange::Complete,
+        Message::CaughtUp => return None,
         Message::Changed(StoredChange::PlanDeleted(plan)) => PlanChange::Deleted {
             name: plan.metadata.name.clone().unwrap_or_default(),
             uid: plan.metadata.uid.clone(),
@@ -173,6 +181,7 @@ fn object_change(kind: ObjectKind, message: Message) -> Option<ObjectEvent> {
         Message::Listing => ObjectEvent::ListStarted(kind),
         Message::Listed(change) => ObjectEvent::Listed(raw(change)?),
         Message::Complete => ObjectEvent::ListCompleted(kind),
+        Message::CaughtUp => return None,
         Message::Changed(StoredChange::Deleted(object)) => {
             ObjectEvent::Deleted(raw(StoredChange::Deleted(object))?)
         }

@@ -145,7 +145,7 @@ impl World {
     pub fn leader(&self) -> Option<usize> {
         self.state.leader()
     }
-    /// Returns since when a process has been the leader, or the end of time when it is not.
+    /// Returns since when a process has been the leader without a gap in its watches, or the end of time when it is not the leader.
     #[must_use]
     pub fn led_since(&self, process: usize) -> Timestamp {
         self.state.led_since(process)

@@ -416,9 +416,11 @@ fn watch_fault(chance: &mut Chance, of: &Scenario) -> ScenarioStep {
     ];
     let stream = *chance.pick(&kinds).unwrap_or(&Stream::Plans);
     let process = chance.count(0, of.processes as u64 - 1);
-    match chance.number(0, 2) {
+    match chance.number(0, 4) {
         0 => ScenarioStep::WatchStalls(process, stream, chance.millis(100, 10_000)),
         1 => ScenarioStep::WatchBreaks(process, stream, chance.millis(100, 15_000)),
+        2 => ScenarioStep::WatchFails(process, stream, chance.millis(100, 10_000)),
+        3 => ScenarioStep::ServerRestarts(chance.millis(500, 15_000)),
         _ => ScenarioStep::WatchRepeats(process, stream, chance.count(1, 6)),
     }
 }

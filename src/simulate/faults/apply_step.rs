@@ -9,7 +9,7 @@ use super::outside;
 use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
-use super::watches::{break_watch, repeat_watch, stall_watch};
+use super::watches::{break_watch, fail_watch, repeat_watch, restart_server, resume_watch, stall_watch};
 use crate::api::{
     DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
 };
@@ -36,6 +36,7 @@ pub fn handle(world: &mut WorldState, event: FaultEvent) {
     match event {
         FaultEvent::Step(step) => apply_step(world, step),
         FaultEvent::Heal { process, life } => heal(world, process, life),
+        FaultEvent::Resume { process, life, stream } => resume_watch(world, process, life, stream),
         FaultEvent::Register { node, upgraded, well } => register(world, &node, upgraded, well),
         FaultEvent::Detach(volume) => {
             world.count_step();
@@ -130,6 +131,8 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::WatchStalls(process, stream, wait) => stall_watch(world, process, stream, wait),
         ScenarioStep::WatchBreaks(process, stream, wait) => break_watch(world, process, stream, wait),
         ScenarioStep::WatchRepeats(process, stream, events) => repeat_watch(world, process, stream, events),
+        ScenarioStep::WatchFails(process, stream, wait) => fail_watch(world, process, stream, wait),
+        ScenarioStep::ServerRestarts(away) => restart_server(world, away),
         ScenarioStep::SetFailing(name, fails) => outside::set_failing(world, name, fails),
         ScenarioStep::DeleteJobs => outside::delete_jobs(world),
         ScenarioStep::FaultsStop => stop_faults(world),

@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use super::scenario::{CallFault, ScenarioStep, Update};
 use crate::cluster::Text;
 use crate::simulate::call::CallKind;
+use crate::simulate::process::Stream;
 use crate::simulate::setup::{Delay, NodeSetup};
 
 /// An event that only a scenario causes.
@@ -18,6 +19,12 @@ pub enum FaultEvent {
     Heal {
         process: usize,
         life: u32,
+    },
+    /// A failed watch continues.
+    Resume {
+        process: usize,
+        life: u32,
+        stream: Stream,
     },
     /// A volume is detached.
     Detach(Text),

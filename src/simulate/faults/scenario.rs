@@ -92,10 +92,14 @@ pub enum ScenarioStep {
     // --- watches of a process ---
     /// Events are delayed for a while.
     WatchStalls(usize, Stream, Duration),
-    /// Events are lost for a while. Then the watch starts again with a list.
+    /// Events are lost for a while, unnoticed. Then the watch starts again with a list.
     WatchBreaks(usize, Stream, Duration),
     /// The last events are delivered again.
     WatchRepeats(usize, Stream, usize),
+    /// The watch fails, and its process notices that. After a while it continues with the events that it has missed.
+    WatchFails(usize, Stream, Duration),
+    /// No process reaches the API server for a while. Then their watches list again, one after the other.
+    ServerRestarts(Duration),
 
     /// All faults end: stopped components start, kubelets report again, and requests succeed.
     FaultsStop,

@@ -12,6 +12,7 @@ mod deadlock;
 mod deletions;
 mod evictions;
 mod fastest;
+mod gaps;
 mod gates;
 mod machines;
 mod maintenance;
@@ -135,6 +136,7 @@ impl Checker {
             self.deletions.judge(world, fact)?;
             self.maintenance.judge(world, fact)?;
             self.machines.judge(world, fact)?;
+            gaps::judge(world, fact)?;
             windows::judge(world, fact)?;
             self.own_pods.judge(world, fact, &mut self.seen)?;
             self.pace.judge(world, fact)?;

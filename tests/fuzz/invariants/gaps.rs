@@ -1,0 +1,13 @@
+//! Invariant 14: after a watch has failed, nothing is decided until it has caught up.
+
+use drainplan::simulate::{Process, TraceEvent, World};
+
+use super::verdict::{Verdict, hold};
+
+pub fn judge(world: &World, fact: &TraceEvent) -> Verdict {
+    let TraceEvent::Decided { process, .. } = fact else { return Ok(()) };
+    let interrupted = world.processes().get(*process).and_then(Process::interrupted_watch);
+    hold("14 nothing is decided until a failed watch has caught up", interrupted.is_none(), || {
+        format!("process {process} decides without the watch {interrupted:?}")
+    })
+}
