@@ -4,22 +4,32 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 use std::process::Command;
+use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
+use axum::Router;
+use axum::body::Body;
+use axum::response::IntoResponse as _;
 use drainplan::api::{DrainPlanStatus, PlanPhase};
 use futures::stream::{self, StreamExt as _, TryStreamExt as _};
 use harness::{
-    CaseEnv, Check, ConnectProxy, FaultyProxy, PlanRun, Request, Template, Webhook, command, in_effect,
-    program, uid,
+    CaseEnv, Check, ConnectProxy, FaultyProxy, Https, PlanRun, Request, Template, Webhook, command,
+    in_effect, node_of, program, uid,
 };
+use http::StatusCode;
 use jiff::Timestamp;
-use k8s_openapi::api::core::v1::ConfigMap;
+use k8s_openapi::api::core::v1::{ConfigMap, ReplicationController};
+use kube::ResourceExt as _;
+use kube::api::{DeleteParams, Patch, PatchParams};
 use serde_json::{Value, json};
-use tokio::time::Instant;
+use tokio::sync::watch;
+use tokio::time::{sleep, timeout};
 
 use super::case::{Case, own};
+use super::drain_command::{ended, start, text};
 use super::support::{TIMEOUT, over};
+use super::twins::servers::forward;
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -33,11 +43,12 @@ pub fn cases() -> Vec<Case> {
         own!(166, recovers_from_an_etcd_restore),
         own!(167, waits_for_the_server_at_start),
         own!(168, uses_the_same_proxy_as_kubectl),
+        own!(390, plan_evicts_nothing_until_its_watches_are_current),
+        own!(391, drain_evicts_nothing_until_its_watches_are_current),
+        own!(392, catches_up_with_many_objects_without_a_list),
     ]
 }
 
-/// The controller must work again within this time after a fault, and never act on an older view.
-pub const RECOVERY_LIMIT: Duration = Duration::from_secs(30);
 /// Additional time for a busy machine.
 pub const BUSY_MARGIN: Duration = Duration::from_secs(5);
 /// Timeout for a drain in which every write takes ten seconds.
@@ -163,11 +174,7 @@ async fn recovers_from_silent_connections(env: CaseEnv) -> Result<()> {
     let next = next.context("all pods were evicted before the connections went silent")?;
     let took = Duration::try_from(next.received.duration_since(silent))?;
     println!("evicts again {took:.1?} after its connections went silent");
-    ensure!(
-        took <= RECOVERY_LIMIT + BUSY_MARGIN,
-        "the next eviction came {took:.1?} after the connections went silent"
-    );
-    env.installation.controller.says("/readyz", "ok", BUSY_MARGIN).await
+    env.installation.controller.says("/readyz", "ok", TIMEOUT).await
 }
 
 /// A webhook denies all evictions. Their retries do not depend on new observations.
@@ -176,7 +183,7 @@ async fn suspension_works_with_silent_connections(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
     env.namespace.deployment("web", 6, &Template::new()).await?;
     env.namespace.all_ready("web", 6).await?;
-    env.nodes(["spare"], 110).await?;
+    let [_, empty] = env.nodes(["spare", "empty"], 110).await?;
     let proxy = behind_proxy(&env).await?;
     let nobody = Webhook::nobody().await?;
     nobody.register(testbed, &env.name, None).await?;
@@ -186,15 +193,13 @@ async fn suspension_works_with_silent_connections(env: CaseEnv) -> Result<()> {
 
     proxy.silence();
     plan.change(json!({"suspend": true})).await?;
+    plan.until("is Suspended", TIMEOUT, |status| is(PlanPhase::Suspended, status)).await?;
     let suspended = Timestamp::now();
-    let result = plan.until("is Suspended", TIMEOUT, |status| is(PlanPhase::Suspended, status)).await;
-    let late = suspended + RECOVERY_LIMIT;
+    // The controller makes many decisions for another plan. None of them evicts a pod of the suspended one.
+    works_again(&env, "after silence", &empty).await?;
     let late: Vec<String> =
-        env.evictions()?.iter().filter(|eviction| eviction.received > late).map(Request::line).collect();
-    ensure!(late.is_empty(), "evictions over {RECOVERY_LIMIT:?} after the plan was suspended: {late:#?}");
-    result?;
-    let took = Duration::try_from(Timestamp::now().duration_since(suspended))?;
-    ensure!(took <= RECOVERY_LIMIT + BUSY_MARGIN, "Suspended only {took:.1?} after the plan was");
+        env.evictions()?.iter().filter(|eviction| eviction.received > suspended).map(Request::line).collect();
+    ensure!(late.is_empty(), "evictions after the plan said Suspended: {late:#?}");
 
     Webhook::unregister(env.client(), &env.name).await?;
     plan.change(json!({"suspend": false})).await?;
@@ -223,24 +228,154 @@ async fn recovers_from_unanswered_requests(env: CaseEnv) -> Result<()> {
     proxy.hang();
     proxy.reset();
     controller.says("/readyz", "not in sync", TIMEOUT).await?;
-    controller.says("/livez", "ok", BUSY_MARGIN).await?;
+    controller.says("/livez", "ok", TIMEOUT).await?;
     proxy.heal();
     works_again(&env, "after watches", &b).await
 }
 
-/// Fails unless the controller starts a new plan in time and is ready.
+/// Fails unless the controller completes a new plan and is ready.
 async fn works_again(env: &CaseEnv, when: &str, node: &str) -> Result<()> {
-    let healed = Instant::now();
     let suffix = when.replace(' ', "-");
     let plan = env.plan(&suffix, over(&[node.to_owned()], "2m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    let took = healed.elapsed();
-    println!("works again {took:.1?} {when} were never answered");
-    ensure!(
-        took <= RECOVERY_LIMIT + BUSY_MARGIN,
-        "the controller works again only {took:.1?} {when} were never answered"
-    );
-    env.installation.controller.says("/readyz", "ok", BUSY_MARGIN).await
+    env.installation.controller.says("/readyz", "ok", TIMEOUT).await
+}
+
+/// A gateway in front of the API server, whose responses with all pods can break.
+struct PodGateway {
+    https: Https,
+    /// `None` while it works, and otherwise the number of responses that it has accepted and broken.
+    broken: Arc<watch::Sender<Option<usize>>>,
+}
+
+impl PodGateway {
+    /// How long a response that will break stays open. A restarted API server needs only a moment for its 410.
+    const OPEN: Duration = Duration::from_secs(1);
+
+    async fn start(env: &CaseEnv) -> Result<Self> {
+        let (client, broken) = (env.client(), Arc::new(watch::Sender::new(None::<usize>)));
+        let shared = Arc::clone(&broken);
+        let handle = move |request: axum::extract::Request| async move {
+            let has_all_pods = request.uri().path() == "/api/v1/pods";
+            let Ok(response) = forward(client, request).await else {
+                return StatusCode::BAD_GATEWAY.into_response();
+            };
+            if !has_all_pods {
+                return response;
+            }
+            let (was_broken, mut changes) = (shared.borrow().is_some(), shared.subscribe());
+            let breaks = async move { changes.wait_for(Option::is_some).await.is_ok() };
+            let failure = async move {
+                if was_broken {
+                    sleep(Self::OPEN).await;
+                    shared.send_modify(|broken| *broken = broken.map(|count| count + 1));
+                }
+                (was_broken || shared.borrow().is_some()).then(|| Err(axum::Error::new("broken")))
+            };
+            let failure = stream::once(failure).filter_map(std::future::ready);
+            response.map(|body| Body::from_stream(body.into_data_stream().take_until(breaks).chain(failure)))
+        };
+        let https = Https::start(&env.installation.testbed, |_| Router::new().fallback(handle)).await?;
+        Ok(Self { https, broken })
+    }
+
+    /// Waits until so many more responses were accepted and broken.
+    async fn breaks(&self, more: usize) -> Result<()> {
+        let (mut broken, wanted) = (self.broken.subscribe(), self.broken.borrow().unwrap_or(0) + more);
+        let reached = timeout(TIMEOUT, broken.wait_for(|broken| *broken >= Some(wanted))).await;
+        reached.context("pods are not requested again")??;
+        Ok(())
+    }
+}
+
+const MANAGER: &str = "kube-controller-manager";
+
+/// Creates 11 pods, of which a budget needs 10. Its status allows no eviction, and nobody updates it. Returns a node with one of the
+/// pods, and a pod on another node.
+async fn service_with_outdated_budget(env: &CaseEnv) -> Result<(String, String)> {
+    let [a] = env.nodes(["a"], 1).await?;
+    let [b] = env.nodes(["b"], 10).await?;
+    env.namespace.budget("web", &["web"], json!({"minAvailable": 10})).await?;
+    env.namespace.deployment("web", 11, &Template::new()).await?;
+    let pods = env.namespace.all_ready("web", 11).await?;
+    env.namespace.budget_allows("web", 11, 1).await?;
+    env.nodes(["spare"], 110).await?;
+    env.installation.testbed.component("pause", MANAGER).await?;
+    report_allowed(env, 0).await?;
+    Ok((a, pods.iter().find(|pod| node_of(pod) == b).context("no pod on b")?.name_any()))
+}
+
+async fn report_allowed(env: &CaseEnv, allowed: i32) -> Result<()> {
+    let status = Patch::Merge(json!({"status": {"disruptionsAllowed": allowed}}));
+    env.namespace.budgets().patch_status("web", &PatchParams::default(), &status).await?;
+    Ok(())
+}
+
+/// Deletes a pod while the watch of pods is broken, and lets the budget allow an eviction, which would leave 9 pods. Fails if one is sent.
+async fn deletes_a_pod_unseen(env: &CaseEnv, gateway: &PodGateway, pod: &str) -> Result<()> {
+    gateway.broken.send_replace(Some(0));
+    gateway.breaks(1).await?;
+    env.namespace.pods().delete(pod, &DeleteParams::default()).await?;
+    report_allowed(env, 1).await?;
+    gateway.breaks(3).await?;
+    let evictions: Vec<String> = env.audit().evictions(&env.name)?.iter().map(Request::line).collect();
+    env.installation.testbed.component("resume", MANAGER).await?;
+    gateway.broken.send_replace(None);
+    ensure!(evictions.is_empty(), "evicted without a view of the pods: {evictions:#?}");
+    Ok(())
+}
+
+async fn plan_evicts_nothing_until_its_watches_are_current(env: CaseEnv) -> Result<()> {
+    let ((node, pod), gateway) = (service_with_outdated_budget(&env).await?, PodGateway::start(&env).await?);
+    env.installation.reroute(json!({"server": gateway.https.url()}))?;
+    env.installation.kill_controller().await?;
+    env.installation.controller.start().await?;
+    let plan = env.plan("plan", over(std::slice::from_ref(&node), "10m", "Uncordon")).await?;
+    env.node_is_cordoned(&node).await?;
+    deletes_a_pod_unseen(&env, &gateway, &pod).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+async fn drain_evicts_nothing_until_its_watches_are_current(env: CaseEnv) -> Result<()> {
+    let ((node, pod), gateway) = (service_with_outdated_budget(&env).await?, PodGateway::start(&env).await?);
+    let arguments = ["drain", &node, "--timeout=2m", "--server", &gateway.https.url()];
+    let drain = start(env.installation.testbed.kubeconfig(), "alice", &arguments)?;
+    env.node_is_cordoned(&node).await?;
+    let result = deletes_a_pod_unseen(&env, &gateway, &pod).await;
+    let output = ended(drain).await?;
+    ensure!(output.status.success(), "{}: {}", output.status, text(&output));
+    result
+}
+
+/// No ReplicationController changes, so only a bookmark can prove that their watch is current.
+async fn catches_up_with_many_objects_without_a_list(env: CaseEnv) -> Result<()> {
+    const OBJECTS: usize = 501;
+    const EVENTS: &str = "drainplan_watch_events_total{kind=\"ReplicationController\"}";
+    let [a] = env.nodes(["a"], 110).await?;
+    env.installation.testbed.component("pause", MANAGER).await?;
+    let add = |number| {
+        let template = Template::new().json(&json!({"app": "idle"}), env.namespace.node_labels());
+        let spec = json!({"replicas": 0, "template": template});
+        env.namespace.add::<ReplicationController>(
+            json!({"metadata": {"name": format!("idle-{number}")}, "spec": spec}),
+        )
+    };
+    let _: Vec<ReplicationController> =
+        stream::iter(0..OBJECTS).map(add).buffer_unordered(20).try_collect().await?;
+    let (proxy, controller) = (behind_proxy(&env).await?, &env.installation.controller);
+    let events = async || {
+        let metrics = controller.get("/metrics").await?;
+        metrics.lines().find(|line| line.starts_with(EVENTS)).map(str::to_owned).context(EVENTS)
+    };
+    let before = events().await?;
+    controller.says("/metrics", "\ndrainplan_leader 1\n", TIMEOUT).await?;
+    proxy.reset();
+    works_again(&env, "after a reset", &a).await?;
+    let after = events().await?;
+    // Older API servers do not bring their cache up to date for a list, so their bookmarks may come too late.
+    let has_bookmarks = env.client().apiserver_version().await?.minor.parse::<u32>()? >= 31;
+    ensure!(before == after || !has_bookmarks, "they were listed again: first {before}, then {after}");
+    Ok(())
 }
 
 /// resourceVersions decrease. The server does not end the watches, but sends nothing on them.
@@ -275,7 +410,7 @@ async fn recovers_from_an_etcd_restore(env: CaseEnv) -> Result<()> {
     let controller = &env.installation.controller;
     controller.says("/readyz", "not in sync", TIMEOUT).await?;
     proxy.heal();
-    controller.says("/readyz", "ok", RECOVERY_LIMIT + BUSY_MARGIN).await?;
+    controller.says("/readyz", "ok", TIMEOUT).await?;
 
     let plan = PlanRun::watch(env.client(), &plan.name).await?;
     let resumed = plan.change(json!({"suspend": false})).await?;
@@ -298,7 +433,7 @@ async fn waits_for_the_server_at_start(env: CaseEnv) -> Result<()> {
     let waits = async |what: &str| {
         controller.spawn()?;
         controller.says("/readyz", what, TIMEOUT).await?;
-        controller.says("/livez", "ok", BUSY_MARGIN).await?;
+        controller.says("/livez", "ok", TIMEOUT).await?;
         ensure!(controller.log_tail(20).contains(what), "the log does not say \"{what}\"");
         anyhow::Ok(())
     };

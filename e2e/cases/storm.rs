@@ -12,13 +12,15 @@ use serde_json::json;
 use tokio::time::{Instant, sleep};
 
 use super::case::{Case, slow};
-use super::network::{BUSY_MARGIN, RECOVERY_LIMIT, behind_proxy};
+use super::network::{BUSY_MARGIN, behind_proxy};
 use super::support::{TIMEOUT, over, random_seed};
 
 pub fn cases() -> Vec<Case> {
     vec![slow!(207, survives_a_storm_of_faults)]
 }
 
+/// The controller must work again within this time after a fault, and never act on an older view.
+const RECOVERY_LIMIT: Duration = Duration::from_secs(30);
 const NODES: usize = 40;
 /// Each application has a budget, and a pod on every node.
 const APPS: [&str; 5] = ["web", "api", "db", "queue", "cache"];

@@ -2,7 +2,7 @@
 
 mod flags;
 mod kubeconfigs;
-mod servers;
+pub(super) mod servers;
 mod twin;
 
 use super::case::{Case, own};

@@ -42,7 +42,7 @@ pub async fn throttling(testbed: &Testbed) -> Result<Https> {
 }
 
 /// Sends a request to the API server, as the administrator.
-async fn forward(client: Client, request: Request) -> Result<Response> {
+pub async fn forward(client: Client, request: Request) -> Result<Response> {
     let (head, body) = request.into_parts();
     let mut copy = http::Request::builder().method(head.method).uri(head.uri);
     for name in [header::ACCEPT, header::CONTENT_TYPE] {
