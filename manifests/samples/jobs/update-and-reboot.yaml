@@ -4,8 +4,8 @@
 # The plan starts at once, on the nodes with the label pool=workers. If an update fails, the node is not rebooted: it stays cordoned,
 # and the plan fails. Hold the packages that must keep their version: apt-mark hold kubelet kubeadm.
 #
-# `make test-nodes` runs this file on real kubelets, with stand-ins for apt-get and the reboot. No test updates real packages, or
-# reboots a machine with systemd.
+# `make test-nodes` runs this file on real kubelets, with stand-ins for apt-get and the reboot. tests/apt.rs runs the script with the
+# real apt-get. No test reboots a machine with systemd.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -36,9 +36,25 @@ spec:
             command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
             - |
-              # Waits up to five minutes for another installation, and keeps configuration files that were changed.
-              apt_get() { apt-get --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold "$@"; }
-              apt-get --error-on=any update
+              # Repeats a command for five minutes while another program, such as apt-daily, holds a lock of apt or dpkg. Any other
+              # error ends the Job at once. DPkg::Lock::Timeout would not wait for the locks of the lists and of the archives.
+              when_unlocked() {
+                  tries=60
+                  until { errors=$(LC_ALL=C "$@" 2>&1 >&3 3>&-); } 3>&1; do
+                      status=$?
+                      printf '%s\n' "$errors" >&2
+                      case $errors in
+                          *"Could not get lock"* | *"locked by another process"*) [ "$tries" -gt 0 ] || return "$status" ;;
+                          *) return "$status" ;;
+                      esac
+                      tries=$((tries - 1))
+                      sleep 5
+                  done
+                  [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+              }
+              # Keeps configuration files that were changed.
+              apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
+              apt_get --error-on=any update
               apt_get --with-new-pkgs upgrade
               # The plan waits for a new boot ID, so reboot even if no package has changed. The reboot may end this Job before it
               # has succeeded. That is no failure, and the Job does not run again.

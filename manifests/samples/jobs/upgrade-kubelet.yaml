@@ -6,7 +6,7 @@
 # Select no node that has the version already: the plan would wait for another version there, and fail after 20 minutes.
 #
 # `make test-nodes` runs this file, and real kubelets go from 1.34.0 to 1.34.3. It has stand-ins for apt-get, apt-mark, kubeadm and
-# systemctl. No test runs the real ones.
+# systemctl. tests/apt.rs runs the script with the real apt-get and apt-mark. No test runs the real kubeadm or systemctl.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -38,13 +38,29 @@ spec:
             command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
             - |
-              # Waits up to five minutes for another installation, and keeps configuration files that were changed.
-              apt_get() { apt-get --yes -o DPkg::Lock::Timeout=300 -o Dpkg::Options::=--force-confold "$@"; }
-              apt-get --error-on=any update
+              # Repeats a command for five minutes while another program, such as apt-daily, holds a lock of apt or dpkg. Any other
+              # error ends the Job at once. DPkg::Lock::Timeout would not wait for the locks of the lists and of the archives.
+              when_unlocked() {
+                  tries=60
+                  until { errors=$(LC_ALL=C "$@" 2>&1 >&3 3>&-); } 3>&1; do
+                      status=$?
+                      printf '%s\n' "$errors" >&2
+                      case $errors in
+                          *"Could not get lock"* | *"locked by another process"*) [ "$tries" -gt 0 ] || return "$status" ;;
+                          *) return "$status" ;;
+                      esac
+                      tries=$((tries - 1))
+                      sleep 5
+                  done
+                  [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+              }
+              # Keeps configuration files that were changed.
+              apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
+              apt_get --error-on=any update
               # The hold keeps other updates from changing the version.
               install_and_hold() {
                   apt_get --allow-change-held-packages install "$1=$VERSION-*"
-                  apt-mark hold "$1"
+                  when_unlocked apt-mark hold "$1"
               }
               install_and_hold kubeadm
               kubeadm upgrade node
