@@ -139,3 +139,43 @@ fn the_lab_stays_with_its_cluster() {
     }
     assert!(prod.paths().is_empty() && !staging.paths().is_empty());
 }
+
+#[test]
+fn runs_a_credential_plugin_when_client_go_does() {
+    const V1BETA1: &str = "client.authentication.k8s.io/v1beta1";
+    let (home, server) = (Home::new("plugin-runs"), Server::empty());
+    // The server has no TLS, so the command fails after the plugin has run.
+    let https = server.url.replace("http:", "https:");
+    let run = |url: &str, patch: &Value| {
+        let mut config = kubeconfig(&[("a", url, "")]);
+        let user = &mut config["users"][0]["user"];
+        user["exec"] = json!({
+            "apiVersion": "client.authentication.k8s.io/v1", "interactiveMode": "Never", "command": "/bin/sh",
+            "args": ["-c", r#"echo please log in >&2; echo '{"status": {"token": "t"}}'"#],
+        });
+        json_patch::merge(user, patch);
+        home.write(".kube/config", &config);
+        home.plugin(&["list"])
+    };
+    for (patch, runs) in [
+        (json!({}), true),
+        (json!({"exec": {"interactiveMode": "IfAvailable"}}), true),
+        (json!({"exec": {"apiVersion": V1BETA1, "interactiveMode": null}}), true),
+        (json!({"token": "t"}), false),
+        (json!({"username": "alice", "password": "p"}), false),
+    ] {
+        let ended = run(&https, &patch);
+        assert_eq!(ended.stderr.contains("please log in"), runs, "{patch}: {ended:#?}");
+    }
+    for (exec, message) in [
+        (json!({"interactiveMode": "Always"}), "the standard input is no terminal"),
+        (json!({"interactiveMode": null}), "it has no interactiveMode"),
+        (json!({"apiVersion": "client.authentication.k8s.io/v1alpha1"}), V1BETA1),
+    ] {
+        let ended = run(&https, &json!({"exec": exec}));
+        ended.fails_with(message);
+        assert!(!ended.stderr.contains("please log in"), "{ended:#?}");
+    }
+    let ended = run(&server.url, &json!({}));
+    assert_eq!((ended.code, &*ended.stderr, &*server.next().token), (Some(0), "", ""));
+}

@@ -83,7 +83,7 @@ const ROWS: &[Row] = &[
     (
         "",
         "config",
-        r#"{"user": {"token": null, "exec": {$PLUGIN, "args": ["-c", "echo >>runs; cat token.json"]}}}"#,
+        r#"{"user": {"token": null, "exec": {$PLUGIN, "args": ["-c", "echo please log in >&2; echo >>runs; cat token.json"]}}}"#,
         Succeeds,
     ),
     (
@@ -98,6 +98,36 @@ const ROWS: &[Row] = &[
         "config",
         r#"{"user": {"token": null, "exec": {$PLUGIN, "args": ["-c", "exit 1"]}}}"#,
         Succeeds,
+    ),
+    (
+        "--client-certificate=$PKI/admin.crt --client-key=$PKI/admin.key",
+        "config",
+        r#"{"user": {"token": null, "exec": {$PLUGIN, "args": ["-c", "echo please log in >&2; exit 1"]}}}"#,
+        Succeeds,
+    ),
+    (
+        "",
+        "config",
+        r#"{"user": {"token": null, "username": "a", "password": "b", "exec": {$PLUGIN, "args": ["-c", "cat token.json"]}}}"#,
+        Fails,
+    ),
+    (
+        "",
+        "config",
+        r#"{"user": {"token": null, "exec": {$PLUGIN, "interactiveMode": "Always", "args": ["-c", "cat token.json"]}}}"#,
+        Fails,
+    ),
+    (
+        "",
+        "config",
+        r#"{"user": {"token": null, "exec": {$PLUGIN, "interactiveMode": null, "args": ["-c", "cat token.json"]}}}"#,
+        Fails,
+    ),
+    (
+        "-s $PLAIN",
+        "config",
+        r#"{"user": {"token": null, "exec": {$PLUGIN, "args": ["-c", "echo please log in >&2; cat token.json"]}}}"#,
+        Fails,
     ),
     (
         "",
@@ -153,6 +183,7 @@ pub async fn connects_as_kubectl_does(env: CaseEnv) -> Result<()> {
         ("$PLUGIN", plugin.to_owned()),
         ("$TOKEN", token),
         ("$SERVER", format!("https://{}", testbed.server()?)),
+        ("$PLAIN", format!("http://{}", testbed.server()?)),
         ("$BUFFERING", buffering.url()),
         ("$THROTTLING", throttling.url()),
         ("$NAMESPACE", env.name.clone()),

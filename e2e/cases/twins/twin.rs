@@ -41,6 +41,8 @@ struct Effect {
     left: Vec<String>,
     /// The lines that scripts look for, if it has succeeded.
     lines: Vec<String>,
+    /// The standard error has what a credential plugin has written there.
+    asks_to_log_in: bool,
 }
 
 impl Twin {
@@ -91,7 +93,8 @@ impl Twin {
         lines.sort();
         // kubectl drains a node twice that is named twice.
         lines.dedup();
-        Ok((Effect { succeeded, cordoned: cordoned(&node), left, lines }, output))
+        let asks_to_log_in = String::from_utf8_lossy(&output.stderr).contains("please log in");
+        Ok((Effect { succeeded, cordoned: cordoned(&node), left, lines, asks_to_log_in }, output))
     }
 }
 

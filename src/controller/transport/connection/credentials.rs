@@ -71,9 +71,10 @@ impl Credentials {
         Ok(issued.as_ref().and_then(|issued| issued.authorization.clone()))
     }
 
-    /// Reads the credentials. A token file comes first, as in client-go, and a plugin last.
+    /// Reads the credentials. As in client-go, a token file comes first, and a plugin runs only for a user without any others.
     async fn issue(&self, user: &mut AuthInfo) -> anyhow::Result<Issued> {
         let mut certificate = identity::of_user(user)?;
+        let needs_plugin = certificate.is_none() && user.username.is_none() && user.auth_provider.is_none();
         let provider = user.auth_provider.as_mut().filter(|provider| provider.name == OIDC);
         let (token, until) = if let Some(file) = &user.token_file {
             let read =
@@ -93,7 +94,7 @@ impl Credentials {
         } else if let Some(provider) = provider {
             let (token, until) = Box::pin(oidc::id_token(&mut provider.config, self.stored.as_ref())).await?;
             (Some(token), until)
-        } else if let Some(exec) = user.exec.clone() {
+        } else if let Some(exec) = user.exec.clone().filter(|_| needs_plugin) {
             let printed = spawn_blocking(move || exec_plugin::run(&exec)).await??;
             if let Some((chain, key)) = printed.client_certificate_data.zip(printed.client_key_data) {
                 certificate = Some(identity::from_pem(chain.as_bytes(), key.as_bytes())?);

@@ -242,6 +242,10 @@ impl Selection {
         let mut config = Config::try_from(selected).with_context(|| {
             format!("cannot use the cluster of the flags and of the kubeconfig {}", files.names())
         })?;
+        // As in client-go, nobody has to log in for a server without TLS, such as `kubectl proxy`.
+        if config.cluster_url.scheme_str() == Some("http") {
+            config.auth_info.exec = None;
+        }
         if config.default_namespace.is_empty() {
             "default".clone_into(&mut config.default_namespace);
         }
