@@ -6,6 +6,7 @@ use std::process::{Child, Command, Output, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{PlanPhase, names};
+use drainplan::cluster::{Accept, Notes, manifests};
 use futures::future::try_join_all;
 use harness::{CaseEnv, FaultyProxy, Request, Template, cordoned, drainplan_keys, nodes, program, uid};
 use k8s_openapi::api::core::v1::{Node, Pod, ServiceAccount};
@@ -26,6 +27,7 @@ pub fn cases() -> Vec<Case> {
         shared!(185, doctor_corrects_budgets),
         shared!(186, forecast_refuses_what_the_server_refuses),
         shared!(187, drain_ends_when_the_server_is_silent),
+        shared!(385, reads_nulls_as_kubectl_apply_does),
         slow!(208, drains_300_nodes_by_selector),
     ]
 }
@@ -324,6 +326,68 @@ async fn forecast_refuses_what_the_server_refuses(env: CaseEnv) -> Result<()> {
     }
     let output = forecast(&good, Some(&write("with.json", deployment(4))?)).await?;
     ensure!(output.status.success(), "{}", text(&output));
+    Ok(())
+}
+
+/// Fields of a Deployment with a null inside, and their values.
+const NULLS: &[(&str, &str)] = &[
+    ("/metadata/annotations", r#"{"a": "b", "drainplan.dev/note": null}"#),
+    ("/metadata/labels", r#"{"a": "b", "version": null}"#),
+    ("/spec/selector", r#"{"matchLabels": {"app": "web", "tier": null}, "matchExpressions": null}"#),
+    (
+        "/spec/selector",
+        r#"{"matchExpressions": [{"key": "app", "operator": "In", "values": [null, "web"]}]}"#,
+    ),
+    ("/spec/selector", r#"{"matchLabels": {"app": "web"}, "matchExpressions": [null]}"#),
+    ("/spec/template/metadata/labels", r#"{"app": "web", "version": null}"#),
+    ("/spec/template/metadata/labels", r#"{"app": null}"#),
+    ("/spec/template/metadata/annotations", r#"{"a": "b", "karpenter.sh/do-not-disrupt": null}"#),
+    ("/spec/template/spec/nodeSelector", r#"{"a": "b", "pool": null}"#),
+    ("/spec/template/spec/tolerations", r#"[{"key": null, "operator": "Exists", "effect": null}]"#),
+    ("/spec/template/spec/tolerations", "[null]"),
+    (
+        "/spec/template/spec/affinity",
+        r#"{"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [null]}}}"#,
+    ),
+    (
+        "/spec/template/spec/containers/0/resources",
+        r#"{"requests": {"cpu": null, "memory": "1Gi"}, "limits": null}"#,
+    ),
+    ("/spec/template/spec/containers/0/lifecycle", r#"{"preStop": {"exec": {"command": ["sleep", null]}}}"#),
+];
+
+async fn reads_nulls_as_kubectl_apply_does(env: CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let file = testbed.dir().join(format!("{}.json", env.name)).display().to_string();
+    let budget = json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget", "metadata": {"name": "web"},
+        "spec": {"minAvailable": 2, "maxUnavailable": null, "selector": {"matchLabels": {"app": "web", "tier": null}}}});
+    for (pointer, value) in NULLS {
+        let labels = json!({"app": "web"});
+        let pod = json!({"metadata": {"labels": labels}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}});
+        let mut deployment = json!({"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": "web"},
+            "spec": {"replicas": 2, "selector": {"matchLabels": labels}, "template": pod}});
+        let change = json!([{"op": "add", "path": pointer, "value": serde_json::from_str::<Value>(value)?}]);
+        json_patch::patch(&mut deployment, &serde_json::from_value::<json_patch::Patch>(change)?)?;
+        let written = format!("{deployment}\n{budget}");
+        std::fs::write(&file, &written)?;
+
+        let apply =
+            ["apply", "--namespace", &env.namespace.name, "--dry-run=server", "-o", "json", "-f", &file];
+        let applied = testbed.kubectl(&apply).await;
+        let doctor = run(&env, &["doctor", "--from", &file]).await?;
+        let code = if applied.is_ok() { 3 } else { 1 };
+        ensure!(doctor.status.code() == Some(code), "{pointer}: {value}: {applied:?}\n{}", text(&doctor));
+        let Ok(applied) = applied else { continue };
+        let mut stored: Value = serde_json::from_str(&applied)?;
+        let own =
+            json!({"metadata": {"annotations": {"kubectl.kubernetes.io/last-applied-configuration": null}}});
+        json_patch::merge(&mut stored["items"][0], &own);
+        let read = manifests(&file, &written, Accept::Valid, &mut Notes::default());
+        for (item, pointer) in [(0, *pointer), (1, "/spec")] {
+            let (ours, theirs) = (read[item].object.pointer(pointer), stored["items"][item].pointer(pointer));
+            ensure!(ours == theirs, "{pointer}: we read {ours:?}, and the API server stores {theirs:?}");
+        }
+    }
     Ok(())
 }
 

@@ -5,6 +5,7 @@
 //! | `text.rs` | from bytes to text |
 //! | `documents.rs` | from text to JSON documents |
 //! | `objects.rs` | from documents to objects |
+//! | `nulls.rs` | keys without a value |
 //! | `validation.rs` `mistyped.rs` | which objects are refused |
 //! | `flaw.rs` `error.rs` | why, and where in the file |
 //! | `custom_resources.rs` | the scales of custom resources |
@@ -14,6 +15,7 @@ mod documents;
 mod error;
 mod flaw;
 mod mistyped;
+mod nulls;
 mod objects;
 #[cfg(test)]
 mod tests;

@@ -9,6 +9,8 @@ use serde_json::{Value, json};
 
 use super::documents::Document;
 use super::flaw::{Flaw, line_of};
+use super::nulls;
+use crate::cluster::ObjectKind;
 
 /// The maximum depth of lists in lists. Tools write two levels at most.
 const MAX_DEPTH: usize = 16;
@@ -97,6 +99,7 @@ fn take_apart(found: &Object<'_>, visit: Visit<'_>) {
         }
     }
     let (Some(items), Some(kind)) = (head.items, object.kind.strip_suffix("List")) else {
+        object.resolve_nulls();
         object.generate_name();
         return visit(&object, None);
     };
@@ -125,6 +128,18 @@ pub(super) fn is_object(json: &str) -> bool {
 }
 
 impl Object<'_> {
+    /// Reads keys without a value as `kubectl apply` and the API server do.
+    fn resolve_nulls(&mut self) {
+        if nulls::may_have(&self.json, self.metadata.uid.is_some())
+            && let Ok(mut object) = serde_json::from_str::<Value>(&self.json)
+        {
+            let is_built_in = ObjectKind::of(self.api_version, self.kind).is_some()
+                || (self.api_version, self.kind) == ("batch/v1", "CronJob");
+            nulls::resolve(&mut object, is_built_in);
+            self.json = object.to_string().into();
+        }
+    }
+
     /// Gives a name to an object with `generateName`, as the API server does. Here it ends with the place in the file.
     fn generate_name(&mut self) {
         let Metadata { name: None, generate_name: Some(prefix), .. } = &self.metadata else { return };

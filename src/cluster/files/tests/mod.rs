@@ -1,3 +1,4 @@
+mod nulls;
 mod spellings;
 
 use std::path::Path;
