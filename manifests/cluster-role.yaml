@@ -60,10 +60,11 @@ rules:
 - apiGroups: [""]
   resources: [pods/eviction]
   verbs: [create]
-# Publish events. Each is a new object, so patch is not needed.
+# Publish events.
 - apiGroups: [events.k8s.io]
   resources: [events]
-  verbs: [create]
+  # patch: only to renew the event WouldBlockDrain before it expires. Plans also work without it.
+  verbs: [create, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

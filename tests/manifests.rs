@@ -62,8 +62,13 @@ fn permissions_are_exactly_the_used_ones() {
     assert_eq!(with_verb(&rules, "list"), &watched | &intermediaries);
     assert_eq!(with_verb(&rules, "watch"), &watched | &intermediaries);
     assert_eq!(with_verb(&rules, "get"), &watched | &set(&["*/*/scale", "/services"]));
-    let patched =
-        set(&["/nodes", "/nodes/status", "drainplan.dev/drainplans", "drainplan.dev/drainplans/status"]);
+    let patched = set(&[
+        "/nodes",
+        "/nodes/status",
+        "drainplan.dev/drainplans",
+        "drainplan.dev/drainplans/status",
+        "events.k8s.io/events",
+    ]);
     assert_eq!(with_verb(&rules, "patch"), patched);
     assert_eq!(with_verb(&rules, "create"), set(&["/pods/eviction", "events.k8s.io/events"]));
     for verb in ["update", "delete", "deletecollection", "escalate", "bind", "impersonate"] {

@@ -1,19 +1,20 @@
-//! The metrics of a real controller during and after a blocked drain.
+//! The metrics of a real controller during and after a blocked drain, and its events before one.
 
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::PlanPhase;
-use harness::{CaseEnv, Template, is_ready};
-use kube::ResourceExt as _;
+use harness::{CaseEnv, Check, Recorder, Template, is_ready};
+use k8s_openapi::api::events::v1::Event;
 use kube::api::DeleteParams;
+use kube::{Api, ResourceExt as _};
 use serde_json::json;
 
-use super::case::{Case, shared};
+use super::case::{Case, own, shared};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(120, metrics_follow_a_blocked_drain)]
+    vec![shared!(120, metrics_follow_a_blocked_drain), own!(388, renews_the_event_of_a_blocking_budget)]
 }
 
 /// Returns the value of a series, if it exists.
@@ -83,5 +84,43 @@ async fn metrics_follow_a_blocked_drain(env: CaseEnv) -> Result<()> {
     plan.delete().await?;
     plan.gone(TIMEOUT).await?;
     scrape(&env, "nothing of the plan", |text| !text.contains(&plan.name)).await?;
+    Ok(())
+}
+
+async fn renews_the_event_of_a_blocking_budget(env: CaseEnv) -> Result<()> {
+    env.installation.kill_controller().await?;
+    // A review every second, and a renewal every two.
+    let controller = env.installation.controller.with(&["--budget-events", "4s"])?;
+    controller.start().await?;
+    let nodes = env.nodes(["a"], 3).await?;
+    env.namespace.budget("web", &["web"], json!({"maxUnavailable": 0})).await?;
+    env.namespace.deployment("web", 1, &Template::new()).await?;
+    env.namespace.all_ready("web", 1).await?;
+    let events = Api::<Event>::namespaced(env.client(), &env.namespace.name);
+    let events = Recorder::start(events, Some("reason=WouldBlockDrain")).await?;
+    let renewed = events.until("a renewed event", TIMEOUT, |record| {
+        match record.now.values().find_map(|event| event.series.as_ref()) {
+            Some(series) => Check::Found(series.count),
+            None => Check::NotYet(format!("{} events", record.now.len())),
+        }
+    });
+    // A review follows a decision, and a controller without changes decides only every 30 s.
+    let spec = json!({"suspend": true, "nodes": {"names": nodes}, "afterDrain": {"then": "Uncordon"}});
+    let idle = env.plan("idle", spec).await?;
+    let changes = async {
+        let mut tick = tokio::time::interval(Duration::from_millis(250));
+        for number in 1..u16::MAX {
+            tick.tick().await;
+            idle.change(json!({"maxFailedNodes": number})).await?;
+        }
+        anyhow::bail!("no event was renewed")
+    };
+    let count = tokio::select! { count = renewed => count?, failed = changes => return failed };
+    ensure!(count == 2, "the first renewal has the count {count}");
+    let described = env.installation.testbed.kubectl(&["describe", "pdb", "-n", &env.namespace.name]).await?;
+    let is_renewed = |line: &str| {
+        line.contains("WouldBlockDrain") && line.contains("(x") && line.contains("maxUnavailable")
+    };
+    ensure!(described.lines().any(is_renewed), "{described}");
     Ok(())
 }

@@ -75,10 +75,10 @@ struct Arguments {
     /// An eviction needs one or two requests. Watches and the Lease do not count.
     #[arg(long, value_name = "REQUESTS", default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     kube_api_qps: u32,
-    /// Time between two events on a PodDisruptionBudget that would block the next drain.
+    /// Time between two new events on a PodDisruptionBudget that would block the next drain.
     ///
-    /// Such budgets are reported whether there is a plan or not. 0s switches off these events and the metric
-    /// drainplan_budget_problems.
+    /// In between, the event is renewed, so that it does not expire. Such budgets are reported whether there is a plan or not.
+    /// 0s switches off these events and the metric drainplan_budget_problems.
     #[arg(long, value_name = "DURATION", default_value = "24h")]
     budget_events: DurationOrZero,
     /// The address of Prometheus, for the checks of plans. Example: `http://prometheus.monitoring:9090`

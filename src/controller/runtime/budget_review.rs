@@ -1,13 +1,15 @@
 //! Finds the budgets that would block the next drain, whether there is a plan or not. Their teams learn it from a metric and
 //! from events weeks before an upgrade.
 //!
-//! Nothing is stored. The time of a budget's next event follows from its name, so a new leader does not repeat the events of
-//! the last one, and a cluster with many such budgets does not publish all events at once.
+//! A budget gets one event object in each interval, which is renewed while the problem lasts. Nothing is stored: the identity of
+//! the event follows from the budget, the note and the time, so a new leader renews the events of the last one. The intervals of
+//! different budgets begin at different times.
 
 use std::collections::BTreeMap;
-use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::hash::{DefaultHasher, Hash, Hasher as _};
 use std::time::Duration;
 
+use super::events::Series;
 use crate::api::Finding;
 use crate::budget::scales_of;
 use crate::cluster::{BudgetKey, Cluster, OwnerRef, Text};
@@ -21,19 +23,42 @@ use crate::reconciler::Now;
 const PAUSE: Duration = Duration::from_mins(5);
 /// How many budgets one step checks. Decisions wait for it, about a millisecond.
 const STEP: usize = 50;
+/// Time between two writes of an event. It lives for an hour after each, so one write may fail.
+const RENEWAL: Duration = Duration::from_mins(20);
+/// How many events one review publishes or renews. That keeps those of 2,500 budgets alive, and leaves room in the queue for plans.
+const MAX_EVENTS: usize = 250;
 
 type Problems = BTreeMap<(BudgetKey, Finding), BudgetProblem>;
 
 /// A review of all budgets, in steps.
 pub struct BudgetReview {
-    /// Time between two events on a budget.
+    /// Time between two new events on a budget.
     interval: Duration,
     started: Option<Now>,
     /// Budgets that this review has not checked yet.
     left: Vec<BudgetKey>,
     found: Problems,
-    /// The problems and the time of the last review.
-    last: Option<(Problems, Now)>,
+    /// The problems of the last review.
+    last: Problems,
+    /// The last event of each budget that has a problem, by its uid.
+    sent: BTreeMap<Text, Sent>,
+}
+
+/// The last write of a budget's event.
+#[derive(Clone, Copy)]
+struct Sent {
+    at: Duration,
+    period: i128,
+    series: Series,
+}
+
+/// An event to publish or to renew.
+#[derive(Debug)]
+pub struct DueEvent {
+    /// The uid of the budget.
+    pub uid: Text,
+    pub event: PlanEvent,
+    pub series: Series,
 }
 
 /// What one step leads to.
@@ -49,18 +74,19 @@ pub struct Reviewed {
 pub struct ReviewResult {
     pub problems: Vec<(BudgetKey, Finding)>,
     /// The events that are due now.
-    pub events: Vec<PlanEvent>,
+    pub events: Vec<DueEvent>,
 }
 
 impl BudgetReview {
-    /// Creates a review that publishes an event on each budget once in `interval`. Without an interval there is none.
+    /// Creates a review that publishes a new event on each budget once in `interval`. Without an interval there is none.
     pub fn every(interval: Duration) -> Option<Self> {
         (!interval.is_zero()).then(|| Self {
             interval,
             started: None,
             left: Vec::new(),
             found: BTreeMap::new(),
-            last: None,
+            last: BTreeMap::new(),
+            sent: BTreeMap::new(),
         })
     }
 
@@ -96,40 +122,53 @@ impl BudgetReview {
                 }
             }
         }
-        Reviewed { scales, result: self.left.is_empty().then(|| self.complete(now)) }
+        Reviewed { scales, result: self.left.is_empty().then(|| self.complete(cluster, now)) }
     }
 
-    fn complete(&mut self, now: Now) -> ReviewResult {
-        let found = std::mem::take(&mut self.found);
-        let last = self.last.take();
-        let mut result = ReviewResult { problems: Vec::new(), events: Vec::new() };
-        if let Some((before, at)) = last {
-            let mut reported: Option<&BudgetKey> = None;
-            for (id @ (budget, finding), problem) in &found {
-                if !before.contains_key(id) {
-                    continue;
-                }
-                result.problems.push((budget.clone(), *finding));
-                // Of several problems of a budget, the worst one gets the event.
-                if reported != Some(budget) && self.is_due(budget, at, now) {
-                    result.events.push(event(budget, problem));
-                    reported = Some(budget);
-                }
+    fn complete(&mut self, cluster: &Cluster, now: Now) -> ReviewResult {
+        let before = std::mem::replace(&mut self.last, std::mem::take(&mut self.found));
+        let mut lasting: Vec<_> = self.last.iter().filter(|(id, _)| before.contains_key(id)).collect();
+        let problems = lasting.iter().map(|(id, _)| (*id).clone()).collect();
+        // Of several problems of a budget, the worst one gets the event.
+        lasting.dedup_by_key(|((budget, _), _)| budget.clone());
+        let (sent_before, renewal) = (std::mem::take(&mut self.sent), RENEWAL.min(self.interval / 2));
+        let mut due = Vec::new();
+        for ((key, _), problem) in lasting {
+            let Some(budget) = cluster.budget(key) else { continue };
+            let (sent, period) = (sent_before.get(&budget.uid).copied(), self.period(key, now));
+            self.sent.extend(sent.map(|sent| (budget.uid.clone(), sent)));
+            if sent.is_none_or(|sent| sent.period != period || sent.at + renewal <= now.steady) {
+                due.push((sent, period, budget, problem));
             }
         }
-        self.last = Some((found, now));
-        result
+        // The events that would expire first are renewed first.
+        due.sort_by_key(|(sent, ..)| sent.map(|sent| sent.at));
+        let mut events = Vec::new();
+        for (sent, period, budget, problem) in due.into_iter().take(MAX_EVENTS) {
+            let event = event(&budget.key(), problem);
+            // The note of an event cannot change.
+            let id = hash(&(&budget.uid, period, &event.note));
+            let earlier = sent.filter(|sent| sent.series.id == id).map_or(0, |sent| sent.series.count);
+            let series = Series { id, count: earlier.saturating_add(1) };
+            self.sent.insert(budget.uid.clone(), Sent { at: now.steady, period, series });
+            events.push(DueEvent { uid: budget.uid.clone(), event, series });
+        }
+        ReviewResult { problems, events }
     }
 
-    /// Whether the time for a budget's event lies between two reviews.
-    fn is_due(&self, budget: &BudgetKey, last: Now, now: Now) -> bool {
-        let mut hasher = DefaultHasher::new();
-        budget.hash(&mut hasher);
+    /// Returns the number of the interval that a budget is in.
+    fn period(&self, budget: &BudgetKey, now: Now) -> i128 {
         let interval = i128::try_from(self.interval.as_millis()).unwrap_or(i128::MAX).max(1);
-        let offset = i128::from(hasher.finish()) % interval;
-        let number = |at: Now| (i128::from(at.wall.as_millisecond()) + offset).div_euclid(interval);
-        number(last) < number(now)
+        let offset = i128::from(hash(budget)) % interval;
+        (i128::from(now.wall.as_millisecond()) + offset).div_euclid(interval)
     }
+}
+
+/// Returns a hash that is the same in all replicas.
+fn hash(value: &impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    value.hash(&mut hasher);
+    hasher.finish()
 }
 
 fn event(budget: &BudgetKey, problem: &BudgetProblem) -> PlanEvent {
@@ -210,8 +249,15 @@ mod tests {
         assert_eq!(problems(&bad, 15), Some(vec![]));
     }
 
+    /// Returns the events of a whole review.
+    fn events_at(review: &mut BudgetReview, cluster: &Cluster, minute: u64) -> Vec<DueEvent> {
+        let mut steps =
+            std::iter::repeat_with(|| review.step(cluster, at(Duration::from_mins(minute))).result);
+        steps.by_ref().take(100).flatten().next().unwrap().events
+    }
+
     #[test]
-    fn each_budget_gets_one_event_a_day_whatever_controller_runs() {
+    fn each_budget_has_one_event_a_day_that_never_expires_whatever_controller_runs() {
         let bad = cluster(0);
         let mut events = Vec::new();
         let mut review = BudgetReview::every(DAY).unwrap();
@@ -219,17 +265,44 @@ mod tests {
             if minute % 600 == 0 {
                 review = BudgetReview::every(DAY).unwrap();
             }
-            let result = review.step(&bad, at(Duration::from_mins(minute))).result.unwrap();
-            events.extend(result.events.into_iter().map(|event| (minute, event)));
+            events.extend(events_at(&mut review, &bad, minute).into_iter().map(|event| (minute, event)));
         }
-        assert_eq!(events.len(), 3, "{events:?}");
-        assert!(events.windows(2).all(|two| two[1].0 - two[0].0 == 24 * 60), "{events:?}");
-        let note = &events[0].1.note;
+        assert_eq!(events[0].0, 5);
+        assert!(events.windows(2).all(|two| two[1].0 - two[0].0 < 30), "{events:?}");
+        assert!(events.len() < 3 * 24 * 3 + 20, "{}", events.len());
+        assert_eq!([events[0].1.series.count, events[1].1.series.count], [1, 2]);
+        events.dedup_by_key(|(_, event)| event.series.id);
+        assert_eq!(events.len(), 4, "{events:?}");
+        assert!(events[1..].windows(2).all(|two| two[1].0 - two[0].0 == 24 * 60), "{events:?}");
+        assert!(events_at(&mut review, &cluster(1), 4 * 24 * 60).is_empty(), "the budget is corrected");
+        let note = &events[0].1.event.note;
         assert!(
             note.contains("Budget shop/web (maxUnavailable 0 of 2) can never allow an eviction"),
             "{note}"
         );
         assert!(note.contains("write maxUnavailable: 1"), "{note}");
+    }
+
+    #[test]
+    fn many_budgets_take_turns() {
+        const BUDGETS: usize = 2 * MAX_EVENTS + 1;
+        let mut cluster = Cluster::new();
+        for number in 0..BUDGETS {
+            let meta = |kind: &str| json!({"namespace": format!("n{number}"), "name": "a", "uid": format!("{kind}{number}")});
+            let status = json!({"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]});
+            let pod = json!({"metadata": meta("pod"), "spec": {"nodeName": "n"}, "status": status});
+            let budget = json!({"metadata": meta("budget"), "spec": {"minAvailable": 1, "selector": {}}});
+            for (kind, object) in [(ObjectKind::Pod, pod), (ObjectKind::PodDisruptionBudget, budget)] {
+                cluster.observe(ObjectEvent::Listed(WireObject::decode(kind, &object.to_string())));
+            }
+        }
+        let (mut review, mut written) = (BudgetReview::every(DAY).unwrap(), BTreeMap::new());
+        for minute in (0..=90).step_by(5) {
+            let events = events_at(&mut review, &cluster, minute);
+            assert!(events.len() <= MAX_EVENTS, "{}", events.len());
+            written.extend(events.into_iter().map(|event| (event.uid, minute)));
+        }
+        assert_eq!(written.values().filter(|minute| **minute > 60).count(), BUDGETS);
     }
 
     #[test]

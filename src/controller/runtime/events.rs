@@ -2,6 +2,8 @@
 //!
 //! Each event is an object of its own. kube's `Recorder` is not used: it merges events with the same reason within six
 //! minutes into a series and keeps only the first note. Here the notes differ: they name the budget and the numbers.
+//!
+//! The API server deletes an event an hour after its last write. An event about a lasting state is therefore renewed: [`Series`].
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -13,15 +15,16 @@ use jiff::Timestamp;
 use k8s_openapi::api::core::v1::ObjectReference;
 use k8s_openapi::api::events::v1::Event;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{MicroTime, ObjectMeta};
-use kube::api::PostParams;
+use kube::api::{Patch, PatchParams, PostParams};
 use kube::{Api, Client};
+use serde_json::json;
 use tokio::sync::mpsc;
 use tokio::time::timeout;
 use tracing::warn;
 
 use crate::api::visible_line;
 use crate::controller::process::metrics::{EventResult, Metrics};
-use crate::controller::transport::call::{REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::rate_limit::RateLimit;
 use crate::planner::{PlanEvent, Severity};
 
@@ -45,17 +48,25 @@ const FLUSH_TIMEOUT: Duration = Duration::from_secs(3);
 /// An event and the object that it is about. With the object's uid, `kubectl describe` finds the event.
 type Queued = (ObjectReference, PlanEvent);
 
+/// One occurrence of an event that is renewed. All occurrences with one `id` share an event object, and must have the same note.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Series {
+    pub id: u64,
+    /// The number of this occurrence, from 1.
+    pub count: i32,
+}
+
 /// Queue of events to publish. Publishing never waits and never fails: events are only for people, the status has
 /// everything that counts.
 #[derive(Clone)]
 pub struct Publisher {
-    queue: mpsc::Sender<Queued>,
+    queue: mpsc::Sender<(Queued, Option<Series>)>,
     metrics: Metrics,
 }
 
 /// Sends the queued events to the API server.
 pub struct Worker {
-    queue: mpsc::Receiver<Queued>,
+    queue: mpsc::Receiver<(Queued, Option<Series>)>,
     sender: Sender,
 }
 
@@ -80,9 +91,18 @@ impl Publisher {
 
     /// Queues an event about an object. When the queue is full, the event is dropped, logged and counted.
     pub fn publish(&self, regarding: ObjectReference, event: PlanEvent) {
-        if let Err(error) = self.queue.try_send((regarding, event)) {
+        self.enqueue((regarding, event), None);
+    }
+
+    /// Queues the renewal of an event. The event is created if it does not exist.
+    pub fn renew(&self, regarding: ObjectReference, event: PlanEvent, series: Series) {
+        self.enqueue((regarding, event), Some(series));
+    }
+
+    fn enqueue(&self, event: Queued, series: Option<Series>) {
+        if let Err(error) = self.queue.try_send((event, series)) {
             self.metrics.event(EventResult::Dropped);
-            let (mpsc::error::TrySendError::Full(event) | mpsc::error::TrySendError::Closed(event)) = error;
+            let (event, _) = error.into_inner();
             warn!("dropped an event, the queue is full or closed: {}", log_line(&event));
         }
     }
@@ -113,8 +133,8 @@ impl Worker {
             biased;
             Some(()) = sending.next() => true,
             event = self.queue.recv(), if sending.len() < PARALLEL => match event {
-                Some(event) => {
-                    sending.push(self.sender.clone().send(event).boxed());
+                Some((event, series)) => {
+                    sending.push(self.sender.clone().send(event, series).boxed());
                     true
                 }
                 None => sending.next().await.is_some(),
@@ -124,25 +144,46 @@ impl Worker {
 }
 
 impl Sender {
-    async fn send(self, queued: Queued) {
+    async fn send(self, queued: Queued, series: Option<Series>) {
         let namespace = queued.0.namespace.as_deref().unwrap_or(CLUSTER_NAMESPACE);
         let api = Api::<Event>::namespaced(self.client.clone(), namespace);
         let event = event(&queued, namespace, &self.instance, Timestamp::now());
-        let params = PostParams::default();
-        let create = async {
-            // The rate limit and the request have one timeout together.
-            if !self.rate_limit.wait(1, REQUEST_TIMEOUT).await {
-                std::future::pending::<()>().await;
-            }
-            api.create(&params, &event).await
+        let sent = match series {
+            Some(series) => self.renew(&api, event, series).await,
+            None => self.call(api.create(&PostParams::default(), &event)).await,
         };
-        match with_timeout(REQUEST_TIMEOUT, create).await {
-            Ok(_) => self.metrics.event(EventResult::Published),
+        match sent {
+            Ok(()) => self.metrics.event(EventResult::Published),
             Err(error) => {
                 self.metrics.event(EventResult::Failed);
                 warn!("cannot publish an event: {error}: {}", log_line(&queued));
             }
         }
+    }
+
+    /// Renews an event, which an earlier leader may have created. Without the permission to patch, it is created again once it has expired.
+    async fn renew(&self, api: &Api<Event>, mut event: Event, series: Series) -> Result<(), CallError> {
+        let name = format!("drainplan-{:016x}", series.id);
+        // The API server refuses a series of one.
+        let patch = json!({"series": {"count": series.count.max(2), "lastObservedTime": event.event_time}});
+        let refusal = match self.call(api.patch(&name, &PatchParams::default(), &Patch::Merge(patch))).await {
+            Err(error) if matches!(error.code(), Some(403 | 404)) => error,
+            other => return other,
+        };
+        (event.metadata.name, event.metadata.generate_name) = (Some(name), None);
+        let created = self.call(api.create(&PostParams::default(), &event)).await;
+        created.map_err(|error| if error.code() == Some(409) { refusal } else { error })
+    }
+
+    /// Sends a request. The rate limit and the request have one timeout together.
+    async fn call(&self, request: impl Future<Output = Result<Event, kube::Error>>) -> Result<(), CallError> {
+        let limited = async {
+            if !self.rate_limit.wait(1, REQUEST_TIMEOUT).await {
+                std::future::pending::<()>().await;
+            }
+            request.await.map(drop)
+        };
+        with_timeout(REQUEST_TIMEOUT, Box::pin(limited)).await
     }
 }
 
@@ -258,6 +299,22 @@ mod tests {
         drop(publisher);
         worker.run(std::future::pending()).await;
         assert_eq!(api.list("/apis/events.k8s.io/v1/namespaces/shop/events/").len(), 1);
+    }
+
+    #[tokio::test]
+    async fn all_leaders_renew_the_same_event() {
+        const EVENTS: &str = "/apis/events.k8s.io/v1/namespaces/default/events";
+        let api = FakeApi::default();
+        for methods in [&["PATCH", "POST"][..], &["PATCH"]] {
+            let (publisher, worker) = publisher(api.client().0, &Metrics::new());
+            let (regarding, event) = queued("still so");
+            publisher.renew(regarding, event, Series { id: 7, count: 1 });
+            drop(publisher);
+            worker.run(std::future::pending()).await;
+            let log = api.take_log();
+            assert_eq!(log.iter().map(|line| line.split(' ').next().unwrap()).collect::<Vec<_>>(), methods);
+            assert_eq!(api.list(EVENTS).len(), 1);
+        }
     }
 
     #[tokio::test(start_paused = true)]

@@ -7,7 +7,7 @@ use k8s_openapi::api::core::v1::ObjectReference;
 use kube::{Resource as _, ResourceExt as _};
 use tokio::time::Instant;
 
-use super::events::Publisher;
+use super::events::{Publisher, Series};
 use crate::api::DrainPlan;
 use crate::cluster::{BudgetKey, Cluster, PodKey};
 use crate::planner::{PlanEvent, Severity, Subject, UnreadablePlan};
@@ -72,6 +72,14 @@ pub fn publish(
             }
         };
         publisher.publish(regarding, event);
+    }
+}
+
+/// Publishes or renews an event about a lasting problem of a budget.
+pub fn renew_on_budget(publisher: &Publisher, uid: &str, event: PlanEvent, series: Series) {
+    if let Subject::Budget { namespace, name } = &event.subject {
+        let regarding = reference("policy/v1", "PodDisruptionBudget", Some(namespace), name, uid);
+        publisher.renew(regarding, event, series);
     }
 }
 

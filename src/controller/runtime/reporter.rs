@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use foldhash::HashSet;
 
-use super::budget_review::BudgetReview;
+use super::budget_review::{BudgetReview, DueEvent};
 use super::events::Publisher;
 use super::plan_events::{self, EventCooldown};
 use crate::cluster::Cluster;
@@ -46,7 +46,7 @@ impl Reporter {
         self.report_unreadable_plans(reconciler);
     }
 
-    /// Publishes the events of a plan, or of the review of budgets.
+    /// Publishes the events of a plan.
     pub fn publish(&mut self, cluster: &Cluster, events: EventBatch) {
         plan_events::publish(&self.publisher, cluster, &mut self.event_cooldown, events);
     }
@@ -61,8 +61,9 @@ impl Reporter {
         reconciler.read_scales(reviewed.scales, now);
         if let Some(result) = reviewed.result {
             self.metrics.set_budget_problems(result.problems);
-            let events = EventBatch { plan: None, events: result.events };
-            self.publish(reconciler.cluster(), events);
+            for DueEvent { uid, event, series } in result.events {
+                plan_events::renew_on_budget(&self.publisher, &uid, event, series);
+            }
         }
     }
 
