@@ -97,8 +97,8 @@ pub enum Command {
     Explain(Explain),
     /// Show the progress of a plan, and the pods that it waits for.
     #[command(
-        after_help = "Exit status 3 also means that the plan has ended and some nodes were not drained. -n and -A do not apply: a \
-                      DrainPlan has no namespace."
+        after_help = "Exit status 3 also means that the plan has ended and some nodes were not drained, or with --watch that it was \
+                      deleted before its end. -n and -A do not apply: a DrainPlan has no namespace."
     )]
     Status(Status),
     /// Say when a plan will be done, which budgets cost the most time, and what would make it faster.

@@ -32,6 +32,10 @@ impl Outcome {
     pub(super) fn success(text: String) -> Self {
         Self { text, exit: Exit::Success }
     }
+    /// Creates the outcome of a command that has said why it cannot succeed.
+    pub(super) fn blocked() -> Self {
+        Self { text: String::new(), exit: Exit::Blocked }
+    }
     /// Returns the text to print.
     pub(super) fn text(&self) -> &str {
         &self.text

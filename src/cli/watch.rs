@@ -13,7 +13,7 @@ use kube::{Api, ResourceExt as _};
 use super::args::{Format, Global, Status};
 use super::failure::sentence;
 use super::live::Live;
-use super::output::{Outcome, warn};
+use super::output::{Outcome, say, warn};
 use super::view::frame::{Subject, frame};
 use super::view::screen::Screen;
 use super::waits::Waits;
@@ -47,30 +47,37 @@ pub(super) async fn run(global: &Global, arguments: &Status) -> anyhow::Result<O
         .get(&segment(&arguments.plan)?)
         .await
         .map_err(|error| status::missing(&arguments.plan, error))?;
-    let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
     // Only a controller can finish the deletion of a plan.
-    let is_over = has_ended && plan.metadata.deletion_timestamp.is_none();
+    let is_over = has_ended(&plan) && plan.metadata.deletion_timestamp.is_none();
     let problem = if is_over { None } else { controller_lease::problem(live.once()).await };
     if arguments.watch {
-        follow(global, plans, &arguments.plan, problem).await
+        follow(global, plans, &plan, problem).await
     } else {
         status::format(global, &plan, problem.as_deref())
     }
 }
 
-/// Shows the plan at every change until it has ended. `problem` says why no controller seems to be running.
+fn has_ended(plan: &DrainPlan) -> bool {
+    plan.status.as_ref().is_some_and(|status| status.finished_at.is_some())
+}
+
+/// Shows the plan at every change until it has ended or is deleted. `problem` says why no controller seems to be running.
 async fn follow(
     global: &Global,
     plans: Api<DrainPlan>,
-    name: &str,
+    first: &DrainPlan,
     problem: Option<String>,
 ) -> anyhow::Result<Outcome> {
+    let name = first.name_any();
     let client = plans.clone().into_client();
     let only = watcher::Config::default().fields(&format!("metadata.name={name}"));
     let mut events = std::pin::pin!(watcher(plans, only).default_backoff());
     let screen = Screen::open(global.output);
     let mut shown =
         Shown { global, screen, plan: None, problem, waits: Waits::default(), last_document: String::new() };
+    if has_ended(first) {
+        return shown.end(first);
+    }
     let checks = futures::stream::repeat(client).then(|client| async {
         tokio::time::sleep(LEASE_CHECK).await;
         controller_lease::problem(client).await
@@ -90,19 +97,23 @@ async fn follow(
             }
         };
         match event {
+            // Another plan has got the name, perhaps while the watch was interrupted.
+            Ok(Event::Apply(plan) | Event::InitApply(plan) | Event::Delete(plan))
+                if plan.uid() != first.uid() =>
+            {
+                return Ok(shown.deleted(&name, "; another plan has its name now"));
+            }
+            Ok(Event::Apply(plan) | Event::InitApply(plan) | Event::Delete(plan)) if has_ended(&plan) => {
+                return shown.end(&plan);
+            }
             Ok(Event::Apply(plan) | Event::InitApply(plan)) => {
                 exists = true;
-                if plan.status.as_ref().is_some_and(|status| status.finished_at.is_some()) {
-                    return shown.end(&plan);
-                }
                 shown.change(plan)?;
             }
             Ok(Event::Init) => exists = false,
             Ok(Event::InitDone) if exists => {}
             // The plan may also have been deleted while the watch was interrupted.
-            Ok(Event::Delete(_) | Event::InitDone) => {
-                return Ok(Outcome::success(format!("plan {name} was deleted\n")));
-            }
+            Ok(Event::Delete(_) | Event::InitDone) => return Ok(shown.deleted(&name, "")),
             // The API server may be restarting. The watch starts again by itself.
             Err(error) => shown
                 .interrupt(format!("the watch of plan {name} is interrupted: {}", sentence(&error.into()))),
@@ -196,6 +207,13 @@ impl Shown<'_> {
             print(&format!("{}{text}", if self.global.output == Format::Yaml { "---\n" } else { "" }))?;
         }
         Ok(())
+    }
+
+    /// Replaces the view by the news that the plan is gone. A script must not go on as if the nodes were drained.
+    fn deleted(self, name: &str, more: &str) -> Outcome {
+        drop(self.screen);
+        say(self.global.output, &format!("plan {name} was deleted before it was seen to end{more}\n"));
+        Outcome::blocked()
     }
 
     /// Replaces the view by the status of the ended plan.
