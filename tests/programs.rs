@@ -6,5 +6,7 @@
 mod foreign_text;
 #[path = "programs/kubeconfig.rs"]
 mod kubeconfig;
+#[path = "programs/plans.rs"]
+mod plans;
 #[path = "programs/support.rs"]
 mod support;

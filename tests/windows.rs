@@ -33,6 +33,6 @@ fn the_page_shows_the_output_of_the_program() -> Result<(), Box<dyn Error>> {
         assert_eq!(text, said, "docs/windows.md says\n{text}\nand the program\n{said}");
     }
     std::fs::remove_dir_all(directory)?;
-    assert_eq!(shown, 4);
+    assert_eq!(shown, 5);
     Ok(())
 }

@@ -1,17 +1,23 @@
-//! `create`, `forecast` with flags, `retry` and `list`.
+//! `create`, `forecast` with flags, `retry`, `list`, and what the commands say about a plan.
 
-use anyhow::{Result, ensure};
+use std::io::{BufRead as _, BufReader};
+
+use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlan, PlanPhase};
 use harness::{CaseEnv, PlanRun, Template};
 use kube::Api;
 use serde_json::json;
 
 use super::case::{Case, shared};
-use super::drain_command::{run, text};
-use super::support::{TIMEOUT, report, says};
+use super::drain_command::{ended, run, start, text};
+use super::support::{TIMEOUT, over, report, says};
 
 pub fn cases() -> Vec<Case> {
-    vec![shared!(372, creates_a_plan_and_retries_its_failed_nodes)]
+    vec![
+        shared!(372, creates_a_plan_and_retries_its_failed_nodes),
+        shared!(386, watch_of_a_deleted_plan_exits_with_3),
+        shared!(387, warns_of_a_spec_that_means_something_else),
+    ]
 }
 
 /// Runs a command, and checks its exit status and parts of its output.
@@ -94,4 +100,51 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
     )
     .await
     .map(drop)
+}
+
+async fn watch_of_a_deleted_plan_exits_with_3(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 10).await?;
+    let spec = json!({"nodes": {"names": [a]}, "afterDrain": {"waitFor": "Release"}});
+    let plan = env.plan("plan", spec).await?;
+    plan.starts_maintenance(&a, TIMEOUT).await?;
+    let mut watch =
+        start(env.installation.testbed.kubeconfig(), "alice", &["status", &plan.name, "--watch"])?;
+    let mut lines = BufReader::new(watch.stdout.take().context("no output")?).lines();
+    // The first line shows that the command has listed the plan.
+    let (first, lines) = tokio::task::spawn_blocking(move || (lines.next(), lines)).await?;
+    first.context("the command has printed nothing")??;
+    plan.delete().await?;
+    let output = ended(watch).await?;
+    let last = lines.map_while(Result::ok).last().unwrap_or_default();
+    ensure!(
+        output.status.code() == Some(3) && last.contains("was deleted before it was seen to end"),
+        "{}: {last}{}",
+        output.status,
+        text(&output)
+    );
+    Ok(())
+}
+
+async fn warns_of_a_spec_that_means_something_else(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 10).await?;
+    let windows = |schedule: &str| json!([{"schedule": schedule, "duration": "6h"}]);
+    let mut spec = over(&nodes, "2m", "Uncordon");
+    let more = json!({"preflightOnly": true, "pace": {"maxConcurrentNodes": 500}, "windows": windows("0 22 1-7 * SAT")});
+    json_patch::merge(&mut spec, &more);
+    let plan = env.plan("plan", spec).await?;
+    let warnings =
+        ["for the first Saturday write \"0 22 * * SAT#1\"", "is 500, but a plan has at most 200 nodes"];
+    says(&plan, &warnings).await?;
+    answers(&env, &format!("status {}", plan.name), 0, &warnings).await?;
+
+    plan.change(json!({"pace": {"maxConcurrentNodes": 200}, "windows": windows("0 22 * * SAT#1")})).await?;
+    let is_corrected = |status: &drainplan::api::DrainPlanStatus| {
+        status.observed_generation == Some(2)
+            && status.phase == Some(PlanPhase::Checked)
+            && status.warnings.is_empty()
+    };
+    plan.shows("no warning", TIMEOUT, is_corrected).await?;
+
+    let drain = format!("drain {} --concurrency 500", nodes[0]);
+    answers(&env, &drain, 0, &["at most 200 nodes are drained at once, not 500"]).await.map(drop)
 }

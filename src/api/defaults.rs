@@ -8,6 +8,9 @@ use super::{
 };
 
 impl DrainPlanSpec {
+    /// The most nodes that a plan has in progress. Its status has no room for more.
+    pub const MAX_CONCURRENT_NODES: usize = 200;
+
     /// Returns how long draining a node may take.
     #[must_use]
     pub fn node_timeout(&self) -> PlanDuration {
@@ -63,10 +66,8 @@ impl DrainPlanSpec {
     /// Returns how many nodes may be in progress at once when the plan selects `selected` nodes.
     #[must_use]
     pub fn max_concurrent_nodes(&self, selected: usize) -> usize {
-        /// The status has no room for more.
-        const MAX: usize = 200;
         let written = self.pace.as_ref().and_then(|pace| pace.max_concurrent_nodes.as_ref());
-        written.and_then(|limit| limit.of(selected)).unwrap_or(1).clamp(1, MAX)
+        written.and_then(|limit| limit.of(selected)).unwrap_or(1).clamp(1, Self::MAX_CONCURRENT_NODES)
     }
 
     /// Returns the minimum time between the end of a node that is done and the start of the next node.

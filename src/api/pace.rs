@@ -15,7 +15,7 @@ use super::{DurationOrZero, IntOrPercent};
     .message("pace.maxConcurrentNodes must be at least 1, or a percentage above 0%; to start no node, set suspend: true"))]
 pub struct Pace {
     /// How many nodes may be in progress at once: a number, or a percentage of the selected nodes, rounded down and at
-    /// least 1. Default: 1.
+    /// least 1. More than 200 counts as 200, with a warning. Default: 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_concurrent_nodes: Option<IntOrPercent>,
     /// Key of a node label, such as topology.kubernetes.io/zone. All nodes with one value are finished before nodes with

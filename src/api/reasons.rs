@@ -264,6 +264,10 @@ reasons! {
         CapacityUnknown,
         /// The plan takes a node that an earlier plan has left cordoned after a failed maintenance.
         WasLeftCordoned,
+        /// A schedule restricts the day of month and the day of week, so its window opens when either matches.
+        ScheduleMatchesEitherDay,
+        /// `pace.maxConcurrentNodes` is more than a plan can have in progress.
+        ConcurrencyLimited,
     }
 }
 

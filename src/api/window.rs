@@ -15,9 +15,9 @@ use super::PlanDuration;
 #[serde(rename_all = "camelCase")]
 pub struct Window {
     /// When the window opens: five cron fields as in a CronJob (minute, hour, day of month, month, day of week), such
-    /// as 0 22 * * SAT.
+    /// as 0 22 * * SAT. SAT#1 is the first Saturday of the month, and SAT#L the last one.
     #[schemars(length(max = 100))]
-    #[x_kube(validation = Rule::new(r"self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?-]+\\s*$')")
+    #[x_kube(validation = Rule::new(r"self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+\\s*$')")
         .message("must be five cron fields (minute, hour, day of month, month, day of week), such as 0 22 * * SAT"))]
     pub schedule: String,
     /// How long the window stays open, in elapsed time, also when clocks change meanwhile.

@@ -74,8 +74,15 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
     let head = [Some(headline(plan, &name, status)), overview(status)];
     let mut text: String = head.into_iter().flatten().flat_map(|line| [line, "\n".to_owned()]).collect();
     let mut messages = Table::new(&[], width);
-    if let Some(ready) = status.condition(condition::READY) {
+    let ready = status.condition(condition::READY);
+    if let Some(ready) = ready {
         messages.sentence(&ready.message);
+    }
+    // The message of a plan at work has the first warnings. That of a suspended plan, or between two runs, has none.
+    for warning in &status.warnings {
+        if ready.is_none_or(|ready| !ready.message.contains(&warning.message)) {
+            messages.sentence(&format!("Warning: {}.", warning.message));
+        }
     }
     if let Some(problem) = problem {
         messages.sentence(problem);

@@ -23,6 +23,9 @@ pub(super) struct WindowsReport {
     /// Why the API server refuses the plan.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     problems: Vec<String>,
+    /// Which windows probably open more often than meant.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
     #[serde(skip)]
     never: bool,
 }
@@ -54,6 +57,7 @@ pub(super) fn report(plan: &DrainPlan, at: Timestamp, next: usize) -> anyhow::Re
         closes_at: open.and_then(|open| open.closes),
         upcoming,
         problems: problems(plan),
+        warnings: Calendar::warnings(&plan.spec).collect(),
         never: first.is_none(),
     })
 }
@@ -99,6 +103,9 @@ pub(super) fn table(plan: &DrainPlan, report: &WindowsReport, at: Timestamp, wid
     }
     for problem in &report.problems {
         table.sentence(problem);
+    }
+    for warning in &report.warnings {
+        table.sentence(&format!("Warning: {warning}."));
     }
     format!("{now}\n{}", table.render())
 }

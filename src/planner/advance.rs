@@ -8,7 +8,7 @@ use super::messages;
 use super::nodes::health::Health;
 use super::nodes::{
     canary, control_plane, in_progress, moved_owners, not_back, operators, plan_end, preflight, release,
-    start, surge,
+    start, surge, warnings,
 };
 use super::outside::{checks, job_requests, jobs, probes};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
@@ -38,6 +38,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         if draft.state.finished.is_none() {
             work(&mut draft, ctx);
         }
+        warnings::check_spec(&mut draft, ctx);
     }
     job_requests::send(&mut draft, ctx);
     release::release_nodes(&mut draft, ctx);

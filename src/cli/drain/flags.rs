@@ -46,7 +46,7 @@ pub struct Drain {
     /// Uncordon each node when it is empty, or when the command ends before that. An earlier cordon stays.
     #[arg(long, switch = ())]
     pub uncordon: bool,
-    /// Drain so many nodes at once [default: all]. The others stay in service until it is their turn.
+    /// Drain so many nodes at once, at most 200 [default: all]. The others stay in service until it is their turn.
     #[arg(long, value_name = "N", value_parser = clap::value_parser!(i32).range(1..))]
     pub concurrency: Option<i32>,
     /// All commands read in pages of a good size.

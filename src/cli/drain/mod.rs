@@ -26,7 +26,7 @@ use super::live::{Live, USER_AGENT};
 use super::output::{Outcome, say, warn};
 use super::table;
 use super::view::screen::{Screen, Spinner};
-use crate::api::{DrainPlanStatus, names};
+use crate::api::{DrainPlanSpec, DrainPlanStatus, names};
 use crate::cluster::ObjectKind;
 use crate::controller::command::{Command, News, on_interrupt};
 use crate::controller::process::health::Health;
@@ -94,6 +94,7 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     if arguments.disable_eviction {
         warn(&losses::broken_budgets(command.cluster(), &nodes, &policy, knows_budgets));
     }
+    let at_once = nodes_at_once(arguments.concurrency, nodes.len());
     if arguments.dry_run != DryRun::None {
         let how = (global.output, arguments.dry_run);
         return dry_run::run(how, &live, command.cluster(), &nodes, &policy, refused.is_empty()).await;
@@ -108,9 +109,7 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
         );
         say(global.output, &told);
     }
-    if let Some(at_once) =
-        arguments.concurrency.filter(|at_once| usize::try_from(*at_once).unwrap_or(0) < nodes.len())
-    {
+    if at_once < nodes.len() {
         say(global.output, &format!("draining {} nodes, {at_once} at a time\n", nodes.len()));
     }
     let interrupt = on_interrupt().context("cannot listen for signals")?;
@@ -130,6 +129,18 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     // Without an answer, the plan's last status counts.
     let _ = tokio::time::timeout(MAX_LOOK, report.look_at_nodes(&Api::all(live.once()))).await;
     report.outcome(global, interrupted.is_cancelled())
+}
+
+/// Returns how many nodes are drained at once, and warns if that is less than the user has asked for.
+fn nodes_at_once(concurrency: Option<i32>, nodes: usize) -> usize {
+    let most = DrainPlanSpec::MAX_CONCURRENT_NODES;
+    let asked = concurrency.and_then(|asked| usize::try_from(asked).ok()).unwrap_or(nodes);
+    if asked > most {
+        warn(&format!(
+            "at most {most} nodes are drained at once, not {asked}; the others stay in service until it is their turn"
+        ));
+    }
+    asked.min(most)
 }
 
 /// Returns how long the API server may be silent.

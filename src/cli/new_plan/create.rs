@@ -18,7 +18,7 @@ use crate::cli::live::Live;
 use crate::cli::output::{Exit, Outcome, say, warn};
 use crate::cli::status::missing;
 use crate::cluster::only_plan;
-use crate::planner::Calendar;
+use crate::planner::{Calendar, warnings_of_spec};
 
 pub async fn run(global: &Global, arguments: &Create) -> anyhow::Result<Outcome> {
     let plan = manifest(&arguments.name, &arguments.spec.to_spec(None)?)?;
@@ -88,6 +88,10 @@ pub async fn send(
     exists: &str,
 ) -> anyhow::Result<Outcome> {
     let name = plan.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
+    let spec = serde_json::from_value::<DrainPlan>(plan.clone())?.spec;
+    for (_, warning) in warnings_of_spec(&spec, spec.nodes.names.len()) {
+        warn(&warning);
+    }
     if let Some(live) = live.filter(|_| dry_run != DryRun::Client) {
         let params = PostParams {
             dry_run: dry_run == DryRun::Server,

@@ -63,7 +63,7 @@ pub struct SpecFlags {
     /// What to do with each node at the end [default: Uncordon; create needs this flag or --wait-for].
     #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
     then: Option<Then>,
-    /// How many nodes at once: a number, or a percentage such as 25% [default: 1].
+    /// How many nodes at once: a number, or a percentage such as 25%; at most 200 nodes [default: 1].
     #[arg(long, value_name = "N")]
     concurrency: Option<IntOrPercent>,
     /// Let the budgets choose the next node, instead of the names.

@@ -139,3 +139,18 @@ fn draws_no_progress_before_the_first_node_is_done() {
     assert!(text.contains(&format!("  {}  0/1 nodes done, 1 draining", "░".repeat(24))), "{text}");
     assert!(text.contains("\n    No controller seems to be running\n"), "{text}");
 }
+
+#[test]
+fn shows_each_warning_once() {
+    for message in ["suspended", "0 of 1 nodes done; warning: it opens too often"] {
+        let ready = json!({"type": "Ready", "status": "False", "reason": "Any", "message": message,
+            "lastTransitionTime": "2026-12-05T22:00:00Z"});
+        let warning = json!({"reason": "ScheduleMatchesEitherDay", "message": "it opens too often"});
+        let text = table(
+            &plan(&json!({"phase": "Scheduled", "conditions": [ready], "warnings": [warning]})),
+            None,
+            120,
+        );
+        assert_eq!(text.matches("it opens too often").count(), 1, "{text}");
+    }
+}

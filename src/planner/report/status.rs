@@ -168,6 +168,7 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.missing_nodes = draft.state.missing.iter().cloned().collect();
     status.suspended_at = suspended_at(draft, &status, now);
     status.checks = check_results(draft);
+    status.warnings.clone_from(&draft.state.warnings);
     for node in &mut status.nodes {
         if let Some(state) = draft.state.nodes.get(node.name.as_str()).filter(|state| state.is_lost()) {
             node.maintenance = state.maintenance_status();

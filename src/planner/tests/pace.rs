@@ -349,3 +349,23 @@ fn a_node_keeps_its_place_while_it_is_claimed() {
     later.set_node("a", |node| (node.unschedulable, node.annotations) = (true, claims));
     assert_eq!(evictions(&later.step()), ["web-0"]);
 }
+
+#[test]
+fn warns_of_more_concurrent_nodes_than_a_plan_can_have() {
+    let names: Vec<String> = (0..201).map(|number| format!("n{number}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    for (nodes, limit, is_limited) in [
+        (1, json!(201), true),
+        (201, json!(200), false),
+        (201, json!("100%"), true),
+        (200, json!("100%"), false),
+    ] {
+        let spec = over(&names[..nodes], &json!({"suspend": true, "pace": {"maxConcurrentNodes": limit}}));
+        let mut world = names.iter().fold(World::new(), |world, name| world.node(name)).plan("p", &spec);
+        world.step();
+        let warnings = &world.status("p").warnings;
+        let is_said =
+            warnings.iter().any(|of| of.reason == "ConcurrencyLimited" && of.message.contains("most 200"));
+        assert_eq!(is_said, is_limited, "{limit} of {nodes}: {warnings:?}");
+    }
+}

@@ -273,3 +273,30 @@ fn the_pause_after_the_last_node_lasts_into_the_next_run() {
     world.run(None);
     assert_eq!(runs(&world), (Some(2), Some((2, PlanPhase::Completed))));
 }
+
+#[test]
+fn warns_of_a_schedule_until_it_is_corrected() {
+    let reasons = |world: &World| -> Vec<String> {
+        world.status("p").warnings.iter().map(|warning| warning.reason.clone()).collect()
+    };
+    let write = |world: &mut World, schedule: &str| {
+        world.edit_plan("p", |plan| plan.spec.windows[0].schedule = schedule.to_owned());
+        world.run(Some("c"));
+    };
+    let mut world = two_nodes().plan("p", &weekly(&["a", "b"], &json!({"preflightOnly": true})));
+    write(&mut world, "5 8 1-7 * FRI");
+    assert!(ready(&world).2.contains("for the first Friday write \"5 8 * * FRI#1\""), "{:?}", ready(&world));
+    world.edit_plan("p", |plan| plan.spec.preflight_only = false);
+    world.run(Some("c"));
+    assert_eq!(world.phase("p"), PlanPhase::Scheduled);
+    assert!(ready(&world).2.contains("FRI#1"), "{:?}", ready(&world));
+
+    go_to(&mut world, OPENS);
+    world.run(Some("c"));
+    assert_eq!(runs(&world).1, Some((1, PlanPhase::Completed)));
+    assert_eq!(reasons(&world), ["ScheduleMatchesEitherDay"]);
+    write(&mut world, "5 8 * * FRI#1");
+    assert_eq!(reasons(&world), [""; 0]);
+    write(&mut world, "5 8 8-14 * SAT");
+    assert_eq!(reasons(&world), ["ScheduleMatchesEitherDay"]);
+}

@@ -11,6 +11,7 @@ mod tests;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::DrainPlanSpec;
+use pattern::Pattern;
 use schedule::Schedule;
 
 /// How many windows that touch each other are joined. A weekend of windows of one minute has 2,880.
@@ -68,6 +69,11 @@ impl Calendar {
         }
         let exclusions = spec.exclusions.iter().map(|exclusion| (exclusion.start.0, exclusion.end.0));
         Ok(Self { windows, exclusions: merged(exclusions), longest_chain: LONGEST_CHAIN })
+    }
+
+    /// Returns a warning for each window that probably opens more often than its author thinks.
+    pub fn warnings(spec: &DrainPlanSpec) -> impl Iterator<Item = String> {
+        spec.windows.iter().filter_map(|window| Pattern::warning(&window.schedule))
     }
 
     /// Whether the plan may always work.

@@ -12,6 +12,9 @@ const MONTHS: [&str; 12] =
     ["JAN", "FEB", "MAR", "APR", "MAY", "JUN", "JUL", "AUG", "SEP", "OCT", "NOV", "DEC"];
 const WEEKDAYS: [&str; 7] = ["SUN", "MON", "TUE", "WED", "THU", "FRI", "SAT"];
 
+const WEEKDAY_WORDS: [&str; 7] =
+    ["Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday"];
+
 const FIELDS: [Field; 5] = [
     Field { name: "minute", first: 0, last: 59, names: &[] },
     Field { name: "hour", first: 0, last: 23, names: &[] },
@@ -22,7 +25,7 @@ const FIELDS: [Field; 5] = [
 
 /// The fields of a schedule, with numbers only.
 pub struct Pattern {
-    /// The five fields, with `*`, lists, ranges and steps.
+    /// The five fields, with `*`, lists, ranges, steps and `#`.
     pub text: String,
     /// Whether a day must match both day fields. As in a CronJob, it must if one of them has a star. Otherwise one match is enough
     /// (robfig/cron: `spec.go: dayMatches`).
@@ -31,6 +34,7 @@ pub struct Pattern {
 
 impl Pattern {
     /// Reads the fields as a CronJob does: names of months and weekdays in their fields only, `?` for `*`, Sunday 0 or 7.
+    /// Beyond that, `SAT#1` is the first Saturday of a month.
     pub fn parse(text: &str) -> Result<Self, String> {
         let written: Vec<&str> = text.split_whitespace().collect();
         if written.len() != FIELDS.len() {
@@ -40,7 +44,32 @@ impl Pattern {
         let fields: Vec<String> =
             written.iter().zip(&FIELDS).map(|(text, field)| field.read(text)).collect::<Result<_, _>>()?;
         let star = |at: usize| fields.get(at).is_some_and(|field| field.contains('*'));
+        if text.contains('#') && fields.get(2).is_some_and(|days| days != "*") {
+            return Err("with # in the field day of week, write * in the field day of month".to_owned());
+        }
         Ok(Self { text: fields.join(" "), both_days: star(2) || star(4) })
+    }
+
+    /// Returns a warning if one of two day fields is enough. Most people who write `1-7 * SAT` mean the first Saturday.
+    pub fn warning(text: &str) -> Option<String> {
+        let pattern = Self::parse(text).ok().filter(|pattern| !pattern.both_days)?;
+        let written: Vec<&str> = text.split_whitespace().collect();
+        let [minute, hour, days, month, weekdays] = written.as_slice() else { return None };
+        let first_of = |field: &str| field.split([',', '-', '/']).next().and_then(number);
+        let (nth, word) = match first_of(days)? {
+            22.. if days.ends_with("-31") => ("L", "last"),
+            ..=7 => ("1", "first"),
+            8..=14 => ("2", "second"),
+            15..=21 => ("3", "third"),
+            _ => ("4", "fourth"),
+        };
+        let weekday = usize::from(first_of(pattern.text.rsplit(' ').next()?)? % 7);
+        let (name, weekday) = (WEEKDAYS.get(weekday)?, WEEKDAY_WORDS.get(weekday)?);
+        Some(format!(
+            "the schedule \"{}\" opens on day {days} of the month and also on every {weekdays}, as in cron: for the {word} \
+             {weekday} write \"{minute} {hour} * {month} {name}#{nth}\", or write two windows if you mean both",
+            written.join(" ")
+        ))
     }
 }
 
@@ -50,8 +79,18 @@ impl Field {
         Ok(items.join(","))
     }
 
-    /// `*`, `5`, `5-10`, each with or without `/2`.
+    /// `*`, `5`, `5-10`, each with or without `/2`; or a day of week with `#1`.
     fn item(&self, item: &str) -> Result<String, String> {
+        if let Some((day, nth)) = item.split_once('#').filter(|_| self.names == WEEKDAYS) {
+            if !matches!(nth, "1" | "2" | "3" | "4" | "5" | "L" | "l") {
+                return Err(format!(
+                    "{item} in the field {} needs 1 to 5, or L for the last, after #",
+                    self.name
+                ));
+            }
+            // Croner finds no last Sunday if it is written as 7.
+            return Ok(format!("{}#{nth}", self.value(item, day)? % 7));
+        }
         let (base, step) = match item.split_once('/') {
             None => (item, None),
             Some((base, step)) => (base, Some(self.step(item, step)?)),

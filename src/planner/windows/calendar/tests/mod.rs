@@ -49,7 +49,13 @@ fn explains_an_invalid_window() {
         ("0 0 L * * | 1h | UTC", "the field day of month"),
         ("0 0 1 MON * | 1h | UTC", "the field month: it takes 1 to 12 or JAN to DEC"),
         ("0 0 * * FEB | 1h | UTC", "the field day of week"),
-        ("0 0 * * 5#2 | 1h | UTC", "the field day of week"),
+        ("0 0 * * 5#6 | 1h | UTC", "needs 1 to 5, or L for the last, after #"),
+        ("0 0 * * 5# | 1h | UTC", "after #"),
+        ("0 0 * * 5#1/2 | 1h | UTC", "after #"),
+        ("0 0 * * MON-FRI#1 | 1h | UTC", "the field day of week"),
+        ("0 0 * * *#1 | 1h | UTC", "the field day of week"),
+        ("0 0 1#1 * * | 1h | UTC", "the field day of month"),
+        ("0 0 8-14 * SAT#1 | 1h | UTC", "write * in the field day of month"),
         ("0 22-20 * * * | 1h | UTC", "22-20 in the field hour ends before it begins"),
         ("*/0 * * * * | 1h | UTC", "no step"),
         ("? * * * * | 1h | UTC", "the field minute"),
@@ -95,4 +101,44 @@ fn without_windows_any_time_is_open() {
     assert!(any.is_always_open());
     assert_eq!(any.open_at(at("2026-12-01T00:00:00Z")), Some(Open { opens: None, closes: None }));
     assert_eq!(any.around(at("2026-12-01T00:00:00Z")).1, None);
+}
+
+#[test]
+fn opens_on_the_nth_weekday_of_a_month() {
+    for (days, expected) in [
+        ("* * SAT#1", ["2027-01-02", "2027-02-06", "2027-03-06"]),
+        ("? * sat#2,6#4", ["2027-01-09", "2027-01-23", "2027-02-13"]),
+        ("* * 7#l", ["2027-01-31", "2027-02-28", "2027-03-28"]),
+        ("* * SUN#5", ["2027-01-31", "2027-05-30", "2027-08-29"]),
+        ("* FEB SAT#5", ["2048-02-29", "2076-02-29", "2116-02-29"]),
+    ] {
+        let calendar = Calendar::of(&spec(&[&format!("0 22 {days} | 6h | UTC")], &[])).unwrap();
+        let first = calendar.around(at("2027-01-01T00:00:00Z")).1;
+        let all: Vec<Open> = std::iter::successors(first, |open| calendar.following(open)).take(3).collect();
+        let openings: Vec<_> = all.iter().map(|open| open.opens.unwrap()).collect();
+        assert_eq!(openings, expected.map(|day| at(&format!("{day}T22:00:00Z"))), "{days}");
+        let next_morning = openings[0] + jiff::SignedDuration::from_hours(5);
+        assert_eq!(calendar.open_at(next_morning), first, "{days}");
+    }
+}
+
+#[test]
+fn warns_if_one_of_two_day_fields_is_enough() {
+    let warning =
+        |schedule: &str| Calendar::warnings(&spec(&[&format!("{schedule} | 1h | UTC")], &[])).next();
+    for (schedule, meant, spelling) in [
+        ("0 22 1-7 * SAT", "first Saturday", "0 22 * * SAT#1"),
+        ("30  3 8-14 1,7 2", "second Tuesday", "30 3 * 1,7 TUE#2"),
+        ("0 0 15,16,17 * mon-fri", "third Monday", "0 0 * * MON#3"),
+        ("0 0 22-28 * 7", "fourth Sunday", "0 0 * * SUN#4"),
+        ("0 0 25-31 * 0", "last Sunday", "0 0 * * SUN#L"),
+    ] {
+        let said = warning(schedule).unwrap();
+        assert!(said.contains(&format!("for the {meant} write \"{spelling}\"")), "{said}");
+        assert_eq!(warning(spelling), None);
+        Calendar::of(&spec(&[&format!("{spelling} | 1h | UTC")], &[])).unwrap();
+    }
+    for schedule in ["0 22 * * SAT", "0 22 1-7 * *", "0 22 1-7 * ?", "0 22 */2 * SAT", "0 22 1-7 * NO"] {
+        assert_eq!(warning(schedule), None, "{schedule}");
+    }
 }

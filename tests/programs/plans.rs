@@ -1,0 +1,56 @@
+//! What the commands say about a plan: its deletion, and a spec that does not mean what it seems to.
+
+use serde_json::{Value, json};
+
+use super::support::{Ended, Home, Server, kubeconfig, list, status};
+
+fn plan(uid: &str, status: &Value) -> Value {
+    json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "a", "uid": uid},
+        "spec": {"nodes": {"names": ["a"]}}, "status": status})
+}
+
+fn completed(uid: &str) -> Value {
+    plan(uid, &json!({"phase": "Completed", "finishedAt": "2026-12-01T10:00:00Z"}))
+}
+
+/// Runs `status --watch`. It reads `first`, and then its watch lists `later`.
+fn watch(home: &Home, first: Value, later: Vec<Value>, format: &str) -> Ended {
+    let server = Server::start(move |request| match request.path.rsplit('/').next() {
+        Some("a") => (200, first.clone()),
+        Some("drainplans") => (200, list(&later)),
+        _ => status(404, "not found"),
+    });
+    home.write(".kube/config", &kubeconfig(&[("a", &server.url, "t")]));
+    home.plugin(&["status", "a", "--watch", "-o", format])
+}
+
+#[test]
+fn a_watch_exits_with_3_if_its_plan_is_deleted_unfinished() {
+    let (home, running) = (Home::new("deleted"), plan("old", &json!({"phase": "Running"})));
+    for later in [vec![], vec![completed("new")]] {
+        let ended = watch(&home, running.clone(), later.clone(), "table");
+        assert!(ended.code == Some(3) && ended.stdout.starts_with("plan a was deleted before"), "{ended:#?}");
+        let ended = watch(&home, running.clone(), later, "json");
+        assert_eq!((ended.code, &*ended.stdout), (Some(3), ""));
+        assert!(ended.stderr.contains("plan a was deleted before"), "{ended:#?}");
+    }
+    for (first, later) in [(running, vec![completed("old")]), (completed("old"), vec![])] {
+        let ended = watch(&home, first, later, "table");
+        assert!(ended.code == Some(0) && ended.stdout.starts_with("a is Completed"), "{ended:#?}");
+    }
+}
+
+#[test]
+fn create_warns_of_a_spec_that_means_something_else() {
+    let home = Home::new("create-warns");
+    let warnings = |flags: &[&str]| {
+        let ended =
+            home.plugin(&[&["create", "a", "-l", "pool=a", "--then=Uncordon", "--dry-run"], flags].concat());
+        assert_eq!(ended.code, Some(0), "{ended:#?}");
+        ended.stderr
+    };
+    let window = |schedule| warnings(&["--window", schedule, "--window-duration=6h"]);
+    assert!(window("0 22 1-7 * SAT").contains("for the first Saturday write \"0 22 * * SAT#1\""));
+    assert!(warnings(&["--concurrency=201"]).contains("at most 200 nodes"));
+    assert_eq!([window("0 22 * * SAT#1"), warnings(&["--concurrency=200"])], ["", ""]);
+}
