@@ -527,7 +527,7 @@ spec:
                   maxConcurrentNodes:
                     description: |-
                       How many nodes may be in progress at once: a number, or a percentage of the selected nodes, rounded down and at
-                      least 1. Default: 1.
+                      least 1. More than 200 counts as 200, with a warning. Default: 1.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -972,14 +972,14 @@ spec:
                     schedule:
                       description: |-
                         When the window opens: five cron fields as in a CronJob (minute, hour, day of month, month, day of week), such
-                        as 0 22 * * SAT.
+                        as 0 22 * * SAT. SAT#1 is the first Saturday of the month, and SAT#L the last one.
                       maxLength: 100
                       type: string
                       x-kubernetes-validations:
                       - message: >-
                           must be five cron fields (minute, hour, day of month, month, day of week), such
                           as 0 22 * * SAT
-                        rule: self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?-]+\\s*$')
+                        rule: self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+\\s*$')
                     timeZone:
                       description: "IANA time zone of the schedule, such as Europe/Berlin. Default: UTC."
                       maxLength: 64
