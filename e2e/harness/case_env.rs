@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex};
-use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use drainplan::api::names;
@@ -12,12 +11,10 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Map, Value, json};
 
 use super::{
-    Audit, Check, Installation, PlanRun, Recorder, Request, TestNamespace, cordoned, drainplan_conditions,
-    drainplan_keys, nodes,
+    Audit, Check, Installation, PlanRun, Recorder, Request, TIMEOUT, TestNamespace, cordoned,
+    drainplan_conditions, drainplan_keys, nodes,
 };
 
-/// Timeout for a change of a node.
-const TIMEOUT: Duration = Duration::from_mins(1);
 /// The label of a case's nodes.
 const OF_CASE: &str = "e2e.drainplan.dev/case";
 

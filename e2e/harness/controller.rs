@@ -11,12 +11,12 @@ use std::time::Duration;
 use anyhow::{Context as _, Result, bail};
 use tokio::time::Instant;
 
+use super::TIMEOUT;
+
 /// Interval between two checks of a process.
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
-/// Timeout for the start and for the end of a process.
-const TIMEOUT: Duration = Duration::from_secs(30);
 /// Timeout for a response of its HTTP server.
-const RESPONSE_TIMEOUT: Duration = Duration::from_secs(2);
+const RESPONSE_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// The name in the controller's Lease.
 pub const NAME: &str = "e2e";

@@ -9,8 +9,8 @@ use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
-/// Timeout until the server serves a new kind.
-const TIMEOUT: Duration = Duration::from_secs(30);
+use super::TIMEOUT;
+
 /// Interval between two attempts. No watch shows when the server serves a kind.
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 

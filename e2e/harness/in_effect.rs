@@ -16,8 +16,8 @@ use serde_json::{Value, json};
 use tokio::net::TcpListener;
 use tokio::time::{Instant, sleep};
 
-/// The server needs up to 30 s to find the kind of a policy's parameters.
-const TIMEOUT: Duration = Duration::from_secs(90);
+use super::TIMEOUT;
+
 const POLL_INTERVAL: Duration = Duration::from_millis(50);
 const RBAC: &str = "rbac.authorization.k8s.io";
 const ADMISSION: &str = "admissionregistration.k8s.io";

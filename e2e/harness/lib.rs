@@ -58,3 +58,6 @@ pub use signals::unless_interrupted;
 pub use test_namespace::TestNamespace;
 pub use testbed::{Testbed, command};
 pub use webhook::Webhook;
+
+/// Timeout for everything that a test merely waits for. It ends a test that has failed, and no busy machine reaches it.
+pub const TIMEOUT: std::time::Duration = std::time::Duration::from_mins(5);

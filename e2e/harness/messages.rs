@@ -11,10 +11,8 @@ use serde_json::Value;
 use tokio::time::{Instant, sleep};
 
 use super::rows::{self, Explain, Row, Said};
-use super::{CaseEnv, PlanRun, program};
+use super::{CaseEnv, PlanRun, TIMEOUT, program};
 
-/// Timeout until a status, or `explain`, shows the message of a row.
-const TIMEOUT: Duration = Duration::from_secs(100);
 /// Interval between two calls of `explain`.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 

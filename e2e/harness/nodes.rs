@@ -1,17 +1,12 @@
 //! Simulated nodes.
 
-use std::time::Duration;
-
 use anyhow::Result;
 use k8s_openapi::api::core::v1::Node;
 use kube::api::{Patch, PatchParams, PostParams};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Map, Value, json};
 
-use super::{Check, Recorder};
-
-/// Timeout until pods can be scheduled on a new node.
-const TIMEOUT: Duration = Duration::from_mins(1);
+use super::{Check, Recorder, TIMEOUT};
 
 /// Creates nodes for `room` pods each. Returns when pods can be scheduled there.
 pub async fn create(client: Client, names: &[String], labels: &Map<String, Value>, room: u32) -> Result<()> {

@@ -5,6 +5,9 @@ use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::ResourceExt as _;
 use serde_json::{Map, Value, json};
 
+/// The readiness gate of pods that a test holds.
+pub(super) const HELD: &str = "e2e.drainplan.dev/released";
+
 /// The pod template of a workload.
 #[derive(Clone)]
 pub struct Template {
@@ -123,6 +126,12 @@ impl Template {
     pub fn gate(mut self, condition: &str) -> Self {
         self.gates.push(json!({"conditionType": condition}));
         self
+    }
+
+    /// Keeps the pods from becoming Ready, except during [`releasing`](super::TestNamespace::releasing).
+    #[must_use]
+    pub fn held(self) -> Self {
+        self.gate(HELD)
     }
 
     /// Sets restartPolicy Never, as Jobs require.

@@ -182,6 +182,13 @@ impl PlanRun {
         .await
     }
 
+    /// Waits for a state, and then lets a deadline pass: shortens this field of `timeouts`, such as `node`, to one second.
+    pub async fn times_out_after<T>(&self, field: &str, state: impl Future<Output = Result<T>>) -> Result<T> {
+        let reached = state.await?;
+        self.change(json!({"timeouts": {field: "1s"}})).await?;
+        Ok(reached)
+    }
+
     /// Changes the spec with a merge patch.
     pub async fn change(&self, spec: Value) -> Result<DrainPlan, kube::Error> {
         self.api.patch(&self.name, &PatchParams::default(), &Patch::Merge(json!({"spec": spec}))).await

@@ -15,8 +15,9 @@ use tokio::sync::watch;
 use tokio::task::AbortHandle;
 use tokio::time::{Instant, timeout_at};
 
-/// For how long, and how often, a request is repeated while the server says that it is not ready for it.
-const NOT_READY_TIMEOUT: Duration = Duration::from_secs(30);
+use super::TIMEOUT;
+
+/// How often a request is repeated while the server says that it is not ready for it.
 const NOT_READY_RETRY: Duration = Duration::from_millis(200);
 
 /// Result of a check of a record.
@@ -102,7 +103,7 @@ where
     pub async fn start(api: Api<K>, fields: Option<&str>) -> Result<Self> {
         let list_params =
             ListParams { field_selector: fields.map(ToOwned::to_owned), ..ListParams::default() };
-        let deadline = Instant::now() + NOT_READY_TIMEOUT;
+        let deadline = Instant::now() + TIMEOUT;
         let list = loop {
             match api.list(&list_params).await {
                 Err(kube::Error::Api(status)) if is_not_ready(&status) && Instant::now() < deadline => {
@@ -185,7 +186,7 @@ async fn follow<K>(
 ) where
     K: Resource<DynamicType = ()> + Clone + Debug + DeserializeOwned + Send + Sync + 'static,
 {
-    let deadline = Instant::now() + NOT_READY_TIMEOUT;
+    let deadline = Instant::now() + TIMEOUT;
     let is_repeated = |status: &Status| is_not_ready(status) && Instant::now() < deadline;
     let broken = loop {
         // The server ends each watch after a while. The next one starts at the last version, so that no event is

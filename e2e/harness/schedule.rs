@@ -5,8 +5,7 @@
 
 use std::collections::BTreeMap;
 
-/// Tests that run at the same time on the shared control plane. There is only one: these tests need the most CPU time, and
-/// miss their short deadlines on a machine that is too busy.
+/// Tests that run at the same time on the shared control plane. There is only one: these tests need the most CPU time.
 const SHARED_SEATS: usize = 4;
 
 /// What a test needs from its control plane. A control plane passes on to a later need, but never back: each leaves more

@@ -1,7 +1,8 @@
 //! A namespace and the workloads in it.
 
+use std::collections::BTreeSet;
 use std::fmt::Debug;
-use std::time::Duration;
+use std::sync::Arc;
 
 use anyhow::{Context as _, Result};
 use k8s_openapi::api::apps::v1::{DaemonSet, Deployment, StatefulSet};
@@ -10,17 +11,16 @@ use k8s_openapi::api::core::v1::{Namespace, Pod, ResourceQuota, ServiceAccount};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::api::{Patch, PatchParams, PostParams};
 use kube::core::NamespaceResourceScope;
-use kube::{Api, Client, Resource};
+use kube::{Api, Client, Resource, ResourceExt as _};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Map, Value, json};
 
+use super::objects::HELD;
 use super::{
-    Check, Record, Recorder, Template, allowed, describe_pods, in_effect, is_ready, owned_by, terminating,
+    Check, Record, Recorder, TIMEOUT, Template, allowed, describe_pods, in_effect, is_ready, node_of,
+    owned_by, terminating, uid,
 };
-
-/// Timeout for the control plane.
-const TIMEOUT: Duration = Duration::from_mins(1);
 
 /// A namespace whose pods run only on nodes with certain labels.
 #[derive(Clone)]
@@ -170,9 +170,48 @@ impl TestNamespace {
 
     /// Makes the simulated container of a pod crash again and again, so that it is never Ready.
     pub async fn break_pod(&self, name: &str) -> Result<()> {
-        let patch = json!({"metadata": {"annotations": {"sim.drainplan.dev/ready": "never"}}});
-        self.pods().patch(name, &PatchParams::default(), &Patch::Merge(patch)).await?;
+        self.sim(name, "ready", Some("never")).await
+    }
+
+    /// Changes what the simulated kubelet does with a pod. `None` removes the hint.
+    pub async fn sim(&self, pod: &str, hint: &str, value: Option<&str>) -> Result<()> {
+        let patch = json!({"metadata": {"annotations": {format!("sim.drainplan.dev/{hint}"): value}}});
+        self.pods().patch(pod, &PatchParams::default(), &Patch::Merge(patch)).await?;
         Ok(())
+    }
+
+    /// Waits for `work`. Meanwhile pods of a [held](Template::held) template become Ready, and those with `terminate: never` end.
+    pub async fn releasing<T>(&self, work: impl Future<Output = Result<T>>) -> Result<T> {
+        let pods = Recorder::start(self.pods(), None).await?;
+        let (mut work, mut changes) = (std::pin::pin!(work), pods.changes());
+        let mut released = BTreeSet::new();
+        loop {
+            changes.borrow_and_update();
+            let held: Vec<Arc<Pod>> =
+                pods.with(|record| record.now.values().filter(|pod| is_held(pod)).cloned().collect());
+            for pod in held {
+                if released.insert((uid(&*pod), terminating(&pod))) {
+                    self.release(&pod).await?;
+                }
+            }
+            tokio::select! {
+                result = &mut work => return result,
+                changed = changes.changed() => changed.context("the watch of pods has ended")?,
+            }
+        }
+    }
+
+    async fn release(&self, pod: &Pod) -> Result<()> {
+        let name = pod.name_any();
+        let released = if terminating(pod) {
+            self.sim(&name, "terminate", None).await
+        } else {
+            self.open_gate(&name, HELD).await
+        };
+        match released.as_ref().err().and_then(|error| error.downcast_ref::<kube::Error>()) {
+            Some(kube::Error::Api(status)) if status.is_not_found() => Ok(()),
+            _ => released,
+        }
     }
 
     /// Creates a budget that selects the pods of these workloads.
@@ -236,6 +275,15 @@ impl TestNamespace {
             })
             .await
     }
+}
+
+/// Whether a pod waits for the test to let it end, or become Ready.
+fn is_held(pod: &Pod) -> bool {
+    if terminating(pod) {
+        return pod.annotations().contains_key("sim.drainplan.dev/terminate");
+    }
+    let mut gates = pod.spec.iter().flat_map(|spec| spec.readiness_gates.iter().flatten());
+    !node_of(pod).is_empty() && !is_ready(pod) && gates.any(|gate| gate.condition_type == HELD)
 }
 
 fn of_app(record: &Record<Pod>, app: &str) -> Vec<Pod> {

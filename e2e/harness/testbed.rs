@@ -137,7 +137,9 @@ impl Testbed {
     pub async fn crds_established(&self) -> Result<()> {
         // `--for=condition` fails at once while a definition has no conditions.
         let established = "--for=jsonpath={.status.conditions[?(@.type==\"Established\")].status}=True";
-        self.kubectl(&["wait", established, "customresourcedefinitions", "--all"]).await.map(drop)
+        self.kubectl(&["wait", established, "customresourcedefinitions", "--all", "--timeout=5m"])
+            .await
+            .map(drop)
     }
 }
 
