@@ -2,7 +2,7 @@
 
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, bail};
+use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::PlanPhase;
 use harness::{CaseEnv, Template, TestNamespace, Webhook};
 use k8s_openapi::api::core::v1::Namespace;
@@ -13,7 +13,7 @@ use kube::api::{DeleteParams, PostParams};
 use kube::config::{KubeConfigOptions, Kubeconfig};
 use kube::{Api, Client, Config, ResourceExt as _};
 use serde_json::{Value, json};
-use tokio::time::{Instant, timeout};
+use tokio::time::{Instant, sleep};
 
 use super::case::{Case, shared};
 use super::pods::Denial;
@@ -67,7 +67,7 @@ async fn explains_denied_evictions(env: CaseEnv) -> Result<()> {
     let by_policy = [(namespace, pod, "AdmissionDenied/MayClear")];
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     for (namespace, pod, row) in namespaces.iter().chain(&by_policy) {
         env.shows_in(row, &plan, &namespace.name, pod).await?;
         env.explains(row, &namespace.name, pod).await?;
@@ -87,12 +87,15 @@ async fn explains_a_terminating_namespace(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     let denial = Denial::of(&env, "pods", "DELETE", "pods are kept here", &[&namespace.name]).await?;
 
-    // The namespace controller starts after five seconds.
+    // The namespace controller starts after five seconds. It cannot report its problem before the test allows that.
+    let (name, words) = (env.named("silence"), "the status stays as it is");
+    let silence = Denial::named(&env, name, "namespaces/status", "UPDATE", words, &[&namespace.name]).await?;
     let namespaces: Api<Namespace> = Api::all(env.client());
     namespaces.delete(&namespace.name, &DeleteParams::default()).await?;
     env.explains("NamespaceTerminating/WillClear", &namespace.name, &pod).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_in("NamespaceTerminating/WillClear", &plan, &namespace.name, &pod).await?;
+    silence.lift().await?;
     env.shows_in("NamespaceTerminating/MayClear", &plan, &namespace.name, &pod).await?;
     env.explains("NamespaceTerminating/MayClear", &namespace.name, &pod).await?;
     denial.lift().await?;
@@ -112,7 +115,7 @@ async fn explains_a_throttling_server(env: CaseEnv) -> Result<()> {
     let client = impersonating(&env, &holder).await?;
     let held = send_blocked_eviction(client, &namespace.name, &pod, &silent).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_in("ApiThrottled/WillClear", &plan, &namespace.name, &pod).await?;
     // The server can handle evictions again, and the controller retries.
     Webhook::unregister(env.client(), &namespace.name).await?;
@@ -191,27 +194,29 @@ async fn send_blocked_eviction(
     pod: &str,
     silent: &Webhook,
 ) -> Result<tokio::task::AbortHandle> {
-    /// Time within which the server calls the webhook or refuses the request.
-    const REACTION_TIME: Duration = Duration::from_secs(1);
+    /// Pause before the eviction is sent again, when the server has given up on the webhook.
+    const PAUSE: Duration = Duration::from_millis(100);
     let pods: Api<k8s_openapi::api::core::v1::Pod> = Api::namespaced(client, namespace);
     let deadline = Instant::now() + TIMEOUT;
     let mut last = "nothing was asked".to_owned();
     while Instant::now() < deadline {
         let (asking, of, asked) = (pods.clone(), pod.to_owned(), eviction(pod)?);
-        let called = silent.is_called(REACTION_TIME);
         let first = tokio::spawn(async move {
-            asking.create_subresource::<_, Value>("eviction", &of, &dry_run(), &asked).await
+            loop {
+                sleep(PAUSE).await;
+                let _ = asking.create_subresource::<_, Value>("eviction", &of, &dry_run(), &asked).await;
+            }
         })
         .abort_handle();
-        if called.await {
-            let (params, asked) = (dry_run(), eviction(pod)?);
-            let second = pods.create_subresource::<_, Value>("eviction", pod, &params, &asked);
-            match timeout(REACTION_TIME, second).await {
-                Ok(Err(kube::Error::Api(status))) if status.code == 429 => return Ok(first),
+        ensure!(silent.is_called(TIMEOUT).await, "the webhook is not called");
+        let (params, asked) = (dry_run(), eviction(pod)?);
+        tokio::select! {
+            biased;
+            _ = silent.is_called(TIMEOUT) => "a second eviction has reached the webhook".clone_into(&mut last),
+            second = pods.create_subresource::<_, Value>("eviction", pod, &params, &asked) => match second {
+                Err(kube::Error::Api(status)) if status.code == 429 => return Ok(first),
                 other => last = format!("{other:?}"),
-            }
-        } else {
-            "the webhook is not called".clone_into(&mut last);
+            },
         }
         first.abort();
     }

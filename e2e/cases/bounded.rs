@@ -74,7 +74,7 @@ async fn surges_once_when_nobody_owns_the_scale(env: CaseEnv) -> Result<()> {
     let [spare] = env.nodes(["spare"], 110).await?;
 
     let scales = Recorder::start(deployments(&env), None).await?;
-    let plan = env.plan("plan", with_surge(&nodes, "2m")).await?;
+    let plan = env.plan("plan", with_surge(&nodes, "15m")).await?;
     scales_are(&scales, "ledger", &[1, 2, 1]).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     plan.holds_nothing(TIMEOUT).await?;
@@ -97,7 +97,7 @@ async fn takes_back_a_replica_without_a_field_manager(env: CaseEnv) -> Result<()
     // Without another node the new pod stays Pending.
     let scales = Recorder::start(deployments(&env), None).await?;
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.name), None).await?;
-    let plan = env.plan("plan", with_surge(&nodes, "2m")).await?;
+    let plan = env.plan("plan", with_surge(&nodes, "15m")).await?;
     scales_are(&scales, "ledger", &[1, 2]).await?;
     let reset = Patch::Merge(json!({"metadata": {"managedFields": [{}]}}));
     deployments(&env).patch("ledger", &PatchParams::default(), &reset).await?;
@@ -119,7 +119,7 @@ async fn hands_over_only_without_the_pod_that_tolerates_the_cordon(env: CaseEnv)
     env.namespace.all_ready("web", 6).await?;
 
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), "default"), None).await?;
-    let mut spec = over(&[a.clone(), b, c], "2m", "Uncordon");
+    let mut spec = over(&[a.clone(), b, c], "15m", "Uncordon");
     spec["afterDrain"]["waitFor"] = json!("Release");
     let plan = env.plan("plan", spec).await?;
     env.node_in_maintenance(&a).await?;
@@ -196,7 +196,7 @@ async fn keeps_evicted_pods_off_drained_nodes_or_says_so(env: CaseEnv) -> Result
         env.namespace.all_ready(agent, 1).await?;
     }
 
-    let plan = env.plan("plan", over(&[a.clone(), b.clone()], "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&[a.clone(), b.clone()], "15m", "KeepCordoned")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     let pod = env.namespace.pods().get("db-0").await?;
     ensure!(node_of(&pod) == c, "db-0 is on {:?}", node_of(&pod));
@@ -205,7 +205,7 @@ async fn keeps_evicted_pods_off_drained_nodes_or_says_so(env: CaseEnv) -> Result
     // The command sets no taints. Those of an administrator leave the pod only node a.
     env.installation.testbed.kubectl(&["taint", "node", &b, &c, "example.dev/away:NoSchedule"]).await?;
     let output =
-        run(&env, &["drain", &a, &c, "--ignore-daemonsets", "--concurrency=1", "--timeout=1m"]).await?;
+        run(&env, &["drain", &a, &c, "--ignore-daemonsets", "--concurrency=1", "--timeout=5m"]).await?;
     let said = text(&output);
     ensure!(output.status.code() == Some(3), "{}: {said}", output.status);
     for part in

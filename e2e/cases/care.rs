@@ -31,7 +31,7 @@ pub fn cases() -> Vec<Case> {
 }
 
 fn with_pods(nodes: &[String], pods: Value) -> Value {
-    let mut spec = over(nodes, "2m", "KeepCordoned");
+    let mut spec = over(nodes, "15m", "KeepCordoned");
     spec["pods"] = pods;
     spec
 }
@@ -62,9 +62,10 @@ async fn no_pod_is_created_while_its_webhook_is_away(env: CaseEnv) -> Result<()>
     let [b] = env.nodes(["b"], 110).await?;
 
     let watched = Recorder::start(namespace.pods(), None).await?;
+    namespace.sim("db-0", "terminate", Some("never")).await?;
     let plan = env.plan("plan", with_pods(&[a], json!({}))).await?;
     env.shows("AwaitingOrder/WillClear/webhook", &plan, "injector-").await?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     // The command begins while the webhook is still starting.
     env.nodes(["c"], 110).await?;
     let output = run(&env, &["drain", &b]).await?;
@@ -161,7 +162,7 @@ async fn names_jobs_that_an_eviction_ends(env: CaseEnv) -> Result<()> {
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     let testbed = &env.installation.testbed;
     testbed
-        .kubectl(&["wait", "--namespace", &env.name, "job/once", "--for=condition=Failed", "--timeout=60s"])
+        .kubectl(&["wait", "--namespace", &env.name, "job/once", "--for=condition=Failed", "--timeout=5m"])
         .await?;
     for name in ["again", "tolerant"] {
         let runs = |pod: &Pod| is_ready(pod) && !terminating(pod) && node_of(pod) != a;

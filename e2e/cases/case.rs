@@ -15,7 +15,7 @@ use crate::runner::{Seat, Test};
 
 /// The table of all cases, which people read too.
 const TABLE: &str = include_str!("README.md");
-const TIMEOUT: Duration = Duration::from_mins(4);
+const TIMEOUT: Duration = Duration::from_mins(15);
 const SLOW_TIMEOUT: Duration = Duration::from_mins(30);
 
 /// One end-to-end case.

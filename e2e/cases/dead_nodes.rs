@@ -34,7 +34,7 @@ async fn two_of_a_set(env: &CaseEnv) -> Result<([String; 2], [Pod; 2])> {
 async fn waits_for_pod_gc_on_a_dead_node(env: CaseEnv) -> Result<()> {
     let ([a, b], [lost, other]) = two_of_a_set(&env).await?;
     env.installation.testbed.kubelet(&a, "dead").await?;
-    let mut spec = over(&[a.clone(), b.clone()], "3m", "Uncordon");
+    let mut spec = over(&[a.clone(), b.clone()], "15m", "Uncordon");
     spec["pace"] = json!({"maxConcurrentNodes": 2});
     let plan = env.plan("plan", spec).await?;
 
@@ -77,7 +77,7 @@ async fn explains_pods_of_a_deleted_node(env: CaseEnv) -> Result<()> {
     env.namespace.deployment("web", 2, &Template::new().sim("terminate", "never")).await?;
     env.namespace.all_ready("web", 2).await?;
     env.nodes(["spare"], 110).await?;
-    let plan = env.plan("plan", over(std::slice::from_ref(&node), "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(std::slice::from_ref(&node), "15m", "Uncordon")).await?;
     env.namespace
         .pods_until("web", "both are going", |pods| pods.iter().filter(|pod| terminating(pod)).count() == 2)
         .await?;

@@ -10,7 +10,7 @@ use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
-use super::support::{SOON, TIMEOUT, over, report};
+use super::support::{TIMEOUT, over, report};
 use super::surge::{event, install};
 
 pub fn cases() -> Vec<Case> {
@@ -57,7 +57,7 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
     let nodes = env.nodes(["a"], 110).await?;
     let [a] = &nodes;
     let spec = |changes: Value| {
-        let mut spec = with_deletion(&nodes, SOON);
+        let mut spec = with_deletion(&nodes, "15m");
         spec["pods"] = changes;
         spec
     };
@@ -68,6 +68,7 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
 
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.name), None).await?;
     let plan = env.plan("first", spec(json!({"whenBlocked": "EvictOthers"}))).await?;
+    plan.times_out_after("node", env.node_has_conditions(a, &["DrainInProgress"])).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let left: Vec<&str> = report(&status, a)?.waiting.iter().map(|pod| pod.reason.as_str()).collect();
     ensure!(left.len() == 2 && left.contains(&"LocalData"), "left are {left:?}");
@@ -84,7 +85,9 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
 
     // With the label, and with leave to lose the data, the others are deleted too.
     allow(&env, &other.name).await?;
+    env.node_becomes(a, false, &[]).await?;
     let plan = env.plan("second", spec(json!({"emptyDir": "Evict"}))).await?;
+    plan.times_out_after("node", env.node_has_conditions(a, &["DrainInProgress"])).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(deletions(&env, &env.name)?.len() == 2 && deletions(&env, &other.name)?.len() == 1);
     ensure!(env.evictions()?.iter().all(|eviction| eviction.code != 201), "a budget has allowed an eviction");
@@ -99,7 +102,7 @@ async fn deletes_nothing_without_the_component(env: CaseEnv) -> Result<()> {
     let [a] = &nodes;
     blocked(&env.namespace, "queue", &Template::new()).await?;
     let watched = env.record_nodes().await?;
-    let plan = env.plan("plan", with_deletion(&nodes, "1m")).await?;
+    let plan = env.plan("plan", with_deletion(&nodes, "15m")).await?;
     env.shows("Forbidden/NeverClears/delete", &plan, "queue-").await?;
     env.ensure_untouched(&watched, a)?;
     plan.delete().await?;

@@ -67,19 +67,23 @@ pub(super) async fn node(env: &CaseEnv, name: &str) -> Result<Node> {
     Ok(Api::<Node>::all(env.client()).get(name).await?)
 }
 
-/// Creates pods that need a while to end, and a budget for them.
-async fn slow_service(env: &CaseEnv, replicas: u32) -> Result<Vec<Pod>> {
+/// Returns a template for pods that need a while to start and to end.
+fn slow() -> Template {
+    Template::new().sim("ready-after", "1s").sim("terminate-after", "1s")
+}
+
+/// Creates pods, and a budget that lets one go at a time.
+async fn service(env: &CaseEnv, replicas: u32, template: &Template) -> Result<Vec<Pod>> {
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
-    let template = Template::new().sim("ready-after", "1s").sim("terminate-after", "1s");
-    env.namespace.deployment("web", replicas, &template).await?;
-    let pods = env.namespace.all_ready("web", usize::try_from(replicas)?).await?;
+    env.namespace.deployment("web", replicas, template).await?;
+    let pods = env.namespace.releasing(env.namespace.all_ready("web", usize::try_from(replicas)?)).await?;
     env.namespace.budget_allows("web", i32::try_from(replicas)?, 1).await?;
     Ok(pods)
 }
 
 async fn killed_drain_leaves_no_trace(env: CaseEnv) -> Result<()> {
     let [a] = &env.nodes(["a"], 110).await?;
-    slow_service(&env, 6).await?;
+    service(&env, 6, &Template::new().held()).await?;
     env.nodes(["spare"], 110).await?;
     let kubeconfig = env.installation.testbed.kubeconfig();
 
@@ -99,7 +103,7 @@ async fn killed_drain_leaves_no_trace(env: CaseEnv) -> Result<()> {
 
     // The next run takes over at once.
     kill().await?;
-    let output = run(&env, &["drain", a]).await?;
+    let output = env.namespace.releasing(run(&env, &["drain", a])).await?;
     ensure!(output.status.success(), "the next run has failed: {}", text(&output));
     env.node_becomes(a, true, &[]).await?;
     ensure!(evictions(&env)?.len() >= 6, "evictions: {:#?}", evictions(&env)?);
@@ -109,10 +113,10 @@ async fn killed_drain_leaves_no_trace(env: CaseEnv) -> Result<()> {
 async fn commands_and_a_plan_share_nodes(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a", "b"], 110).await?;
     let [a, b] = &nodes;
-    slow_service(&env, 6).await?;
+    service(&env, 6, &slow()).await?;
     env.nodes(["spare"], 110).await?;
     let kubeconfig = env.installation.testbed.kubeconfig();
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     let drains = ["alice", "alice", "bob"].map(|user| start(kubeconfig, user, &["drain", a, b]));
     let drains = drains.into_iter().collect::<Result<Vec<Child>>>()?;
     for output in try_join_all(drains.into_iter().map(ended)).await? {
@@ -154,7 +158,7 @@ pub(super) async fn grant_drain(
 async fn drains_with_the_permissions_of_kubectl_drain(env: CaseEnv) -> Result<()> {
     let [a] = &env.nodes(["a"], 110).await?;
     env.namespace.daemon_set("agent", &Template::new()).await?;
-    slow_service(&env, 3).await?;
+    service(&env, 3, &slow()).await?;
     env.nodes(["spare"], 110).await?;
     grant_drain(&env, "operator", &["get", "patch"], &["create"]).await?;
     grant_drain(&env, "guest", &["get"], &["create"]).await?;
@@ -275,7 +279,7 @@ async fn doctor_corrects_budgets(env: CaseEnv) -> Result<()> {
         text(&fixed)
     );
 
-    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     let backup = std::fs::read_dir(&directory)?.next().context("there is no backup")??.path();
     let restored = doctor(vec!["--restore".to_owned(), backup.display().to_string()]).await?;
@@ -297,7 +301,7 @@ async fn forecast_refuses_what_the_server_refuses(env: CaseEnv) -> Result<()> {
         anyhow::Ok(file.display().to_string())
     };
     let plan = |pace: Value| {
-        let mut spec = over(&nodes, "2m", "Uncordon");
+        let mut spec = over(&nodes, "15m", "Uncordon");
         spec["pace"] = pace;
         json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "all"}, "spec": spec})
     };

@@ -8,7 +8,7 @@ use harness::{CaseEnv, Check, Template};
 use serde_json::json;
 
 use super::case::{Case, shared};
-use super::support::{SOON, TIMEOUT, over, report};
+use super::support::{TIMEOUT, apply_change, over, report};
 
 pub fn cases() -> Vec<Case> {
     vec![shared!(21, other_nodes_are_drained_beside_a_stuck_one), shared!(22, evicts_nothing_while_suspended)]
@@ -29,7 +29,19 @@ async fn other_nodes_are_drained_beside_a_stuck_one(env: CaseEnv) -> Result<()> 
     }
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, SOON, "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
+    // The next node must not start with the short timeout. Deadlines pass in a suspended plan too.
+    let is_stuck = async {
+        plan.shows_waiting("the stuck node", TIMEOUT, |it, _| it.name == stuck && it.pods_evicted == 2)
+            .await?;
+        apply_change(&plan, json!({"suspend": true})).await
+    };
+    plan.times_out_after("node", is_stuck).await?;
+    plan.shows("a failed node", TIMEOUT, |status| {
+        report(status, &stuck).is_ok_and(|node| node.phase == NodePhase::Failed)
+    })
+    .await?;
+    plan.change(json!({"suspend": false, "timeouts": {"node": "15m"}})).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     for node in &nodes {
         let report = report(&status, node)?;
@@ -50,12 +62,12 @@ async fn evicts_nothing_while_suspended(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 3).await?;
     let [node] = &nodes;
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
-    env.namespace.deployment("web", 3, &Template::new().sim("ready-after", "1s")).await?;
-    env.namespace.all_ready("web", 3).await?;
+    env.namespace.deployment("web", 3, &Template::new().sim("ready-after", "1s").held()).await?;
+    env.namespace.releasing(env.namespace.all_ready("web", 3)).await?;
     env.namespace.budget_allows("web", 3, 1).await?;
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.shows_waiting("its first pod evicted", TIMEOUT, |it, _| it.pods_evicted > 0).await?;
     plan.change(json!({"suspend": true})).await?;
     plan.until("is suspended", TIMEOUT, |status| match status.phase {
@@ -66,21 +78,13 @@ async fn evicts_nothing_while_suspended(env: CaseEnv) -> Result<()> {
     let before = env.evictions()?.len();
     ensure!(before < 3, "all pods were evicted before it was suspended");
     // The budget allows an eviction again. A new status proves that a decision was made with it.
-    env.namespace.budget_allows("web", 3, 1).await?;
-    let generation = plan.change(json!({"timeouts": {"node": "3m"}})).await?.metadata.generation;
-    plan.until("has seen the change", TIMEOUT, |status| {
-        if status.observed_generation >= generation {
-            Check::Found(())
-        } else {
-            Check::NotYet(format!("generation {:?}", status.observed_generation))
-        }
-    })
-    .await?;
+    env.namespace.releasing(env.namespace.budget_allows("web", 3, 1)).await?;
+    apply_change(&plan, json!({"timeouts": {"node": "20m"}})).await?;
     ensure!(env.evictions()?.len() == before, "evicted while suspended: {:#?}", env.evictions()?);
     env.node_is_cordoned(node).await?;
 
     plan.change(json!({"suspend": false})).await?;
-    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let status = env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     ensure!(report(&status, node)?.phase == NodePhase::Done);
     ensure!(env.accepted()?.len() == 3 && env.evictions()?.len() == 3, "evictions: {:#?}", env.evictions()?);
     env.node_becomes(node, false, &[]).await

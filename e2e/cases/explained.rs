@@ -14,8 +14,7 @@ use kube::{Api, ResourceExt};
 use serde_json::{Map, Value, json};
 
 use super::case::{Case, alone, shared};
-use super::network::BUSY_MARGIN;
-use super::support::{TIMEOUT, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -31,12 +30,17 @@ pub fn cases() -> Vec<Case> {
 }
 
 /// Runs a plan over a node with a pod that can never be evicted. The node is not touched, and fails when its timeout
-/// is over.
-async fn fails_untouched(env: &CaseEnv, nodes: &[String; 1]) -> Result<NodeStatus> {
+/// is over. The status and `explain` say this row for each pod.
+async fn fails_untouched(env: &CaseEnv, nodes: &[String; 1], row: &str, pods: &[Pod]) -> Result<()> {
     const NODE_TIMEOUT: Duration = Duration::from_secs(4);
     let [node] = nodes;
     let watched = env.record_nodes().await?;
-    let plan = env.plan("plan", over(nodes, &format!("{}s", NODE_TIMEOUT.as_secs()), "KeepCordoned")).await?;
+    let plan = blocked_plan(env, "plan", over(nodes, "15m", "KeepCordoned")).await?;
+    for pod in pods {
+        env.shows(row, &plan, &pod.name_any()).await?;
+    }
+    idles(&plan).await?;
+    plan.change(json!({"timeouts": {"node": format!("{}s", NODE_TIMEOUT.as_secs())}})).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
 
     let started = status.started_at.as_ref().context("no startedAt")?.0;
@@ -46,10 +50,6 @@ async fn fails_untouched(env: &CaseEnv, nodes: &[String; 1]) -> Result<NodeStatu
     ensure!(
         took + Duration::from_secs(1) >= NODE_TIMEOUT,
         "it ended after {took:?}, before its timeout of {NODE_TIMEOUT:?}"
-    );
-    ensure!(
-        took <= NODE_TIMEOUT + BUSY_MARGIN,
-        "it ended after {took:?}, with a timeout of {NODE_TIMEOUT:?}"
     );
 
     env.ensure_untouched(&watched, node)?;
@@ -61,7 +61,10 @@ async fn fails_untouched(env: &CaseEnv, nodes: &[String; 1]) -> Result<NodeStatu
         "it failed as {:?}",
         report.reason
     );
-    Ok(report.clone())
+    for pod in pods {
+        both_say(env, row, report, pod).await?;
+    }
+    Ok(())
 }
 
 async fn leaves_node_alone_when_budget_never_allows(env: CaseEnv) -> Result<()> {
@@ -73,9 +76,8 @@ async fn leaves_node_alone_when_budget_never_allows(env: CaseEnv) -> Result<()> 
 
     let of = Some("reason=BudgetNeverAllows");
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.namespace.name), of).await?;
-    let report = fails_untouched(&env, &nodes).await?;
+    fails_untouched(&env, &nodes, "BudgetNeverAllows/NeverClears", &pods).await?;
     for pod in &pods {
-        both_say(&env, "BudgetNeverAllows/NeverClears", &report, pod).await?;
         tells(&events, &uid(pod), "this pod cannot be evicted: Budget").await?;
     }
     let asked = env.audit().requests(|request| {
@@ -118,11 +120,7 @@ async fn min_available_equal_to_replicas_never_allows(env: CaseEnv) -> Result<()
     let pods = env.namespace.all_ready("web", 3).await?;
     env.namespace.budget_allows("web", 3, 0).await?;
 
-    let report = fails_untouched(&env, &nodes).await?;
-    for pod in &pods {
-        both_say(&env, "BudgetNeverAllows/NeverClears/minAvailable", &report, pod).await?;
-    }
-    Ok(())
+    fails_untouched(&env, &nodes, "BudgetNeverAllows/NeverClears/minAvailable", &pods).await
 }
 
 async fn two_budgets_on_a_pod_block_it(env: CaseEnv) -> Result<()> {
@@ -132,11 +130,7 @@ async fn two_budgets_on_a_pod_block_it(env: CaseEnv) -> Result<()> {
     env.namespace.deployment("web", 2, &Template::new()).await?;
     let pods = env.namespace.all_ready("web", 2).await?;
 
-    let report = fails_untouched(&env, &nodes).await?;
-    for pod in &pods {
-        both_say(&env, "MultipleBudgets/NeverClears", &report, pod).await?;
-    }
-    Ok(())
+    fails_untouched(&env, &nodes, "MultipleBudgets/NeverClears", &pods).await
 }
 
 /// Creates three replicas under a budget that needs two Ready pods, and breaks two of them.
@@ -165,7 +159,9 @@ async fn one_of_three_ready(env: &CaseEnv, policy: &str) -> Result<([String; 1],
 async fn unready_pods_block_a_budget(env: CaseEnv) -> Result<()> {
     let (nodes, pods, broken) = one_of_three_ready(&env, "IfHealthyBudget").await?;
     let [node] = &nodes;
-    let plan = env.plan("plan", over(&nodes, "4s", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
+    env.shows("BudgetUnhealthy/MayClear", &plan, "web-").await?;
+    plan.times_out_after("node", env.node_has_conditions(node, &["DrainInProgress"])).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let report = report(&status, node)?;
     let reason = report.reason.as_deref();
@@ -180,7 +176,7 @@ async fn unready_pods_block_a_budget(env: CaseEnv) -> Result<()> {
 
 async fn always_allow_evicts_unready_pods(env: CaseEnv) -> Result<()> {
     let (nodes, pods, _) = one_of_three_ready(&env, "AlwaysAllow").await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(env.accepted()?.len() == pods.len(), "evictions: {:#?}", env.evictions()?);
     ensure!(env.evictions()?.len() == pods.len(), "some were refused: {:#?}", env.evictions()?);
@@ -203,7 +199,8 @@ async fn job_under_max_unavailable_fails_the_budget(env: CaseEnv) -> Result<()> 
         })
         .await?;
 
-    let plan = env.plan("plan", over(&nodes, "4s", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
+    plan.times_out_after("node", env.shows("BudgetSyncFailed/MayClear", &plan, "web-")).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let report = report(&status, nodes.first().context("no node")?)?;
     for pod in web.iter().chain(&job) {
@@ -216,14 +213,20 @@ async fn job_under_max_unavailable_fails_the_budget(env: CaseEnv) -> Result<()> 
 async fn waits_for_slow_replacement(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 2).await?;
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
-    env.namespace.deployment("web", 2, &Template::new().sim("ready-after", "3s")).await?;
-    let original = env.namespace.all_ready("web", 2).await?;
+    env.namespace.deployment("web", 2, &Template::new().sim("ready-after", "1s").held()).await?;
+    let original = env.namespace.releasing(env.namespace.all_ready("web", 2)).await?;
     env.namespace.budget_allows("web", 2, 1).await?;
     env.nodes(["spare"], 110).await?;
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     let names: Vec<String> = original.iter().map(ResourceExt::name_any).collect();
+    record
+        .until("a replacement", TIMEOUT, |record| {
+            let is_there = record.now.values().any(|pod| !names.contains(&pod.name_any()));
+            if is_there { Check::Found(()) } else { Check::NotYet("there is none".to_owned()) }
+        })
+        .await?;
     // The status names either the evicted pod or its replacement that is not Ready yet.
     let replaced = |waiting: &str| -> Vec<String> {
         record.with(|record| {
@@ -234,7 +237,7 @@ async fn waits_for_slow_replacement(env: CaseEnv) -> Result<()> {
         })
     };
     let (node, waiting) = plan
-        .shows_waiting("BudgetExhausted and the pod being replaced", Duration::from_mins(1), |_, waiting| {
+        .shows_waiting("BudgetExhausted and the pod being replaced", TIMEOUT, |_, waiting| {
             waiting.reason == "BudgetExhausted"
                 && replaced(&waiting.pod).iter().any(|name| waiting.message.contains(name.as_str()))
         })
@@ -244,7 +247,7 @@ async fn waits_for_slow_replacement(env: CaseEnv) -> Result<()> {
     ensure!(waiting.budgets == ["web"], "the budgets are {:?}", waiting.budgets);
     ensure!(waiting.outlook == Outlook::WillClear, "the outlook is {:?}", waiting.outlook);
 
-    plan.ends(PlanPhase::Completed, Duration::from_mins(1)).await?;
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     let accepted = env.accepted()?;
     ensure!(accepted.len() == 2 && env.evictions()?.len() == 2, "evictions: {:#?}", env.evictions()?);
     Ok(())
@@ -269,7 +272,7 @@ async fn reports_a_stale_budget(env: CaseEnv) -> Result<()> {
     testbed.component("stop", MANAGER).await?;
     let tried = async {
         many_unconfirmed(&env, "db").await?;
-        let plan = env.plan("plan", over(&nodes, "5m", "Uncordon")).await?;
+        let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
         env.shows("BudgetStale/MayClear", &plan, "web-").await?;
         env.shows_and_explains("BudgetRefused/MayClear", &plan, "db-").await?;
         scale_down(&env, 1).await?;

@@ -71,7 +71,7 @@ impl Play {
         let start = Instant::now();
         match self.by {
             By::Plan => {
-                let mut spec = over(std::slice::from_ref(&self.node), "2m", "KeepCordoned");
+                let mut spec = over(std::slice::from_ref(&self.node), "15m", "KeepCordoned");
                 json_patch::merge(
                     &mut spec,
                     &json!({"timeouts": timeouts, "pace": {"awaitReplacements": false}}),
@@ -79,11 +79,11 @@ impl Play {
                 env.plan("plan", spec).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
             }
             By::Command => {
-                let output = run(env, &["drain", &self.node, "--timeout=2m"]).await?;
+                let output = run(env, &["drain", &self.node, "--timeout=5m"]).await?;
                 ensure!(output.status.success(), "{}", text(&output));
             }
             By::Kubectl => {
-                drop(env.installation.testbed.kubectl(&["drain", &self.node, "--timeout=2m"]).await?);
+                drop(env.installation.testbed.kubectl(&["drain", &self.node, "--timeout=5m"]).await?);
             }
         }
         eprintln!("{}: {:?} has drained its node in {:.1?}", env.name, self.by, start.elapsed());

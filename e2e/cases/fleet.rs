@@ -14,7 +14,7 @@ use super::support::{TIMEOUT, report};
 pub fn maintaining(nodes: &[String], wait_for: &str, changes: &Value) -> Value {
     let mut spec = json!({
         "nodes": {"names": nodes},
-        "timeouts": {"node": "2m", "maintenance": "10m"},
+        "timeouts": {"node": "15m", "maintenance": "10m"},
         "afterDrain": {"waitFor": wait_for},
         // Other cases have broken nodes too.
         "pace": {"maxUnhealthyNodes": "100%"},

@@ -61,12 +61,18 @@ async fn drains_beside_a_deployment_with_millions_of_replicas(env: CaseEnv) -> R
     env.namespace.add::<ResourceQuota>(quota).await?;
     // The API server enforces a quota only when it has a status.
     let counted = "--for=jsonpath={.status.used.pods}=0";
-    env.installation.testbed.kubectl(&["wait", "--namespace", &env.name, counted, "quota/quota"]).await?;
+    env.installation
+        .testbed
+        .kubectl(&["wait", "--namespace", &env.name, counted, "quota/quota", "--timeout=5m"])
+        .await?;
     env.namespace.deployment("big", 2, &Template::new()).await?;
     env.namespace.all_ready("big", 2).await?;
     env.namespace.scale("big", 10_000_000).await?;
     let failure = "--for=condition=ReplicaFailure";
-    env.installation.testbed.kubectl(&["wait", "--namespace", &env.name, failure, "deployment/big"]).await?;
+    env.installation
+        .testbed
+        .kubectl(&["wait", "--namespace", &env.name, failure, "deployment/big", "--timeout=5m"])
+        .await?;
     let [b] = env.nodes(["b"], 10).await?;
 
     let reboot = |node: &str| json!({"nodes": {"names": [node]}, "afterDrain": {"waitFor": "Reboot"}});

@@ -1,7 +1,5 @@
 //! Conditions for the start of a node, and the owners of evicted pods.
 
-use std::time::Duration;
-
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
 use harness::{CaseEnv, Request, Template, allowed, node_of, nodes, uid};
@@ -13,7 +11,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
-use super::support::{TIMEOUT, over, report, says};
+use super::support::{TIMEOUT, idles, over, report, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -55,7 +53,7 @@ async fn does_not_trust_a_shrunk_budget(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     env.namespace.refuse_new_pods().await?;
 
-    let plan = env.plan("plan", over(&[a], "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&[a], "15m", "Uncordon")).await?;
     env.shows("BudgetShrunk/MayClear", &plan, "").await?;
     env.namespace.budget_until("all", "refilled", |budget| allowed(budget) == Some(1)).await?;
     ensure!(env.accepted()?.len() == 1, "evicted although an owner is missing: {:#?}", env.evictions()?);
@@ -88,9 +86,12 @@ async fn stops_evicting_pods_that_return(env: CaseEnv) -> Result<()> {
     env.namespace.all_ready("report", 1).await?;
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(std::slice::from_ref(&a), "20s", "Uncordon")).await?;
-    env.shows("ReturnsToNode/MayClear", &plan, "web-").await?;
-    let evicted = env.accepted()?.len();
+    let plan = env.plan("plan", over(std::slice::from_ref(&a), "15m", "Uncordon")).await?;
+    let returns = async {
+        env.shows("ReturnsToNode/MayClear", &plan, "web-").await?;
+        Ok(env.accepted()?.len())
+    };
+    let evicted = plan.times_out_after("node", returns).await?;
     // The exact number depends on the speed of the machine.
     ensure!(evicted >= 2, "evicted {evicted} times");
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
@@ -106,10 +107,10 @@ async fn waits_for_replacements_before_the_next_node(env: CaseEnv) -> Result<()>
     let pods = env.namespace.all_ready("web", 4).await?;
     let record = env.record_nodes().await?;
 
-    let plan = env.plan("plan", over(&[a.clone(), b.clone()], "1m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&[a.clone(), b.clone()], "15m", "KeepCordoned")).await?;
     let short = "Deployment web has 2 of 4 pods Ready: the scheduler finds no node for web-";
     says(&plan, &[&format!("{b}: "), "pace.awaitReplacements", short]).await?;
-    plan.shows("that it idles", TIMEOUT, |status| status.idle_since.is_some()).await?;
+    idles(&plan).await?;
     let touched = record.with(|record| {
         let of_b = record.events.iter().filter(|seen| seen.object.name_any() == b);
         of_b.filter(|seen| harness::cordoned(&seen.object)).count()
@@ -142,7 +143,7 @@ async fn waits_between_nodes(env: CaseEnv) -> Result<()> {
     for node in [&a, &b] {
         nodes::resize(env.client(), node, 110).await?;
     }
-    let mut spec = over(&[a.clone(), b.clone()], "1m", "Uncordon");
+    let mut spec = over(&[a.clone(), b.clone()], "15m", "Uncordon");
     spec["pace"] = json!({"soak": "5s"});
     let plan = env.plan("plan", spec).await?;
     says(&plan, &[&format!("{b}: node {a} was done at"), "pace.soak"]).await?;
@@ -185,7 +186,7 @@ async fn unhealthy_nodes_stop_a_plan(env: CaseEnv) -> Result<()> {
     env.namespace.all_ready("web", 2).await?;
     set_disk_pressure(&env, &full, true).await?;
     let record = env.record_nodes().await?;
-    let mut spec = over(std::slice::from_ref(&a), "1m", "Uncordon");
+    let mut spec = over(std::slice::from_ref(&a), "15m", "Uncordon");
     // Other cases leave nodes behind.
     let ill = unhealthy(&env).await?.len() - 1;
     spec["pace"] = json!({"maxUnhealthyNodes": ill});
@@ -200,10 +201,10 @@ async fn unhealthy_nodes_stop_a_plan(env: CaseEnv) -> Result<()> {
         })
     };
     plan.shows("that a node is unhealthy", TIMEOUT, named).await?;
-    plan.shows("that it idles", TIMEOUT, |status| status.idle_since.is_some()).await?;
+    idles(&plan).await?;
     env.ensure_untouched(&record, &a)?;
     set_disk_pressure(&env, &full, false).await?;
-    let status = plan.ends(PlanPhase::Completed, Duration::from_secs(50)).await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(report(&status, &a)?.phase == NodePhase::Done, "{status:?}");
     Ok(())
 }

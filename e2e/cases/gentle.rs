@@ -77,7 +77,7 @@ async fn drains_three_nodes_within_the_budget(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     five_stayed_ready(&record)?;
 
@@ -101,7 +101,7 @@ async fn drains_without_a_spare_node(env: CaseEnv) -> Result<()> {
     }
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
-    let plan = env.plan("plan", over(&all, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&all, "15m", "Uncordon")).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     five_stayed_ready(&record)?;
 
@@ -159,7 +159,7 @@ async fn budget_changes_cause_no_refused_eviction(env: CaseEnv) -> Result<()> {
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
     let drained = async {
-        let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+        let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
         plan.ends(PlanPhase::Completed, TIMEOUT).await
     };
     tokio::select! {
@@ -182,20 +182,20 @@ async fn budget_changes_cause_no_refused_eviction(env: CaseEnv) -> Result<()> {
 async fn never_exceeds_a_stale_budget(env: CaseEnv) -> Result<()> {
     const MANAGER: &str = "kube-controller-manager";
     let nodes = env.nodes(["a", "b"], 6).await?;
-    // A busy controller manager takes seconds to stop.
-    let slow = Template::new().sim("ready-after", "4s");
+    // No replacement becomes Ready before the controller manager is back.
+    let slow = Template::new().sim("ready-after", "1s").held();
     for (app, most) in [("web", 1), ("api", 2)] {
         env.namespace.budget(app, &[app], json!({"maxUnavailable": most})).await?;
         env.namespace.deployment(app, 6, &slow).await?;
     }
     for (app, most) in [("web", 1), ("api", 2)] {
-        env.namespace.all_ready(app, 6).await?;
+        env.namespace.releasing(env.namespace.all_ready(app, 6)).await?;
         env.namespace.budget_allows(app, 6, most).await?;
     }
     env.nodes(["spare"], 110).await?;
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
-    let mut spec = over(&nodes, "2m", "Uncordon");
+    let mut spec = over(&nodes, "15m", "Uncordon");
     spec["pace"] = json!({"maxConcurrentNodes": "100%"});
     let plan = env.plan("plan", spec).await?;
     env.namespace.pods_until("web", "a pod is evicted", |pods| pods.iter().any(terminating)).await?;
@@ -222,7 +222,7 @@ async fn never_exceeds_a_stale_budget(env: CaseEnv) -> Result<()> {
     let tried = tried.await;
     testbed.component("start", MANAGER).await?;
     tried?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     stayed_ready(&record, "web", 5)?;
     stayed_ready(&record, "api", 4)?;
     none_refused(&env)?;

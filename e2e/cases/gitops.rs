@@ -23,13 +23,15 @@ async fn kubectl_wait_sees_ready_and_stalled(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("db", 1, 0).await?;
     env.nodes(["spare"], 110).await?;
     let testbed = &env.installation.testbed;
-    for (suffix, node, timeout, condition, phase) in [
-        ("free", free, "2m", "Ready", PlanPhase::Completed),
-        ("held", held, "5s", "Stalled", PlanPhase::Failed),
-    ] {
-        let plan = env.plan(suffix, over(&[node], timeout, "Uncordon")).await?;
+    for (suffix, node, condition, phase) in
+        [("free", free, "Ready", PlanPhase::Completed), ("held", held, "Stalled", PlanPhase::Failed)]
+    {
+        let plan = env.plan(suffix, over(&[node], "15m", "Uncordon")).await?;
+        if phase == PlanPhase::Failed {
+            plan.times_out_after("node", plan.shows_waiting("any reason", TIMEOUT, |_, _| true)).await?;
+        }
         let (object, wanted) = (format!("drainplan/{}", plan.name), format!("--for=condition={condition}"));
-        let output = testbed.kubectl(&["wait", &object, &wanted, "--timeout=120s"]).await?;
+        let output = testbed.kubectl(&["wait", &object, &wanted, "--timeout=5m"]).await?;
         ensure!(output.contains("condition met"), "kubectl wait printed {output}");
         let is_true = |status: &DrainPlanStatus| {
             status.conditions.iter().any(|it| it.type_ == condition && it.status == "True")
@@ -42,13 +44,13 @@ async fn kubectl_wait_sees_ready_and_stalled(env: CaseEnv) -> Result<()> {
 
 async fn applies_a_changed_spec_while_running(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a", "b", "c"], 1).await?;
-    env.namespace.deployment("web", 3, &Template::new().sim("terminate-after", "8s")).await?;
+    env.namespace.deployment("web", 3, &Template::new().sim("terminate", "never")).await?;
     env.namespace.all_ready("web", 3).await?;
     env.nodes(["spare"], 110).await?;
-    let plan = env.plan("plan", over(&nodes, "1m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.drains(&nodes[0], TIMEOUT).await?;
-    let mut spec = over(&nodes, "2m", "Uncordon");
-    spec["pace"] = json!({"maxConcurrentNodes": 3});
+    let mut spec = over(&nodes, "20m", "Uncordon");
+    spec["pace"] = json!({"maxConcurrentNodes": 3, "awaitReplacements": false});
     let changed = plan.change(spec).await?;
     let generation = changed.metadata.generation;
     plan.shows("the new generation", TIMEOUT, |status| status.observed_generation == generation).await?;
@@ -60,8 +62,8 @@ async fn applies_a_changed_spec_while_running(env: CaseEnv) -> Result<()> {
         |at: &Option<k8s_openapi::apimachinery::pkg::apis::meta::v1::Time>| at.as_ref().map(|at| at.0);
     let started = lasts(&first.started_at).context("it has started")?;
     let deadline = lasts(&first.deadline).context("it has a deadline")?;
-    ensure!(deadline.duration_since(started) == SignedDuration::from_mins(2), "{started} to {deadline}");
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(deadline.duration_since(started) == SignedDuration::from_mins(20), "{started} to {deadline}");
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     let before = plan.statuses().into_iter().filter(|status| status.observed_generation != generation);
     ensure!(before.map(|status| in_progress(&status)).max() == Some(1), "more than one at once before");
     Ok(())

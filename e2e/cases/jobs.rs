@@ -12,7 +12,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, own};
-use super::support::{SOON, TIMEOUT, over, report, says};
+use super::support::{TIMEOUT, over, report, says};
 
 pub fn cases() -> Vec<Case> {
     vec![own!(364, each_job_runs_once_whatever_crashes), own!(365, a_job_that_goes_wrong_says_why)]
@@ -68,7 +68,7 @@ impl Jobs {
 
     async fn plan_until(&self, wait_for: &str, node: &str, jobs: Value) -> Result<PlanRun> {
         let nodes = self.env.nodes([node], 10).await?;
-        let mut spec = over(&nodes, "2m", "Uncordon");
+        let mut spec = over(&nodes, "15m", "Uncordon");
         (spec["jobs"], spec["afterDrain"]["waitFor"]) = (jobs, json!(wait_for));
         self.env.plan(node, spec).await
     }
@@ -98,7 +98,7 @@ async fn each_job_runs_once_whatever_crashes(env: CaseEnv) -> Result<()> {
     jobs.template("quick", &quick()).await?;
     let nodes = env.nodes(["a", "b"], 10).await?;
     let created = Recorder::start(jobs.api(), None).await?;
-    let mut spec = over(&nodes, "5m", "Uncordon");
+    let mut spec = over(&nodes, "15m", "Uncordon");
     spec["jobs"] = json!({"beforeDrain": "quick", "maintenance": "quick", "afterReturn": "quick"});
     let plan = env.plan("plan", spec).await?;
 
@@ -143,7 +143,7 @@ async fn each_job_runs_once_whatever_crashes(env: CaseEnv) -> Result<()> {
 
 async fn a_job_that_goes_wrong_says_why(env: CaseEnv) -> Result<()> {
     let without = env.nodes(["without"], 10).await?;
-    let mut spec = over(&without, "2m", "Uncordon");
+    let mut spec = over(&without, "15m", "Uncordon");
     spec["jobs"] = json!({"maintenance": "late"});
     let late = env.plan("late", spec).await?;
     says(&late, &["jobs.maintenance: the controller has no --jobs-namespace"]).await?;
@@ -168,7 +168,7 @@ async fn a_job_that_goes_wrong_says_why(env: CaseEnv) -> Result<()> {
 
     let quota = json!({"metadata": {"name": "none"}, "spec": {"hard": {"count/jobs.batch": "0"}}});
     TestNamespace::of(env.client(), NAMESPACE).add::<ResourceQuota>(quota).await?;
-    let wait = ["wait", "-n", NAMESPACE, "quota/none", "--timeout=2m", "--for=jsonpath={.status.hard}"];
+    let wait = ["wait", "-n", NAMESPACE, "quota/none", "--timeout=5m", "--for=jsonpath={.status.hard}"];
     env.installation.testbed.kubectl(&wait).await?;
     jobs.template("refused", &quick()).await?;
     let refused = jobs.plan("refused", json!({"beforeDrain": "refused"})).await?;
@@ -200,8 +200,7 @@ async fn fails(jobs: &Jobs) -> Result<()> {
 
 async fn hangs(jobs: &Jobs) -> Result<()> {
     let plan = jobs.plan("hangs", json!({"maintenance": "hangs"})).await?;
-    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
-    plan.change(json!({"timeouts": {"maintenance": SOON}})).await?;
+    let job = plan.times_out_after("maintenance", jobs.runs(&plan, JobStep::Maintenance)).await?;
     ends_with(&plan, "MaintenanceJobFailed", "had not ended at its deadline, and is deleted").await?;
     ensure!(jobs.api().get_opt(&job.name).await?.is_none(), "the Job still exists");
     Ok(())
@@ -226,7 +225,7 @@ async fn loses_its_pod(jobs: &Jobs) -> Result<()> {
     let job = jobs.runs(&plan, JobStep::Maintenance).await?;
     let (testbed, name) = (&jobs.env.installation.testbed, format!("job/{}", job.name));
     let has_run = r"--for=jsonpath={.metadata.annotations.drainplan\.dev/ran}";
-    testbed.kubectl(&["wait", "-n", NAMESPACE, &name, "--timeout=2m", has_run]).await?;
+    testbed.kubectl(&["wait", "-n", NAMESPACE, &name, "--timeout=5m", has_run]).await?;
     testbed
         .kubectl(&["delete", "pods", "-n", NAMESPACE, &format!("--selector=job-name={}", job.name)])
         .await?;

@@ -26,7 +26,7 @@ async fn reports_overdue_termination(env: CaseEnv) -> Result<()> {
     env.namespace.deployment("web", 1, &Template::new().sim("terminate", "never")).await?;
     env.namespace.all_ready("web", 1).await?;
     env.nodes(["spare"], 110).await?;
-    let plan = env.plan("plan", over(&nodes, "3m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_and_explains("TerminatingOverdue/MayClear", &plan, "web-").await?;
     plan.delete().await?;
     plan.gone(TIMEOUT).await
@@ -42,7 +42,7 @@ async fn explains_a_stateful_set_behind_a_broken_pod(env: CaseEnv) -> Result<()>
     }
     env.namespace.budget_allows("db", 3, 1).await?;
 
-    let plan = env.plan("plan", over(&[a], "3m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&[a], "15m", "Uncordon")).await?;
     env.shows("ReplacementMissing/MayClear/order", &plan, "db-").await?;
     ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);
     plan.delete().await?;
@@ -111,7 +111,7 @@ async fn explains_a_scale_down_behind_a_broken_pod(env: CaseEnv) -> Result<()> {
         env.namespace.budget_allows(set, 2, 0).await?;
     }
 
-    let mut preflight = over(&[a], "3m", "Uncordon");
+    let mut preflight = over(&[a], "15m", "Uncordon");
     preflight["preflightOnly"] = json!(true);
     let preflight = env.plan("surplus", preflight).await?;
     env.shows_and_explains("BudgetNeverAllows/MayClear/surplus", &preflight, "db-2").await?;
@@ -119,7 +119,7 @@ async fn explains_a_scale_down_behind_a_broken_pod(env: CaseEnv) -> Result<()> {
     preflight.delete().await?;
     preflight.gone(TIMEOUT).await?;
     let skipped = json!([{"podSelector": {"matchLabels": {"app": "db"}}, "action": "Skip"}]);
-    let mut spec = over(&[b], "3m", "Uncordon");
+    let mut spec = over(&[b], "15m", "Uncordon");
     spec["pods"] = json!({"rules": skipped});
     let plan = env.plan("plan", spec).await?;
     env.shows_and_explains("OwnerScalingDown/MayClear", &plan, "web-0").await?;
@@ -160,7 +160,7 @@ async fn waits_for_web_0(
     env.namespace.pods_until("web", "web-0 is going", held).await?;
     env.namespace.budget_allows("web", 2, 0).await?;
 
-    let plan = env.plan("plan", over(&nodes, "3m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_and_explains(row, &plan, "web-1").await?;
     ensure!(env.evictions()?.is_empty(), "evictions: {:#?}", env.evictions()?);
     plan.delete().await?;

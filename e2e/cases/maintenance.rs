@@ -33,7 +33,7 @@ pub fn cases() -> Vec<Case> {
 fn with_maintenance(nodes: &[String], wait_for: &str, timeout: &str) -> Value {
     json!({
         "nodes": {"names": nodes},
-        "timeouts": {"node": "2m", "maintenance": timeout},
+        "timeouts": {"node": "15m", "maintenance": timeout},
         "afterDrain": {"waitFor": wait_for},
     })
 }
@@ -65,7 +65,7 @@ fn ready(status: &DrainPlanStatus) -> (String, String, String) {
 async fn becomes_unready(env: &CaseEnv, node: &str) -> Result<()> {
     env.annotate_node(node, "sim.drainplan.dev/kubelet", Some("not-ready")).await?;
     let node = format!("node/{node}");
-    let wait = ["wait", "--for=condition=Ready=False", &node, "--timeout=60s"];
+    let wait = ["wait", "--for=condition=Ready=False", &node, "--timeout=5m"];
     env.installation.testbed.kubectl(&wait).await.map(drop)
 }
 
@@ -377,7 +377,7 @@ async fn kubectl_wait_sees_failed_maintenance(env: CaseEnv) -> Result<()> {
     let testbed = &env.installation.testbed;
     let good = env.plan("good", with_maintenance(std::slice::from_ref(&a), "Release", "10m")).await?;
     let object = format!("drainplan/{}", good.name);
-    let arguments = ["wait", "--for=condition=Ready", &object, "--timeout=100s"];
+    let arguments = ["wait", "--for=condition=Ready", &object, "--timeout=5m"];
     let works = async {
         good.starts_maintenance(&a, TIMEOUT).await?;
         env.node_in_maintenance(&a).await?;
@@ -392,7 +392,7 @@ async fn kubectl_wait_sees_failed_maintenance(env: CaseEnv) -> Result<()> {
 
     let bad = env.plan("bad", with_maintenance(std::slice::from_ref(&b), "Reboot", "2s")).await?;
     let object = format!("drainplan/{}", bad.name);
-    testbed.kubectl(&["wait", "--for=condition=Stalled", &object, "--timeout=100s"]).await?;
+    testbed.kubectl(&["wait", "--for=condition=Stalled", &object, "--timeout=5m"]).await?;
     let status = bad.ends(PlanPhase::Failed, TIMEOUT).await?;
     ensure!(report(&status, &b)?.reason.as_deref() == Some("MaintenanceTimedOut"), "{status:?}");
     let running = |it: &DrainPlanStatus| it.phase == Some(PlanPhase::Running);

@@ -1,7 +1,5 @@
 //! The metrics of a real controller during and after a blocked drain, and its events before one.
 
-use std::time::Duration;
-
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::PlanPhase;
 use harness::{CaseEnv, Check, Recorder, Template, is_ready};
@@ -43,7 +41,7 @@ async fn metrics_follow_a_blocked_drain(env: CaseEnv) -> Result<()> {
     let accepted = "drainplan_eviction_requests_total{code=\"201\",cause=\"none\"}";
     let drained = "drainplan_node_drain_duration_seconds_count";
     let before = scrape(&env, "a leader", |text| value(text, "drainplan_leader") == Some(1.0)).await?;
-    let plan = env.plan("plan", over(&nodes, "5m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     let of_nodes = |phase: &str| format!("drainplan_nodes{{plan=\"{}\",phase=\"{phase}\"}}", plan.name);
     let waiting = format!(
         "drainplan_pods_waiting{{plan=\"{}\",reason=\"BudgetUnhealthy\",outlook=\"MayClear\"}}",
@@ -66,7 +64,7 @@ async fn metrics_follow_a_blocked_drain(env: CaseEnv) -> Result<()> {
     .await?;
 
     env.namespace.budgets().delete("web", &DeleteParams::default()).await?;
-    plan.ends(PlanPhase::Completed, Duration::from_mins(1)).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     let after = scrape(&env, "a node that is done", |text| {
         value(text, &of_nodes("Done")) == Some(1.0) && value(text, &blocking).is_none()
     })

@@ -61,13 +61,14 @@ async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
             .context("too few messages")??;
         Ok(all.iter().map(|text| text.replace(&format!("lab: DrainPlan {}-", env.name), "")).collect())
     };
-    let mut spec = over(std::slice::from_ref(&a), "3m", "Uncordon");
+    let mut spec = over(std::slice::from_ref(&a), "15m", "Uncordon");
     spec["pods"] = json!({"whenBlocked": "EvictOthers"});
     let plan = env.plan("one", spec).await?;
     let blocked = titles(2).await?.remove(1);
-    let status = plan.statuses().pop().context("no status")?;
-    let said = &status.nodes[0].waiting.first().context("no pod waits")?.message;
-    ensure!(blocked.contains(said), "{blocked}");
+    plan.shows_waiting(&format!("the message in {blocked}"), TIMEOUT, |_, pod| {
+        blocked.contains(&pod.message)
+    })
+    .await?;
 
     // A new leader finds the same pod waiting.
     controller.kill()?;
@@ -75,9 +76,9 @@ async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
     controller.start().await?;
     plan.change(json!({"timeouts": {"node": "1s"}, "onNodeTimeout": "Uncordon"})).await?;
     titles(3).await?;
-    env.plan("two", over(&["nowhere".to_owned()], "3m", "Uncordon")).await?;
+    env.plan("two", over(&["nowhere".to_owned()], "15m", "Uncordon")).await?;
     titles(4).await?;
-    env.plan("three", over(std::slice::from_ref(&spare), "3m", "Uncordon")).await?;
+    env.plan("three", over(std::slice::from_ref(&spare), "15m", "Uncordon")).await?;
     let all = titles(6).await?;
     let first_lines: Vec<&str> = all.iter().filter_map(|text| text.lines().next()).collect();
     let expected = [
@@ -92,7 +93,7 @@ async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
 
     // The receiver never answers at the new address.
     std::fs::write(&file, format!("http://{address}/{SECRET}/silent"))?;
-    env.plan("four", over(&[spare], "3m", "Uncordon")).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.plan("four", over(&[spare], "15m", "Uncordon")).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     let deadline = tokio::time::Instant::now() + TIMEOUT;
     while !controller
         .log_tail(usize::MAX)

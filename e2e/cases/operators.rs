@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::case::{Case, shared};
-use super::support::{SOON, TIMEOUT, over, report};
+use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -45,7 +45,7 @@ async fn operate(
     let pool = Pool { namespace, name: name.to_owned(), pods, owner, template, manner };
     let operator = Operator::start(env.client(), pool).await?;
     if pods > 0 {
-        env.namespace.all_ready(name, pods).await?;
+        env.namespace.releasing(env.namespace.all_ready(name, pods)).await?;
     }
     Ok(operator)
 }
@@ -84,7 +84,7 @@ async fn database_operator_switches_the_primary(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
 
     let watched = record_pods(&env).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     // Each of three pods is evicted once. A primary refuses the first eviction.
     ensure_evictions(&env, 3, 3)?;
@@ -138,7 +138,7 @@ async fn storage_operator_releases_the_node(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
 
     let watched = record_pods(&env).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     env.shows("AwaitingOperator/MayClear/runs", &plan, "engine-0").await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure_evictions(&env, 3, 1)?;
@@ -174,7 +174,7 @@ async fn virtual_machine_operator_migrates_the_pod(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
 
     let watched = record_pods(&env).await?;
-    let mut spec = over(&nodes, "2m", "Uncordon");
+    let mut spec = over(&nodes, "15m", "Uncordon");
     spec["pods"] = json!({"emptyDir": "Evict"});
     let plan = env.plan("plan", spec).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
@@ -190,7 +190,7 @@ async fn broker_operator_replaces_pods_one_by_one(env: CaseEnv) -> Result<()> {
     const ROLLED: &str = "the pod will be rolled by its operator";
     let nodes = env.nodes(["a", "b", "c"], 1).await?;
     let webhook = denying(&env, ROLLED).await?;
-    let template = Template::new().sim("ready-after", "1s");
+    let template = Template::new().sim("ready-after", "1s").held();
     let manner = Behavior::RollOneByOne(webhook.denied());
     let operator = operate(&env, &BROKERS, ("broker", 3), template, manner).await?;
     env.namespace.budget_allows("broker", 3, 0).await?;
@@ -198,11 +198,11 @@ async fn broker_operator_replaces_pods_one_by_one(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
 
     let watched = record_pods(&env).await?;
-    let mut spec = over(&nodes, "2m", "Uncordon");
+    let mut spec = over(&nodes, "15m", "Uncordon");
     spec["pace"] = json!({"maxConcurrentNodes": 3});
     let plan = env.plan("plan", spec).await?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     env.shows("AwaitingOperator/MayClear/answered", &plan, "broker-").await?;
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     ensure_evictions(&env, 0, 3)?;
     ensure!(min_ready(&watched, |_| true) == 2, "they were not rolled one by one");
     operator.stop().await?;
@@ -222,7 +222,7 @@ async fn waits_until_storage_is_clean(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("osd", 2, 0).await?;
 
     let watched = record_pods(&env).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     let refused = |_: &_, pod: &WaitingPod| pod.reason == "AwaitingOperator";
     plan.shows_waiting("its operator", TIMEOUT, refused).await?;
     ensure!(env.accepted()?.is_empty(), "evictions: {:#?}", env.evictions()?);
@@ -263,12 +263,10 @@ async fn uncordons_when_an_operator_never_reacts(env: CaseEnv) -> Result<()> {
     }
     env.nodes(["spare"], 110).await?;
 
-    let mut spec = over(&nodes, "3m", "Uncordon");
-    spec["timeouts"]["operator"] = json!("12s");
-    let plan = env.plan("plan", spec).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_and_explains("AwaitingOperator/MayClear", &plan, "db-0").await?;
     env.shows_and_explains("AwaitingOperator/MayClear/role", &plan, "sql-0").await?;
-    env.shows("AwaitingOrder/MayClear/operators", &plan, "web-").await?;
+    plan.times_out_after("operator", env.shows("AwaitingOrder/MayClear/operators", &plan, "web-")).await?;
     let uncordoned = plan.until("uncordons the node", TIMEOUT, |status| match report(status, a) {
         Ok(node) if node.phase == NodePhase::Pending => Check::Found(node.clone()),
         Ok(node) if node.phase == NodePhase::Draining => Check::NotYet("it is being drained".to_owned()),
@@ -276,7 +274,7 @@ async fn uncordons_when_an_operator_never_reacts(env: CaseEnv) -> Result<()> {
     });
     let node = uncordoned.await?;
     let message = node.message.unwrap_or_default();
-    let says = "an operator did not move its pod within 12s (timeouts.operator)";
+    let says = "an operator did not move its pod within 1s (timeouts.operator)";
     ensure!(
         node.reason.as_deref() == Some("Blocked") && message.contains(says),
         "{:?}: {message}",
@@ -306,10 +304,12 @@ async fn evict_others_empties_a_failing_machine(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("db", 1, 0).await?;
     env.nodes(["spare"], 110).await?;
 
-    let mut spec = over(&nodes, SOON, "KeepCordoned");
+    let mut spec = over(&nodes, "15m", "KeepCordoned");
     spec["pods"] = json!({"whenBlocked": "EvictOthers"});
     spec["onNodeTimeout"] = json!("KeepCordoned");
     let plan = env.plan("plan", spec).await?;
+    let one_is_left = plan.shows_waiting("no other pod left", TIMEOUT, |node, _| node.pods_left == 1);
+    plan.times_out_after("node", one_is_left).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let node = report(&status, a)?;
     ensure!(node.reason.as_deref() == Some("TimedOut") && node.pods_left == 1, "{node:?}");
@@ -339,7 +339,7 @@ async fn budgets_never_block_finishing_pods_forever(env: CaseEnv) -> Result<()> 
     env.namespace.budget_allows("report", 1, 0).await?;
 
     let spec = json!({"preflightOnly": true, "pods": {"unmanaged": "Evict"}});
-    let mut plan = over(&nodes, "2m", "Uncordon");
+    let mut plan = over(&nodes, "15m", "Uncordon");
     if let (Some(plan), Value::Object(spec)) = (plan.as_object_mut(), spec) {
         plan.extend(spec);
     }

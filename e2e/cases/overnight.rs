@@ -12,7 +12,7 @@ use serde_json::json;
 
 use super::case::{Case, shared};
 use super::fleet::{boot, ensure_order, label, maintaining, reboot, set_crashing, shows_reason, with_agents};
-use super::support::{TIMEOUT, over, report, says};
+use super::support::{TIMEOUT, apply_change, over, report, says};
 use super::windows::from_now;
 
 pub fn cases() -> Vec<Case> {
@@ -39,8 +39,7 @@ async fn crashing_node_pod_stops_the_plan_at_one_node(env: CaseEnv) -> Result<()
     let pod = set_crashing(&env, "agent", a, true).await?;
     let named = format!("pod {}/{pod} is not Ready (CrashLoopBackOff", env.name);
     says(&plan, &[&named]).await?;
-    shows_reason(&plan, a, "AwaitingNodePods").await?;
-    plan.change(json!({"timeouts": {"maintenance": "1s"}})).await?;
+    plan.times_out_after("maintenance", shows_reason(&plan, a, "AwaitingNodePods")).await?;
     plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     says(&plan, &["0 of 5 nodes done, 1 failed", &named]).await?;
     env.node_becomes(a, true, &[format!("{}={}", names::LEFT_CORDONED, plan.name)]).await?;
@@ -98,7 +97,7 @@ async fn next_run_waits_for_a_node_that_is_not_back(env: CaseEnv) -> Result<()> 
     let plan = env.plan("plan", maintaining(&all, "Reboot", &repeats)).await?;
     boot(&env, a).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
-    plan.change(json!({"timeouts": {"maintenance": "1s"}})).await?;
+    plan.times_out_after("maintenance", says(&plan, &[&format!("{pod} is not Ready")])).await?;
     says(&plan, &[&format!("node {a} is not back"), &pod, &format!("kubectl uncordon {a}")]).await?;
 
     let (start, end) = (from_now(1), from_now(4));
@@ -161,9 +160,10 @@ async fn node_leaves_load_balancers_before_it_is_handed_over(env: CaseEnv) -> Re
     let all = env.nodes(["a"], 110).await?;
     let [a] = &all;
     let plan = env
-        .plan("plan", maintaining(&all, "Reboot", &json!({"afterDrain": {"leaveLoadBalancers": "4s"}})))
+        .plan("plan", maintaining(&all, "Reboot", &json!({"afterDrain": {"leaveLoadBalancers": "9m"}})))
         .await?;
     shows_reason(&plan, a, "LeavingLoadBalancers").await?;
+    plan.change(json!({"afterDrain": {"leaveLoadBalancers": "4s"}})).await?;
     boot(&env, a).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     env.node_becomes(a, false, &[]).await?;
@@ -232,8 +232,8 @@ async fn others_wait_until_the_canary_has_stayed_well(env: CaseEnv) -> Result<()
     env.annotate_node(a, names::RELEASE, Some(&plan.name)).await?;
     says(&plan, &[&format!("{b}, {c}: waits for the canary"), "must stay Ready for 1h"]).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
-    plan.change(json!({"pace": {"canary": {"soak": "3s"}}})).await?;
     says(&plan, &["waits for the canary", &format!("{pod} is not Ready")]).await?;
+    apply_change(&plan, json!({"pace": {"canary": {"soak": "3s"}}})).await?;
     let repaired = Timestamp::now();
     set_crashing(&env, "agent", a, false).await?;
     let started = plan.starts_maintenance(b, TIMEOUT).await?.started_at.context("no start")?.0;
@@ -249,13 +249,13 @@ async fn next_node_waits_for_min_ready_seconds(env: CaseEnv) -> Result<()> {
     let [a] = env.nodes(["a"], 110).await?;
     env.namespace.deployment("web", 1, &Template::new()).await?;
     env.namespace.all_ready("web", 1).await?;
-    let slow = Patch::Merge(json!({"spec": {"minReadySeconds": 6}}));
-    Api::<Deployment>::namespaced(env.client(), &env.name)
-        .patch("web", &PatchParams::default(), &slow)
-        .await?;
+    let deployments = Api::<Deployment>::namespaced(env.client(), &env.name);
+    let available_after = |seconds: u32| Patch::Merge(json!({"spec": {"minReadySeconds": seconds}}));
+    deployments.patch("web", &PatchParams::default(), &available_after(300)).await?;
     let [b, _] = env.nodes(["b", "spare"], 110).await?;
-    let plan = env.plan("plan", over(&[a, b.clone()], "1m", "KeepCordoned")).await?;
-    says(&plan, &["available after 6 s (minReadySeconds)"]).await?;
+    let plan = env.plan("plan", over(&[a, b.clone()], "15m", "KeepCordoned")).await?;
+    says(&plan, &["available after 300 s (minReadySeconds)"]).await?;
+    deployments.patch("web", &PatchParams::default(), &available_after(6)).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     let [began, started] =
         [&status.started_at, &report(&status, &b)?.started_at].map(|time| time.as_ref().map(|time| time.0));

@@ -5,7 +5,6 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::convert::Infallible;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{NodeReason, PlanPhase};
@@ -18,7 +17,7 @@ use kube::api::DeleteParams;
 use serde_json::json;
 
 use super::case::{Case, alone, slow};
-use super::support::{TIMEOUT, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -55,7 +54,7 @@ impl Processes<'_> {
     async fn lead(&mut self, pod: &str) -> Result<()> {
         self.start(pod).await?;
         let process = self.running.get(pod).context("it has started")?;
-        process.says("/metrics", "\ndrainplan_leader 1\n", Duration::from_secs(30)).await
+        process.says("/metrics", "\ndrainplan_leader 1\n", TIMEOUT).await
     }
 
     /// Ends the process of a pod, then lets the server delete the pod.
@@ -69,7 +68,7 @@ impl Processes<'_> {
     async fn stop(&mut self, pod: &str) -> Result<()> {
         let process = self.running.remove(pod).with_context(|| format!("no process of pod {pod}"))?;
         process.terminate()?;
-        let ended = process.ends(Duration::from_secs(30)).await?;
+        let ended = process.ends(TIMEOUT).await?;
         ensure!(ended.success(), "the controller of {pod} ended with {ended}: {}", process.log_tail(20));
         self.logs.insert(pod.to_owned(), process.log_tail(usize::MAX));
         Ok(())
@@ -188,7 +187,7 @@ async fn hands_over_before_its_own_pod_is_evicted(env: CaseEnv) -> Result<()> {
 
     let order = [node_of(first).to_owned(), node_of(second).to_owned()];
     let drained = async {
-        let plan = env.plan("plan", over(&order, "2m", "Uncordon")).await?;
+        let plan = env.plan("plan", over(&order, "15m", "Uncordon")).await?;
         plan.ends(PlanPhase::Completed, TIMEOUT).await
     };
     tokio::select! {
@@ -227,7 +226,7 @@ async fn drains_its_own_node(
     web: &[Pod],
 ) -> Result<()> {
     let drained = async {
-        let plan = env.plan("plan", over(&[node.to_owned()], "2m", "Uncordon")).await?;
+        let plan = env.plan("plan", over(&[node.to_owned()], "15m", "Uncordon")).await?;
         plan.ends(PlanPhase::Completed, TIMEOUT).await
     };
     tokio::select! {
@@ -273,7 +272,8 @@ async fn does_not_evict_itself_without_another_node(env: CaseEnv) -> Result<()> 
     processes.lead(&own.name_any()).await?;
     let watched = env.record_nodes().await?;
 
-    let plan = env.plan("plan", over(std::slice::from_ref(&node), "5s", "Uncordon")).await?;
+    let plan = blocked_plan(&env, "plan", over(std::slice::from_ref(&node), "15m", "Uncordon")).await?;
+    plan.times_out_after("node", idles(&plan)).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     env.ensure_untouched(&watched, &node)?;
     let of_node = report(&status, &node)?;

@@ -1,12 +1,15 @@
 //! Claims on nodes, and when a plan uncordons them.
 
+use std::time::Duration;
+
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, NodeReason, PlanPhase, names};
 use harness::{CaseEnv, Check, PlanRun, Request, Template};
 use serde_json::json;
+use tokio::time::sleep;
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, over, report};
+use super::support::{TIMEOUT, apply_change, over, report};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -17,17 +20,13 @@ pub fn cases() -> Vec<Case> {
     ]
 }
 
-/// Creates three replicas on one node that are replaced slowly on the spare node.
+/// Creates three replicas on one node. Their replacements on the spare node are held.
 async fn slow_service(env: &CaseEnv, app: &str, node: &str) -> Result<()> {
-    service_that_starts_in("2s", env, app, node).await
-}
-
-async fn service_that_starts_in(time: &str, env: &CaseEnv, app: &str, node: &str) -> Result<()> {
     let nodes = [node, &env.named("spare")];
-    let template = Template::new().sim("ready-after", time).only_on(&nodes);
+    let template = Template::new().held().only_on(&nodes);
     env.namespace.budget(app, &[app], json!({"maxUnavailable": 1})).await?;
     env.namespace.deployment(app, 3, &template).await?;
-    env.namespace.all_ready(app, 3).await?;
+    env.namespace.releasing(env.namespace.all_ready(app, 3)).await?;
     env.namespace.budget_allows(app, 3, 1).await
 }
 
@@ -59,8 +58,8 @@ async fn uncordons_nodes_of_a_deleted_plan(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     // An administrator cordoned the second node before.
     env.set_cordon(b, true).await?;
-    let first = env.plan("first", over(std::slice::from_ref(a), "2m", "KeepCordoned")).await?;
-    let second = env.plan("second", over(std::slice::from_ref(b), "2m", "Uncordon")).await?;
+    let first = env.plan("first", over(std::slice::from_ref(a), "15m", "KeepCordoned")).await?;
+    let second = env.plan("second", over(std::slice::from_ref(b), "15m", "Uncordon")).await?;
     for (plan, node) in [(&first, a), (&second, b)] {
         in_the_middle(plan, node).await?;
         plan.delete().await?;
@@ -89,7 +88,7 @@ async fn manual_uncordon_cancels_a_node(env: CaseEnv) -> Result<()> {
     let [node] = &nodes;
     slow_service(&env, "web", node).await?;
     env.nodes(["spare"], 110).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     in_the_middle(&plan, node).await?;
     env.set_cordon(node, false).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
@@ -106,11 +105,11 @@ async fn skips_a_deleted_node(env: CaseEnv) -> Result<()> {
     env.namespace.deployment("two", 1, &Template::new().only_on(&[b, &env.named("spare")])).await?;
     env.namespace.all_ready("two", 1).await?;
     env.nodes(["spare"], 110).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     in_the_middle(&plan, a).await?;
     env.delete_node(a).await?;
     // The slot of the deleted node is free, so the next node is drained.
-    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let status = env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     ensure_ended(&status, a, NodePhase::Skipped, NodeReason::NodeGone)?;
     ensure!(report(&status, b)?.phase == NodePhase::Done, "node {b} is {:?}", report(&status, b)?.phase);
     let kept = format!("{}={}", names::KEPT_CORDONED, plan.name);
@@ -120,12 +119,11 @@ async fn skips_a_deleted_node(env: CaseEnv) -> Result<()> {
 async fn second_plan_waits_for_the_node(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
     let [node] = &nodes;
-    service_that_starts_in("10s", &env, "web", node).await?;
+    slow_service(&env, "web", node).await?;
     env.nodes(["spare"], 110).await?;
-    let first = env.plan("first", over(&nodes, "2m", "Uncordon")).await?;
+    let first = env.plan("first", over(&nodes, "15m", "Uncordon")).await?;
     first.drains(node, TIMEOUT).await?;
-    // The timeout of its node is shorter than the 20 s that it has to wait, and long enough for the writes to a busy server.
-    let second = env.plan("second", over(&nodes, "15s", "Uncordon")).await?;
+    let second = env.plan("second", over(&nodes, "15m", "Uncordon")).await?;
     let waits = second.until("says whom it waits for", TIMEOUT, |status| {
         let said = status.conditions.iter().any(|condition| condition.message.contains(&first.name))
             && status.nodes.iter().any(|it| {
@@ -136,7 +134,11 @@ async fn second_plan_waits_for_the_node(env: CaseEnv) -> Result<()> {
         if said { Check::Found(()) } else { Check::NotYet(format!("{:?}", status.conditions)) }
     });
     waits.await?;
-    first.ends(PlanPhase::Completed, TIMEOUT).await?;
+    // It waits for longer than its timeout. Then it gets time for its own drain.
+    apply_change(&second, json!({"timeouts": {"node": "1s"}})).await?;
+    sleep(Duration::from_secs(2)).await;
+    apply_change(&second, json!({"timeouts": {"node": "15m"}})).await?;
+    env.namespace.releasing(first.ends(PlanPhase::Completed, TIMEOUT)).await?;
     second.ends(PlanPhase::Completed, TIMEOUT).await?;
     let idled = second.statuses().iter().any(|status| status.idle_since.is_some());
     ensure!(!idled, "it idled while another plan was working on its node");

@@ -26,7 +26,7 @@ pub fn cases() -> Vec<Case> {
 
 /// Returns the spec of a plan over these nodes with this pace.
 fn paced(nodes: &[String], pace: &Value) -> Value {
-    let mut spec = over(nodes, "2m", "Uncordon");
+    let mut spec = over(nodes, "15m", "Uncordon");
     if let Some(spec) = spec.as_object_mut() {
         spec.insert("pace".to_owned(), json!({"maxConcurrentNodes": pace}));
     }
@@ -77,7 +77,7 @@ fn most_at_once(plan: &PlanRun) -> usize {
 async fn pending_taint_moves_every_pod_once(env: CaseEnv) -> Result<()> {
     let (all, uids) = eight_on_four(&env).await?;
     let record = env.record_nodes().await?;
-    let plan = env.plan("plan", over(&all, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&all, "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(most_at_once(&plan) == 1, "{} nodes were in progress at once", most_at_once(&plan));
     ensure_moved_once(&env, &all, &uids).await?;

@@ -1,7 +1,6 @@
 //! Tests `docs/pod-gc.md` with the pod garbage collection of a real controller manager.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::PlanPhase;
@@ -19,9 +18,9 @@ pub fn cases() -> Vec<Case> {
 }
 
 /// Waits until the pods are deleted, and returns their last states.
-async fn gone(record: &Recorder<Pod>, uids: &BTreeSet<String>, within: Duration) -> Result<Vec<Pod>> {
+async fn gone(record: &Recorder<Pod>, uids: &BTreeSet<String>) -> Result<Vec<Pod>> {
     record
-        .until("the pods are collected", within, |record| {
+        .until("the pods are collected", TIMEOUT, |record| {
             let left = record.now.values().filter(|pod| uids.contains(&uid(&***pod))).count();
             if left > 0 {
                 return Check::NotYet(format!("{left} are left"));
@@ -47,8 +46,6 @@ fn collected(pod: &Pod) -> bool {
 }
 
 async fn pod_gc_deletes_orphans(env: CaseEnv) -> Result<()> {
-    // Collection takes up to 80 s, and longer on a busy machine.
-    const COLLECTION_TIMEOUT: Duration = Duration::from_mins(3);
     let [drained, other] = env.nodes(["a", "b"], 2).await?;
     let never = Template::new().sim("terminate", "never");
     env.namespace.deployment("web", 2, &never.clone().only_on(&[&drained, &env.named("spare")])).await?;
@@ -58,7 +55,7 @@ async fn pod_gc_deletes_orphans(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
-    let plan = env.plan("plan", over(std::slice::from_ref(&drained), "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(std::slice::from_ref(&drained), "15m", "Uncordon")).await?;
     env.namespace
         .pods_until("web", "both are going", |pods| pods.iter().filter(|pod| terminating(pod)).count() == 2)
         .await?;
@@ -67,7 +64,7 @@ async fn pod_gc_deletes_orphans(env: CaseEnv) -> Result<()> {
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
 
     let uids: BTreeSet<String> = going.iter().chain(&running).map(uid).collect();
-    let last = gone(&record, &uids, COLLECTION_TIMEOUT).await?;
+    let last = gone(&record, &uids).await?;
     for pod in &last {
         ensure!(collected(pod), "{} was not collected but ended as {:?}", pod.name_any(), pod.status);
     }
@@ -97,7 +94,7 @@ async fn pod_gc_deletes_finished_pods_above_the_threshold(env: CaseEnv) -> Resul
     }
     // Two pods are above the threshold: first the evicted one is deleted, then the oldest.
     let going = [0, 2].iter().filter_map(|number| uids.get(*number).cloned()).collect();
-    gone(&record, &going, Duration::from_mins(1)).await?;
+    gone(&record, &going).await?;
     let left: BTreeSet<String> =
         record.with(|record| record.now.values().map(|pod| pod.name_any()).collect());
     let expected = ["pod-1", "pod-3", "pod-4"].map(str::to_owned);

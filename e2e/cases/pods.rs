@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use tokio::time::timeout;
 
 use super::case::{Case, shared};
-use super::support::{SOON, TIMEOUT, blocked_plan, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -40,7 +40,7 @@ async fn finished_pods_do_not_block_a_node(env: CaseEnv) -> Result<()> {
     env.namespace.deployment("web", 1, &Template::new()).await?;
     env.namespace.all_ready("web", 1).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);
     let job = finished.first().context("no pod of the Job")?;
@@ -59,7 +59,8 @@ async fn bare_pods_and_local_data_need_permission(env: CaseEnv) -> Result<()> {
     let cache = env.namespace.all_ready("cache", 1).await?;
     let watched = env.record_nodes().await?;
 
-    let refusing = blocked_plan(&env, "refusing", over(&nodes, "3s", "KeepCordoned")).await?;
+    let refusing = blocked_plan(&env, "refusing", over(&nodes, "15m", "KeepCordoned")).await?;
+    refusing.times_out_after("node", idles(&refusing)).await?;
     let status = refusing.ends(PlanPhase::Failed, TIMEOUT).await?;
     for (node, pods, row) in [(a, &bare, "Unmanaged/NeverClears"), (b, &cache, "LocalData/NeverClears")] {
         let report = report(&status, node)?;
@@ -71,7 +72,7 @@ async fn bare_pods_and_local_data_need_permission(env: CaseEnv) -> Result<()> {
         env.ensure_untouched(&watched, node)?;
     }
 
-    let mut allowing = over(&nodes, "2m", "KeepCordoned");
+    let mut allowing = over(&nodes, "15m", "KeepCordoned");
     if let Some(spec) = allowing.as_object_mut() {
         spec.insert("pods".to_owned(), json!({"unmanaged": "Evict", "emptyDir": "Evict"}));
     }
@@ -93,7 +94,8 @@ async fn finalizer_blocks_a_node_until_its_deadline(env: CaseEnv) -> Result<()> 
     let pods = env.namespace.all_ready("web", 1).await?;
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, SOON, "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
+    plan.times_out_after("node", env.shows("FinalizerHolds/MayClear", &plan, "web-")).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let report = report(&status, node)?;
     let failed_as = report.reason.as_deref();
@@ -120,7 +122,7 @@ async fn does_not_evict_a_pod_again_on_its_new_node(env: CaseEnv) -> Result<()> 
     Denial::of(&env, "pods/eviction", "CREATE", DENIED, &[&env.name]).await?;
     let record = Recorder::start(env.namespace.pods(), None).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "KeepCordoned")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     let name = held.name_any();
     let refused = |_: &NodeStatus, it: &WaitingPod| it.pod == name && it.reason == "AdmissionDenied";
     plan.shows_waiting("the pod that is refused", TIMEOUT, refused).await?;
@@ -164,7 +166,19 @@ impl Denial {
         words: &str,
         namespaces: &[&str],
     ) -> Result<Self> {
-        let denial = Self { name: env.name.clone(), client: env.client() };
+        Self::named(env, env.name.clone(), resource, operation, words, namespaces).await
+    }
+
+    /// Does the same with another name.
+    pub async fn named(
+        env: &CaseEnv,
+        name: String,
+        resource: &str,
+        operation: &str,
+        words: &str,
+        namespaces: &[&str],
+    ) -> Result<Self> {
+        let denial = Self { name, client: env.client() };
         let policy = json!({
             "metadata": {"name": denial.name},
             "spec": {

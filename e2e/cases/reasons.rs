@@ -7,7 +7,7 @@ use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, over};
+use super::support::{TIMEOUT, blocked_plan, idles, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -102,7 +102,7 @@ async fn explains_pods_that_never_clear(env: CaseEnv) -> Result<()> {
     let watched = env.record_nodes().await?;
 
     let pods = json!({"unmanaged": "Evict", "rules": [last("web")]});
-    let plan = env.plan("plan", with_pods(&nodes, "3s", pods)).await?;
+    let plan = blocked_plan(&env, "plan", with_pods(&nodes, "15m", pods)).await?;
     for (row, pod) in [
         ("BudgetNeverAllows/NeverClears/neither", "empty-"),
         ("BudgetSyncFailed/NeverClears", "mixed-"),
@@ -113,6 +113,7 @@ async fn explains_pods_that_never_clear(env: CaseEnv) -> Result<()> {
     }
     env.shows("BudgetCountsNone/NeverClears", &plan, "lone").await?;
     env.shows("AwaitingOrder/NeverClears", &plan, "web-").await?;
+    plan.times_out_after("node", idles(&plan)).await?;
     plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     for node in &nodes {
         env.ensure_untouched(&watched, node)?;
@@ -129,7 +130,7 @@ async fn quotes_why_replacements_are_missing(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     env.namespace.refuse_new_pods().await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_and_explains("ReplacementMissing/MayClear", &plan, "web-").await?;
     ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);
     end(&plan).await
@@ -142,7 +143,7 @@ async fn quotes_why_replacements_are_pending(env: CaseEnv) -> Result<()> {
     env.namespace.all_ready("web", 3).await?;
     env.namespace.budget_allows("web", 3, 1).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_and_explains("ReplacementPending/MayClear", &plan, "web-").await?;
     ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);
     end(&plan).await
@@ -166,7 +167,7 @@ async fn explains_waits_for_slow_replacements(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("web", 2, 1).await?;
     let [spare] = env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", with_pods(&nodes, "2m", json!({"unbudgeted": "OneAtATime"}))).await?;
+    let plan = env.plan("plan", with_pods(&nodes, "15m", json!({"unbudgeted": "OneAtATime"}))).await?;
     env.shows_and_explains("BudgetExhausted/WillClear", &plan, "web-").await?;
     env.shows("AwaitingReplacement/WillClear", &plan, "free-").await?;
     // Both workloads are drained further when the replacements are Ready.
@@ -198,7 +199,7 @@ async fn explains_a_budget_over_jobs(env: CaseEnv) -> Result<()> {
     }
     env.namespace.budget_allows("jobs", 2, 1).await?;
     env.nodes(["spare"], 110).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     let (_, waits) = env.shows("BudgetExhausted/MayClear/perhaps", &plan, "").await?;
     env.explains("BudgetExhausted/MayClear/perhaps", &env.name, &waits.pod).await?;
     end(&plan).await

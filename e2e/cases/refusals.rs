@@ -1,7 +1,6 @@
 //! Plans that the schema refuses, with their error messages.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::{DrainPlan, PlanPhase, syntax};
@@ -12,6 +11,7 @@ use kube::{Api, Client};
 use serde_json::{Map, Value, json};
 
 use super::case::{Case, shared};
+use super::support::TIMEOUT;
 
 pub fn cases() -> Vec<Case> {
     vec![shared!(6, schema_refuses_wrong_plans)]
@@ -491,7 +491,7 @@ async fn a_plan_that_has_ended(env: &CaseEnv, api: &Api<DynamicObject>) -> Resul
         )
         .await?;
     plan.change(json!({"suspend": false})).await.context("a plan that has not ended was changed")?;
-    plan.ends(PlanPhase::Completed, Duration::from_mins(1)).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     for change in
         [json!({"suspend": true}), json!({"timeouts": {"node": "2m"}}), json!({"nodes": {"names": ["x"]}})]
     {

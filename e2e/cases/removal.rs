@@ -84,7 +84,7 @@ async fn uncordons_nodes_when_everything_is_deleted(env: CaseEnv) -> Result<()> 
     let ask = ["delete", "--dry-run=server", "--ignore-not-found", "-k", &manifests];
     let message = format!("DrainPlan {} has nodes in progress", plan.name);
     in_effect::refusal(&message, || testbed.kubectl(&ask)).await?;
-    let refused = tokio::time::timeout(Duration::from_secs(30), testbed.kubectl(&ask)).await?;
+    let refused = tokio::time::timeout(TIMEOUT, testbed.kubectl(&ask)).await?;
     let refused = refused.err().map(|error| format!("{error:#}")).unwrap_or_default();
     for object in ["namespaces \"drainplan-system\"", "deployments.apps", "clusterrolebindings"] {
         let said = refused.lines().any(|line| line.contains(object) && line.contains(&message));
@@ -95,8 +95,8 @@ async fn uncordons_nodes_when_everything_is_deleted(env: CaseEnv) -> Result<()> 
     ensure!(first?.is_err(), "the namespace was deleted although nodes were in progress");
     released?;
 
-    testbed.kubectl(&["wait", "--for=delete", "crd/drainplans.drainplan.dev", "--timeout=30s"]).await?;
-    tokio::time::timeout(Duration::from_mins(1), testbed.kubectl(&delete)).await??;
+    testbed.kubectl(&["wait", "--for=delete", "crd/drainplans.drainplan.dev", "--timeout=5m"]).await?;
+    tokio::time::timeout(TIMEOUT, testbed.kubectl(&delete)).await??;
     let left = ["get", "namespaces,clusterroles,clusterrolebindings,priorityclasses,crds", "--output=name"];
     let left = testbed.kubectl(&left).await?;
     ensure!(!left.contains("drainplan"), "still there: {left}");

@@ -5,8 +5,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{NodePhase, PlanPhase};
-use harness::{CaseEnv, Check, PlanRun, Template, uid};
+use harness::{CaseEnv, Check, PlanRun, Template, node_of, uid};
 use k8s_openapi::api::coordination::v1::LeaseSpec;
+use kube::ResourceExt as _;
 use serde_json::json;
 use tokio::time::sleep;
 
@@ -49,13 +50,13 @@ async fn continues_after_a_crash(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 3).await?;
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
     // A pod that is still terminating when the new controller starts could be evicted twice.
-    let slow = Template::new().sim("ready-after", "1s").sim("terminate-after", "2s");
+    let slow = Template::new().sim("ready-after", "1s").sim("terminate", "never").held();
     env.namespace.deployment("web", 3, &slow).await?;
-    let pods = env.namespace.all_ready("web", 3).await?;
+    let pods = env.namespace.releasing(env.namespace.all_ready("web", 3)).await?;
     env.namespace.budget_allows("web", 3, 1).await?;
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     let originals: BTreeSet<String> = pods.iter().map(uid).collect();
     env.namespace
         .pods_until("web", "the first of the three is evicted", |now| {
@@ -65,6 +66,7 @@ async fn continues_after_a_crash(env: CaseEnv) -> Result<()> {
             left.count() < 3
         })
         .await?;
+    plan.drains(&nodes[0], TIMEOUT).await?;
     env.installation.controller.kill()?;
     let before =
         plan.until("is Draining when the controller is killed", TIMEOUT, |status| match status.phase {
@@ -76,7 +78,7 @@ async fn continues_after_a_crash(env: CaseEnv) -> Result<()> {
     ensure!(env.accepted()?.len() < 3, "all evictions were accepted before the controller was killed");
     env.installation.controller.start().await?;
 
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     ensure_times_unchanged(&plan)?;
     let accepted = accepted_or_cut_off(&env)?;
     ensure!(accepted == originals, "the server accepted {accepted:?}, and the pods were {originals:?}");
@@ -98,11 +100,11 @@ fn accepted_or_cut_off(env: &CaseEnv) -> Result<BTreeSet<String>> {
 async fn counts_evictions_before_a_shutdown(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 6).await?;
     // The node does not become empty, so no status is urgent.
-    env.namespace.deployment("web", 6, &Template::new().sim("terminate-after", "20s")).await?;
+    env.namespace.deployment("web", 6, &Template::new().sim("terminate", "never")).await?;
     env.namespace.all_ready("web", 6).await?;
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.namespace
         .pods_until("web", "one is evicted", |now| {
             now.iter().any(|pod| pod.metadata.deletion_timestamp.is_some())
@@ -113,7 +115,7 @@ async fn counts_evictions_before_a_shutdown(env: CaseEnv) -> Result<()> {
     // Forgets the process that has ended.
     env.installation.controller.kill()?;
     env.installation.controller.start().await?;
-    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let status = env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     let evicted = status.pod_counts.map_or(0, |counts| counts.evicted);
     ensure!(evicted == 6, "the status counts {evicted} of 6 evictions");
     Ok(())
@@ -146,7 +148,11 @@ async fn crash_often(env: CaseEnv, seed: u64) -> Result<()> {
     env.namespace.budget_allows("web", 16, 1).await?;
     env.nodes(["spare"], 110).await?;
 
-    let plan = env.plan("plan", over(&nodes, "10m", "Uncordon")).await?;
+    // On a slow machine the kills take longer than the drain. This pod keeps the last node in progress.
+    let last = pods.iter().find(|pod| node_of(pod) == nodes[1]).context("no pod on the last node")?;
+    env.namespace.sim(&last.name_any(), "terminate", Some("never")).await?;
+
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     let mut random = seed;
     for kill in 1..=KILLS {
         random = random.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
@@ -158,7 +164,10 @@ async fn crash_often(env: CaseEnv, seed: u64) -> Result<()> {
     }
     env.installation.controller.ready().await?;
 
-    plan.ends(PlanPhase::Completed, INTERRUPTED_EVICTION + TIMEOUT).await.with_context(again)?;
+    env.namespace
+        .releasing(plan.ends(PlanPhase::Completed, INTERRUPTED_EVICTION + TIMEOUT))
+        .await
+        .with_context(again)?;
     ensure_times_unchanged(&plan).with_context(again)?;
     let originals: BTreeSet<String> = pods.iter().map(uid).collect();
     let accepted = accepted_or_cut_off(&env).with_context(again)?;
@@ -176,11 +185,11 @@ async fn crash_often(env: CaseEnv, seed: u64) -> Result<()> {
 /// Of two processes with the same name only one may be the leader. The second one reports the problem.
 async fn second_controller_with_same_name_exits(env: CaseEnv) -> Result<()> {
     let first = &env.installation.controller;
-    first.says("/metrics", "\ndrainplan_leader 1\n", Duration::from_secs(30)).await?;
+    first.says("/metrics", "\ndrainplan_leader 1\n", TIMEOUT).await?;
     let before = env.installation.lease().await?;
     let second = first.another()?;
     second.spawn()?;
-    let ended = second.ends(Duration::from_secs(30)).await?;
+    let ended = second.ends(TIMEOUT).await?;
     ensure!(ended.code() == Some(1), "the second ended with {ended}");
     let log = second.log_tail(1);
     for part in ["another process uses the identity e2e", "give each replica its own --identity"] {

@@ -13,7 +13,7 @@ use serde_json::{Map, json};
 use tokio::time::{Instant, sleep};
 
 use super::case::{Case, alone, slow};
-use super::support::{SOON, TIMEOUT, over, report, waiting};
+use super::support::{TIMEOUT, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -31,7 +31,7 @@ async fn touches_no_node_without_permission_to_evict(env: CaseEnv) -> Result<()>
     tried?;
 
     // The permission is back, so the next plan is drained.
-    let plan = env.plan("after", over(&[env.named("a")], "2m", "Uncordon")).await?;
+    let plan = env.plan("after", over(&[env.named("a")], "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(env.accepted()?.len() == 2, "evictions: {:#?}", env.evictions()?);
     Ok(())
@@ -47,7 +47,8 @@ async fn without_the_right(env: &CaseEnv) -> Result<()> {
     let watched = env.record_nodes().await?;
     // The controller remembers permissions for a while. A new process does not.
     forgotten(env).await?;
-    let plan = env.plan("without", over(&nodes, "5s", "KeepCordoned")).await?;
+    let plan = env.plan("without", over(&nodes, "15m", "KeepCordoned")).await?;
+    plan.times_out_after("node", env.shows("Forbidden/NeverClears", &plan, "web-")).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let report = report(&status, node)?;
     let failed_as = report.reason.as_deref();
@@ -70,19 +71,23 @@ async fn uncordons_when_permission_to_evict_is_removed(env: CaseEnv) -> Result<(
     let nodes = env.nodes(["a", "b"], 110).await?;
     let [a, b] = &nodes;
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
-    let template = Template::new().sim("ready-after", "1s").only_on(&[a, &env.named("spare")]);
+    let template = Template::new().held().only_on(&[a, &env.named("spare")]);
     env.namespace.deployment("web", 3, &template).await?;
     env.namespace.deployment("other", 1, &Template::new().only_on(&[b])).await?;
-    env.namespace.all_ready("web", 3).await?;
+    env.namespace.releasing(env.namespace.all_ready("web", 3)).await?;
     env.namespace.all_ready("other", 1).await?;
     env.namespace.budget_allows("web", 3, 1).await?;
     env.nodes(["spare"], 110).await?;
 
     let watched = env.record_nodes().await?;
-    let plan = env.plan("plan", over(&nodes, SOON, "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.shows_waiting("its first pod evicted", TIMEOUT, |it, _| it.pods_evicted > 0).await?;
     TO_EVICT.take(&env).await?;
     let tried = async {
+        let is_forbidden = plan.shows_waiting("no permission", TIMEOUT, |node, pod| {
+            node.name == *a && pod.reason == "Forbidden"
+        });
+        plan.times_out_after("node", env.namespace.releasing(is_forbidden)).await?;
         let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
         let (first, second) = (report(&status, a)?, report(&status, b)?);
         let reasons = (first.reason.as_deref(), second.reason.as_deref());
@@ -176,7 +181,7 @@ async fn judges_budgets_without_permission_to_read_scales(env: CaseEnv) -> Resul
 
     TO_READ_SCALES.take(&env).await?;
     let tried = async {
-        let plan = env.plan("plan", over(&nodes, "4m", "Uncordon")).await?;
+        let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
         env.shows("BudgetNeverAllows/NeverClears/unread", &plan, "kv-").await?;
         let spec = json!({"spec": {"maxUnavailable": null, "minAvailable": 3}});
         env.namespace.budgets().patch("web", &PatchParams::default(), &Patch::Merge(spec)).await?;

@@ -10,7 +10,7 @@ use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
 use super::case::{Case, shared};
-use super::support::{TIMEOUT, blocked_plan, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![
@@ -37,25 +37,29 @@ fn reasons(plan: &PlanRun, app: &str) -> BTreeSet<String> {
 
 async fn evicts_pods_of_lower_order_first(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
-    let slow = Template::new().sim("terminate-after", "2s");
+    let slow = Template::new().sim("terminate", "never");
     let mut uids = Vec::new();
     for (app, template) in [("proxy", &slow), ("web", &Template::new()), ("agent", &Template::new())] {
         env.namespace.deployment(app, 1, template).await?;
         uids.push(env.namespace.all_ready(app, 1).await?.first().map(uid).context("no pod")?);
     }
-    env.namespace.job("report", &Template::new().sim("complete-after", "5s")).await?;
-    env.namespace.all_ready("report", 1).await?;
+    env.namespace.job("report", &Template::new()).await?;
+    let job = env.namespace.all_ready("report", 1).await?.pop().context("no pod")?;
     env.nodes(["spare"], 110).await?;
 
     let rule = |app: &str, action: &str, order: i32| json!({"podSelector": {"matchLabels": {"app": app}}, "action": action, "order": order});
     let rules = [rule("proxy", "Evict", -1), rule("agent", "Skip", 0), rule("report", "AwaitCompletion", 0)];
-    let plan = env.plan("plan", with_pods(&nodes, "2m", json!({"rules": rules}))).await?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let plan = env.plan("plan", with_pods(&nodes, "15m", json!({"rules": rules}))).await?;
+    env.shows("AwaitingOrder/WillClear", &plan, "web-").await?;
+    let awaits_job =
+        plan.shows_waiting("a running Job", TIMEOUT, |_, pod| pod.reason == "AwaitingCompletion");
+    env.namespace.releasing(awaits_job).await?;
+    env.namespace.sim(&job.name_any(), "complete-after", Some("0s")).await?;
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     let [proxy, web, agent] = uids.as_slice() else { anyhow::bail!("{uids:?}") };
     ensure!(env.accepted()? == [proxy.clone(), web.clone()], "evicted were {:?}", env.accepted()?);
     let pods = env.namespace.all_ready("agent", 1).await?;
     ensure!(pods.first().map(uid).as_ref() == Some(agent), "the skipped pod is gone");
-    env.shows("AwaitingOrder/WillClear", &plan, "web-").await?;
     for (app, reason) in [("web", "AwaitingOrder"), ("report", "AwaitingCompletion")] {
         ensure!(reasons(&plan, app).contains(reason), "{app} waited for {:?}", reasons(&plan, app));
     }
@@ -64,12 +68,13 @@ async fn evicts_pods_of_lower_order_first(env: CaseEnv) -> Result<()> {
 
 async fn evicts_unbudgeted_pods_one_at_a_time(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
-    env.namespace.deployment("web", 3, &Template::new().sim("ready-after", "2s")).await?;
-    let pods = env.namespace.all_ready("web", 3).await?;
+    env.namespace.deployment("web", 3, &Template::new().sim("ready-after", "1s").held()).await?;
+    let pods = env.namespace.releasing(env.namespace.all_ready("web", 3)).await?;
     env.nodes(["spare"], 110).await?;
     let record: Recorder<Pod> = Recorder::start(env.namespace.pods(), None).await?;
-    let plan = env.plan("plan", with_pods(&nodes, "2m", json!({"unbudgeted": "OneAtATime"}))).await?;
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let plan = env.plan("plan", with_pods(&nodes, "15m", json!({"unbudgeted": "OneAtATime"}))).await?;
+    plan.shows_waiting("a replacement", TIMEOUT, |_, pod| pod.reason == "AwaitingReplacement").await?;
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     let mut fewest = usize::MAX;
     record.with(|seen| {
         seen.replay(record.listed(), |pods, _| {
@@ -79,7 +84,6 @@ async fn evicts_unbudgeted_pods_one_at_a_time(env: CaseEnv) -> Result<()> {
     ensure!(fewest == 2, "at some event only {fewest} of 3 pods were Ready");
     let accepted: BTreeSet<String> = env.accepted()?.into_iter().collect();
     ensure!(accepted == pods.iter().map(uid).collect(), "evicted were {accepted:?}");
-    ensure!(reasons(&plan, "web").contains("AwaitingReplacement"), "{:?}", reasons(&plan, "web"));
     Ok(())
 }
 
@@ -92,7 +96,8 @@ async fn safe_to_evict_false_protects_a_pod(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     let watched = env.record_nodes().await?;
 
-    let honouring = blocked_plan(&env, "honouring", over(&nodes, "3s", "Uncordon")).await?;
+    let honouring = blocked_plan(&env, "honouring", over(&nodes, "15m", "Uncordon")).await?;
+    honouring.times_out_after("node", idles(&honouring)).await?;
     let status = honouring.ends(PlanPhase::Failed, TIMEOUT).await?;
     let failed = report(&status, node)?;
     ensure!(failed.reason.as_deref() == Some(NodeReason::Blocked.as_str()), "failed as {:?}", failed.reason);
@@ -101,7 +106,7 @@ async fn safe_to_evict_false_protects_a_pod(env: CaseEnv) -> Result<()> {
     env.explains("Protected/NeverClears", &env.name, &pod).await?;
     env.ensure_untouched(&watched, node)?;
 
-    let ignoring = env.plan("ignoring", with_pods(&nodes, "2m", json!({"protected": "Ignore"}))).await?;
+    let ignoring = env.plan("ignoring", with_pods(&nodes, "15m", json!({"protected": "Ignore"}))).await?;
     ignoring.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(env.accepted()? == pods.iter().map(uid).collect::<Vec<_>>(), "{:?}", env.accepted()?);
     Ok(())

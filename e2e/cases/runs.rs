@@ -1,15 +1,18 @@
 //! Plans that run repeatedly, and plans with `preflightOnly`.
 
+use std::fs::File;
 use std::process::{Command, Stdio};
+use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::{DrainPlanStatus, LastRun, PlanPhase, condition};
 use harness::{CaseEnv, Check, PlanRun, Template, describe_status};
 use jiff::Timestamp;
 use serde_json::{Value, json};
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 use super::case::{Case, shared};
+use super::drain_command::ended;
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
@@ -47,7 +50,7 @@ async fn repeats_in_each_window(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("web", 2, 1).await?;
     env.nodes(["spare"], 110).await?;
     let window = json!({"schedule": "*/30 * * * *", "duration": "30m"});
-    let spec = with(over(&nodes, "1m", "Uncordon"), json!({"repeat": "EachWindow", "windows": [window]}));
+    let spec = with(over(&nodes, "15m", "Uncordon"), json!({"repeat": "EachWindow", "windows": [window]}));
     // A window that is always open never opens again.
     let endless = env.plan("endless", spec.clone()).await?;
     endless
@@ -104,15 +107,15 @@ async fn preflight_touches_nothing(env: CaseEnv) -> Result<()> {
     let spare = env.named("spare");
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
     env.namespace.budget("ledger", &["ledger"], json!({"minAvailable": 2})).await?;
-    env.namespace.deployment("web", 2, &Template::new().only_on(&[&nodes[0], &spare])).await?;
+    env.namespace.deployment("web", 2, &Template::new().only_on(&[&nodes[0], &spare]).held()).await?;
     env.namespace.deployment("ledger", 2, &Template::new().only_on(&[&nodes[1], &spare])).await?;
-    env.namespace.all_ready("web", 2).await?;
+    env.namespace.releasing(env.namespace.all_ready("web", 2)).await?;
     env.namespace.all_ready("ledger", 2).await?;
     env.namespace.budget_allows("web", 2, 1).await?;
     env.namespace.budget_allows("ledger", 2, 0).await?;
     env.nodes(["spare"], 110).await?;
     let watched = env.record_nodes().await?;
-    let looks = with(over(&nodes, "30s", "Uncordon"), json!({"preflightOnly": true}));
+    let looks = with(over(&nodes, "15m", "Uncordon"), json!({"preflightOnly": true}));
     let plan = env.plan("plan", looks).await?;
 
     let (passed, message) = judged(&plan, "False").await?;
@@ -130,17 +133,24 @@ async fn preflight_touches_nothing(env: CaseEnv) -> Result<()> {
     plan.change(json!({"preflightOnly": false, "suspend": true})).await?;
     plan.change(json!({"preflightOnly": true, "suspend": false})).await.context("it has not started")?;
     plan.change(json!({"preflightOnly": false})).await?;
-    let mut command = status_command(&env, &plan);
-    let watched = tokio::task::spawn_blocking(move || command.output());
+    let output = env.installation.testbed.dir().join(format!("{}.status", env.name));
+    let watching = status_command(&env, &plan).stdout(File::create(&output)?).spawn()?;
     plan.drains(&nodes[0], TIMEOUT).await?;
     match plan.change(json!({"preflightOnly": true})).await {
         Err(kube::Error::Api(status)) if status.message.contains("to pause the plan, set suspend: true") => {}
         other => bail!("a plan that has started went back to looking: {other:?}"),
     }
-    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let runs = async {
+        while !std::fs::read_to_string(&output)?.contains("is Running") {
+            sleep(Duration::from_millis(100)).await;
+        }
+        anyhow::Ok(())
+    };
+    timeout(TIMEOUT, runs).await.context("status --watch does not show the running plan")??;
+    let status = env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     ensure!(condition_of(&status, condition::PREFLIGHT_PASSED).is_none(), "PreflightPassed is still said");
-    let watched = timeout(TIMEOUT, watched).await.context("status --watch does not end")???;
-    let text = String::from_utf8(watched.stdout)?;
+    let watched = timeout(TIMEOUT, ended(watching)).await.context("status --watch does not end")??;
+    let text = std::fs::read_to_string(&output)?;
     ensure!(watched.status.success(), "status --watch ended with {}: {text}", watched.status);
     for phase in ["Running", "Completed"] {
         ensure!(text.contains(&format!("{} is {phase}", plan.name)), "{phase} is not in:\n{text}");

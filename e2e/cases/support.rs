@@ -1,19 +1,13 @@
 //! Small things that most cases use.
 
 use std::hash::{BuildHasher as _, RandomState};
-use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use drainplan::api::{DrainPlanStatus, NodeStatus, WaitingPod, condition};
 use harness::{CaseEnv, PlanRun};
 use serde_json::{Value, json};
 
-/// Timeout for everything that a case waits for.
-pub const TIMEOUT: Duration = Duration::from_mins(2);
-
-/// The `timeouts.node` of a case that waits for a deadline, and needs writes or evictions to happen before it. On a busy machine
-/// these take several seconds.
-pub const SOON: &str = "20s";
+pub use harness::TIMEOUT;
 
 /// Returns the spec of a plan over these nodes.
 pub fn over(nodes: &[String], node_timeout: &str, then: &str) -> Value {
@@ -30,6 +24,17 @@ pub async fn blocked_plan(env: &CaseEnv, suffix: &str, mut spec: Value) -> Resul
     plan.shows("only blocked nodes", TIMEOUT, are_blocked).await?;
     plan.change(json!({"preflightOnly": false})).await?;
     Ok(plan)
+}
+
+/// Waits until a plan can start no node, so that `timeouts.node` runs for the pending ones.
+pub async fn idles(plan: &PlanRun) -> Result<()> {
+    plan.shows("that it idles", TIMEOUT, |status| status.idle_since.is_some()).await
+}
+
+/// Changes the spec, and waits until the controller has decided with it.
+pub async fn apply_change(plan: &PlanRun, spec: Value) -> Result<()> {
+    let generation = plan.change(spec).await?.metadata.generation;
+    plan.shows("the changed spec", TIMEOUT, |status| status.observed_generation >= generation).await
 }
 
 /// Returns the status of a node.

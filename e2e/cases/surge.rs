@@ -116,7 +116,7 @@ async fn moves_singletons_without_downtime(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
 
     let watched = Recorder::start(env.namespace.pods(), None).await?;
-    let plan = env.plan("plan", with_surge(&nodes, "2m")).await?;
+    let plan = env.plan("plan", with_surge(&nodes, "15m")).await?;
     env.shows("AwaitingSurge/WillClear", &plan, "queue-").await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure_always_ready(&watched, &["queue", "ledger"])?;
@@ -161,7 +161,7 @@ async fn restores_the_scale_after_crashes(env: CaseEnv) -> Result<()> {
 
     let watched = Recorder::start(env.namespace.pods(), None).await?;
     let scales = Recorder::start(deployments(&env), None).await?;
-    let plan = env.plan("plan", with_surge(&nodes, "2m")).await?;
+    let plan = env.plan("plan", with_surge(&nodes, "15m")).await?;
     for (app, step) in STEPS {
         match step {
             Step::Listed => {
@@ -252,7 +252,7 @@ async fn respects_the_scale_of_others(env: CaseEnv) -> Result<()> {
     let scales = Recorder::start(deployments(&env), None).await?;
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.name), None).await?;
     // Otherwise the first move that fails releases the node, and ends the two others before their scale changes.
-    let mut spec = with_surge(&nodes, "3m");
+    let mut spec = with_surge(&nodes, "15m");
     spec["pods"]["whenBlocked"] = json!("EvictOthers");
     let plan = env.plan("plan", spec).await?;
     let all_scaled = |status: &DrainPlanStatus| {
@@ -311,7 +311,8 @@ async fn releases_the_node_without_room_for_a_new_pod(env: CaseEnv) -> Result<()
     env.namespace.deployment("web", 2, &Template::new()).await?;
     env.namespace.all_ready("web", 2).await?;
 
-    let plan = env.plan("plan", with_surge(&nodes, "20s")).await?;
+    // The plan waits a fifth of this time for room.
+    let plan = env.plan("plan", with_surge(&nodes, "1m")).await?;
     plan.drains(a, TIMEOUT).await?;
     let released = plan.until("releases the node", TIMEOUT, |status| match report(status, a) {
         Ok(node) if node.phase == NodePhase::Draining => Check::NotYet("it is being drained".to_owned()),
@@ -347,7 +348,7 @@ async fn needs_its_component_and_no_more_permissions(env: CaseEnv) -> Result<()>
     singleton(&env, "queue", json!({"minAvailable": 1}), &Template::new()).await?;
     env.nodes(["spare"], 110).await?;
     let watched = env.record_nodes().await?;
-    let plan = env.plan("plan", with_surge(&nodes, "2m")).await?;
+    let plan = env.plan("plan", with_surge(&nodes, "15m")).await?;
     env.shows("Forbidden/NeverClears/surge", &plan, "queue-").await?;
     env.ensure_untouched(&watched, a)?;
 

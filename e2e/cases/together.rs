@@ -1,7 +1,6 @@
 //! Limits for all plans together, and pods that tolerate a cordon.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 use anyhow::{Result, ensure};
 use drainplan::api::{NodePhase, NodeReason, PlanPhase, names};
@@ -11,7 +10,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::json;
 
 use super::case::{Case, alone, shared};
-use super::support::{TIMEOUT, blocked_plan, over, report, waiting};
+use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
     vec![alone!(82, max_cordoned_nodes_limits_all_plans), shared!(83, leaves_a_pod_that_would_return)]
@@ -34,7 +33,7 @@ async fn max_cordoned_nodes_limits_all_plans(env: CaseEnv) -> Result<()> {
     for app in ["web", "api"] {
         env.namespace.budget(app, &[app], json!({"maxUnavailable": 2})).await?;
         env.namespace
-            .deployment(app, 4, &Template::new().sim("ready-after", "1s").sim("terminate-after", "1s"))
+            .deployment(app, 4, &Template::new().sim("ready-after", "1s").sim("terminate", "never"))
             .await?;
         uids.extend(env.namespace.all_ready(app, 4).await?.iter().map(uid));
         env.namespace.budget_allows(app, 4, 2).await?;
@@ -49,9 +48,15 @@ async fn max_cordoned_nodes_limits_all_plans(env: CaseEnv) -> Result<()> {
     let [a, b, c, d] = nodes.clone();
     let mut both = Vec::new();
     for (name, nodes) in [("one", [a, b]), ("two", [c, d])] {
-        let mut spec = over(&nodes, "2m", "Uncordon");
+        let mut spec = over(&nodes, "15m", "Uncordon");
         spec["pace"] = json!({"maxConcurrentNodes": "100%"});
-        both.push(env.plan(name, spec).await?);
+        let plan = env.plan(name, spec).await?;
+        if both.is_empty() {
+            for node in &nodes {
+                env.node_is_cordoned(node).await?;
+            }
+        }
+        both.push(plan);
     }
     let expected = format!("--max-cordoned-nodes allows {limit}");
     let two = &both[1];
@@ -68,7 +73,7 @@ async fn max_cordoned_nodes_limits_all_plans(env: CaseEnv) -> Result<()> {
     })
     .await?;
     for plan in &both {
-        plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+        env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     }
     let mut most = 0;
     watched.with(|record| {
@@ -85,7 +90,7 @@ async fn max_cordoned_nodes_limits_all_plans(env: CaseEnv) -> Result<()> {
         env.node_becomes(node, false, &[]).await?;
     }
     limited.terminate()?;
-    let ended = limited.ends(Duration::from_secs(30)).await?;
+    let ended = limited.ends(TIMEOUT).await?;
     ensure!(ended.success(), "the controller ended with {ended}");
     Ok(())
 }
@@ -100,7 +105,8 @@ async fn leaves_a_pod_that_would_return(env: CaseEnv) -> Result<()> {
     env.nodes(["spare"], 110).await?;
     let watched = env.record_nodes().await?;
 
-    let plan = blocked_plan(&env, "plan", over(std::slice::from_ref(&node), "5s", "Uncordon")).await?;
+    let plan = blocked_plan(&env, "plan", over(std::slice::from_ref(&node), "15m", "Uncordon")).await?;
+    plan.times_out_after("node", idles(&plan)).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     env.ensure_untouched(&watched, &node)?;
     let of_node = report(&status, &node)?;

@@ -22,7 +22,7 @@ const NEWER: &str = r#"[{"op": "add", "path": "/spec/versions/0/schema/openAPIV3
 
 async fn unreadable_plan_keeps_its_nodes(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 3).await?;
-    let slow = Template::new().sim("terminate-after", "200s");
+    let slow = Template::new().sim("terminate", "never");
     env.namespace.deployment("web", 1, &slow).await?;
     env.namespace.all_ready("web", 1).await?;
     env.nodes(["spare"], 110).await?;
@@ -76,7 +76,7 @@ async fn unreadable_plan_keeps_its_nodes(env: CaseEnv) -> Result<()> {
     for part in [format!("cannot read plan {name}"), "Cooling".to_owned(), "delete the plan".to_owned()] {
         ensure!(note.contains(&part), "\"{part}\" is missing in: {note}");
     }
-    env.plan("other", over(&others, "2m", "Uncordon")).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.plan("other", over(&others, "15m", "Uncordon")).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     let node = Api::<Node>::all(env.client()).get(&nodes[0]).await?;
     ensure!(cordoned(&node) && !drainplan_keys(&node).is_empty(), "node {} was uncordoned", nodes[0]);
 
@@ -124,6 +124,6 @@ async fn recovers_when_the_crd_is_deleted(env: CaseEnv) -> Result<()> {
     controller.says("/readyz", "not in sync: DrainPlan for ", TIMEOUT).await?;
     apply_crd(&env.installation).await?;
     controller.says("/readyz", "HTTP/1.1 200", TIMEOUT).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }

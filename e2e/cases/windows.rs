@@ -3,8 +3,8 @@
 use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase, condition};
 use harness::{CaseEnv, Check, Request, Template, describe_status, uid};
+use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use jiff::{SignedDuration, Timestamp};
 use serde_json::{Value, json};
 
 use super::case::{Case, shared};
@@ -13,9 +13,6 @@ use super::support::{TIMEOUT, over};
 pub fn cases() -> Vec<Case> {
     vec![shared!(70, exclusion_uncordons_a_node), shared!(71, starts_when_the_window_opens)]
 }
-
-/// The server may receive a request this long after it was sent.
-const REQUEST_TIME: SignedDuration = SignedDuration::from_millis(500);
 
 /// Returns the spec of a plan over these nodes with more fields.
 fn timed(nodes: &[String], timeout: &str, more: Value) -> Value {
@@ -26,12 +23,12 @@ fn timed(nodes: &[String], timeout: &str, more: Value) -> Value {
     spec
 }
 
-/// Creates a service of four pods on one node that are replaced slowly, one at a time, and room elsewhere.
+/// Creates a service of four pods on one node that leave one at a time, and room elsewhere. Their replacements are held.
 async fn four_slow_ones(env: &CaseEnv) -> Result<[String; 1]> {
     let nodes = env.nodes(["a"], 4).await?;
     env.namespace.budget("web", &["web"], json!({"maxUnavailable": 1})).await?;
-    env.namespace.deployment("web", 4, &Template::new().sim("ready-after", "3s")).await?;
-    env.namespace.all_ready("web", 4).await?;
+    env.namespace.deployment("web", 4, &Template::new().sim("ready-after", "1s").held()).await?;
+    env.namespace.releasing(env.namespace.all_ready("web", 4)).await?;
     env.namespace.budget_allows("web", 4, 1).await?;
     env.nodes(["spare"], 110).await?;
     Ok(nodes)
@@ -64,12 +61,11 @@ fn condition_of(status: &DrainPlanStatus, type_: &str) -> (String, String, Strin
 async fn exclusion_uncordons_a_node(env: CaseEnv) -> Result<()> {
     let nodes = four_slow_ones(&env).await?;
     let pods: Vec<String> = env.namespace.all_ready("web", 4).await?.iter().map(uid).collect();
-    let plan = env.plan("plan", timed(&nodes, "2m", json!({}))).await?;
-    plan.drains(&nodes[0], TIMEOUT).await?;
-    env.node_is_cordoned(&nodes[0]).await?;
+    let plan = env.plan("plan", timed(&nodes, "15m", json!({}))).await?;
+    plan.shows_waiting("its first pod evicted", TIMEOUT, |node, _| node.pods_evicted > 0).await?;
     // If the exclusion had existed from the start, the node's timeout would not have fitted before it.
-    let (start, end) = (from_now(2), from_now(9));
-    plan.change(timed(&nodes, "2m", json!({"exclusions": [{"start": start, "end": end}]}))).await?;
+    let (start, end) = (from_now(2), from_now(3600));
+    plan.change(timed(&nodes, "15m", json!({"exclusions": [{"start": start, "end": end}]}))).await?;
 
     let status = waits_for(&plan, end).await?;
     let ready = condition_of(&status, condition::READY);
@@ -78,19 +74,21 @@ async fn exclusion_uncordons_a_node(env: CaseEnv) -> Result<()> {
     ensure!(open.0 == "False" && open.2.contains(&end.to_string()), "WindowOpen is {open:?}");
     env.node_becomes(&nodes[0], false, &[]).await?;
     // The budget allows an eviction again, but the controller sends none.
-    env.namespace.budget_allows("web", 4, 1).await?;
+    env.namespace.releasing(env.namespace.budget_allows("web", 4, 1)).await?;
 
-    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let end = from_now(3);
+    plan.change(json!({"exclusions": [{"start": start, "end": end}]})).await?;
+    env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     env.node_becomes(&nodes[0], false, &[]).await?;
     let evictions = env.evictions()?;
     let refused = |eviction: &&Request| eviction.code != 201;
     ensure!(evictions.iter().find(refused).is_none(), "some were refused: {evictions:#?}");
-    let excluded = |at: Timestamp| start + REQUEST_TIME <= at && at < end;
+    let excluded = |at: Timestamp| start <= at && at < end;
     let meanwhile: Vec<String> =
         evictions.iter().filter(|eviction| excluded(eviction.received)).map(Request::line).collect();
     ensure!(meanwhile.is_empty(), "evicted between {start} and {end}: {meanwhile:#?}");
     let (before, after): (Vec<&Request>, Vec<&Request>) =
-        evictions.iter().partition(|eviction| eviction.received < start + REQUEST_TIME);
+        evictions.iter().partition(|eviction| eviction.received < start);
     ensure!(
         !before.is_empty() && !after.is_empty(),
         "{} were evicted before the exclusion, {} after",
@@ -102,21 +100,27 @@ async fn exclusion_uncordons_a_node(env: CaseEnv) -> Result<()> {
     Ok(())
 }
 
-async fn starts_when_the_window_opens(env: CaseEnv) -> Result<()> {
-    let nodes = four_slow_ones(&env).await?;
-    // The next full minute, or the one after if that is too soon to see the plan wait.
-    let near = from_now(10).as_second();
+/// Returns the first full minute after so many seconds, and the fields of a spec whose window opens then.
+fn window_after(seconds: i64) -> Result<(Timestamp, Value)> {
+    let near = from_now(seconds).as_second();
     let opens = Timestamp::from_second(near - near.rem_euclid(60) + 60)?;
     let face = TimeZone::UTC.to_datetime(opens);
     let schedule = format!("{} {} {} {} *", face.minute(), face.hour(), face.day(), face.month());
-    let window = json!({"schedule": schedule, "duration": "2m", "timeZone": "Etc/UTC"});
+    Ok((opens, json!({"windows": [{"schedule": schedule, "duration": "1h", "timeZone": "Etc/UTC"}]})))
+}
+
+async fn starts_when_the_window_opens(env: CaseEnv) -> Result<()> {
+    let nodes = four_slow_ones(&env).await?;
     let watched = env.record_nodes().await?;
-    let plan = env.plan("plan", timed(&nodes, "1m", json!({"windows": [window]}))).await?;
-    let status = waits_for(&plan, opens).await?;
+    let (later, windows) = window_after(3600)?;
+    let plan = env.plan("plan", timed(&nodes, "15m", windows)).await?;
+    let status = waits_for(&plan, later).await?;
     ensure!(status.started_at.is_none(), "it has started before its window");
     env.ensure_untouched(&watched, &nodes[0])?;
 
-    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let (opens, windows) = window_after(2)?;
+    plan.change(windows).await?;
+    let status = env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     let started = status.started_at.map(|time| time.0);
     ensure!(
         started.is_some_and(|at| at >= opens),
