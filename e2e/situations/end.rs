@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use drainplan::api::{DrainPlanStatus, PlanPhase};
-use harness::{Check, PlanRun, Recorder, Request, cordoned, describe_status, uid};
+use harness::{Check, PlanRun, Recorder, Request, TIMEOUT, cordoned, describe_status, uid};
 use jiff::Timestamp;
 use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::api::ListParams;
@@ -17,10 +17,10 @@ use super::expect::{End, Expected};
 use super::steps;
 use super::world::{World, node_of};
 
-/// Timeout for a plan. Each node has 30 s, and so have nodes that are never started.
-const PLAN_TIMEOUT: Duration = Duration::from_mins(5);
-/// Timeout until a finished plan holds no node.
-const RELEASE_TIMEOUT: Duration = Duration::from_secs(30);
+/// Timeout for a plan.
+const PLAN_TIMEOUT: Duration = Duration::from_mins(10);
+/// A `timeouts.node` that no plan of a situation reaches.
+const LONG: &str = "15m";
 
 /// Returns the spec: the defaults in the README of the situations, changed by the situation. A plan that must complete has more
 /// time, because the disruption controller may count a replaced StatefulSet pod as evicted for two minutes.
@@ -28,7 +28,7 @@ const RELEASE_TIMEOUT: Duration = Duration::from_secs(30);
 pub fn spec(nodes: &[String], plan: &Map<String, Value>, during: &[String], end: &End) -> Value {
     let is_untouched = |node| end.nodes.get(node).is_some_and(|node| node.touched == Some(false));
     let timeout = match end.plan {
-        Some(PlanPhase::Completed) => "3m",
+        Some(PlanPhase::Completed) => LONG,
         _ if during.is_empty() && nodes.iter().all(is_untouched) => "10s",
         _ => "30s",
     };
@@ -68,9 +68,13 @@ pub async fn play(
         .with(|record| record.now.values().filter(|pod| on_node(pod)).map(|pod| Pod::clone(pod)).collect());
 
     let began = Timestamp::now();
-    let run =
-        PlanRun::create(client.clone(), &expect.id.to_lowercase(), spec(&expect.nodes, plan, during, end))
-            .await?;
+    let mut spec = spec(&expect.nodes, plan, during, end);
+    let timeouts = json!({"timeouts": spec["timeouts"]});
+    let is_postponed = end.plan == Some(PlanPhase::Failed) && !plan.contains_key("timeouts");
+    if is_postponed {
+        spec["timeouts"]["node"] = json!(LONG);
+    }
+    let run = PlanRun::create(client.clone(), &expect.id.to_lowercase(), spec).await?;
     if !during.is_empty() {
         let judged = |status: &DrainPlanStatus| {
             if status.nodes.is_empty() { Check::NotYet(describe_status(status)) } else { Check::Found(()) }
@@ -78,12 +82,16 @@ pub async fn play(
         run.until("has judged the nodes", PLAN_TIMEOUT, judged).await.with_context(|| log(world))?;
         steps::run(world, during).await.context("while the plan runs")?;
     }
+    if is_postponed {
+        is_stuck(&run, &pods, &there, end).await.with_context(|| log(world))?;
+        run.change(timeouts).await?;
+    }
     let ends = |status: &DrainPlanStatus| match &status.finished_at {
         Some(_) => Check::Found(status.clone()),
         None => Check::NotYet(describe_status(status)),
     };
     let status = run.until("ends", PLAN_TIMEOUT, ends).await.with_context(|| log(world))?;
-    run.holds_nothing(RELEASE_TIMEOUT).await.with_context(|| log(world))?;
+    run.holds_nothing(TIMEOUT).await.with_context(|| log(world))?;
 
     let now = Api::<Pod>::all(client.clone()).list(&ListParams::default()).await?;
     let uids: BTreeSet<String> = now.items.iter().map(uid).collect();
@@ -123,6 +131,29 @@ pub async fn play(
         broken,
         description: describe_status(&status),
     })
+}
+
+/// Waits until a plan that must fail lacks only its deadline: it has shown the expected reasons, and moved the expected pods.
+async fn is_stuck(run: &PlanRun, pods: &Recorder<Pod>, there: &[Pod], end: &End) -> anyhow::Result<()> {
+    for reason in end.reasons.as_deref().unwrap_or_default() {
+        run.shows_waiting(reason, TIMEOUT, |_, pod| pod.reason == *reason).await?;
+    }
+    let expected = i32::try_from(end.evictions.unwrap_or(0))?;
+    let has_evicted =
+        |status: &DrainPlanStatus| status.pod_counts.as_ref().map_or(0, |counts| counts.evicted) >= expected;
+    run.shows(&format!("{expected} evicted pods"), TIMEOUT, has_evicted).await?;
+    let moves = |pod: &&Pod| {
+        ended::entry_of(end, &pod.name_any())
+            .is_some_and(|entry| end.moved.iter().flatten().any(|moved| moved == entry))
+    };
+    let moved: BTreeSet<String> = there.iter().filter(moves).map(uid).collect();
+    pods.until("the moved pods are gone", TIMEOUT, |record| {
+        match record.now.values().find(|pod| moved.contains(&uid(&***pod))) {
+            Some(pod) => Check::NotYet(format!("{} exists", pod.name_any())),
+            None => Check::Found(()),
+        }
+    })
+    .await
 }
 
 /// Returns every message about a waiting pod once.

@@ -150,7 +150,7 @@ impl Ended {
 }
 
 /// Returns the entry of a pod: the one with the longest name that fits.
-fn entry_of<'e>(end: &'e End, pod: &str) -> Option<&'e str> {
+pub fn entry_of<'e>(end: &'e End, pod: &str) -> Option<&'e str> {
     end.entries().filter(|entry| pod.starts_with(entry)).max_by_key(|entry| entry.len())
 }
 

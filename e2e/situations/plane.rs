@@ -5,7 +5,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use harness::{Audit, Controller, Installation, Testbed};
+use harness::{Audit, Controller, Installation, TIMEOUT, Testbed};
 use k8s_openapi::api::core::v1::Pod;
 use kube::api::{ApiResource, DeleteParams, DynamicObject, GroupVersionKind, ListParams, Patch, PatchParams};
 use kube::{Api, Client, ResourceExt as _};
@@ -14,8 +14,6 @@ use tokio::time::{Instant, sleep};
 
 /// The component that updates budgets, replaces pods and deletes namespaces.
 pub const MANAGER: &str = "kube-controller-manager";
-/// Timeout until everything is deleted.
-const TIMEOUT: Duration = Duration::from_secs(90);
 /// Interval between two checks.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// The kinds that a situation may create: group, version, kind, plural.

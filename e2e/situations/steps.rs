@@ -46,6 +46,9 @@ async fn one(world: &mut World<'_>, step: &str) -> anyhow::Result<()> {
             world.controlled = true;
             world.plane.testbed().component("start", component).await
         }
+        [verb @ ("pause" | "resume"), component @ "kwok-controller"] => {
+            world.plane.testbed().component(verb, component).await
+        }
         ["delete", "Namespace", name] => {
             Api::<Namespace>::all(world.client.clone()).delete(name, &DeleteParams::default()).await?;
             Ok(())

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, HashMap};
 use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
+use harness::TIMEOUT;
 use harness::operators::Operator;
 use k8s_openapi::api::core::v1::{Node, Pod};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
@@ -16,8 +17,6 @@ use serde_json::json;
 use super::expect::Which;
 use super::plane::Plane;
 
-/// Timeout until the cluster rests.
-const TIMEOUT: Duration = Duration::from_secs(90);
 /// The cluster rests when nothing has changed for this time.
 const QUIET_TIME: Duration = Duration::from_secs(2);
 /// Interval between two checks.
