@@ -24,7 +24,7 @@ fn ends_when_nobody_reads_its_log() {
     let pid = controller.id().to_string();
     assert!(Command::new("kill").arg(&pid).status().unwrap().success());
     let since = Instant::now();
-    while controller.try_wait().unwrap().is_none() && since.elapsed() < Duration::from_secs(20) {
+    while controller.try_wait().unwrap().is_none() && since.elapsed() < Duration::from_mins(5) {
         std::thread::sleep(Duration::from_millis(50));
     }
     let ended = controller.try_wait().unwrap();

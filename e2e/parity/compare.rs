@@ -1,7 +1,6 @@
 //! Compares the model with the real server.
 
 use std::collections::BTreeMap;
-use std::time::Duration;
 
 use anyhow::{Result, bail};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
@@ -137,7 +136,7 @@ async fn ask(server: &Server, live: &Live, key: &PodKey) -> Result<(BTreeMap<u8,
         // An event from before the response may still be missing.
         let mut after = live.read(|cluster| verdicts(cluster, key));
         if differ(&before, &answer) && before == after {
-            live.quiet(Duration::from_millis(300)).await?;
+            live.quiet(super::PAUSE).await?;
             after = live.read(|cluster| verdicts(cluster, key));
         }
         if before == after {

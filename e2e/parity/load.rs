@@ -52,7 +52,7 @@ pub async fn nodes(server: &Server) -> Result<()> {
 async fn await_that<W: Future<Output = Result<bool>>>(what: &str, holds: impl Fn() -> W) -> Result<()> {
     let started = Instant::now();
     while !holds().await? {
-        if started.elapsed() > Duration::from_mins(2) {
+        if started.elapsed() > harness::TIMEOUT {
             bail!("waited two minutes until {what}");
         }
         tokio::time::sleep(Duration::from_millis(50)).await;

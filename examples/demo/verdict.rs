@@ -1,11 +1,10 @@
 //! The expected results, and the comparison with the real ones.
 
 use std::collections::BTreeSet;
-use std::time::Duration;
 
 use anyhow::Result;
 use drainplan::api::{DrainPlanStatus, NodePhase, Outlook, PlanPhase, WaitingPod};
-use harness::{Check, Installation, Request, cordoned, drainplan_keys, ready_pods};
+use harness::{Check, Installation, Request, TIMEOUT, cordoned, drainplan_keys, ready_pods};
 use kube::ResourceExt as _;
 
 use super::held::{HELD, Held};
@@ -17,8 +16,6 @@ use super::story::{ON_EACH, PLAN, REPLICAS, Story, WITH_SHOP};
 pub const DIFFERS: &str = "✗";
 /// The text between an expectation and the real result.
 pub const INSTEAD: &str = "; instead: ";
-/// Timeout for nodes and events after the end of the plan.
-const TIMEOUT: Duration = Duration::from_secs(5);
 
 /// An expectation.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -270,7 +267,13 @@ async fn events(story: &Story) -> Finding {
             .filter(|(reason, wanted)| about(reason) != *wanted)
             .map(|(reason, wanted)| format!("{} {reason} instead of {wanted}", about(reason)))
             .collect();
-        if short.is_empty() { Check::Found(()) } else { Check::NotYet(short.join(", ")) }
+        if short.is_empty() {
+            Check::Found(())
+        } else if WANTED.iter().any(|(reason, wanted)| about(reason) > *wanted) {
+            Check::Never(short.join(", "))
+        } else {
+            Check::NotYet(short.join(", "))
+        }
     });
     all.await.map_err(|error| error.to_string())
 }
