@@ -4,7 +4,7 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{NodeReason, PlanPhase, WaitingPod};
-use harness::{CaseEnv, Custom, Template, cordoned, in_effect};
+use harness::{CaseEnv, Custom, PlanRun, Template, cordoned, in_effect};
 use k8s_openapi::api::core::v1::Pod;
 use k8s_openapi::api::rbac::v1::ClusterRole;
 use kube::api::{Patch, PatchParams, PostParams};
@@ -84,10 +84,8 @@ async fn uncordons_when_permission_to_evict_is_removed(env: CaseEnv) -> Result<(
     plan.shows_waiting("its first pod evicted", TIMEOUT, |it, _| it.pods_evicted > 0).await?;
     TO_EVICT.take(&env).await?;
     let tried = async {
-        let is_forbidden = plan.shows_waiting("no permission", TIMEOUT, |node, pod| {
-            node.name == *a && pod.reason == "Forbidden"
-        });
-        plan.times_out_after("node", env.namespace.releasing(is_forbidden)).await?;
+        env.namespace.releasing(is_forbidden(&plan, a)).await?;
+        plan.times_out_after("node", is_forbidden(&plan, b)).await?;
         let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
         let (first, second) = (report(&status, a)?, report(&status, b)?);
         let reasons = (first.reason.as_deref(), second.reason.as_deref());
@@ -109,6 +107,13 @@ async fn uncordons_when_permission_to_evict_is_removed(env: CaseEnv) -> Result<(
     let tried = tried.await;
     TO_EVICT.give_back(&env).await?;
     tried
+}
+
+/// Waits until the plan has shown that it may not evict a pod of the node.
+async fn is_forbidden(plan: &PlanRun, node: &str) -> Result<()> {
+    plan.shows_waiting("no permission", TIMEOUT, |of, pod| of.name == node && pod.reason == "Forbidden")
+        .await
+        .map(drop)
 }
 
 async fn releases_a_plan_without_permission_to_clear_conditions(env: CaseEnv) -> Result<()> {
