@@ -161,7 +161,8 @@ async fn unready_pods_block_a_budget(env: CaseEnv) -> Result<()> {
     let [node] = &nodes;
     let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     env.shows("BudgetUnhealthy/MayClear", &plan, "web-").await?;
-    plan.times_out_after("node", env.node_has_conditions(node, &["DrainInProgress"])).await?;
+    plan.times_out_after("node", env.node_has_conditions(node, &["DrainInProgress", "MaintenancePlanned"]))
+        .await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let report = report(&status, node)?;
     let reason = report.reason.as_deref();
