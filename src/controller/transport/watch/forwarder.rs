@@ -216,9 +216,11 @@ impl ListProgress {
 }
 
 /// Whether the server refuses to continue the watch. The resource may have been deleted and created again; then no event
-/// names the objects that have vanished, so the watch has to start with a new list.
+/// names the objects that have vanished, so the watch has to start with a new list. `kube` goes on after an event that it cannot
+/// read, so that needs a list too.
 fn needs_list(error: &watcher::Error) -> bool {
     has_expired(error)
+        || matches!(error, watcher::Error::WatchFailed(error) if !matches!(error, kube::Error::ReadEvents(_)))
         || matches!(error, watcher::Error::WatchStartFailed(kube::Error::Api(status)) if matches!(status.code, 400 | 404))
 }
 

@@ -29,6 +29,7 @@ struct Server {
     /// The versions of the changes.
     changes: Vec<u64>,
     has_no_bookmarks: bool,
+    garbles_changes: bool,
     list_takes: Duration,
     /// How long after its last event a watch ends, in place of its timeout.
     hangs_for: Option<Duration>,
@@ -47,7 +48,9 @@ impl Server {
     fn respond(&mut self, uri: &http::Uri) -> (u16, Vec<(Duration, String)>) {
         self.requests += 1;
         let failure = |code: u16| json!({"kind": "Status", "status": "Failure", "code": code});
-        let event = |kind: &str, object: Value| format!("{}\n", json!({"type": kind, "object": object}));
+        // The type comes first, as from the API server.
+        let event = |kind: &str, object: Value| format!("{{\"type\": \"{kind}\", \"object\": {object}}}\n");
+        let modified = if self.garbles_changes { "GARBLED" } else { "MODIFIED" };
         if parameter(uri, "watch") != Some(true) {
             let is_whole = parameter(uri, "limit") != Some(1);
             let (count, takes) = if is_whole { (self.nodes, self.list_takes) } else { (1, Duration::ZERO) };
@@ -67,7 +70,7 @@ impl Server {
         }
         let missed = self.changes.iter().filter(|version| **version > from).zip(1..);
         let mut parts: Vec<_> =
-            missed.map(|(version, turn)| (REPLAY * turn, event("MODIFIED", node("0", *version)))).collect();
+            missed.map(|(version, turn)| (REPLAY * turn, event(modified, node("0", *version)))).collect();
         let length = Duration::from_secs(parameter(uri, "timeoutSeconds").unwrap());
         if let Some(hangs_for) = self.hangs_for.take() {
             parts.push((hangs_for, String::new()));
@@ -170,6 +173,14 @@ async fn many_objects_catch_up_without_a_list() {
     setup.server().break_and_change();
     assert_eq!(setup.during(4).await, ["interrupted", "change", "change", "caught up"]);
     assert_eq!((setup.during(60).await, setup.health.stale_view()), (vec![], None));
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_bookmark_after_an_unreadable_event_is_no_proof() {
+    let mut setup = Setup::new(MANY, None).await;
+    setup.server().break_and_change();
+    setup.server().garbles_changes = true;
+    assert_eq!(setup.during(4).await, ["interrupted", "list", "caught up"]);
 }
 
 #[tokio::test(start_paused = true)]
