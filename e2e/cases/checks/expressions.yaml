@@ -99,6 +99,9 @@ fails:
 - timestamp(object.status.finished) - timestamp(object.status.started) > duration('11m')
 
 invalid:
+# The API server orders these strings by their characters, which nobody means.
+- ["object.spec.cpu > '10'", "so '32' is less than '4'"]
+- ["'8Gi' >= object.spec.cpu", "cannot order quantities"]
 # An optional is not its value.
 - ["object.status.?phase != 'Failed'", "column 22: object.status.?phase is an optional, not its value: write object.status.?phase.orValue('')"]
 - ["!('Failed' == object.?status.?phase)", "write object.?status.?phase.orValue('')"]
@@ -201,7 +204,7 @@ errors:
 - ["!sets.equivalent(object.spec.ports, ['80'])", "cannot compare int with string"]
 - ["sets.contains(object.metadata.labels, ['team'])", "cannot compare list with map"]
 - ["object.spec.replicas == '0' || true", "cannot compare int with string"]
-- ["object.spec.replicas > '0' || true", "cannot compare int with string"]
+- ["object.spec.replicas > 'none' || true", "cannot compare int with string"]
 - ["!(object.spec.replicas == '3' && false)", "cannot compare int with string"]
 - ["object.spec.replicas == '3' ? false : true", "cannot compare int with string"]
 - ["(object.spec.paused ? object.spec.cpu : object.spec.replicas) != '3'", "cannot compare int with string"]

@@ -10,6 +10,7 @@ use cel::{Context, IdedExpr, Value};
 
 use super::functions;
 use super::types::{self, BOOL, BYTES, DOUBLE, INT, NULL, STRING, TYPE, Type, UINT, list, map, optional};
+use crate::cluster::quantity;
 
 /// The name of the object in an expression.
 pub const VARIABLE: &str = "object";
@@ -195,6 +196,11 @@ impl Checker<'_> {
             _ => (types::result_of(&signatures, &arguments), functions::strict_comparison(&name)),
         };
         let result = result.ok_or_else(|| Mistake { id, why: misfit(call, &arguments) })?;
+        if orders_a_quantity(call) {
+            let why = "strings are ordered by their characters, so '32' is less than '4': write int(FIELD) < 4 for a field with a \
+                       whole number. Checks cannot order quantities with a unit";
+            return Err(Mistake { id, why: why.to_owned() });
+        }
         self.check_constant(call).map_err(|why| Mistake { id, why: why.to_owned() })?;
         if let Some(strict) = strict {
             strict.clone_into(&mut call.func_name);
@@ -221,6 +227,16 @@ impl Checker<'_> {
             .map(drop)
             .map_err(|_| why)
     }
+}
+
+/// Whether `<` or one of its relatives has a string such as '4' or '8Gi' on one side.
+fn orders_a_quantity(call: &CallExpr) -> bool {
+    let is_quantity = |part: &IdedExpr| match &part.expr {
+        Expr::Literal(LiteralValue::String(text)) => quantity(text).is_some(),
+        _ => false,
+    };
+    [op::LESS, op::LESS_EQUALS, op::GREATER, op::GREATER_EQUALS].contains(&call.func_name.as_str())
+        && call.args.iter().any(is_quantity)
 }
 
 /// Returns the type of the fields of a value, or of an optional's value.
