@@ -6,6 +6,7 @@ use harness::CaseEnv;
 use serde_json::json;
 
 use super::case::{Case, own};
+use super::drain_command::run;
 use super::fleet::{
     boot, ensure_order, label, maintaining, make_members, reboot, set_crashing, shows_reason,
 };
@@ -92,6 +93,8 @@ async fn only_control_plane_node_is_rebooted_on_request(env: CaseEnv) -> Result<
     let plan = env.plan("plan", maintaining(&all, "Reboot", &json!({"preflightOnly": true}))).await?;
     shows_reason(&plan, a, "ControlPlaneAtRisk").await?;
     says(&plan, &["only control-plane node", "pace.allowControlPlaneOutage: true"]).await?;
+    let status = run(&env, &["status", &plan.name]).await?;
+    ensure!(status.status.code() == Some(3), "status ends with {} for a failed preflight", status.status);
     plan.change(json!({"preflightOnly": false, "pace": {"allowControlPlaneOutage": true}})).await?;
     env.node_in_maintenance(a).await?;
 

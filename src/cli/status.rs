@@ -9,7 +9,9 @@ use super::args::Global;
 use super::history;
 use super::output::{Exit, Outcome};
 use super::table::{self, Table, instant};
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod, condition};
+use crate::api::{
+    DrainPlan, DrainPlanStatus, NodePhase, NodeReason, NodeStatus, PlanPhase, WaitingPod, condition,
+};
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
 const MAX_NODES: usize = 20;
@@ -50,13 +52,18 @@ pub(super) fn missing(name: &str, error: kube::Error) -> anyhow::Error {
     }
 }
 
-/// Whether the plan needs attention: it is stalled, a check holds it, or a pod waits for more than time.
+/// Whether the plan needs attention: it is stalled, a check or a broken machine holds it, or a pod waits for more than time.
 fn is_blocked(plan: &DrainPlan) -> bool {
     let Some(status) = plan.status.as_ref().filter(|status| status.phase.is_some()) else { return false };
     let is_true =
         |type_: &str| status.conditions.iter().any(|found| found.type_ == type_ && found.status == "True");
     let is_held = status.awaiting_checks_since.is_some() || status.phase == Some(PlanPhase::Checked);
-    (is_held && status.checks.iter().any(|check| check.result.is_bad()))
+    let starts_nothing = status.idle_since.is_some() || status.phase == Some(PlanPhase::Checked);
+    // The outlooks of its pods say whether a blocked node needs more than time.
+    let needs_help = |reason: NodeReason| reason.fails_preflight() && reason != NodeReason::Blocked;
+    let mut reasons = status.nodes.iter().filter_map(|node| NodeReason::parse(node.reason.as_deref()?));
+    (starts_nothing && reasons.any(needs_help))
+        || (is_held && status.checks.iter().any(|check| check.result.is_bad()))
         || is_true(condition::STALLED)
         || (status.finished_at.is_none() && is_true(condition::DRAIN_BLOCKED))
 }
