@@ -57,6 +57,12 @@ impl DrainPlanSpec {
         self.repeat == Some(Repeat::EachWindow)
     }
 
+    /// Returns how many of `total` nodes may fail before the plan gives up.
+    #[must_use]
+    pub fn max_failed_nodes(&self, total: usize) -> usize {
+        self.max_failed_nodes.as_ref().and_then(|limit| limit.of(total)).unwrap_or(total)
+    }
+
     /// Returns `spec.pods`, or its defaults.
     #[must_use]
     pub fn pod_policy(&self) -> PodPolicy {

@@ -201,6 +201,30 @@ pub struct PodRequirement {
 }
 
 impl PodPolicy {
+    /// Whether pods without a controller are evicted.
+    #[must_use]
+    pub fn evicts_unmanaged(&self) -> bool {
+        self.unmanaged == Some(Eviction::Evict)
+    }
+
+    /// Returns whether pods with emptyDir volumes are evicted.
+    #[must_use]
+    pub fn empty_dir(&self) -> Eviction {
+        self.empty_dir.unwrap_or_default()
+    }
+
+    /// Whether an annotation can keep a pod from being evicted.
+    #[must_use]
+    pub fn honors_protection(&self) -> bool {
+        self.protected != Some(Protected::Ignore)
+    }
+
+    /// Whether budgets over DaemonSet pods limit the nodes in maintenance.
+    #[must_use]
+    pub fn honors_daemon_set_budgets(&self) -> bool {
+        self.daemon_set_budgets != Some(DaemonSetBudgets::Ignore)
+    }
+
     /// Whether pods are evicted from a node that has other pods which can never be evicted.
     #[must_use]
     pub fn evicts_others(&self) -> bool {

@@ -160,7 +160,8 @@ impl<'a> Vacancies<'a> {
         let mut unlike = Vec::new();
         for (pod, _) in self.placed.values().rev() {
             let placement = pod.placement.as_deref().unwrap_or(&ANYWHERE);
-            let has_neighbours = !(placement.near.is_empty() && placement.apart.is_empty())
+            let has_neighbours = !placement.near.is_empty()
+                || !placement.apart.is_empty()
                 || !placement.spread.is_empty()
                 || self.cluster.pods_that_may_avoid(&pod.namespace).next().is_some();
             // Affinity and spread depend on labels, which the pods of an owner share.

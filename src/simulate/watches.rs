@@ -73,7 +73,7 @@ fn take_in(world: &mut WorldState, process: usize, stream: Stream, message: Mess
     let Some(process_) = world.processes.get_mut(process) else { return };
     match stream {
         _ if matches!(message, Message::CaughtUp) => {
-            process_.reconciler.watch_caught_up(stream.kind(), moment)
+            process_.reconciler.watch_caught_up(stream.kind(), moment);
         }
         Stream::Plans => {
             let Some(change) = plan_change(message) else { return };

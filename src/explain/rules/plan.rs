@@ -5,7 +5,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::case::Case;
-use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, Protected, names};
+use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, names};
 use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
@@ -74,7 +74,7 @@ pub fn treatment(
 ) -> Treatment {
     let refused = action == PodAction::AwaitCompletion
         || is_protected(pod, policy, clock)
-        || (controller(cluster, pod).is_none() && refuses(policy.unmanaged))
+        || (controller(cluster, pod).is_none() && !policy.evicts_unmanaged())
         || !kept_empty_dirs(pod, policy).is_empty();
     let of_daemon_set = pod.daemon_set().is_some() && controller(cluster, pod).is_some();
     let is_finished = pod.finished_by_itself();
@@ -88,13 +88,9 @@ pub fn treatment(
     }
 }
 
-fn refuses(choice: Option<Eviction>) -> bool {
-    choice != Some(Eviction::Evict)
-}
-
 /// Returns the emptyDir volumes whose data the plan does not delete.
 fn kept_empty_dirs<'p>(pod: &'p Pod, policy: &PodPolicy) -> &'p [Text] {
-    match policy.empty_dir.unwrap_or_default() {
+    match policy.empty_dir() {
         Eviction::Refuse => &pod.empty_dirs,
         Eviction::IfMarkedSafe => pod.unmarked_empty_dirs(),
         Eviction::Evict => &[],
@@ -118,7 +114,7 @@ fn controller<'p>(cluster: &Cluster, pod: &'p Pod) -> Option<&'p OwnerRef> {
 
 /// Whether an annotation asks not to evict the pod now, and the plan honours that.
 fn is_protected(pod: &Pod, policy: &PodPolicy, clock: &Clock) -> bool {
-    policy.protected != Some(Protected::Ignore)
+    policy.honors_protection()
         && pod.protection.is_some()
         && pod.protected_until().is_none_or(|until| !clock.has_come(until))
 }
@@ -161,7 +157,7 @@ pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
     let waits = case.treatment == Treatment::Refuse
         && case.action == PodAction::Evict
-        && refuses(case.policy.unmanaged)
+        && !case.policy.evicts_unmanaged()
         && controller(case.snapshot.cluster, pod).is_none();
     waits.then(|| {
         let why = match &pod.owner {

@@ -9,7 +9,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use super::staying_pods;
-use crate::api::{DaemonSetBudgets, NodeReason};
+use crate::api::NodeReason;
 use crate::budget::scaled;
 use crate::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use crate::planner::context::{BudgetPods, Context};
@@ -18,8 +18,7 @@ use crate::planner::messages::{self, Obstacle};
 
 /// Returns the budgets over the Ready DaemonSet pods of a node, each once.
 fn budgets_on<'a>(draft: &PlanDraft<'_>, cluster: &'a Cluster, node: &Node) -> Vec<&'a Arc<Pdb>> {
-    if !draft.plan.spec.has_maintenance() || draft.policy.daemon_set_budgets == Some(DaemonSetBudgets::Ignore)
-    {
+    if !draft.plan.spec.has_maintenance() || !draft.policy.honors_daemon_set_budgets() {
         return Vec::new();
     }
     let pods =

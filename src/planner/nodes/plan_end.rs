@@ -67,7 +67,7 @@ fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
 
 fn too_many_failed(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let failed = draft.state.count(NodePhase::Failed);
-    let limit = draft.plan.spec.max_failed_nodes.as_ref().and_then(|limit| limit.of(draft.total))?;
+    let limit = draft.plan.spec.max_failed_nodes(draft.total);
     (failed > limit).then(|| EarlyEnd {
         message: format!("{failed} nodes failed and maxFailedNodes allows {limit}"),
         fails: None,

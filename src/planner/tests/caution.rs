@@ -89,7 +89,7 @@ fn nodes_that_the_pod_does_not_select_go_with_its_node() {
     for (gpu, pod) in [("a", "a0"), ("c", "c0")] {
         let mut world = gpus(&[gpu]).plan("p", &spec(&["a", "b", "c"], true));
         edit_pod(&mut world, pod, |pod| {
-            Arc::make_mut(pod.placement.as_mut().unwrap()).labels = in_zone("gpu")
+            Arc::make_mut(pod.placement.as_mut().unwrap()).labels = in_zone("gpu");
         });
         set_zone(&mut world, gpu, "gpu");
         set_zone(&mut world, "d", "gpu");

@@ -216,7 +216,7 @@ fn the_labels_of_the_controller_keep_no_pod_of_a_tenant_on_the_only_node() {
     let mut world = fleet(&["a"], "Reboot", &spec).service("web", &["a"], None);
     let labels = [("app.kubernetes.io/name", "drainplan"), ("app.kubernetes.io/component", "controller")];
     world.set_pod("web-0", |pod| {
-        pod.labels = Labels::new(labels.map(|(key, value)| (key.into(), value.into())))
+        pod.labels = Labels::new(labels.map(|(key, value)| (key.into(), value.into())));
     });
     world.settings.own_pod =
         Some(crate::cluster::PodKey { namespace: "drainplan-system".into(), name: "own".into() });
