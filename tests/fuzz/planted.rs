@@ -65,6 +65,8 @@ const ERRORS: &[(Planted, &str)] = &[
     (Planted::MembersTogether, "members of the control plane go down together"),
     (Planted::DaemonBudgetsIgnored, "budgets over DaemonSet pods are ignored"),
     (Planted::MarksLeft, "the marks for autoscalers are left on a node"),
+    (Planted::GapIgnored, "decisions go on after a watch has failed"),
+    (Planted::SecondMemberTaken, "one of two etcd members goes down without consent"),
 ];
 
 /// Errors that violate several invariants, and the beginning of the one that they have to prove.
