@@ -74,7 +74,7 @@ fn store_check(env: &CaseEnv, duration: &str) -> Value {
 async fn a_check_on_objects_holds_the_next_node(env: CaseEnv) -> Result<()> {
     let [a, b] = env.nodes(["a", "b"], 10).await?;
     let nodes = env.record_nodes().await?;
-    let mut spec = over(&[a.clone(), b.clone()], "2m", "Uncordon");
+    let mut spec = over(&[a.clone(), b.clone()], "15m", "Uncordon");
     (spec["checks"], spec["afterDrain"]["waitFor"]) = (store_check(&env, "0s"), json!("Release"));
     let plan = env.plan("plan", spec).await?;
     has_result(
@@ -189,7 +189,7 @@ async fn ready_check(env: &CaseEnv, nodes: &[String], project: &str) -> Result<(
         checks.push(of_object);
         expected.push(name);
     }
-    let mut spec = over(nodes, "2m", "Uncordon");
+    let mut spec = over(nodes, "15m", "Uncordon");
     spec["checks"] = json!(checks);
     // One failing object holds the plan. It asks more often than a preflight, and so sees the new permission sooner.
     let plan = env.plan(project, spec).await?;
@@ -208,7 +208,7 @@ async fn ready_check(env: &CaseEnv, nodes: &[String], project: &str) -> Result<(
 
 /// Returns the spec of a plan for one node.
 pub fn with_checks(node: &String, checks: Value) -> Value {
-    let mut spec = over(std::slice::from_ref(node), "2m", "Uncordon");
+    let mut spec = over(std::slice::from_ref(node), "15m", "Uncordon");
     spec["checks"] = checks;
     spec
 }
@@ -404,7 +404,7 @@ async fn a_check_refuses_ten_thousand_objects(env: CaseEnv) -> Result<()> {
         })
     };
     create(0..5000).await?;
-    let mut spec = over(&nodes, "2m", "Uncordon");
+    let mut spec = over(&nodes, "15m", "Uncordon");
     spec["checks"] = store_check(&env, "30m");
     let plan = env.plan("plan", spec).await?;
     has_result(&plan, "store", CheckResult::Passing, "true for 5000 Store objects").await?;

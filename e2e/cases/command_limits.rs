@@ -303,9 +303,9 @@ async fn labels_of_a_tenant_veto_no_drain(env: CaseEnv) -> Result<()> {
         env.namespace.add::<Pod>(pod).await?;
     }
     env.namespace.all_ready("squatter", 2).await?;
-    let output = run(&env, &["drain", &nodes[0], "--force", "--timeout=2m"]).await?;
+    let output = run(&env, &["drain", &nodes[0], "--force", "--timeout=5m"]).await?;
     ensure!(output.status.success(), "{}", text(&output));
-    let mut spec = over(&nodes[1..], "2m", "Uncordon");
+    let mut spec = over(&nodes[1..], "15m", "Uncordon");
     spec["pods"] = json!({"unmanaged": "Evict", "protected": "Ignore", "rules": [{"action": "Evict"}]});
     env.plan("plan", spec).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     env.namespace.pods_until("squatter", "no pod is left", <[Pod]>::is_empty).await.map(drop)

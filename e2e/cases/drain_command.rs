@@ -214,7 +214,7 @@ async fn interrupted_drain_says_what_is_left(env: CaseEnv) -> Result<()> {
     env.namespace.all_ready("web", 1).await?;
     let drain = start(env.installation.testbed.kubeconfig(), "alice", &["drain", a])?;
     env.node_is_cordoned(a).await?;
-    let interrupted = Command::new("kill").args(["-INT", &drain.id().to_string()]).status()?;
+    let interrupted = Command::new("sh").args(["-c", &format!("kill -INT {}", drain.id())]).status()?;
     ensure!(interrupted.success(), "the drain had ended already");
     let output = ended(drain).await?;
     let (said, wanted) =

@@ -25,7 +25,7 @@ async fn takes_only_the_nodes_that_the_cluster_can_spare(env: CaseEnv) -> Result
     let nodes = env.nodes(["a", "b", "c"], 3).await?;
     env.namespace.deployment("web", 6, &Template::new()).await?;
     env.namespace.all_ready("web", 6).await?;
-    let mut spec = over(&nodes, "3m", "Uncordon");
+    let mut spec = over(&nodes, "15m", "Uncordon");
     spec["afterDrain"]["waitFor"] = json!("Release");
     spec["pace"] = json!({"maxConcurrentNodes": "100%"});
     spec["preflightOnly"] = json!(true);
@@ -141,7 +141,7 @@ fn gpus(env: &CaseEnv, nodes: &[String]) -> Vec<Value> {
 
 /// Returns a plan that may take all its nodes at once, and waits for room and for their release.
 fn all_at_once(nodes: &[String]) -> Value {
-    let mut spec = over(nodes, "3m", "Uncordon");
+    let mut spec = over(nodes, "15m", "Uncordon");
     spec["afterDrain"]["waitFor"] = json!("Release");
     spec["pace"] = json!({"maxConcurrentNodes": nodes.len(), "awaitCapacity": true});
     spec

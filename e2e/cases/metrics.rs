@@ -1,5 +1,7 @@
 //! The metrics of a real controller during and after a blocked drain, and its events before one.
 
+use std::time::Duration;
+
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::PlanPhase;
 use harness::{CaseEnv, Check, Recorder, Template, is_ready};

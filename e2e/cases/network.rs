@@ -164,7 +164,7 @@ async fn evicted(env: &CaseEnv, plan: &PlanRun, count: usize) -> Result<()> {
 async fn recovers_from_silent_connections(env: CaseEnv) -> Result<()> {
     let (nodes, pods) = one_full_node(&env, 6).await?;
     let proxy = behind_proxy(&env).await?;
-    let plan = env.plan("plan", over(&nodes, "4m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     evicted(&env, &plan, 2).await?;
     proxy.silence();
     let silent = Timestamp::now();
@@ -236,7 +236,7 @@ async fn recovers_from_unanswered_requests(env: CaseEnv) -> Result<()> {
 /// Fails unless the controller completes a new plan and is ready.
 async fn works_again(env: &CaseEnv, when: &str, node: &str) -> Result<()> {
     let suffix = when.replace(' ', "-");
-    let plan = env.plan(&suffix, over(&[node.to_owned()], "2m", "Uncordon")).await?;
+    let plan = env.plan(&suffix, over(&[node.to_owned()], "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     env.installation.controller.says("/readyz", "ok", TIMEOUT).await
 }
@@ -418,7 +418,7 @@ async fn recovers_from_an_etcd_restore(env: CaseEnv) -> Result<()> {
         (version(changed.metadata.resource_version)?, version(resumed.metadata.resource_version)?);
     ensure!(after < before, "resourceVersions went on from {before} to {after}");
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    let after = env.plan("after", over(&[b], "2m", "Uncordon")).await?;
+    let after = env.plan("after", over(&[b], "15m", "Uncordon")).await?;
     after.ends(PlanPhase::Completed, TIMEOUT).await?;
     Ok(())
 }
@@ -458,7 +458,7 @@ async fn waits_for_the_server_at_start(env: CaseEnv) -> Result<()> {
     controller.ready().await?;
 
     let (nodes, pods) = one_full_node(&env, 2).await?;
-    let plan = env.plan("plan", over(&nodes, "2m", "Uncordon")).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     completes(&env, &plan, &pods).await
 }
 

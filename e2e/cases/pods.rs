@@ -217,12 +217,8 @@ impl Denial {
     }
 }
 
-/// The pod has every field that drainplan reads.
-async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
-    let class: Value =
-        json!({"metadata": {"name": env.name}, "handler": "any", "overhead": {"podFixed": {"cpu": "250m"}}});
-    let classes: Api<RuntimeClass> = Api::all(env.client());
-    classes.create(&PostParams::default(), &serde_json::from_value(class)?).await?;
+/// Returns a pod with every field of the spec that drainplan reads.
+fn pod_with_every_field(env: &CaseEnv) -> Value {
     let expression = json!({"key": "disk", "operator": "In", "values": ["ssd", "nvme"]});
     let selector = json!({"matchLabels": {"app": "web"}, "matchExpressions": [expression]});
     let near = json!({"requiredDuringSchedulingIgnoredDuringExecution": [
@@ -233,7 +229,7 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
         "ports": [{"containerPort": 53, "hostPort": 5353, "protocol": "UDP", "hostIP": "10.0.0.1"}, {"containerPort": 80}],
         "readinessProbe": {"tcpSocket": {"port": 80}, "initialDelaySeconds": 7, "periodSeconds": 3},
         "lifecycle": {"preStop": {"exec": {"command": ["sleep", "4"]}}}});
-    let pod = json!({
+    json!({
         "metadata": {
             "generateName": "web-", "labels": {"app": "web", "revision": "7", "empty": ""}, "finalizers": ["example.com/wait", "example.com/too"],
             "annotations": {"cluster-autoscaler.kubernetes.io/safe-to-evict": "false", "note": "\"\\\n\u{e9}\u{1f980}"},
@@ -273,8 +269,15 @@ async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
             "topologySpreadConstraints": [{"maxSkew": 2, "topologyKey": "zone", "whenUnsatisfiable": "DoNotSchedule", "labelSelector": selector, "matchLabelKeys": ["revision"],
                 "minDomains": 3, "nodeAffinityPolicy": "Ignore", "nodeTaintsPolicy": "Honor"}],
         },
-    });
-    let created: k8s_openapi::api::core::v1::Pod = env.namespace.add(pod).await?;
+    })
+}
+
+async fn reads_pods_alike_from_protobuf_and_json(env: CaseEnv) -> Result<()> {
+    let class: Value =
+        json!({"metadata": {"name": env.name}, "handler": "any", "overhead": {"podFixed": {"cpu": "250m"}}});
+    let classes: Api<RuntimeClass> = Api::all(env.client());
+    classes.create(&PostParams::default(), &serde_json::from_value(class)?).await?;
+    let created: k8s_openapi::api::core::v1::Pod = env.namespace.add(pod_with_every_field(&env)).await?;
     let since = "2026-12-01T10:00:00Z";
     let statuses = json!([
         {"name": "web", "image": "any", "imageID": "", "ready": false, "restartCount": 7, "state": {"waiting": {"reason": "CrashLoopBackOff"}}},

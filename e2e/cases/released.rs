@@ -18,7 +18,7 @@ use serde_json::{Value, json};
 use super::case::{Case, own};
 use super::fleet::{boot, label};
 use super::spellings::{apply_until, plan};
-use super::support::{TIMEOUT, report};
+use super::support::{TIMEOUT, report, says};
 use super::surge;
 
 pub fn cases() -> Vec<Case> {
@@ -80,11 +80,7 @@ async fn finish_job(env: &CaseEnv) -> Result<()> {
 async fn finish_canary(env: &CaseEnv) -> Result<()> {
     let plan = PlanRun::watch(env.client(), "canary").await?;
     plan.change(json!({"pace": {"canary": {"soak": "2h"}}})).await?;
-    let holds = |status: &DrainPlanStatus| {
-        let follower = report(status, "follower").ok().and_then(|node| node.reason.as_deref());
-        status.observed_generation == Some(2) && follower == Some("AwaitingCanary")
-    };
-    plan.shows("that the canary holds the next node", TIMEOUT, holds).await?;
+    says(&plan, &["follower: waits for the canary", "must stay Ready for 2h"]).await?;
     plan.change(json!({"pace": {"canary": {"soak": "1s"}}})).await?;
     boot(env, "follower").await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
@@ -193,7 +189,8 @@ async fn restore(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, 
     // A plan and its first node have the same name.
     let now = Timestamp::now().as_second();
     let since_start = |object: &Value| {
-        let name = &object["metadata"]["name"];
+        // The Jobs belong to the plan `job`. With their old times Kubernetes would remove those that have ended.
+        let name = if object["kind"] == "Job" { &json!("job") } else { &object["metadata"]["name"] };
         let plan =
             objects.iter().find(|plan| plan["kind"] == "DrainPlan" && plan["metadata"]["name"] == *name)?;
         let started: Timestamp = plan["status"]["startedAt"].as_str()?.parse().ok()?;

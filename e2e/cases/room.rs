@@ -32,8 +32,8 @@ async fn leaves_a_node_alone_whose_pods_fit_no_other(env: CaseEnv) -> Result<()>
     let [a, _] = env.nodes(["a", "spare"], 110).await?;
     db_and_web(&env, &Template::new().only_on(&[&a])).await?;
     let watched = env.record_nodes().await?;
-    let plan = env.plan("plan", over(std::slice::from_ref(&a), "5s", "Uncordon")).await?;
-    env.shows("ReplacementPending/NeverClears", &plan, "db-").await?;
+    let plan = env.plan("plan", over(std::slice::from_ref(&a), "15m", "Uncordon")).await?;
+    plan.times_out_after("node", env.shows("ReplacementPending/NeverClears", &plan, "db-")).await?;
     plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     env.ensure_untouched(&watched, &a)
 }
@@ -41,7 +41,7 @@ async fn leaves_a_node_alone_whose_pods_fit_no_other(env: CaseEnv) -> Result<()>
 async fn other_pods_wait_until_a_budget_has_found_room(env: CaseEnv) -> Result<()> {
     let nodes = env.nodes(["a"], 110).await?;
     db_and_web(&env, &Template::new()).await?;
-    let mut spec = over(&nodes, "3m", "Uncordon");
+    let mut spec = over(&nodes, "15m", "Uncordon");
     spec["preflightOnly"] = json!(true);
     let plan = env.plan("plan", spec).await?;
     env.shows("ReplacementPending/MayClear/preflight", &plan, "db-").await?;

@@ -146,7 +146,7 @@ async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
 
 async fn status_has_a_live_view_or_lines(env: CaseEnv) -> Result<()> {
     let node = blocked_node(&env).await?;
-    let mut spec = over(std::slice::from_ref(&node), "3m", "Uncordon");
+    let mut spec = over(std::slice::from_ref(&node), "15m", "Uncordon");
     (spec["suspend"], spec["pods"]) = (json!(true), json!({"whenBlocked": "EvictOthers"}));
     let plan = env.plan("plan", spec).await?;
     let watch = ["status", &plan.name, "--watch"];

@@ -156,7 +156,7 @@ impl Controller {
     /// Sends SIGTERM, as a kubelet does.
     pub fn terminate(&self) -> Result<()> {
         let pid = self.held().as_ref().context("the controller does not run")?.id();
-        let asked = Command::new("kill").args(["-TERM", &pid.to_string()]).status()?;
+        let asked = Command::new("sh").args(["-c", &format!("kill -TERM {pid}")]).status()?;
         if !asked.success() {
             bail!("the controller, process {pid}, cannot be asked to end: {asked}");
         }

@@ -53,11 +53,8 @@ pub use objects::{
 pub use paths::{in_repository, program};
 pub use plan::{PlanRun, describe_status};
 pub use proxy::{ConnectProxy, FaultyProxy};
-pub use record::{Check, Record, Recorder};
+pub use record::{Check, Record, Recorder, TIMEOUT};
 pub use signals::unless_interrupted;
 pub use test_namespace::TestNamespace;
 pub use testbed::{Testbed, command};
 pub use webhook::Webhook;
-
-/// Timeout for everything that a test merely waits for. It ends a test that has failed, and no busy machine reaches it.
-pub const TIMEOUT: std::time::Duration = std::time::Duration::from_mins(5);

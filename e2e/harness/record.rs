@@ -15,8 +15,8 @@ use tokio::sync::watch;
 use tokio::task::AbortHandle;
 use tokio::time::{Instant, timeout_at};
 
-use super::TIMEOUT;
-
+/// Timeout for everything that a test merely waits for. It ends a test that has failed, and no busy machine reaches it.
+pub const TIMEOUT: Duration = Duration::from_mins(5);
 /// How often a request is repeated while the server says that it is not ready for it.
 const NOT_READY_RETRY: Duration = Duration::from_millis(200);
 

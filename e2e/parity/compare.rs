@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use drainplan::budget::{self, Cause, Numbers, Verdict};
 use drainplan::cluster::{Cluster, Pdb, Pod, PodKey};
 
-use super::live::Live;
+use super::live::{Live, PAUSE};
 use super::mutate;
 use super::server::{Answer, Server, class};
 
@@ -136,7 +136,7 @@ async fn ask(server: &Server, live: &Live, key: &PodKey) -> Result<(BTreeMap<u8,
         // An event from before the response may still be missing.
         let mut after = live.read(|cluster| verdicts(cluster, key));
         if differ(&before, &answer) && before == after {
-            live.quiet(super::PAUSE).await?;
+            live.quiet(PAUSE).await?;
             after = live.read(|cluster| verdicts(cluster, key));
         }
         if before == after {

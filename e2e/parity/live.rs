@@ -16,6 +16,8 @@ use tokio::time::timeout;
 
 use drainplan::cluster::{Cluster, Kind, ObjectEvent, ObjectKind, Watched, kinds};
 
+/// Between two steps, the cluster rests when no event has arrived for this time.
+pub const PAUSE: Duration = Duration::from_millis(2500);
 /// Timeout for all changes.
 const TIMEOUT: Duration = Duration::from_mins(30);
 

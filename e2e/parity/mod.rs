@@ -30,15 +30,13 @@ use compare::Mismatches;
 use drainplan::budget;
 use drainplan::cluster::Pdb;
 use drainplan::controller::scales;
-use live::Live;
+use live::{Live, PAUSE};
 use server::Server;
 use world::Space;
 
 const CONTROLLER_MANAGER: &str = "kube-controller-manager";
 /// The cluster rests when no event has arrived for this time.
 const REST: Duration = Duration::from_secs(5);
-/// The same between two steps.
-const PAUSE: Duration = Duration::from_millis(2500);
 /// Maximum number of printed differences.
 const MAX_SHOWN: usize = 10;
 
