@@ -20,12 +20,3 @@ conda_bin() {
 }
 
 conda_kubernetes() { conda_bin kubernetes "$CONDA_KUBERNETES" kubernetes-server kubernetes-client; }
-
-# prometheus_program: prints the path of Prometheus.
-prometheus_program() {
-    local bin
-    if command -v prometheus; then return; fi
-    command -v micromamba >/dev/null || die "case 363 needs Prometheus: install it, or micromamba"
-    bin=$(conda_bin prometheus 2.34.0 prometheus) || die "cannot install Prometheus from conda-forge"
-    printf '%s\n' "$bin/prometheus"
-}
