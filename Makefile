@@ -1,4 +1,4 @@
-# Six commands to remember: check, test, test-nodes, test-slow, bench, demo. `make steps` lists the single steps they consist of.
+# Seven commands to remember: check, test, test-extended, test-nodes, test-slow, bench, demo. `make steps` lists the single steps they consist of.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -7,9 +7,8 @@ MAKEFLAGS += --no-print-directory --no-builtin-rules
 
 STAGE := hack/stage
 DEBUG := $(or $(CARGO_TARGET_DIR),target)/debug
-# All tests in tests/. Steps build programs and tests with the same flags, because cargo compiles all dependencies
-# again when the set of features changes, and tests change it.
-TESTS := $(foreach test,$(basename $(notdir $(wildcard tests/*.rs))),--test $(test))
+# Steps build programs and tests with the same flags, because cargo compiles all dependencies again when the set of
+# features changes, and tests change it.
 BUILD := cargo build --locked --bins --examples
 FUZZ := cargo test --locked --test fuzz
 # Long runs are several times as fast with optimizations. They still notice overflows.
@@ -20,29 +19,34 @@ PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features plante
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
-SLOW := fidelity bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
+SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
-.PHONY: help check test test-nodes test-slow bench demo
+.PHONY: help check test test-extended test-nodes test-slow bench demo
 help:
-	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-10s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-check: fmt-check planted-check clippy deny unit crds-check fuzz-quick ## Runs all checks that need no control plane.
+check: fmt-check clippy-quick unit ## Checks the format, and runs clippy and the unit tests. For each commit.
 
-test: ## Runs all checks as CI does: those of make check, and the tests on a real control plane.
-	@start=$$(date +%s); $(MAKE) disk-space check download-check clusters tutorial-check && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+test: ## Runs make check, all lints, a short fuzz run, and one case for each capability on a real control plane. [PLANES=5]
+	@start=$$(date +%s); $(MAKE) disk-space check lints fuzz-quick first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+
+test-extended: ## Runs the other cases, the situations, the demo and the tutorial. For a change that touches them. [PLANES=5]
+	@start=$$(date +%s); $(MAKE) disk-space download-check second-tier tutorial-check && echo && echo "make test-extended: all passed in $$(($$(date +%s) - start)) s"
 
 test-nodes: ## Runs the image, the chart and the reboot component on real kubelets; needs root. [ONLY=word CLUSTERS=3]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
 	@$(STAGE) "cases on real nodes" cargo test --locked --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
-test-slow: $(SLOW) ## Runs the tests that take too long for every change, about an hour.
+test-slow: $(SLOW) ## Runs make test-extended, and the tests that take hours together. For each night.
 
 bench: bench-drain bench-fleet bench-decisions bench-budgets ## Measures drains, memory and commands; run nothing else meanwhile.
 
-demo: build ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
+# Go compiles the control plane on the cores that cargo leaves idle. The pipe carries nothing: it only runs the two side by side.
+demo: ## Drains the nodes of a real control plane while you watch. DEMO_KEEP=1 keeps the cluster.
+	@set -o pipefail; e2e/testbed quick-bin 2>&1 >/dev/null | cat >&2 | $(MAKE) build
 	@programs=$$(e2e/testbed quick-bin) && TESTBED_BIN=$$programs $(STAGE) "demo" cargo run --quiet --locked --example demo
 
 # ── Steps: a comment after # is shown by `make steps`
@@ -54,7 +58,7 @@ slow-parts: # Lists the parts of test-slow.
 steps: ## Lists the single steps, with their parameters.
 	@awk -F ':.* # ' '/^[a-z0-9-]+:.* # / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-.PHONY: build fmt-check planted-check clippy deny unit unit-random crds-check scripts-check monitoring-check
+.PHONY: build lints fmt-check planted-check clippy-quick clippy deny unit unit-random crds-check scripts-check monitoring-check
 build: # Builds the programs and the demo into target/debug.
 	@$(STAGE) "build" $(BUILD)
 
@@ -64,9 +68,13 @@ planted-check: # Checks that the source compiles with the deliberate errors of f
 fmt-check: # Checks the format. `cargo fmt` corrects it.
 	@$(STAGE) "format" cargo fmt --all --check
 
-clippy: # Runs clippy on everything.
-	@$(STAGE) "lints" cargo clippy --locked --all-targets -- -D warnings
-	@$(STAGE) "lints of tests that need a control plane" cargo clippy --locked --test e2e --test fidelity --test nodes -- -D warnings
+lints: clippy planted-check deny crds-check # Runs all lints of the Rust code, and compares the CRD.
+
+# --all-targets would leave out the tests that need a control plane.
+clippy-quick: # Runs clippy once, on the code, all tests and the benchmarks.
+	@$(STAGE) "lints" cargo clippy --locked --profile test --lib --bins --examples --test '*' --bench '*' -- -D warnings
+
+clippy: clippy-quick # Also runs clippy with the features of the shipped programs, and of the pure core.
 	@$(STAGE) "lints of the programs as shipped" cargo clippy --locked --bins -- -D warnings
 	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
 
@@ -78,7 +86,7 @@ deny: # Checks dependencies for duplicates, licenses and sources.
 	@$(STAGE) "dependencies" hack/cargo-tool deny check bans licenses sources
 
 unit: # Runs the unit tests, and the tests of documents and manifests.
-	@$(STAGE) "unit tests" env PROPTEST_RNG_SEED=1 cargo test --locked --lib --bins $(TESTS)
+	@$(STAGE) "unit tests" env PROPTEST_RNG_SEED=1 cargo test --locked --lib --test offline --test machine
 
 unit-random: # Runs the unit tests with new seeds for those that draw their input.
 	@$(STAGE) "unit tests, new seeds" cargo test --locked --lib
@@ -91,7 +99,7 @@ crds: build # Writes crds/drainplan.yaml.
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml
 
 docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
-	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 cargo test --locked --test reasons the_page_shows_the_messages
+	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 cargo test --locked --test offline the_page_shows_the_messages
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
 .PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks
@@ -116,13 +124,16 @@ monitoring-check: # Tests the alerts and the dashboard with promtool, which Go b
 	@$(STAGE) "alerts and dashboard" hack/monitoring/check
 
 # Everything below needs a control plane.
-.PHONY: disk-space testbed testbed-check download-check conformance
+.PHONY: disk-space testbed prometheus testbed-check download-check conformance
 disk-space: # Checks for enough free disk space: 8 GB to build (3 GB to build again), 2 GB for clusters.
 	@hack/disk-space $(if $(wildcard $(DEBUG)),3,8) $(DEBUG)
 	@hack/disk-space 2 $(or $(TMPDIR),/tmp)
 
 testbed: # Downloads or builds the control plane, once: a minute or 10 to 15. [TESTBED_BIN=directory of ready binaries]
 	@$(STAGE) "control plane" e2e/testbed build
+
+prometheus: # Gets Prometheus for case 363, once, unless it is installed: from conda-forge, or built by Go.
+	@$(STAGE) "Prometheus" e2e/testbed prometheus
 
 testbed-check: testbed # Tests the testbed itself.
 	@$(STAGE) "testbed" e2e/testbed check
@@ -137,14 +148,20 @@ conformance: testbed # Tests with another version of Kubernetes: parity and 18 e
 	@$(STAGE) "Kubernetes $(K8S): parity" env N=60 SEED=1 $(E2E) parity
 	@$(STAGE) "Kubernetes $(K8S): cases" $(E2E) 1 3 5 6 8 9 10 11 23 28 29 60 91 97 134 181 230 240
 
-.PHONY: clusters tutorial-check e2e e2e-slow storm situations cases durations
-clusters: testbed build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=5]
+.PHONY: first-tier second-tier clusters tutorial-check e2e e2e-slow storm situations cases durations
+first-tier: testbed # Runs the tests on control planes that e2e/first-tier.yaml lists. [PLANES=5]
+	@$(STAGE) "first tier on control planes" $(E2E) first-tier $(ON_PLANES)
+
+second-tier: testbed prometheus build # Runs the other tests on control planes, except the slow ones. [PLANES=5]
+	@$(STAGE) "second tier on control planes" $(E2E) second-tier $(ON_PLANES)
+
+clusters: testbed $(if $(ONLY),,prometheus) build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=5]
 	@$(STAGE) "tests on control planes" $(E2E) $(ONLY) $(ON_PLANES)
 
 tutorial-check: testbed build # Runs the commands of docs/tutorial.md, and compares their output with the page.
 	@$(STAGE) "tutorial" e2e/tutorial-check $(DEBUG)
 
-e2e: testbed # Runs the end-to-end cases of e2e/cases/. [PLANES=5]
+e2e: testbed prometheus # Runs the end-to-end cases of e2e/cases/. [PLANES=5]
 	@$(STAGE) "end-to-end cases" $(E2E) cases $(ON_PLANES)
 
 e2e-slow: testbed # Runs the slow end-to-end cases. [PLANES=5]

@@ -1,7 +1,7 @@
 //! The scripts of the samples that call apt, with the real apt-get, apt-mark and dpkg.
 //!
 //! All their directories and the repository are in a temporary folder. The scripts find only the programs in its `bin/`, where
-//! `systemctl`, `kubeadm` and `sleep` are stand-ins. A machine without apt skips these tests.
+//! `systemctl`, `kubeadm` and `sleep` are stand-ins.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
 
@@ -12,6 +12,21 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Output, Stdio};
 
 use serde_json::Value;
+
+use super::Test;
+
+pub const TESTS: &[Test] = &[
+    ("waits_for_each_lock", waits_for_each_lock),
+    ("waits_for_a_lock_before_it_holds_a_package", waits_for_a_lock_before_it_holds_a_package),
+    ("gives_up_after_five_minutes", gives_up_after_five_minutes),
+    ("fails_at_once_on_other_errors", fails_at_once_on_other_errors),
+];
+
+/// Returns why this machine cannot run the tests.
+pub fn obstacle() -> Option<String> {
+    (!Path::new("/usr/bin/apt-get").exists())
+        .then(|| "these tests need apt-get, as on Debian or Ubuntu".to_owned())
+}
 
 /// Each sample, and its last command.
 const SAMPLES: [(&str, &str); 2] =
@@ -33,11 +48,7 @@ const HOLD: &str = r#"use Fcntl; open(my $file, ">", $ARGV[0]) or die $!; my $wh
 struct Machine(PathBuf);
 
 impl Machine {
-    fn new(name: &str) -> Option<Self> {
-        if !Path::new("/usr/bin/apt-get").exists() {
-            eprintln!("skipped: this machine has no apt-get");
-            return None;
-        }
+    fn new(name: &str) -> Self {
         let machine = Self(std::env::temp_dir().join(format!("drainplan-apt-{name}-{}", std::process::id())));
         for directory in
             "bin repository etc/apt/apt.conf.d etc/apt/preferences.d var/log/apt var/lib/apt/lists/partial \
@@ -54,7 +65,7 @@ impl Machine {
         for program in ["systemctl", "kubeadm", "sleep"] {
             machine.stand_in(program, "");
         }
-        Some(machine)
+        machine
     }
 
     fn write(&self, file: &str, text: &str) {
@@ -179,11 +190,10 @@ fn release(mut holder: Child) {
     holder.wait().unwrap();
 }
 
-#[test]
 fn waits_for_each_lock() {
     for (sample, last) in SAMPLES {
         for lock in LOCKS {
-            let Some(machine) = Machine::new("waits") else { return };
+            let machine = Machine::new("waits");
             let holder = machine.hold(lock);
             machine.stand_in("sleep", &format!("kill {}", holder.id()));
             let output = machine.run(sample);
@@ -196,9 +206,8 @@ fn waits_for_each_lock() {
     }
 }
 
-#[test]
 fn waits_for_a_lock_before_it_holds_a_package() {
-    let Some(machine) = Machine::new("mark") else { return };
+    let machine = Machine::new("mark");
     // Only apt-mark meets the lock.
     fs::remove_file(machine.0.join("bin/apt-get")).unwrap();
     machine.stand_in("apt-get", "");
@@ -210,10 +219,9 @@ fn waits_for_a_lock_before_it_holds_a_package() {
     assert_eq!(machine.read("var/lib/dpkg/status").matches("Status: hold").count(), 2);
 }
 
-#[test]
 fn gives_up_after_five_minutes() {
     for (sample, _) in SAMPLES {
-        let Some(machine) = Machine::new("gives-up") else { return };
+        let machine = Machine::new("gives-up");
         let holder = machine.hold(LOCKS[0]);
         let output = machine.run(sample);
         release(holder);
@@ -223,11 +231,10 @@ fn gives_up_after_five_minutes() {
     }
 }
 
-#[test]
 fn fails_at_once_on_other_errors() {
     for (sample, _) in SAMPLES {
         for missing in ["repository/Packages", "repository/kubeadm.deb"] {
-            let Some(machine) = Machine::new("fails") else { return };
+            let machine = Machine::new("fails");
             fs::remove_file(machine.0.join(missing)).unwrap();
             let output = machine.run(sample);
             assert_eq!(output.status.code(), Some(100), "{sample}, {missing}: {output:?}");

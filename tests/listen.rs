@@ -4,12 +4,14 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
 
-use std::io::{BufRead as _, BufReader, Write as _};
+use std::io::{BufRead as _, BufReader};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::sync::LazyLock;
 
 use serde_json::Value;
+
+use super::Test;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 const TEMPORARY: &str = env!("CARGO_TARGET_TMPDIR");
@@ -29,6 +31,26 @@ static FILES: LazyLock<(PathBuf, PathBuf)> = LazyLock::new(|| {
     (program, config)
 });
 
+pub const TESTS: &[Test] = &[
+    ("serves_both_families_whatever_bindv6only_says", serves_both_families_whatever_bindv6only_says),
+    ("serves_ipv4_where_ipv6_is_switched_off", serves_ipv4_where_ipv6_is_switched_off),
+    ("the_last_value_of_a_flag_counts", the_last_value_of_a_flag_counts),
+];
+
+/// Returns why this machine cannot run the tests.
+pub fn obstacle() -> Option<String> {
+    let probe = ["sh", "-c", "echo 0 >/proc/sys/net/ipv6/bindv6only"];
+    let why = match Command::new("unshare").args(UNSHARE).args(probe).output() {
+        Ok(tried) if tried.status.success() => return None,
+        Ok(tried) => String::from_utf8_lossy(&tried.stderr).trim().to_owned(),
+        Err(error) => format!("unshare: {error}"),
+    };
+    Some(format!(
+        "these tests need user namespaces with IPv6 ({why}). On Ubuntu, allow them with \
+         sysctl kernel.apparmor_restrict_unprivileged_userns=0"
+    ))
+}
+
 /// A controller in its network. It is killed when this is dropped.
 struct Pod {
     process: Child,
@@ -37,16 +59,8 @@ struct Pod {
 }
 
 impl Pod {
-    /// Starts the controller after a shell command has set up its network. Returns `None` if this machine cannot do that.
-    fn start(setup: &str, network: &[&str], extra_args: &[&str]) -> Option<Self> {
-        let probe = ["sh", "-c", "echo 0 >/proc/sys/net/ipv6/bindv6only"];
-        let tried = Command::new("unshare").args(UNSHARE).args(probe).output().unwrap();
-        if !tried.status.success() {
-            // Not `eprintln!`, whose output only a failed test shows.
-            let why = String::from_utf8_lossy(&tried.stderr);
-            let _ = writeln!(std::io::stderr(), "NOT CHECKED: this needs user namespaces with IPv6: {why}");
-            return None;
-        }
+    /// Starts the controller after a shell command has set up its network.
+    fn start(setup: &str, network: &[&str], extra_args: &[&str]) -> Self {
         let deployment = std::fs::read_to_string(Path::new(ROOT).join("manifests/deployment.yaml")).unwrap();
         let deployment: Value = serde_saphyr::from_str(&deployment).unwrap();
         let args = deployment["spec"]["template"]["spec"]["containers"][0]["args"].as_array().unwrap();
@@ -65,7 +79,7 @@ impl Pod {
             .unwrap();
         let lines = BufReader::new(process.stderr.take().unwrap()).lines().map(Result::unwrap);
         let log = lines.take_while(|line| !line.contains("waiting for the API server")).collect();
-        Some(Self { process, log })
+        Self { process, log }
     }
 
     /// Whether the probe for liveness and the metrics are served on this address.
@@ -85,31 +99,26 @@ impl Drop for Pod {
     }
 }
 
-#[test]
 fn serves_both_families_whatever_bindv6only_says() {
     for value in [0, 1] {
-        let Some(pod) = Pod::start(&format!("echo {value} >/proc/sys/net/ipv6/bindv6only"), &[], &[]) else {
-            return;
-        };
+        let pod = Pod::start(&format!("echo {value} >/proc/sys/net/ipv6/bindv6only"), &[], &[]);
         assert_eq!((pod.serves(IPV4), pod.serves(IPV6)), (true, true), "bindv6only={value}: {:?}", pod.log);
     }
 }
 
-#[test]
 fn serves_ipv4_where_ipv6_is_switched_off() {
     let by_sysctl = "echo 1 >/proc/sys/net/ipv6/conf/all/disable_ipv6";
     for (setup, network) in [(by_sysctl, [].as_slice()), ("true", &["--no-ipv6"])] {
-        let Some(pod) = Pod::start(setup, network, &[]) else { return };
+        let pod = Pod::start(setup, network, &[]);
         assert_eq!((pod.serves(IPV4), pod.serves(IPV6)), (true, false), "{setup} {network:?}: {:?}", pod.log);
     }
 }
 
 /// The chart appends `extraArgs` to the arguments of the Deployment, and to its own.
-#[test]
 fn the_last_value_of_a_flag_counts() {
     let of_chart = ["--max-cordoned-nodes=20%", "--log=error"];
     let extra = ["--listen=0.0.0.0:9090", "--log-format=text", "--max-cordoned-nodes=3", "--log=info"];
-    let Some(pod) = Pod::start("true", &[], &[of_chart.as_slice(), &extra].concat()) else { return };
+    let pod = Pod::start("true", &[], &[of_chart.as_slice(), &extra].concat());
     let served = ["127.0.0.1:9090", "[::1]:9090", IPV4].map(|address| pod.serves(address));
     assert_eq!(served, [true, false, false], "{:?}", pod.log);
     assert!(pod.log[0].contains(" INFO ") && !pod.log[0].starts_with('{'), "{:?}", pod.log);

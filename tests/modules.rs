@@ -3,9 +3,7 @@
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
 
-#[path = "modules/imports.rs"]
 mod imports;
-#[path = "modules/source.rs"]
 mod source;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -108,21 +108,24 @@ fn docs_explain_every_phase() {
     }
 }
 
-#[test]
-fn docs_list_every_field_with_its_default() {
+/// Returns the fields in the tables of docs/fields.md, each with its default. That is empty for a field without one.
+pub fn documented_defaults() -> BTreeMap<String, String> {
     let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/fields.md")).unwrap();
     let tables = page.split("| field | means | default |").skip(1);
     let lines = tables.flat_map(|table| table.lines().skip(2).take_while(|line| line.starts_with('|')));
-    // Field names by their default, as the last cell has it.
-    let rows: BTreeMap<String, String> = lines
+    lines
         .flat_map(|line| {
             let cells: Vec<&str> = line.trim_matches('|').split(" | ").map(str::trim).collect();
             let names = cells[0].split(',').map(|name| name.trim().trim_matches('`').to_owned());
             let default = cells[2].split('`').nth(1).unwrap_or_default().to_owned();
             names.map(move |name| (name, default.clone())).collect::<Vec<_>>()
         })
-        .collect();
+        .collect()
+}
 
+#[test]
+fn docs_list_every_field_with_the_default_of_its_description() {
+    let rows = documented_defaults();
     let crd = drainplan::api::crd();
     let schema = crd.spec.versions[0].schema.as_ref().unwrap().open_api_v3_schema.as_ref().unwrap();
     let mut found = BTreeMap::new();
@@ -156,4 +159,14 @@ fn contributing_names_files_and_functions_that_exist() {
         let exists = ["(", "<"].iter().any(|next| source.contains(&format!("fn {}{next}", names[1])));
         assert!(exists, "{} has no function {}", names[0], names[1]);
     }
+}
+
+#[test]
+fn each_tested_version_of_kubernetes_is_tested_every_night() {
+    let claim = include_str!("../README.md").split("The tested versions are ").nth(1).unwrap();
+    let claim = claim.lines().next().unwrap().trim_end_matches('.').replace(" and ", ", ");
+    let nightly: serde_json::Value =
+        serde_saphyr::from_str(include_str!("../.github/workflows/nightly.yml")).unwrap();
+    let versions: Vec<&str> = claim.split(", ").collect();
+    assert_eq!(nightly["jobs"]["conformance"]["strategy"]["matrix"]["k8s"], serde_json::json!(versions));
 }

@@ -21,8 +21,8 @@ fn ends_when_nobody_reads_its_log() {
     let mut log = BufReader::new(controller.stderr.take().unwrap()).lines();
     assert!(log.any(|line| line.unwrap().contains("waiting for the API server")));
     drop(log);
-    let pid = controller.id().to_string();
-    assert!(Command::new("kill").arg(&pid).status().unwrap().success());
+    let kill = format!("kill {}", controller.id());
+    assert!(Command::new("sh").args(["-c", &kill]).status().unwrap().success());
     let since = Instant::now();
     while controller.try_wait().unwrap().is_none() && since.elapsed() < Duration::from_mins(5) {
         std::thread::sleep(Duration::from_millis(50));

@@ -11,9 +11,18 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  # The steps of `make test`, side by side.
   test:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+        - {name: lints, steps: scripts-check fmt-check lints}
+        - {name: unit, steps: unit fuzz-quick}
+        - {name: cases, steps: first-tier PLANES=3}
+    name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
@@ -24,9 +33,13 @@ jobs:
         path: |
           ~/.cache/drainplan
           ~/.cache/go-build
-        key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
-    - run: make scripts-check
-    - run: make test PLANES=3
+        key: tools-${{ matrix.name }}-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
+    - uses: Swatinem/rust-cache@v2.8.1
+      with:
+        shared-key: ${{ matrix.name }}
+    # tests/listen.rs runs the controller in a user namespace, which Ubuntu forbids by default.
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: make ${{ matrix.steps }}
 
   nodes:
     runs-on: ubuntu-24.04
@@ -35,5 +48,9 @@ jobs:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
       with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+    - uses: Swatinem/rust-cache@v2.8.1
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-nodes
+    # The cache is saved without root.
+    - if: always()
+      run: sudo chown --recursive "$USER" target ~/.cargo

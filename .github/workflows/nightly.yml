@@ -1,4 +1,4 @@
-# The parts of `make test-slow`, side by side. Their seeds are new in each run.
+# The parts of `make test-slow`, side by side, and each version of Kubernetes that the README calls tested. Seeds are new in each run.
 name: nightly
 on:
   schedule:
@@ -37,7 +37,9 @@ jobs:
         path: |
           ~/.cache/drainplan
           ~/.cache/go-build
-        key: tools-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
+        key: tools-cases-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
+    - uses: Swatinem/rust-cache@v2.8.1
+      with: {shared-key: cases, save-if: false}
     # For Zig.
     - if: matrix.part == 'cross-check'
       uses: mamba-org/setup-micromamba@v2.0.5
@@ -46,3 +48,25 @@ jobs:
     - run: make "$PART"
       env:
         PART: ${{ matrix.part }}
+
+  conformance:
+    strategy:
+      fail-fast: false
+      matrix:
+        k8s: ["1.30", "1.33", "1.34", "1.37"]
+    name: Kubernetes ${{ matrix.k8s }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+    - uses: actions/cache/restore@v5
+      with:
+        path: |
+          ~/.cache/drainplan
+          ~/.cache/go-build
+        key: tools-cases-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
+    - uses: Swatinem/rust-cache@v2.8.1
+      with: {shared-key: cases, save-if: false}
+    - run: make conformance K8S=${{ matrix.k8s }}

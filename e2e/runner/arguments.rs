@@ -5,6 +5,7 @@ use clap::{ArgAction, CommandFactory as _, FromArgMatches as _};
 use libtest_mimic::{Arguments, Trial};
 
 use super::test::Test;
+use super::tiers;
 
 /// Control planes that run at the same time, unless --test-threads says otherwise. More would overload two cores.
 const PLANES: usize = 5;
@@ -20,7 +21,8 @@ impl CommandLine {
     pub fn read(tests: &[Test]) -> Result<Self> {
         let matches = Arguments::command()
             .mut_arg("filter", |names| {
-                let help = "`cases`, `situations`, numbers of cases, or parts of names";
+                let help =
+                    "`first-tier`, `second-tier`, `cases`, `situations`, numbers of cases, or parts of names";
                 names.num_args(0..).action(ArgAction::Append).help(help)
             })
             .mut_arg("ignored", |ignored| {
@@ -42,9 +44,10 @@ impl CommandLine {
         self.arguments.test_threads.unwrap_or(PLANES)
     }
 
-    /// Whether all tests that are not slow run.
+    /// Whether all tests of a tier run.
     pub fn runs_all(&self) -> bool {
-        self.names.is_empty() && self.arguments.skip.is_empty() && !self.arguments.ignored
+        let is_tier = |name: &String| name == tiers::FIRST || name == tiers::SECOND;
+        self.names.iter().all(is_tier) && self.arguments.skip.is_empty() && !self.arguments.ignored
     }
 
     /// Whether a test runs, or is listed.
@@ -64,9 +67,8 @@ impl CommandLine {
 fn selects(name: &str, test: &Test) -> bool {
     match name {
         "cases" | "situations" => test.group == name,
-        _ => match name.parse::<u16>() {
-            Ok(number) => test.name.starts_with(&format!("e2e_{number:02}_")),
-            Err(_) => test.name.contains(name),
-        },
+        tiers::FIRST => test.is_first_tier,
+        tiers::SECOND => !test.is_first_tier,
+        _ => test.is_called(name),
     }
 }

@@ -4,6 +4,7 @@ mod arguments;
 mod durations;
 mod pool;
 mod test;
+mod tiers;
 
 use std::cmp::Reverse;
 use std::panic::AssertUnwindSafe;
@@ -26,6 +27,7 @@ pub use test::Test;
 
 /// Runs the tests that the command line selects.
 pub fn run(mut tests: Vec<Test>) -> Result<ExitCode> {
+    tiers::mark(&mut tests)?;
     let command_line = CommandLine::read(&tests)?;
     let durations = Durations::of(tests.iter().map(|test| test.name.as_str()))?;
     tests.retain(|test| command_line.runs(test));

@@ -17,6 +17,8 @@ pub struct Test {
     pub need: Need,
     /// Whether the test runs with --slow only.
     pub slow: bool,
+    /// Whether `make test` runs it.
+    pub is_first_tier: bool,
     pub run: Run,
 }
 
@@ -27,6 +29,14 @@ impl Test {
         need: Need,
         run: impl for<'s> FnOnce(&'s Seat) -> LocalBoxFuture<'s, Result<()>> + Send + 'static,
     ) -> Self {
-        Self { name: name.into(), group: "", need, slow: false, run: Box::new(run) }
+        Self { name: name.into(), group: "", need, slow: false, is_first_tier: false, run: Box::new(run) }
+    }
+
+    /// Whether this is the number of its case, or a part of its name.
+    pub fn is_called(&self, name: &str) -> bool {
+        match name.parse::<u16>() {
+            Ok(number) => self.name.starts_with(&format!("e2e_{number:02}_")),
+            Err(_) => self.name.contains(name),
+        }
     }
 }

@@ -1,0 +1,102 @@
+//! The defaults in docs/fields.md are those that the code applies.
+
+#![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
+
+use drainplan::api::{Canary, DrainPlanSpec};
+use serde_json::{Value, json};
+
+use super::readme::documented_defaults;
+
+/// Returns all values of a spec as the planner reads them.
+fn in_effect(spec: &Value) -> String {
+    let spec: DrainPlanSpec = serde_json::from_value(spec.clone()).unwrap();
+    let (pods, canary) = (spec.pod_policy(), spec.canary());
+    let values: &[&dyn std::fmt::Debug] = &[
+        &spec.nodes.may_be_none(),
+        &spec.max_failed_nodes(1000),
+        &spec.suspend,
+        &spec.preflight_only,
+        &spec.finishes_after_window(),
+        &spec.repeats(),
+        &spec.max_concurrent_nodes(1000),
+        &spec.awaits_replacements(),
+        &spec.awaits_capacity(),
+        &spec.is_fastest(),
+        &spec.soak(),
+        &canary.map(Canary::nodes),
+        &canary.map(Canary::soak),
+        &spec.allows_control_plane_outage(),
+        &spec.max_unhealthy_nodes(1000),
+        &spec.node_timeout().value(),
+        &spec.on_node_timeout(),
+        &spec.operator_timeout().value(),
+        &spec.termination_timeout().value(),
+        &spec.maintenance_timeout().value(),
+        &spec.checks_timeout().value(),
+        &pods.evicts_unmanaged(),
+        &pods.empty_dir(),
+        &pods.honors_protection(),
+        &pods.honors_daemon_set_budgets(),
+        &pods.evicts_others(),
+        &pods.surges(),
+        &pods.one_at_a_time().map(|wait| wait.value()),
+        &spec.wait_for(),
+        &spec.then(),
+        &spec.awaits_volumes_detached(),
+        &spec.awaits_node_pods(),
+    ];
+    format!("{values:?}")
+}
+
+/// Returns a spec without the field, in which the field has an effect.
+fn without(field: &str) -> Value {
+    let mut spec = json!({"nodes": {"names": ["a"]}, "pace": {"canary": {}}});
+    if field != "afterDrain.waitFor" {
+        spec["afterDrain"] = json!({"waitFor": "Reboot"});
+    }
+    if field == "pods.unbudgetedWait" {
+        spec["pods"] = json!({"unbudgeted": "OneAtATime"});
+    }
+    spec
+}
+
+fn with(field: &str, value: Value) -> Value {
+    let mut spec = without(field);
+    *field.split('.').fold(&mut spec, |part, name| &mut part[name]) = value;
+    spec
+}
+
+/// Returns a valid value that is not the default.
+fn another(field: &str, default: &Value) -> Value {
+    let crd = json!(drainplan::api::crd());
+    let spec = &crd["spec"]["versions"][0]["schema"]["openAPIV3Schema"]["properties"]["spec"];
+    let schema = field.split('.').fold(spec, |schema, name| &schema["properties"][name]);
+    match (schema["enum"].as_array(), default) {
+        (Some(values), _) => values.iter().find(|value| *value != default).unwrap().clone(),
+        (None, Value::Bool(is_set)) => json!(!is_set),
+        (None, Value::String(text)) if !text.ends_with('%') => json!("7m"),
+        (None, _) => json!(7),
+    }
+}
+
+#[test]
+fn an_absent_field_has_the_documented_value() {
+    let defaults = documented_defaults().into_iter().filter(|(_, default)| !default.is_empty());
+    let mut compared = 0;
+    for (field, default) in defaults {
+        let default = serde_json::from_str(&default).unwrap_or(Value::String(default));
+        let absent = in_effect(&without(&field));
+        assert_ne!(
+            absent,
+            in_effect(&with(&field, another(&field, &default))),
+            "in_effect does not read {field}"
+        );
+        assert_eq!(
+            absent,
+            in_effect(&with(&field, default.clone())),
+            "the default of {field} is not {default}"
+        );
+        compared += 1;
+    }
+    assert!(compared > 30, "only {compared} defaults");
+}
