@@ -103,7 +103,7 @@ docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
 .PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks
-fuzz: # Simulates random drains with faults and checks the invariants after every step. [STEPS=50000 SEED=n]
+fuzz: # Simulates random drains with faults and checks the invariants after every step. [STEPS=50000 SEED=n DIGESTS=1]
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@STEPS=$(or $(STEPS),50000) SEED=$(SEED) $(FUZZ)
 

@@ -111,6 +111,7 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
     let mut checker = Checker::new(&world, scenario.most_cordoned, undisturbed);
     checker.machines = Machines::new(&world, scenario.update.is_some());
     checker.tracing = tracing;
+    checker.history = std::env::var_os("DIGESTS").map(|_| DefaultHasher::new());
     for _ in 0..scenario.processes {
         world.add_process();
     }
@@ -129,6 +130,9 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
     }
     let violation = play(&mut world, &mut checker, calm, &scenario.endless).err();
     let digest = digest(&world);
+    if let Some(history) = &checker.history {
+        println!("digest of seed {}: {:016x}", scenario.seed, history.finish());
+    }
     Run {
         steps: world.steps() - rested,
         census: world.fault_counts().clone(),

@@ -29,6 +29,8 @@ mod surge;
 mod verdict;
 mod windows;
 
+use std::hash::{DefaultHasher, Hash as _};
+
 use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 
@@ -78,6 +80,8 @@ pub struct Checker {
     /// The last events, to find the cause of a violation.
     pub trace: Vec<String>,
     pub tracing: bool,
+    /// A hash of all requests and statuses with their times, if somebody has asked for one.
+    pub history: Option<DefaultHasher>,
 }
 
 impl Checker {
@@ -106,6 +110,7 @@ impl Checker {
             seen: Seen::default(),
             trace: Vec::new(),
             tracing: false,
+            history: None,
         }
     }
 
@@ -122,6 +127,9 @@ impl Checker {
         for fact in facts {
             if self.tracing {
                 self.trace.extend(describe(world.now(), fact));
+            }
+            if let Some(history) = &mut self.history {
+                (world.now(), describe(world.now(), fact), content(fact)).hash(history);
             }
             self.seen.count(world.now(), fact);
             self.evictions.judge(world, fact)?;
@@ -164,6 +172,15 @@ impl Checker {
 
     pub fn violation(world: &World, invariant: &'static str, message: String) -> Violation {
         Violation { invariant, message, at: world.now(), step: world.steps() }
+    }
+}
+
+/// Returns what a request says, beyond the line that describes it.
+fn content(fact: &TraceEvent) -> Option<String> {
+    match fact {
+        TraceEvent::Requested { what, .. } => Some(what.clone()),
+        TraceEvent::StatusWritten { plan, .. } => serde_json::to_string(&plan.status).ok(),
+        _ => None,
     }
 }
 
