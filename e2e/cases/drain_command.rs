@@ -165,7 +165,8 @@ async fn drains_with_the_permissions_of_kubectl_drain(env: CaseEnv) -> Result<()
 
     // Somebody who may not cordon the node is told so.
     let guest = env.installation.kubeconfig_of(&env.name, "guest").await?;
-    let output = ended(start(&guest, "carol", &["drain", a, "--ignore-daemonsets", "--timeout=5s"])?).await?;
+    let output =
+        ended(start(&guest, "carol", &["drain", a, "--ignore-daemonsets", "--timeout=20s"])?).await?;
     let said = text(&output);
     let wanted = [format!("node/{a}: the node could not be cordoned: "), format!("node/{a} is in service")];
     ensure!(
@@ -195,7 +196,7 @@ async fn drains_with_the_permissions_of_kubectl_drain(env: CaseEnv) -> Result<()
     env.namespace.deployment("db", 1, &Template::new().only_on(&[b])).await?;
     env.namespace.all_ready("db", 1).await?;
     env.namespace.budget_allows("db", 1, 0).await?;
-    let arguments = ["drain", b, "--ignore-daemonsets", "--timeout=10s"];
+    let arguments = ["drain", b, "--ignore-daemonsets", "--timeout=20s"];
     let output = ended(start(&kubeconfig, "carol", &arguments)?).await?;
     let said = text(&output);
     ensure!(
