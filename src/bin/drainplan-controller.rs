@@ -14,7 +14,7 @@ use drainplan::controller::error_text::sentence;
 use drainplan::controller::lease::Identity;
 use drainplan::controller::log::{VisibleFields, VisibleJson};
 use drainplan::controller::reboot_agent::{self, RebootAgent};
-use drainplan::controller::{self, NotifyOptions, OutsideOptions, OwnPod, evaluator};
+use drainplan::controller::{self, HookOptions, NotifyOptions, OwnPod, evaluator};
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
@@ -190,7 +190,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         budget_events: arguments.budget_events.value().unsigned_abs(),
         kube_api_qps: arguments.kube_api_qps,
         notify: NotifyOptions { url_file: arguments.notify_url_file, cluster_name: arguments.cluster_name },
-        outside: OutsideOptions {
+        outside: HookOptions {
             prometheus_url: arguments.prometheus_url,
             prometheus_ca_file: arguments.prometheus_ca_file,
             prometheus_token_file: arguments.prometheus_token_file,

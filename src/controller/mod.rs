@@ -1,21 +1,23 @@
 //! Connects the [`Reconciler`](crate::reconciler::Reconciler) to an API server.
 //!
 //! Three programs have a folder each: `operator`, [`command`] and [`reboot_agent`]. They are built from `runtime` (the main
-//! loop), `outside` (checks and Jobs), `transport` (the API server) and `process` (log, metrics, health and shutdown).
+//! loop), `hooks` (checks and Jobs), `transport` (the API server) and `process` (log, metrics, health and shutdown).
 //!
 //! `docs/architecture.md` says what each folder may import. `CONTRIBUTING.md` follows one pod from a watch event to its
 //! eviction.
 
 pub mod command;
+mod hooks;
 mod operator;
-mod outside;
 pub(crate) mod process;
 pub mod reboot_agent;
 mod runtime;
 pub(crate) mod transport;
 
+#[doc(hidden)]
+pub use hooks::HookOptions as OutsideOptions;
+pub use hooks::{HookOptions, evaluator};
 pub use operator::{Options, OwnPod, lease, run};
-pub use outside::{OutsideOptions, evaluator};
 pub use process::{error_text, log};
 pub use runtime::notifications::NotifyOptions;
 pub use transport::{connection, permissions, protobuf, scales};

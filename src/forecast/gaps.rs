@@ -42,7 +42,7 @@ pub fn of(cluster: &Cluster, plan: &DrainPlan, course: &Course) -> Vec<NotChecke
         };
         NotChecked { reason, pods, message: format!("{who}, which this forecast ignores") }
     };
-    found.into_iter().map(describe).chain(assumed_to_work(course)).chain(outside(plan)).collect()
+    found.into_iter().map(describe).chain(assumed_to_work(course)).chain(hooks(plan)).collect()
 }
 
 /// The reason, and the words for one pod and for several.
@@ -90,7 +90,7 @@ fn assumed_to_work(course: &Course) -> impl Iterator<Item = NotChecked> {
 }
 
 /// Returns what the simulation assumes about checks and Jobs.
-fn outside(plan: &DrainPlan) -> impl Iterator<Item = NotChecked> {
+fn hooks(plan: &DrainPlan) -> impl Iterator<Item = NotChecked> {
     let checks = (
         "Checks",
         "the forecast assumes that all checks pass at once after each node; a preflight evaluates them",

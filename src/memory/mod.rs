@@ -3,19 +3,23 @@
 //! A restart loses it. Only gaps of the watches and the time of the last eviction of an owner are used for longer than some minutes.
 
 mod anomalies;
+mod checks;
 mod evictions;
 mod expectations;
 mod jobs;
 mod permissions;
-mod probes;
 mod watch_gaps;
 
 pub use anomalies::{Anomaly, FirstSeen};
+#[doc(hidden)]
+pub use checks::{
+    CheckAnswer as Verdict, CheckAnswers as Probes, CheckQuery as Probe, ObjectsQuery as ObjectsProbe,
+};
+pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample};
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Terminations};
 pub use jobs::{JobView, JobViews};
 pub use permissions::{Permission, Permissions, Right};
-pub use probes::{ObjectsProbe, Probe, Probes, Sample, Verdict};
 pub use watch_gaps::WatchGaps;
 
 use foldhash::HashMap;
@@ -48,7 +52,7 @@ pub struct Memory {
     /// How the plans will go, by their uids. A simulation beside the main loop says so.
     pub expected: HashMap<String, ExpectedCourse>,
     /// The results of checks, and the state of the templates of Jobs.
-    pub probes: Probes,
+    pub probes: CheckAnswers,
     /// What was last seen of the Jobs of plans.
     pub jobs: JobViews,
 }

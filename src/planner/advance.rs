@@ -4,13 +4,11 @@ use std::sync::Arc;
 
 use super::context::Context;
 use super::draft::{PlanDraft, Stall};
+use super::gates::health::NodeHealth;
+use super::gates::{canary, check_queries, checks, control_plane};
+use super::lifecycle::{drain, job_requests, jobs, not_back, plan_end, preflight, release, start, warnings};
 use super::messages;
-use super::nodes::health::Health;
-use super::nodes::{
-    canary, control_plane, in_progress, moved_owners, not_back, operators, plan_end, preflight, release,
-    start, surge, warnings,
-};
-use super::outside::{checks, job_requests, jobs, probes};
+use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
@@ -28,11 +26,11 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         jobs::follow_up(&mut draft, ctx);
     } else if !draft.has_ended() {
         check_spec(&mut draft, ctx);
-        probes::observe(&mut draft, ctx);
+        check_queries::observe(&mut draft, ctx);
         check_names(&mut draft, ctx);
         not_back::check(&mut draft, ctx);
         if draft.state.finished.is_some() {
-            probes::stall(&mut draft);
+            check_queries::stall(&mut draft);
         }
         start_next_run(&mut draft, ctx);
         if draft.state.finished.is_none() {
@@ -48,7 +46,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
 /// Advances the nodes of a run that has not ended.
 fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     select_nodes(draft, ctx);
-    probes::stall(draft);
+    check_queries::stall(draft);
     if draft.is_preflight() {
         preflight::check_nodes(draft, ctx);
         return;
@@ -56,13 +54,13 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     if draft.stalled.is_none()
         && !draft.plan.spec.suspend
         && draft.window.is_open()
-        && !draft.outside.lacks_answers
+        && !draft.hooks.lacks_answers
     {
         draft.state.started_at.get_or_insert(ctx.now);
     }
     if draft.state.started_at.is_none() {
         let unanswered = || checks::failing(draft).map(|why| (NodeReason::AwaitingCheck, why));
-        let unanswered = unanswered().or(draft.outside.template.clone()).filter(|_| draft.stalled.is_none());
+        let unanswered = unanswered().or(draft.hooks.template.clone()).filter(|_| draft.stalled.is_none());
         if let Some(why) = draft.window.obstacle(&draft.plan.spec, ctx.now).or(unanswered) {
             draft.hold_all_pending(&why);
         }
@@ -73,14 +71,14 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     skip_deleted_nodes(draft, ctx);
     operators::retry(draft, ctx);
     moved_owners::count_evictions(draft, ctx);
-    in_progress::step_nodes(draft, ctx);
+    drain::step_nodes(draft, ctx);
     jobs::follow_up(draft, ctx);
     checks::count_from(draft, ctx);
     canary::observe(draft, ctx);
     moved_owners::update(draft, ctx);
     moved_owners::wake_when_available(draft, ctx);
     surge::update(draft, ctx);
-    draft.health = Health::of(ctx.cluster, &draft.state, &draft.plan.spec);
+    draft.health = NodeHealth::of(ctx.cluster, &draft.state, &draft.plan.spec);
     if !plan_end::end_early(draft, ctx) && draft.stalled.is_none() {
         start::start_nodes(draft, ctx);
     }

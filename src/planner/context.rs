@@ -8,10 +8,10 @@ use std::sync::Arc;
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
+use super::cache::known_capacity::KnownCapacity;
+use super::cache::known_pods::KnownPods;
+use super::cache::long_preflight::LongPreflight;
 use super::input::Settings;
-use super::nodes::known_capacity::KnownCapacity;
-use super::nodes::known_pods::KnownPods;
-use super::nodes::long_preflight::LongPreflight;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};

@@ -6,9 +6,9 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
+use super::gates::health::NodeHealth;
 use super::messages::{self, Obstacle};
-use super::nodes::health::Health;
-use super::nodes::node_pods::NodePods;
+use super::pods::evictable_pods::EvictablePods;
 use super::request::{NodeChange, Request};
 use super::state::node_patch;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
@@ -34,9 +34,9 @@ pub struct PlanDraft<'a> {
     pub remaining: Arc<RemainingNodes>,
     /// How many nodes the plan has, deleted ones included.
     pub total: usize,
-    pub health: Health,
+    pub health: NodeHealth,
     /// The pods of the nodes that were checked.
-    pub pods: BTreeMap<Text, NodePods>,
+    pub pods: BTreeMap<Text, EvictablePods>,
     /// Why some pending nodes are not started.
     pub pending: BTreeMap<Text, Obstacle>,
     /// Why all other pending nodes are not started.
@@ -53,12 +53,12 @@ pub struct PlanDraft<'a> {
     /// Why the plan ends early. It still waits for nodes in maintenance.
     pub ending: Option<String>,
     pub preflight: Preflight,
-    pub outside: Outside,
+    pub hooks: HookResults,
 }
 
 /// What is known about the checks and the templates of a plan.
 #[derive(Default)]
-pub struct Outside {
+pub struct HookResults {
     /// The result of each check in the order of the spec, with the answer if it is recent.
     pub checks: Vec<(CheckStatus, Option<Sample>)>,
     /// Whether a check or a template has had no answer yet.
@@ -166,7 +166,7 @@ impl<'a> PlanDraft<'a> {
             selection: Arc::default(),
             remaining: Arc::default(),
             total: 0,
-            health: Health::default(),
+            health: NodeHealth::default(),
             pods: BTreeMap::new(),
             pending: BTreeMap::new(),
             others_pending: None,
@@ -177,7 +177,7 @@ impl<'a> PlanDraft<'a> {
             stalled: None,
             ending: None,
             preflight: Preflight::NotRun,
-            outside: Outside::default(),
+            hooks: HookResults::default(),
         }
     }
 

@@ -10,7 +10,7 @@ use super::event::PlanEvent;
 use super::state::marks::Mark;
 use crate::api::{DrainPlan, DrainPlanStatus, JobStatus, names};
 use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text};
-use crate::memory::{InFlight, Probe, Right, UnreportedEviction};
+use crate::memory::{CheckQuery, InFlight, Right, UnreportedEviction};
 
 /// One request to the API server.
 #[derive(Debug, Clone, PartialEq)]
@@ -38,7 +38,7 @@ pub enum Request {
     /// Check whether the controller has a permission, in a namespace or in the whole cluster.
     CheckPermission { right: Right, namespace: Option<Text> },
     /// Evaluate a check, or try a template. `at` is the time of the decision.
-    Probe { probe: Arc<Probe>, at: Timestamp },
+    Probe { probe: Arc<CheckQuery>, at: Timestamp },
     /// Take the next step with a Job.
     Job(Box<JobRequest>),
     /// Release the lease, so that another replica evicts the pod of this controller. `pod` is the uid of that pod.

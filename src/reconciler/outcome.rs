@@ -11,7 +11,7 @@ use super::plans::ObservedPlan;
 use crate::api::{DrainPlan, Reason};
 use crate::cluster::{Scale, Text, WireObject};
 use crate::explain::reason_of_answer;
-use crate::memory::{JobView, Permission, Probe, Right, UnreportedEviction, Verdict};
+use crate::memory::{CheckAnswer, CheckQuery, JobView, Permission, Right, UnreportedEviction};
 use crate::planner::{Evict, NodeChange, PlanEvent, PodDeletion, SurgeChange};
 
 /// The present, on two clocks.
@@ -50,7 +50,7 @@ pub enum Outcome {
     /// A step of a move with an extra replica was taken, or not.
     Surge { change: SurgeChange, result: Result<(), Failure> },
     /// A probe that was decided at `at` has an answer, unless it was not sent.
-    Probe { probe: Arc<Probe>, at: Timestamp, verdict: Result<Verdict, Failure> },
+    Probe { probe: Arc<CheckQuery>, at: Timestamp, verdict: Result<CheckAnswer, Failure> },
     /// A step with the Job of this name was taken, or not.
     Job { name: String, view: Result<JobView, Failure> },
     /// An eviction was answered.

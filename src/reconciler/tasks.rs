@@ -7,7 +7,7 @@ use foldhash::HashMap;
 
 use super::Random;
 use crate::cluster::Text;
-use crate::memory::{Probe, Right};
+use crate::memory::{CheckQuery, Right};
 
 /// The first and the longest wait after a failure.
 const FIRST_WAIT: Duration = Duration::from_millis(100);
@@ -37,7 +37,7 @@ pub enum Task {
     /// Evict the pod with this uid.
     Evict(Text),
     /// Evaluate a check, or try a template.
-    Probe(Arc<Probe>),
+    Probe(Arc<CheckQuery>),
     /// Take a step with the Job of this name.
     Job(String),
 }

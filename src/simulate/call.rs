@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use super::server::Refused;
 use crate::api::DrainPlan;
 use crate::cluster::{Scale, WireObject};
-use crate::memory::{JobView, Permission, Verdict};
+use crate::memory::{CheckAnswer, JobView, Permission};
 use crate::planner::Request;
 use crate::reconciler::ObservedPlan;
 
@@ -84,7 +84,7 @@ pub enum Response {
     Surged,
     Deleted,
     #[cfg_attr(not(feature = "faults"), allow(dead_code))]
-    Verdict(Verdict),
+    Verdict(CheckAnswer),
     #[cfg_attr(not(feature = "faults"), allow(dead_code))]
     Job(JobView),
     Refused(Refused),

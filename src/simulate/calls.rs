@@ -136,7 +136,7 @@ fn serve(world: &mut WorldState, id: u64) -> Response {
         Request::Evict(eviction) if stage == 0 => Response::Pod(server::look(&world.store, &eviction.pod)),
         Request::Evict(eviction) => evict(world, process, eviction, sent),
         #[cfg(feature = "faults")]
-        Request::Probe { probe, .. } => Response::Verdict(super::faults::probe(world, &probe)),
+        Request::Probe { probe, .. } => Response::Verdict(super::faults::answer(world, &probe)),
         #[cfg(feature = "faults")]
         Request::Job(request) => Response::Job(super::faults::step_job(world, &request)),
         #[cfg(not(feature = "faults"))]

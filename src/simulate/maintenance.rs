@@ -12,7 +12,7 @@ use super::setup::{Delay, NodeSetup, Work, labels};
 use super::state::{Event, Origin, WorldState};
 use crate::api::{DrainPlan, NodeReason, NodeStatus, names};
 use crate::cluster::{Labels, Node, Pod, Text};
-use crate::planner::{Claim, is_announced};
+use crate::planner::{Claim, has_drained_label};
 
 /// The maintenance look at a node that has changed.
 pub(super) fn node_changed(world: &mut WorldState, node: &Node) {
@@ -69,10 +69,10 @@ pub(super) fn resume(world: &mut WorldState, status: &NodeStatus, plan: &DrainPl
         world.store.edit_node(&node.name, |node| node.labels = with_state_label(node));
     }
     let Some(node) = world.store.cluster().node(&status.name).cloned() else { return };
-    if is_announced(&node) {
+    if has_drained_label(&node) {
         world.maintained.insert(node.uid.clone());
     }
-    if is_announced(&node) && !is_ready {
+    if has_drained_label(&node) && !is_ready {
         let since = status.drained_at.as_ref().map_or(world.now, |at| at.0);
         let since =
             since.saturating_add(plan.spec.leave_load_balancers().unwrap_or_default()).unwrap_or(since);

@@ -11,9 +11,9 @@ use drainplan::simulate::{
 use serde_json::json;
 
 use super::chance::Chance;
+use super::hooks;
 use super::maintenance;
 use super::operators;
-use super::outside;
 use super::overnight;
 use super::scenario::{FAULTY, Scenario, plan};
 use super::spec::{IN_WINDOW, ZONE, spec};
@@ -22,7 +22,7 @@ use super::surges;
 /// Returns a scenario with faults.
 pub fn scenario(seed: u64) -> Scenario {
     let mut scenario = without_checks_and_jobs(seed);
-    outside::add(&mut Chance::new(seed ^ 0x0b5e), &mut scenario);
+    hooks::add(&mut Chance::new(seed ^ 0x0b5e), &mut scenario);
     scenario
 }
 

@@ -15,11 +15,11 @@ mod chance;
 mod draw;
 mod endless;
 mod fuzz;
+mod hooks;
 mod invariants;
 mod maintenance;
 mod operators;
 mod outlook;
-mod outside;
 mod overnight;
 #[cfg(feature = "planted")]
 mod planted;

@@ -123,10 +123,10 @@ fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnos
     let mut present = Present::of(cluster, running.into_iter(), &found, now);
     for budget in others.into_iter().filter(|budget| !mistaken.contains(&budget.key())) {
         match without_pods(cluster, budget, now) {
-            Verdict::Passes => {}
-            Verdict::Blocks(problem) => found.push(diagnosis(budget, problem)),
-            Verdict::BlocksNow(statement) => present.blocked_now.push(statement),
-            Verdict::Unknown(statement) => present.not_checked.push(statement),
+            Assessment::Passes => {}
+            Assessment::Blocks(problem) => found.push(diagnosis(budget, problem)),
+            Assessment::BlocksNow(statement) => present.blocked_now.push(statement),
+            Assessment::Unknown(statement) => present.not_checked.push(statement),
         }
     }
     found.sort_by(|one, two| (one.problem.finding, &one.budget).cmp(&(two.problem.finding, &two.budget)));
@@ -134,7 +134,7 @@ fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnos
 }
 
 /// What the files show of a budget whose running pods they do not have.
-enum Verdict {
+enum Assessment {
     Passes,
     Blocks(BudgetProblem),
     BlocksNow(Statement),
@@ -149,22 +149,22 @@ fn diagnosis(budget: &Pdb, problem: BudgetProblem) -> Diagnosis {
     Diagnosis { budget: budget.key(), problem, is_correctable: patch.is_some(), patch, notes: Vec::new() }
 }
 
-fn blocks(budget: &Pdb, finding: Finding, why: &str, remedy: &str) -> Verdict {
+fn blocks(budget: &Pdb, finding: Finding, why: &str, remedy: &str) -> Assessment {
     let message = format!("Budget {}/{} {why}.", budget.namespace, budget.name);
-    Verdict::Blocks(BudgetProblem { finding, message, remedy: remedy.to_owned() })
+    Assessment::Blocks(BudgetProblem { finding, message, remedy: remedy.to_owned() })
 }
 
-fn unknown(budget: &Pdb, reason: &'static str, why: &str) -> Verdict {
+fn unknown(budget: &Pdb, reason: &'static str, why: &str) -> Assessment {
     let remedy = "add the workloads of its pods to the files, or run doctor on the cluster";
-    Verdict::Unknown(Statement::new(budget, reason, format!("{why}."), remedy))
+    Assessment::Unknown(Statement::new(budget, reason, format!("{why}."), remedy))
 }
 
-fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Verdict {
+fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Assessment {
     let mut pods = budget::selected(cluster, budget).peekable();
     let has_templates = pods.peek().is_some();
     // A drain leaves the pods of DaemonSets where they are.
     if budget.selector.is_none() || (has_templates && pods.all(|pod| pod.stays())) {
-        return Verdict::Passes;
+        return Assessment::Passes;
     }
     let by_pods =
         budget::selected(cluster, budget).next().and_then(|pod| budget::operator(cluster, budget, pod));
@@ -173,7 +173,7 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Verdict {
             "The operator of {} {} manages it, and may move its pods itself",
             operator.kind, operator.name
         );
-        return Verdict::Unknown(Statement::new(
+        return Assessment::Unknown(Statement::new(
             budget,
             Reason::AwaitingOperator.as_str(),
             why + ".",
@@ -193,12 +193,14 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Verdict {
         return blocks(budget, Finding::Overlaps, &why, "delete one of the two budgets");
     }
     if has_status(budget) {
-        return if selects_nothing { Verdict::Passes } else { by_status(budget) };
+        return if selects_nothing { Assessment::Passes } else { by_status(budget) };
     }
     if has_templates {
         let unread = budget::recompute(cluster, budget, now).unread_scales;
         let why = |(_, owner): &(_, OwnerRef)| format!("{} {} is not in the files", owner.kind, owner.name);
-        return unread.first().map_or(Verdict::Passes, |owner| unknown(budget, "ScaleUnknown", &why(owner)));
+        return unread
+            .first()
+            .map_or(Assessment::Passes, |owner| unknown(budget, "ScaleUnknown", &why(owner)));
     }
     if budget.min_available.is_none() && budget.max_unavailable.is_none() {
         return blocks(
@@ -219,7 +221,7 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Verdict {
     unknown(budget, "NoPods", "No workload in the files has a pod that it selects")
 }
 
-fn by_status(budget: &Pdb) -> Verdict {
+fn by_status(budget: &Pdb) -> Assessment {
     let status = &budget.status;
     let (expected, healthy) = (status.expected_pods, status.current_healthy);
     // Somebody may have edited the spec in the file.
@@ -240,7 +242,7 @@ fn by_status(budget: &Pdb) -> Verdict {
             &format!("allows no eviction, because it cannot be computed: “{why}”"),
             &details,
         ),
-        None if expected > 0 && healthy > desired => Verdict::Passes,
+        None if expected > 0 && healthy > desired => Assessment::Passes,
         None if expected == 0 => blocks(
             budget,
             Finding::CountsNone,
@@ -262,7 +264,7 @@ fn by_status(budget: &Pdb) -> Verdict {
                 "repair its pods that are not Ready; kubectl drainplan doctor -n {} on the cluster names them",
                 shell_word(&budget.namespace)
             );
-            Verdict::BlocksNow(Statement::new(budget, Reason::BudgetUnhealthy.as_str(), message, remedy))
+            Assessment::BlocksNow(Statement::new(budget, Reason::BudgetUnhealthy.as_str(), message, remedy))
         }
     }
 }

@@ -14,7 +14,7 @@ use kube::api::ListParams;
 use kube::{Api, Client};
 use tokio_util::sync::CancellationToken;
 
-use crate::controller::outside::{Outside, OutsideOptions};
+use crate::controller::hooks::{HookOptions, Hooks};
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::{Metrics, watched_kinds};
 use crate::controller::process::shutdown::{self, BackgroundTasks};
@@ -68,7 +68,7 @@ pub struct Options {
     /// Requests per second, without watches and the lease; 0 means unlimited.
     pub kube_api_qps: u32,
     /// Checks start this program again, which must then call [`crate::controller::evaluator::serve`].
-    pub outside: OutsideOptions,
+    pub outside: HookOptions,
     pub notify: NotifyOptions,
 }
 
@@ -80,7 +80,7 @@ pub struct Options {
 pub async fn run(options: Options) -> anyhow::Result<()> {
     let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
     let jobs_namespace = options.outside.jobs_namespace.clone();
-    let outside = Outside::new(options.outside)?;
+    let hooks = Hooks::new(options.outside)?;
     let notifier = Notifier::start(options.notify)?;
     let target = options.access.target().await?;
     tracing::info!("{}", target.describe());
@@ -134,7 +134,7 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
             observations,
             leadership.clone(),
             ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone())
-                .reaching(outside, notifier, shutdown.clone()),
+                .reaching(hooks, notifier, shutdown.clone()),
             publisher,
             metrics,
             health,

@@ -23,13 +23,13 @@ use super::{eviction_cause, surge};
 use crate::api::DrainPlan;
 use crate::api::names::{self, FIELD_MANAGER};
 use crate::cluster::{OwnerRef, PodKey, Scale, Text, Watched, kinds};
-use crate::controller::outside::{Outside, jobs};
+use crate::controller::hooks::{Hooks, jobs};
 use crate::controller::process::metrics::{Metrics, drain_durations};
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout, write_result};
 use crate::controller::transport::observation::observed_plan;
 use crate::controller::transport::rate_limit::RateLimit;
 use crate::controller::transport::{permissions, scales};
-use crate::memory::{Probe, Right};
+use crate::memory::{CheckQuery, Right};
 use crate::planner::{Evict, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 use crate::reconciler::{EvictionAnswer, Failure, Outcome, causes};
 
@@ -47,9 +47,9 @@ pub struct ApiWorker {
     lease: Option<ReleaseHandle>,
     /// The plan of a command; `None` in the controller.
     own_plan: Option<CommandPlan>,
-    outside: Outside,
+    hooks: Hooks,
     notifier: Notifier,
-    /// Ends the probes in progress, so that a slow one does not delay the shutdown.
+    /// Ends the checks in progress, so that a slow one does not delay the shutdown.
     shutdown: CancellationToken,
 }
 
@@ -71,7 +71,7 @@ impl ApiWorker {
     }
 
     fn plain(client: Client, leadership: watch::Receiver<Leadership>, metrics: Metrics) -> Self {
-        let (rate_limit, outside, notifier, shutdown) = Default::default();
+        let (rate_limit, hooks, notifier, shutdown) = Default::default();
         Self {
             client,
             leadership,
@@ -79,7 +79,7 @@ impl ApiWorker {
             rate_limit,
             lease: None,
             own_plan: None,
-            outside,
+            hooks,
             notifier,
             shutdown,
         }
@@ -88,11 +88,11 @@ impl ApiWorker {
     /// Lets the worker reach Prometheus, Jobs and the receiver of notifications.
     pub(in crate::controller) fn reaching(
         self,
-        outside: Outside,
+        hooks: Hooks,
         notifier: Notifier,
         shutdown: CancellationToken,
     ) -> Self {
-        Self { outside, notifier, shutdown, ..self }
+        Self { hooks, notifier, shutdown, ..self }
     }
 
     /// Returns the worker of a command. The API server does not know its plan.
@@ -320,14 +320,14 @@ impl ApiWorker {
         Outcome::Surge { change, result: result.map_err(Failure::from) }
     }
 
-    async fn probe(self, probe: Arc<Probe>, at: jiff::Timestamp) -> Outcome {
-        let answer = self.send(async { Ok(Box::pin(self.outside.probe(&self.client, &probe)).await) });
+    async fn probe(self, probe: Arc<CheckQuery>, at: jiff::Timestamp) -> Outcome {
+        let answer = self.send(async { Ok(Box::pin(self.hooks.answer(&self.client, &probe)).await) });
         let verdict = self.shutdown.run_until_cancelled(answer).await.unwrap_or(Err(CallError::NotSent));
         Outcome::Probe { probe, at, verdict: verdict.map_err(Failure::from) }
     }
 
     async fn step_job(self, request: &JobRequest) -> Outcome {
-        let step = Box::pin(jobs::carry_out(&self.client, self.outside.jobs_namespace.as_deref(), request));
+        let step = Box::pin(jobs::carry_out(&self.client, self.hooks.jobs_namespace.as_deref(), request));
         Outcome::Job { name: request.job.name.clone(), view: self.send(step).await.map_err(Failure::from) }
     }
 

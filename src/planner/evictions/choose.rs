@@ -13,8 +13,8 @@ use crate::explain::{Treatment, Wait};
 use crate::memory::Repeat;
 use crate::planner::context::Context;
 use crate::planner::draft::{DrainingNode, PlanDraft};
-use crate::planner::nodes::moved_owners;
-use crate::planner::nodes::node_pods::JudgedPod;
+use crate::planner::pods::evictable_pods::JudgedPod;
+use crate::planner::pods::moved_owners;
 use crate::planner::request::{Evict, Request};
 
 /// How long a node that is not prepared yet keeps its place before nodes that were started later.

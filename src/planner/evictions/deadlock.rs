@@ -13,7 +13,7 @@ use crate::cluster::{BudgetKey, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::messages;
-use crate::planner::nodes::node_pods::NodePods;
+use crate::planner::pods::evictable_pods::EvictablePods;
 
 /// How long a replacement has to wait for a node, and how long the last uncordoned node gets to help.
 const PATIENCE: SignedDuration = SignedDuration::from_secs(3);
@@ -81,13 +81,13 @@ fn stuck_nodes(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<StuckNode> {
 }
 
 /// Whether no pod is terminating, and one waits for a replacement without a node.
-fn is_stuck(ctx: &Context<'_>, pods: &NodePods) -> bool {
+fn is_stuck(ctx: &Context<'_>, pods: &EvictablePods) -> bool {
     let is_leaving = |pod: &Pod| pod.terminating() || ctx.memory.evictions.is_in_flight(&pod.uid);
     !waiting_budgets(pods).is_empty() && !pods.pods.iter().any(|judged| is_leaving(&judged.pod))
 }
 
 /// Returns the budgets that wait for a replacement without a node.
-fn waiting_budgets(pods: &NodePods) -> Vec<&BudgetKey> {
+fn waiting_budgets(pods: &EvictablePods) -> Vec<&BudgetKey> {
     let waits = pods.pods.iter().filter(|judged| {
         judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::ReplacementPending)
     });

@@ -14,7 +14,7 @@ use crate::cluster::{Cluster, Pod, Text, Webhook};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::nodes::node_pods::JudgedPod;
+use crate::planner::pods::evictable_pods::JudgedPod;
 
 /// How long a replacement is awaited.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);

@@ -1,15 +1,15 @@
 //! Sentences about nodes and plans, made from plain values. Those about pods come from `explain`.
 
+mod checks_and_jobs;
 mod maintenance;
 mod outage;
-mod outside;
 mod room;
 mod surge;
 mod words;
 
+pub use checks_and_jobs::*;
 pub use maintenance::*;
 pub use outage::*;
-pub use outside::*;
 pub use room::*;
 pub use surge::*;
 pub use words::*;

@@ -67,8 +67,8 @@ fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
     let last_run = status.last_run.as_ref().map(|last| last.run);
     let times = (&status.started_at, &status.finished_at, &status.idle_since);
     let left_out = (&status.yielded, &status.unanswered, &status.surges);
-    let outside = (&status.checks_from, &status.awaiting_checks_since, &status.jobs);
-    (status.phase, status.run, last_run, times, left_out, outside, nodes)
+    let hooks = (&status.checks_from, &status.awaiting_checks_since, &status.jobs);
+    (status.phase, status.run, last_run, times, left_out, hooks, nodes)
 }
 
 /// Returns the same as [`read_back`], without the phase.
@@ -90,8 +90,8 @@ fn read_back_of(state: &PlanState) -> impl PartialEq {
     let last_run = state.last.as_ref().map(|last| last.run);
     let times = (state.started_at, state.finished, state.idle_since);
     let left_out = (&state.yielded, &state.unanswered, &state.surges);
-    let outside = (state.checks_from, state.awaiting_checks_since, &state.jobs);
-    (state.run, last_run, times, left_out, outside, nodes.collect::<Vec<_>>())
+    let hooks = (state.checks_from, state.awaiting_checks_since, &state.jobs);
+    (state.run, last_run, times, left_out, hooks, nodes.collect::<Vec<_>>())
 }
 
 /// Returns everything but the conditions and the numbers of budgets.

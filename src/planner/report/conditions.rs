@@ -10,9 +10,9 @@ use crate::api::{
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
 use crate::planner::draft::{PlanDraft, Preflight};
+use crate::planner::gates::checks;
 use crate::planner::messages;
-use crate::planner::nodes::node_pods::{JudgedPod, rank};
-use crate::planner::outside::checks;
+use crate::planner::pods::evictable_pods::{JudgedPod, rank};
 
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
@@ -156,7 +156,7 @@ fn activity(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> &'static str {
         status.node_counts.as_ref().is_some_and(|counts| counts.draining == 0 && counts.maintenance > 0);
     match draft.ending {
         Some(_) => ENDING,
-        None if draft.outside.awaited.is_some() => NodeReason::AwaitingCheck.as_str(),
+        None if draft.hooks.awaited.is_some() => NodeReason::AwaitingCheck.as_str(),
         None if only_maintenance => "AwaitingMaintenance",
         None => "Draining",
     }
@@ -202,7 +202,7 @@ fn nodes_healthy(draft: &PlanDraft<'_>) -> Option<NewCondition> {
 
 /// Absent without checks, and when the plan has ended.
 fn checks_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
-    if draft.outside.checks.is_empty() || !draft.continues() {
+    if draft.hooks.checks.is_empty() || !draft.continues() {
         return None;
     }
     let (status, reason, message) = match checks::failing(draft) {
@@ -250,7 +250,7 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
         (false, "NodesMissing")
     } else if draft.pods.values().flat_map(|pods| &pods.pods).any(JudgedPod::needs_repair) {
         (false, "RepairNeeded")
-    } else if checks::failing(draft).is_some() || draft.outside.template.is_some() {
+    } else if checks::failing(draft).is_some() || draft.hooks.template.is_some() {
         (false, "ChecksNotPassing")
     } else if has_unchecked {
         (false, "NodesNotChecked")
@@ -291,7 +291,7 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
     let ending = draft.ending.as_ref().map(|why| format!("the plan ends: {why}")).unwrap_or_default();
     let declined = expected.and_then(|course| course.declined.as_ref());
     // After the last node, no pending node says what the plan waits for.
-    let last_check = draft.outside.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
+    let last_check = draft.hooks.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
     let gives_up = checks::deadline(draft).filter(|_| checks::failing(draft).is_some());
     let gives_up =
         gives_up.map(|at| format!("the plan fails at {} (timeouts.checks)", messages::instant(at)));
@@ -301,7 +301,7 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
         counts(status),
         summary::in_progress(status),
         summary::pending(draft),
-        last_check.or(draft.outside.last_job.clone()).unwrap_or_default(),
+        last_check.or(draft.hooks.last_job.clone()).unwrap_or_default(),
         gives_up.unwrap_or_default(),
         summary::warnings(draft),
         no_end,

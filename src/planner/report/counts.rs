@@ -10,7 +10,7 @@ use crate::cluster::{BudgetKey, Text};
 use crate::planner::context::Context;
 use crate::planner::decision::Waits;
 use crate::planner::draft::PlanDraft;
-use crate::planner::nodes::node_pods::JudgedPod;
+use crate::planner::pods::evictable_pods::JudgedPod;
 use crate::planner::state::plan_state::NodeState;
 
 /// Converts a count to the type of the API.

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, SurgedDeployment};
 use crate::planner::messages;
-use crate::planner::nodes::{moved_owners, staying_pods};
+use crate::planner::pods::{daemon_pods, moved_owners};
 
 /// How many nodes are listed besides those in progress.
 const MAX_OTHER_NODES: usize = 100;
@@ -125,7 +125,7 @@ fn node_size(node: &NodeStatus) -> usize {
     NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()
         + node.awaiting_room.iter().map(|budget| budget.len() + 3).sum::<usize>()
-        + node.maintenance.as_ref().map_or(0, |maintenance| NODE + staying_pods::size(&maintenance.node_pods))
+        + node.maintenance.as_ref().map_or(0, |maintenance| NODE + daemon_pods::size(&maintenance.node_pods))
         + node.longest_wait.as_ref().map_or(0, |wait| POD + wait.budget.as_ref().map_or(0, String::len))
         + node.name.len()
         + node.message.as_ref().map_or(0, String::len)

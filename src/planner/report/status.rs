@@ -21,10 +21,11 @@ use crate::explain::Wait;
 use crate::memory::ExpectedCourse;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Preflight, Stall};
+use crate::planner::gates::checks;
+use crate::planner::lifecycle::jobs;
 use crate::planner::messages;
-use crate::planner::nodes::node_pods::{JudgedPod, NodePods};
-use crate::planner::nodes::{deletions, moved_owners, operators};
-use crate::planner::outside::{checks, jobs};
+use crate::planner::pods::evictable_pods::{EvictablePods, JudgedPod};
+use crate::planner::pods::{deletions, moved_owners, operators};
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::as_stored;
 
@@ -103,7 +104,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     }
     let may_end = draft.state.finished.is_none() && !draft.plan.spec.suspend && !draft.is_preflight();
     // Nobody knows when a check will pass again.
-    let is_checked = draft.outside.awaited.is_none() || checks::failing(draft).is_none();
+    let is_checked = draft.hooks.awaited.is_none() || checks::failing(draft).is_none();
     let may_end = may_end && is_checked && !matches!(draft.stalled, Some(Stall::InvalidSpec(_)));
     // An earlier run may have left its own forecast.
     let is_of_this_run =
@@ -158,7 +159,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
 }
 
 fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {
-    draft.outside.checks.iter().map(|(status, _)| status.clone()).collect()
+    draft.hooks.checks.iter().map(|(status, _)| status.clone()).collect()
 }
 
 /// Returns the status between two runs: that of the last run, with the start of the next one.
@@ -170,7 +171,9 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.checks = check_results(draft);
     status.warnings.clone_from(&draft.state.warnings);
     for node in &mut status.nodes {
-        if let Some(state) = draft.state.nodes.get(node.name.as_str()).filter(|state| state.is_lost()) {
+        if let Some(state) =
+            draft.state.nodes.get(node.name.as_str()).filter(|state| state.maintenance_failed())
+        {
             node.maintenance = state.maintenance_status();
         }
     }
@@ -214,7 +217,7 @@ pub(super) fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
         _ if draft.plan.spec.suspend => PlanPhase::Suspended,
         _ if draft.state.finished.is_some() => PlanPhase::Scheduled,
         _ if draft.is_scheduled() => PlanPhase::Scheduled,
-        _ if draft.state.started_at.is_none() && draft.outside.lacks_answers => PlanPhase::Pending,
+        _ if draft.state.started_at.is_none() && draft.hooks.lacks_answers => PlanPhase::Pending,
         _ => PlanPhase::Running,
     }
 }
@@ -288,8 +291,11 @@ fn started_node(
     }
     history::record_waits(&mut node, previous.nodes.get(&**name).copied(), as_stored(ctx.now).0);
     if state.phase == NodePhase::Draining {
-        let waiting =
-            pods.into_iter().flat_map(NodePods::waiting).filter(|judged| !judged.pod.terminating()).count();
+        let waiting = pods
+            .into_iter()
+            .flat_map(EvictablePods::waiting)
+            .filter(|judged| !judged.pod.terminating())
+            .count();
         let pods = pods.map_or(0, |pods| pods.pods.len());
         // The text about attached volumes says already that no pods are left.
         let left = (pods > 0 || state.message.is_none())
@@ -339,7 +345,8 @@ fn is_listed(draft: &PlanDraft<'_>, name: &Text, reason: NodeReason) -> bool {
         NodeReason::Blocked | NodeReason::ClaimedByOther | NodeReason::NodeNotReady => true,
         NodeReason::ControlPlaneAtRisk | NodeReason::AwaitingDaemonSet => draft.is_preflight(),
         _ => {
-            let is_special = |pods: &NodePods| pods.held().next().is_some() || pods.surged().next().is_some();
+            let is_special =
+                |pods: &EvictablePods| pods.held().next().is_some() || pods.surged().next().is_some();
             draft.is_preflight() && draft.pods.get(name).is_some_and(is_special)
         }
     }
@@ -388,7 +395,7 @@ fn empty_node(name: &Text, phase: NodePhase) -> NodeStatus {
 }
 
 /// Counts the pods that are left, and how many of them are terminating.
-fn count_pods(node: &mut NodeStatus, pods: &NodePods, ctx: &Context<'_>) {
+fn count_pods(node: &mut NodeStatus, pods: &EvictablePods, ctx: &Context<'_>) {
     let numbers = pods.numbers(ctx.memory);
     node.pods_left = number(numbers.left);
     node.pods_terminating = number(numbers.terminating);
@@ -396,7 +403,7 @@ fn count_pods(node: &mut NodeStatus, pods: &NodePods, ctx: &Context<'_>) {
 
 fn list_waiting(
     node: &mut NodeStatus,
-    pods: &NodePods,
+    pods: &EvictablePods,
     ctx: &Context<'_>,
     previous: &PreviousStatus<'_>,
     space: &mut usize,

@@ -5,9 +5,9 @@ use std::borrow::Cow;
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus};
 use crate::cluster::Text;
 use crate::planner::draft::PlanDraft;
+use crate::planner::gates::checks;
 use crate::planner::messages::{self, Obstacle};
-use crate::planner::nodes::node_pods::NodePods;
-use crate::planner::outside::checks;
+use crate::planner::pods::evictable_pods::EvictablePods;
 
 /// How many reasons a line shows. Each names [`messages::MAX_NAMES`] nodes.
 const MAX_GROUPS: usize = 3;
@@ -103,7 +103,7 @@ fn group<'a>(nodes: impl Iterator<Item = (&'a str, Cow<'a, str>)>, not_listed: u
 pub fn preflight(draft: &PlanDraft<'_>) -> String {
     let can_be_drained =
         |name: &Text| matches!(draft.pending.get(name), Some((NodeReason::PreflightOnly, _)));
-    let free: Vec<&NodePods> =
+    let free: Vec<&EvictablePods> =
         draft.pods.iter().filter(|(name, _)| can_be_drained(name)).map(|(_, pods)| pods).collect();
     let surged: Vec<String> = free
         .iter()
@@ -140,9 +140,9 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
     if !missing.is_empty() {
         text.extend(["; there is no node ", &messages::list(&missing)]);
     }
-    let outside = checks::failing(draft).or(draft.outside.template.clone().map(|(_, why)| why));
+    let hooks = checks::failing(draft).or(draft.hooks.template.clone().map(|(_, why)| why));
     for more in
-        [outside.unwrap_or_default(), pending(draft), warnings(draft)].iter().filter(|more| !more.is_empty())
+        [hooks.unwrap_or_default(), pending(draft), warnings(draft)].iter().filter(|more| !more.is_empty())
     {
         text.extend(["; ", more]);
     }

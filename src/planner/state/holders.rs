@@ -78,7 +78,7 @@ pub fn find_holders(
     }
     ctx.cordoned.extend(ctx.holders.keys().cloned());
     let is_stale = |node: &&Arc<Node>| {
-        let has_marks = node_patch::is_announced(node) || node.annotations.contains_key(names::MARKS);
+        let has_marks = node_patch::has_drained_label(node) || node.annotations.contains_key(names::MARKS);
         has_marks && !ctx.holders.contains_key(&node.name)
     };
     let stale = ctx.cluster.marked_nodes().filter(is_stale);

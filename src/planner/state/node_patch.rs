@@ -20,7 +20,7 @@ pub fn release(plan: &str, spec: &DrainPlanSpec, node: &Node, state: Option<&Nod
     let keep = || NodeChange::KeepCordoned { plan: plan.to_owned() };
     let Some(state) = state else { return uncordon(plan, node) };
     let done = state.was_done();
-    let lost = state.is_lost();
+    let lost = state.maintenance_failed();
     // A suspended plan keeps no node cordoned because of a timeout.
     let keeps_late_nodes = spec.on_node_timeout() == OnNodeTimeout::KeepCordoned && !spec.suspend;
     if (done || lost) && spec.then() == Some(Then::KeepCordoned) {
@@ -47,7 +47,7 @@ fn reached_its_deadline(spec: &DrainPlanSpec, state: &NodeState) -> bool {
 
 /// Returns the change that uncordons a node. After maintenance, a node that is not Ready stays cordoned.
 pub fn uncordon(plan: &str, node: &Node) -> NodeChange {
-    if is_announced(node) { uncordon_if_ready(plan, node) } else { NodeChange::Uncordon }
+    if has_drained_label(node) { uncordon_if_ready(plan, node) } else { NodeChange::Uncordon }
 }
 
 fn uncordon_if_ready(plan: &str, node: &Node) -> NodeChange {
@@ -133,7 +133,7 @@ pub fn is_kept_by(node: &Node, plan: &str) -> bool {
 
 /// Whether the node has the label of nodes in maintenance.
 #[must_use]
-pub fn is_announced(node: &Node) -> bool {
+pub fn has_drained_label(node: &Node) -> bool {
     node.labels.get(names::STATE).is_some()
 }
 
@@ -257,7 +257,7 @@ fn remove_claim(ops: &mut Vec<Value>, node: &Node) {
 }
 
 fn remove_label(ops: &mut Vec<Value>, node: &Node) {
-    if is_announced(node) {
+    if has_drained_label(node) {
         ops.push(json!({"op": "remove", "path": label_path(names::STATE)}));
     }
 }

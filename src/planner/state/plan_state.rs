@@ -381,7 +381,7 @@ impl NodeState {
     }
 
     /// Whether its maintenance has failed. The same maintenance might break the next node.
-    pub fn is_lost(&self) -> bool {
+    pub fn maintenance_failed(&self) -> bool {
         self.reason.as_deref().and_then(NodeReason::parse).is_some_and(NodeReason::is_failed_maintenance)
     }
 
@@ -403,7 +403,7 @@ impl NodeState {
     /// Returns the course of its maintenance for the status. The pods are left out once no decision needs them.
     pub fn maintenance_status(&self) -> Option<MaintenanceStatus> {
         let mut status = self.maintenance.clone();
-        if !self.is_in_progress() && !self.is_lost() && !self.is_observed() {
+        if !self.is_in_progress() && !self.maintenance_failed() && !self.is_observed() {
             status.node_pods.clear();
             (status.well_since, status.checksum) = (None, None);
         }

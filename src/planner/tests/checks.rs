@@ -3,7 +3,7 @@
 use super::machines::*;
 use super::*;
 use crate::api::{CheckResult, condition};
-use crate::memory::{Probe, Verdict};
+use crate::memory::{CheckAnswer, CheckQuery};
 
 /// Two nodes that are released by hand, and a check that must pass for a minute.
 fn checked(changes: &Value) -> World {
@@ -27,11 +27,11 @@ impl World {
         assert!(!self.cordoned(node));
     }
 
-    pub(super) fn probe(&mut self, probe: Arc<Probe>, at: Timestamp) {
+    pub(super) fn probe(&mut self, probe: Arc<CheckQuery>, at: Timestamp) {
         let result =
-            if matches!(*probe, Probe::Template(_)) { Some(CheckResult::Passing) } else { self.answer };
+            if matches!(*probe, CheckQuery::Template(_)) { Some(CheckResult::Passing) } else { self.answer };
         if let Some(result) = result {
-            self.memory.probes.record(probe, Verdict::new(result, "as the test says"), at, self.now);
+            self.memory.probes.record(probe, CheckAnswer::new(result, "as the test says"), at, self.now);
         }
     }
 
@@ -102,7 +102,7 @@ fn an_old_result_blocks_and_a_restart_keeps_the_deadline() {
     world.ready_has(
         "check ceph is outdated since 2027-01-15T08:02:30Z: its last result is from 2027-01-15T08:00:30Z",
     );
-    world.memory.probes = crate::memory::Probes::default();
+    world.memory.probes = crate::memory::CheckAnswers::default();
     world.after(370);
     assert_eq!(world.phase("p"), PlanPhase::Failed);
 }

@@ -225,7 +225,7 @@ impl World {
             let before = self.plans.readable.clone();
             let done = self.step();
             self.replace_going(spare);
-            let is_unanswered = |request: &Request| matches!(request, Request::Probe { probe, .. } if self.answer.is_none() && matches!(**probe, crate::memory::Probe::Query(_)));
+            let is_unanswered = |request: &Request| matches!(request, Request::Probe { probe, .. } if self.answer.is_none() && matches!(**probe, crate::memory::CheckQuery::Query(_)));
             if done.iter().all(is_unanswered)
                 && before.iter().zip(&self.plans.readable).all(|(a, b)| a.status == b.status)
             {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::crash_loop::fail_pod;
-use super::outside;
+use super::hooks;
 use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
@@ -133,8 +133,8 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::WatchRepeats(process, stream, events) => repeat_watch(world, process, stream, events),
         ScenarioStep::WatchFails(process, stream, wait) => fail_watch(world, process, stream, wait),
         ScenarioStep::ServerRestarts(away) => restart_server(world, away),
-        ScenarioStep::SetFailing(name, fails) => outside::set_failing(world, name, fails),
-        ScenarioStep::DeleteJobs => outside::delete_jobs(world),
+        ScenarioStep::SetFailing(name, fails) => hooks::set_failing(world, name, fails),
+        ScenarioStep::DeleteJobs => hooks::delete_jobs(world),
         ScenarioStep::FaultsStop => stop_faults(world),
         ScenarioStep::Call(kind, fault) => world.faults.calls.push((kind, fault)),
     }

@@ -6,7 +6,7 @@
 mod apply_step;
 mod calls;
 mod crash_loop;
-mod outside;
+mod hooks;
 mod pending;
 mod processes;
 mod scenario;
@@ -16,7 +16,7 @@ mod watches;
 pub(super) use apply_step::{apply_step, handle};
 pub(super) use calls::{disturb_request, disturb_response};
 pub(super) use crash_loop::recover_pod;
-pub(super) use outside::{probe, step_job};
+pub(super) use hooks::{answer, step_job};
 pub(super) use pending::{FaultEvent, PendingFaults};
 pub use scenario::{CallFault, PlanEdit, ScenarioStep, Update};
 pub(super) use updates::{crash_pod, pod_is_ready, update_machine};

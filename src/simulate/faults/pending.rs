@@ -49,12 +49,12 @@ pub struct PendingFaults {
     pub(super) updates: BTreeMap<String, Update>,
     /// The machines that an update has broken, and how long their pods run before they crash.
     pub(super) broken: BTreeMap<Text, Duration>,
-    pub(super) outside: Outside,
+    pub(super) hooks: Hooks,
 }
 
 /// The checks that fail, and the Jobs of the API server.
 #[derive(Debug, Default)]
-pub struct Outside {
+pub struct Hooks {
     /// Queries that return something, and templates that are missing.
     pub(super) failing: BTreeSet<String>,
     pub(super) jobs: BTreeMap<String, Job>,

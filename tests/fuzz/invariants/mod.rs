@@ -14,12 +14,12 @@ mod evictions;
 mod fastest;
 mod gaps;
 mod gates;
+mod hooks;
 mod machines;
 mod maintenance;
 mod moved;
 mod nodes;
 mod operators;
-mod outside;
 mod own_pod;
 mod pace;
 mod requests;
@@ -40,12 +40,12 @@ use deadlock::Deadlocks;
 use deletions::Deletions;
 use evictions::Evictions;
 use gates::Gates;
+use hooks::Hooks;
 pub use machines::Machines;
 use maintenance::Maintenance;
 use moved::Moved;
 use nodes::Nodes;
 use operators::Operators;
-use outside::Outside;
 use own_pod::OwnPods;
 use pace::Pace;
 use requests::Requests;
@@ -70,7 +70,7 @@ pub struct Checker {
     maintenance: Maintenance,
     nodes: Nodes,
     operators: Operators,
-    outside: Outside,
+    hooks: Hooks,
     own_pods: OwnPods,
     pace: Pace,
     requests: Requests,
@@ -101,7 +101,7 @@ impl Checker {
             maintenance: Maintenance::default(),
             nodes: Nodes::new(world),
             operators: Operators::default(),
-            outside: Outside::default(),
+            hooks: Hooks::default(),
             own_pods: OwnPods::default(),
             pace: Pace::new(most_cordoned),
             requests: Requests::default(),
@@ -138,7 +138,7 @@ impl Checker {
             self.gates.judge(world, fact)?;
             self.nodes.judge(world, fact)?;
             self.operators.judge(world, fact)?;
-            self.outside.judge(world, fact)?;
+            self.hooks.judge(world, fact)?;
             self.statuses.judge(world, fact)?;
             self.surges.judge(world, fact)?;
             self.deletions.judge(world, fact)?;
@@ -166,7 +166,7 @@ impl Checker {
     /// Checks the final state, when all plans have ended.
     pub fn look_at_the_end(&mut self, world: &World) -> Result<(), Violation> {
         let verdict = self.nodes.judge_the_end(world).and_then(|()| self.surges.judge_the_end(world));
-        let verdict = verdict.and_then(|()| self.outside.judge_the_end());
+        let verdict = verdict.and_then(|()| self.hooks.judge_the_end());
         verdict.map_err(|Wrong(invariant, message)| Self::violation(world, invariant, message))
     }
 

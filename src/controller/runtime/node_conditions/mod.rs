@@ -18,7 +18,7 @@ use tokio::time::{Instant, sleep_until};
 use super::api_worker::ApiWorker;
 use crate::api::{DrainPlan, Then, names};
 use crate::cluster::{Cluster, Node, Text};
-use crate::planner::{Claim, Decision, Request, has_pending_taint, is_announced, selects};
+use crate::planner::{Claim, Decision, Request, has_drained_label, has_pending_taint, selects};
 use crate::reconciler::{Failure, PlanStore};
 
 const PLANNED: &str = "MaintenancePlanned";
@@ -265,7 +265,7 @@ fn wanted<'a>(node: &'a Node, plans: &'a [Arc<DrainPlan>]) -> Option<(&'a str, C
         let conditions: &[&str] = match plan {
             None if is_command => &[],
             None => return None,
-            Some(_) if is_announced(node) => &[DRAINED, MAINTENANCE],
+            Some(_) if has_drained_label(node) => &[DRAINED, MAINTENANCE],
             Some(plan) if is_returning(node, plan) => &[MAINTENANCE],
             Some(plan) if has_maintenance(plan) => &[PLANNED, DRAINING],
             Some(_) => &[DRAINING],

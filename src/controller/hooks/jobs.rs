@@ -1,0 +1,144 @@
+//! The requests for Jobs. Each may be repeated, or arrive late, without a second run of the Job.
+
+use k8s_openapi::api::batch::v1::{CronJob, Job};
+use k8s_openapi::api::core::v1::Pod;
+use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams, Preconditions};
+use kube::{Api, Client, ResourceExt as _};
+use serde_json::{Value, json};
+
+use super::job_state;
+use super::template::{self, Purpose};
+use crate::api::{CheckResult, JobStatus, JobStep, names, syntax};
+use crate::controller::process::error_text::with_causes;
+use crate::memory::{CheckAnswer, JobView};
+use crate::planner::{JobAction, JobRequest};
+
+/// How long a Job and its logs stay after it has succeeded, and after it has failed.
+const SUCCEEDED_SECONDS: i32 = 3600;
+const FAILED_SECONDS: i32 = 7 * 24 * 3600;
+const NO_NAMESPACE: &str =
+    "the controller has no --jobs-namespace: install manifests/components/jobs (chart value components.jobs)";
+
+/// Finds out whether a Job can be made from a template. The API server checks the Job, and stores nothing.
+pub async fn try_template(client: &Client, namespace: Option<&str>, name: &str) -> CheckAnswer {
+    let Some(namespace) = namespace else { return CheckAnswer::new(CheckResult::Invalid, NO_NAMESPACE) };
+    let purpose =
+        Purpose { name: "drainplan-dry-run", plan: "dry-run", node: "dry-run", step: JobStep::Maintenance };
+    match create(client, namespace, name, &purpose, true).await {
+        Ok(_) => CheckAnswer::new(CheckResult::Passing, "the template can be used"),
+        Err(verdict) => verdict,
+    }
+}
+
+/// Takes a step with a Job, and returns its state.
+pub async fn carry_out(
+    client: &Client,
+    namespace: Option<&str>,
+    request: &JobRequest,
+) -> Result<JobView, kube::Error> {
+    let JobRequest { plan, job, action } = request;
+    // A Job that exists is followed to its end, even if the flag has changed.
+    let namespace =
+        Some(job.namespace.as_str()).filter(|namespace| syntax::is_dns_label(namespace)).or(namespace);
+    let Some(namespace) = namespace else { return Ok(JobView::Unknown(NO_NAMESPACE.to_owned())) };
+    if !syntax::is_dns_label(&job.name) {
+        return Ok(JobView::Unknown("its name in the status is not valid".to_owned()));
+    }
+    let jobs: Api<Job> = Api::namespaced(client.clone(), namespace);
+    let found =
+        jobs.get_opt(&job.name).await?.filter(|found| job.uid.is_none() || found.metadata.uid == job.uid);
+    match (action, found) {
+        (JobAction::Create, Some(found)) => Ok(created(&found)),
+        (JobAction::Create, None) => {
+            let purpose = Purpose { name: &job.name, plan, node: &job.node, step: job.step };
+            let result = create(client, namespace, &job.template, &purpose, false).await;
+            Ok(result.map_or_else(|verdict| JobView::Unknown(verdict.message), |job| created(&job)))
+        }
+        (JobAction::Run, Some(found)) => run(client, &jobs, &found).await,
+        (JobAction::Run, None) => Ok(JobView::Deleted),
+        (JobAction::Settle, Some(found)) => settle(&jobs, job, &found).await,
+        (JobAction::Settle, None) => Ok(JobView::Settled),
+    }
+}
+
+fn created(job: &Job) -> JobView {
+    JobView::Created { namespace: job.namespace().unwrap_or_default(), uid: job.uid().unwrap_or_default() }
+}
+
+async fn create(
+    client: &Client,
+    namespace: &str,
+    template: &str,
+    purpose: &Purpose<'_>,
+    dry_run: bool,
+) -> Result<Job, CheckAnswer> {
+    let invalid =
+        |why: &str| CheckAnswer::new(CheckResult::Invalid, format!("CronJob {namespace}/{template} {why}"));
+    let refused = |error: kube::Error, what: &str| match &error {
+        kube::Error::Api(status) if [400, 403, 422].contains(&status.code) => {
+            invalid(&format!("{what}: {}", with_causes(&error)))
+        }
+        _ => CheckAnswer::new(CheckResult::Error, with_causes(&error)),
+    };
+    if !syntax::is_subdomain(template) {
+        return Err(invalid("cannot exist"));
+    }
+    let found = Api::<CronJob>::namespaced(client.clone(), namespace).get_opt(template).await;
+    let found = found.map_err(|error| {
+        refused(error, "cannot be read (does --jobs-namespace name the namespace of the component?)")
+    })?;
+    let found = found.ok_or_else(|| invalid("does not exist: create it, or correct the name"))?;
+    let job = template::job(found, purpose).map_err(|why| invalid(&why))?;
+    let params = PostParams { dry_run, field_manager: Some(names::FIELD_MANAGER.to_owned()) };
+    let result = Api::<Job>::namespaced(client.clone(), namespace).create(&params, &job).await;
+    result.map_err(|error| refused(error, "gives a Job that the API server refuses"))
+}
+
+/// Starts a Job once, and reads its state. A Job that somebody suspends later is not started again: it would get a new pod.
+async fn run(client: &Client, jobs: &Api<Job>, job: &Job) -> Result<JobView, kube::Error> {
+    if job_state::has_succeeded(job) {
+        return Ok(JobView::Succeeded);
+    }
+    if job_state::ending(job).is_none() && job.metadata.deletion_timestamp.is_some() {
+        return Ok(JobView::Deleted);
+    }
+    if job_state::ending(job).is_none() && !job.annotations().contains_key(names::JOB_STARTED) {
+        let metadata = json!({"uid": job.metadata.uid, "annotations": {names::JOB_STARTED: "true"}});
+        patch(jobs, job, &json!({"metadata": metadata, "spec": {"suspend": false}})).await?;
+        return Ok(JobView::Running(None));
+    }
+    let pods: Api<Pod> = Api::namespaced(client.clone(), &job.namespace().unwrap_or_default());
+    let of_job = format!("batch.kubernetes.io/controller-uid={}", job.uid().unwrap_or_default());
+    let pods = pods.list(&ListParams::default().labels(&of_job)).await?;
+    let pod = pods.items.last();
+    if job_state::ending(job).is_none() && !job_state::has_run(job) && pod.is_some_and(job_state::has_started)
+    {
+        let metadata = json!({"uid": job.metadata.uid, "annotations": {names::JOB_RAN: "true"}});
+        patch(jobs, job, &json!({"metadata": metadata})).await?;
+    }
+    Ok(job_state::view(job, pod))
+}
+
+async fn settle(jobs: &Api<Job>, listed: &JobStatus, job: &Job) -> Result<JobView, kube::Error> {
+    if job_state::ending(job).is_some() {
+        let is_in_order = job_state::has_succeeded(job) && listed.message.is_empty();
+        let seconds = if is_in_order { SUCCEEDED_SECONDS } else { FAILED_SECONDS };
+        let change =
+            json!({"metadata": {"uid": job.metadata.uid}, "spec": {"ttlSecondsAfterFinished": seconds}});
+        patch(jobs, job, &change).await?;
+        return Ok(JobView::Settled);
+    }
+    if job.metadata.deletion_timestamp.is_none() {
+        // In the foreground, so that the Job is gone only with its pod.
+        let preconditions = Some(Preconditions { uid: job.uid(), resource_version: None });
+        jobs.delete(&job.name_any(), &DeleteParams { preconditions, ..DeleteParams::foreground() }).await?;
+    }
+    Ok(if listed.uid.is_some() { JobView::Stopping } else { JobView::Settled })
+}
+
+/// The API server refuses a patch with another UID.
+async fn patch(jobs: &Api<Job>, job: &Job, change: &Value) -> Result<(), kube::Error> {
+    let params =
+        PatchParams { field_manager: Some(names::FIELD_MANAGER.to_owned()), ..PatchParams::default() };
+    jobs.patch_metadata(&job.name_any(), &params, &Patch::Merge(change)).await.map(drop)
+}

@@ -1,0 +1,380 @@
+//! Checks on Prometheus: an instant query, whose result must be empty.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::{Path, PathBuf};
+use std::time::Duration;
+
+use anyhow::{Context as _, ensure};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use http::header::{AUTHORIZATION, CONTENT_TYPE};
+use http::{HeaderValue, StatusCode};
+use kube::Client;
+use kube::client::Body;
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use serde::Deserialize;
+
+use crate::api::{CheckResult, visible_line};
+use crate::controller::process::error_text::sentence;
+use crate::controller::transport::connection::web::{WebClient, read_body};
+use crate::memory::CheckAnswer;
+
+const TIMEOUT: Duration = Duration::from_secs(10);
+const MAX_BYTES: usize = 1 << 20;
+/// The header by which Mimir and Cortex choose a tenant.
+const TENANT: &str = "x-scope-orgid";
+/// How a hint about the query begins. Prometheus 3 sends hints as `infos`; Thanos sends them as `warnings`.
+const HINT: &str = "PromQL info:";
+
+/// The way to Prometheus, or to a server with the same API.
+pub struct Prometheus {
+    client: Client,
+    /// The path of instant queries, with the parameters of the address.
+    path: String,
+    login: Option<Login>,
+    tenant: Option<HeaderValue>,
+}
+
+/// The files with the credentials for Prometheus.
+pub enum Login {
+    Token(PathBuf),
+    Basic { username_file: PathBuf, password_file: PathBuf },
+}
+
+#[derive(Deserialize)]
+struct Response {
+    status: String,
+    data: Option<Data>,
+    #[serde(default, rename = "errorType")]
+    error_type: String,
+    #[serde(default)]
+    error: String,
+    warnings: Option<Vec<String>>,
+    /// Set by VictoriaMetrics when a storage node has not answered.
+    #[serde(default, rename = "isPartial")]
+    is_partial: bool,
+}
+
+#[derive(Deserialize)]
+struct Data {
+    #[serde(rename = "resultType")]
+    result_type: String,
+    result: serde_json::Value,
+}
+
+#[derive(Deserialize)]
+struct Series {
+    #[serde(default)]
+    metric: BTreeMap<String, String>,
+}
+
+impl Login {
+    /// Returns the header. The files may have been renewed since the last query.
+    fn header(&self) -> anyhow::Result<HeaderValue> {
+        let value = match self {
+            Self::Token(file) => format!("Bearer {}", line_of(file, "a token", str::trim)?),
+            Self::Basic { username_file, password_file } => {
+                let username = line_of(username_file, "a user name", str::trim)?;
+                ensure!(
+                    !username.contains(':'),
+                    "the user name in {} must have no colon",
+                    username_file.display()
+                );
+                // A password may begin or end with a space.
+                let password =
+                    line_of(password_file, "a password", |text| text.trim_end_matches(['\r', '\n']))?;
+                format!("Basic {}", STANDARD.encode(format!("{username}:{password}")))
+            }
+        };
+        let mut header = HeaderValue::try_from(value)?;
+        header.set_sensitive(true);
+        Ok(header)
+    }
+}
+
+/// Reads a file that has one line. No error quotes it.
+fn line_of(file: &Path, what: &str, trim: fn(&str) -> &str) -> anyhow::Result<String> {
+    let text = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+    let line = trim(text.trim_start_matches('\u{feff}'));
+    ensure!(
+        !line.is_empty() && !line.contains(char::is_control),
+        "{} must have {what}, in one line",
+        file.display()
+    );
+    Ok(line.to_owned())
+}
+
+impl Prometheus {
+    /// Checks the address, the tenant and the files.
+    pub fn new(
+        url: &str,
+        ca_file: Option<&Path>,
+        login: Option<Login>,
+        tenant: Option<&str>,
+    ) -> anyhow::Result<Self> {
+        let web = WebClient::new(url, ca_file)?;
+        let (prefix, parameters) = web.path.split_at(web.path.find('?').unwrap_or(web.path.len()));
+        // With a fixed `time` a query would pass for ever.
+        for name in parameters.split(['?', '&']).filter_map(|parameter| parameter.split('=').next()) {
+            ensure!(
+                !["query", "time", "timeout"].contains(&name),
+                "the address must not have the parameter {name}"
+            );
+        }
+        let path = format!("{}/api/v1/query{parameters}", prefix.trim_end_matches('/'));
+        let tenant =
+            tenant.map(HeaderValue::try_from).transpose().context("the tenant must be one line of text")?;
+        login.as_ref().map(Login::header).transpose()?;
+        Ok(Self { client: web.client, path, login, tenant })
+    }
+
+    /// Sends a query.
+    pub async fn check(&self, query: &str) -> CheckAnswer {
+        match tokio::time::timeout(TIMEOUT, self.send(query)).await {
+            Ok(Ok((code, body))) => judge(code, body.as_deref()),
+            Ok(Err(error)) => CheckAnswer::new(
+                CheckResult::Error,
+                format!("cannot ask the Prometheus of --prometheus-url: {}", sentence(&error)),
+            ),
+            Err(_) => CheckAnswer::new(
+                CheckResult::Error,
+                format!("Prometheus did not answer within {} s", TIMEOUT.as_secs()),
+            ),
+        }
+    }
+
+    async fn send(&self, query: &str) -> anyhow::Result<(StatusCode, Option<Vec<u8>>)> {
+        let form =
+            format!("timeout={}s&query={}", TIMEOUT.as_secs(), utf8_percent_encode(query, NON_ALPHANUMERIC));
+        let mut request =
+            http::Request::post(&self.path).header(CONTENT_TYPE, "application/x-www-form-urlencoded");
+        if let Some(login) = &self.login {
+            request = request.header(AUTHORIZATION, login.header()?);
+        }
+        if let Some(tenant) = &self.tenant {
+            request = request.header(TENANT, tenant);
+        }
+        let response = self.client.send(request.body(Body::from(form.into_bytes()))?).await?;
+        let code = response.status();
+        Ok((code, read_body(response.into_body(), MAX_BYTES).await.map_err(anyhow::Error::from_boxed)?))
+    }
+}
+
+/// Judges a response. Only an empty and complete result passes. `body` is `None` if it is too large.
+fn judge(code: StatusCode, body: Option<&[u8]>) -> CheckAnswer {
+    let error = |why: String| CheckAnswer::new(CheckResult::Error, visible_line(&why));
+    if [StatusCode::UNAUTHORIZED, StatusCode::FORBIDDEN].contains(&code) {
+        return CheckAnswer::new(
+            CheckResult::Forbidden,
+            format!(
+                "Prometheus answers {code}: check --prometheus-token-file, --prometheus-password-file and --prometheus-tenant"
+            ),
+        );
+    }
+    if code.is_redirection() {
+        return error(format!(
+            "Prometheus answers {code}, and redirects are not followed: check --prometheus-url"
+        ));
+    }
+    let Some(body) = body else {
+        return error(
+            "the response of Prometheus has more than 1 MB: narrow the query, or wrap it in count()"
+                .to_owned(),
+        );
+    };
+    let foreign =
+        || error(format!("the server answers {code}, but not as Prometheus does: check --prometheus-url"));
+    let Ok(response) = serde_json::from_slice::<Response>(body) else { return foreign() };
+    let data = match response.data {
+        Some(data) if response.status == "success" && code.is_success() => data,
+        _ if response.error_type == "bad_data" => {
+            return CheckAnswer::new(
+                CheckResult::Invalid,
+                visible_line(&format!("Prometheus refuses the query: {}", response.error)),
+            );
+        }
+        _ if response.error.is_empty() => return foreign(),
+        _ => return error(format!("Prometheus answers {code}: {}", response.error)),
+    };
+    if ["scalar", "string"].contains(&data.result_type.as_str()) {
+        return CheckAnswer::new(
+            CheckResult::Invalid,
+            "the query returns a single value, which is never empty: write a filter such as up == 0",
+        );
+    }
+    let Ok(series) = serde_json::from_value::<Vec<Series>>(data.result) else { return foreign() };
+    match response.warnings.iter().flatten().find(|warning| !warning.starts_with(HINT)) {
+        _ if !series.is_empty() => CheckAnswer::new(CheckResult::Failing, visible_line(&returned(&series))),
+        _ if response.is_partial => error(
+            "the result is empty, but incomplete: the server marks it as partial (isPartial)".to_owned(),
+        ),
+        Some(warning) => error(format!("the result is empty, but may be incomplete: {warning}")),
+        None => CheckAnswer::new(CheckResult::Passing, "the query returns nothing"),
+    }
+}
+
+/// Describes series by the names of their alerts or metrics.
+fn returned(series: &[Series]) -> String {
+    let names =
+        series.iter().filter_map(|series| series.metric.get("alertname").or(series.metric.get("__name__")));
+    let names: BTreeSet<&str> = names.map(String::as_str).collect();
+    let more = if names.len() > 3 { " and more" } else { "" };
+    let colon = if names.is_empty() { "" } else { ": " };
+    let names: Vec<&str> = names.into_iter().take(3).collect();
+    format!("the query returns {} series{colon}{}{more}", series.len(), names.join(", "))
+}
+
+#[cfg(test)]
+mod tests {
+    use axum::Router;
+    use axum::extract::Request;
+    use tokio::net::TcpListener;
+    use tokio::sync::mpsc;
+
+    use super::*;
+
+    const EMPTY: &str = r#""status":"success","data":{"resultType":"vector","result":[]}"#;
+
+    /// Starts a server that always sends this body. Returns its address and the requests. It ends with the test's runtime.
+    async fn serve(body: String) -> (String, mpsc::UnboundedReceiver<http::request::Parts>) {
+        let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
+        let url = format!("http://{}", listener.local_addr().unwrap());
+        let (sender, requests) = mpsc::unbounded_channel();
+        let routes = Router::new().fallback(async move |request: Request| {
+            let (head, form) = request.into_parts();
+            axum::body::to_bytes(form, MAX_BYTES).await.unwrap();
+            sender.send(head).unwrap();
+            body
+        });
+        tokio::spawn(axum::serve(listener, routes).into_future());
+        (url, requests)
+    }
+
+    /// A file that is removed at the end of a test.
+    struct File(PathBuf);
+
+    impl File {
+        fn new(name: &str, text: &str) -> Self {
+            let path =
+                std::env::temp_dir().join(format!("drainplan-prometheus-{}-{name}", std::process::id()));
+            std::fs::write(&path, text).unwrap();
+            Self(path)
+        }
+    }
+
+    impl Drop for File {
+        fn drop(&mut self) {
+            let _ = std::fs::remove_file(&self.0);
+        }
+    }
+
+    fn basic(username: &File, password: &File) -> Login {
+        Login::Basic { username_file: username.0.clone(), password_file: password.0.clone() }
+    }
+
+    #[tokio::test]
+    async fn a_partial_result_does_not_pass_and_a_hint_does() {
+        use CheckResult::{Error, Failing, Passing};
+        let hint = r#""PromQL info: metric might not be a counter""#;
+        let alert = EMPTY.replace("[]", r#"[{"metric":{"alertname":"Down"}}]"#);
+        for (fields, result, part) in [
+            (format!(r#"{EMPTY},"isPartial":true"#), Error, "isPartial"),
+            (format!(r#"{EMPTY},"isPartial":true,"warnings":[{hint}]"#), Error, "isPartial"),
+            (format!(r#"{EMPTY},"isPartial":"true""#), Error, "not as Prometheus does"),
+            (format!(r#"{alert},"isPartial":true"#), Failing, "Down"),
+            (format!(r#"{EMPTY},"isPartial":false,"warnings":null"#), Passing, ""),
+            (format!(r#"{EMPTY},"warnings":[{hint}]"#), Passing, ""),
+            (format!(r#"{EMPTY},"infos":[{hint}]"#), Passing, ""),
+            (format!(r#"{EMPTY},"warnings":[{hint},"store b is down"]"#), Error, "store b is down"),
+            (format!(r#"{EMPTY},"warnings":["store b: PromQL info: down"]"#), Error, "store b"),
+            (format!(r#"{EMPTY},"warnings":["PromQL warning: mixed samples"]"#), Error, "mixed samples"),
+        ] {
+            let (url, _requests) = serve(format!("{{{fields}}}")).await;
+            let verdict = Prometheus::new(&url, None, None, None).unwrap().check("up == 0").await;
+            assert!(verdict.result == result && verdict.message.contains(part), "{fields}: {verdict:?}");
+        }
+    }
+
+    #[tokio::test]
+    async fn keeps_the_prefix_and_the_parameters_of_the_address() {
+        let (url, mut requests) = serve(format!("{{{EMPTY}}}")).await;
+        for (rest, expected) in [
+            ("", "/api/v1/query"),
+            ("?partial_response=false", "/api/v1/query?partial_response=false"),
+            ("/select/0/?extra_label=a%3Db&path=/", "/select/0/api/v1/query?extra_label=a%3Db&path=/"),
+        ] {
+            let verdict =
+                Prometheus::new(&format!("{url}{rest}"), None, None, None).unwrap().check("up").await;
+            assert_eq!(verdict.result, CheckResult::Passing, "{rest}: {verdict:?}");
+            let request = requests.recv().await.unwrap();
+            assert_eq!(request.uri, expected);
+            assert!(!request.headers.contains_key(TENANT) && !request.headers.contains_key(AUTHORIZATION));
+        }
+    }
+
+    #[tokio::test]
+    async fn sends_the_tenant_and_the_present_credentials() {
+        let (url, mut requests) = serve(format!("{{{EMPTY}}}")).await;
+        let (username, password) = (File::new("user", "ops\n"), File::new("password", "a:b \r\n"));
+        let prometheus = Prometheus::new(&url, None, Some(basic(&username, &password)), Some("a|b")).unwrap();
+        for expected in ["ops:a:b ", "ops:renewed"] {
+            assert_eq!(prometheus.check("up").await.result, CheckResult::Passing);
+            let headers = requests.recv().await.unwrap().headers;
+            assert_eq!(headers["X-Scope-OrgID"], "a|b");
+            assert_eq!(headers[AUTHORIZATION], format!("Basic {}", STANDARD.encode(expected)));
+            std::fs::write(&password.0, "renewed").unwrap();
+        }
+        std::fs::write(&password.0, "hunter2\nhunter2").unwrap();
+        let verdict = prometheus.check("up").await;
+        assert!(verdict.result == CheckResult::Error && !verdict.message.contains("hunter"), "{verdict:?}");
+
+        let token = File::new("token", "\u{feff}abc\n");
+        Prometheus::new(&url, None, Some(Login::Token(token.0.clone())), None).unwrap().check("up").await;
+        assert_eq!(requests.recv().await.unwrap().headers[AUTHORIZATION], "Bearer abc");
+    }
+
+    #[tokio::test]
+    async fn refuses_wrong_settings_without_quoting_them() {
+        let (url, _requests) = serve(String::new()).await;
+        let (good, colon, empty) =
+            (File::new("good", "a"), File::new("colon", "a:hunter2"), File::new("empty", "\n"));
+        for (url, login, tenant, part) in [
+            (format!("{url}?key=hunter2&time=0"), None, None, "must not have the parameter time"),
+            (format!("{url}/?query=up"), None, None, "must not have the parameter query"),
+            (url.replace("//", "//a:hunter2@"), None, None, "no user name or password"),
+            (url.clone(), Some(basic(&colon, &good)), None, "must have no colon"),
+            (url.clone(), Some(basic(&good, &empty)), None, "must have a password"),
+            (url.clone(), None, Some("a\nb"), "the tenant must be one line"),
+        ] {
+            let error = sentence(&Prometheus::new(&url, None, login, tenant).err().unwrap());
+            assert!(error.contains(part) && !error.contains("hunter"), "{error}");
+        }
+    }
+
+    #[test]
+    fn only_an_empty_result_without_a_warning_passes() {
+        use CheckResult::{Error, Failing, Forbidden, Invalid, Passing};
+        let data = |rest: &str| format!(r#"{{"status":"success","data":{{"resultType":{rest}}}"#);
+        let alert =
+            r#""vector","result":[{"metric":{"alertname":"Disk\u001b","node":"a"},"value":[1,"1"]}]}"#;
+        let refusal = |kind| format!(r#"{{"status":"error","errorType":"{kind}","error":"1:3: why"}}"#);
+        for (code, body, result, part) in [
+            (200, data(r#""vector","result":[]}"#), Passing, "returns nothing"),
+            (200, data(alert), Failing, "returns 1 series: Disk<U+001B>"),
+            (200, data(r#""vector","result":[]},"warnings":["store b is down"]"#), Error, "store b is down"),
+            (200, data(r#""scalar","result":[1,"0"]}"#), Invalid, "single value"),
+            (200, data(r#""vector","result":null}"#), Error, "not as Prometheus does"),
+            (500, data(r#""vector","result":[]}"#), Error, "answers 500"),
+            (200, r#"{"status":"success"}"#.to_owned(), Error, "not as Prometheus does"),
+            (200, "<html>Log in</html>".to_owned(), Error, "not as Prometheus does"),
+            (200, String::new(), Error, "not as Prometheus does"),
+            (302, String::new(), Error, "redirects are not followed"),
+            (401, String::new(), Forbidden, "--prometheus-token-file"),
+            (400, refusal("bad_data"), Invalid, "1:3: why"),
+            (503, refusal("timeout"), Error, "1:3: why"),
+        ] {
+            let verdict = judge(StatusCode::from_u16(code).unwrap(), Some(body.as_bytes()));
+            assert!(verdict.result == result && verdict.message.contains(part), "{body}: {verdict:?}");
+        }
+    }
+}

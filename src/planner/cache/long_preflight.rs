@@ -1,0 +1,25 @@
+//! What a preflight over many nodes has found out so far.
+
+use std::collections::BTreeMap;
+
+use crate::api::WarningReason;
+use crate::cluster::Text;
+use crate::planner::messages::Obstacle;
+use crate::planner::pods::evictable_pods::EvictablePods;
+
+/// A preflight over many nodes that is in progress.
+#[derive(Debug, Default)]
+pub struct LongPreflight {
+    pub generation: Option<i64>,
+    pub checked: BTreeMap<Text, CheckedNode>,
+}
+
+/// A node of a preflight: why it would not be started, and its pods.
+#[derive(Debug)]
+pub struct CheckedNode {
+    pub obstacle: Obstacle,
+    pub pods: Option<EvictablePods>,
+    pub warnings: Vec<(WarningReason, String)>,
+    /// Whether the API server has answered all questions about the pods.
+    pub is_complete: bool,
+}

@@ -1,0 +1,54 @@
+//! What the next decision can reuse.
+
+pub mod known_capacity;
+pub mod known_pods;
+pub mod long_preflight;
+
+use std::sync::Arc;
+
+use foldhash::HashMap;
+
+use super::state::plan_state::{KnownPlan, PlanState};
+use super::state::selection::Selections;
+use crate::api::DrainPlan;
+use crate::explain;
+use known_capacity::KnownCapacity;
+use known_pods::KnownPods;
+use long_preflight::LongPreflight;
+
+/// What a decision has found out, for the next one. With an empty cache a decision is the same, and takes longer.
+#[derive(Debug, Default)]
+pub struct Cache {
+    pub(super) explained: explain::Cache,
+    pub(super) selections: Selections,
+    pub(super) known_pods: KnownPods,
+    pub(super) known_capacity: KnownCapacity,
+    /// Preflights over many nodes, by the uid of the plan. With an empty cache they begin again.
+    pub(super) preflights: HashMap<String, LongPreflight>,
+    /// The plans of the last decision, in order.
+    plans: Vec<KnownPlan>,
+}
+
+impl Cache {
+    /// Returns the states of the plans, and whether a plan has changed since the last decision.
+    pub fn read_plans(&mut self, plans: &[&Arc<DrainPlan>]) -> (Vec<KnownPlan>, bool) {
+        let is_same = |(known, plan): (&KnownPlan, &&Arc<DrainPlan>)| Arc::ptr_eq(&known.plan, plan);
+        let has_changed = self.plans.len() != plans.len() || !self.plans.iter().zip(plans).all(is_same);
+        if has_changed {
+            let read = |plan: &&Arc<DrainPlan>| {
+                let known = self.plans.iter().find(|known| Arc::ptr_eq(&known.plan, plan));
+                let state = || Arc::new(PlanState::of(plan));
+                KnownPlan {
+                    plan: Arc::clone(plan),
+                    state: known.map_or_else(state, |known| Arc::clone(&known.state)),
+                }
+            };
+            self.plans = plans.iter().map(read).collect();
+            self.selections.keep_only(plans);
+            let exists = |uid: &String| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid));
+            self.preflights.retain(|uid, _| exists(uid));
+            self.known_capacity.refusals.retain(|uid, _| exists(uid));
+        }
+        (self.plans.clone(), has_changed)
+    }
+}

@@ -1,0 +1,166 @@
+//! `pace.canary`: the first nodes go alone, and the others start when these have stayed well for a time.
+//!
+//! In an upgrade the control plane goes before all workers, and shows little about them. So it has one canary of its own.
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::control_plane;
+use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodeReason};
+use crate::cluster::{Node, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::lifecycle::vanished;
+use crate::planner::messages::{self, Obstacle};
+use crate::planner::pods::daemon_pods;
+use crate::planner::request::NodeChange;
+use crate::planner::state::node_patch;
+use crate::planner::state::plan_state::NodeState;
+
+/// How long the cordon of a failed canary is tried.
+const CORDON_TIME: SignedDuration = SignedDuration::from_secs(30);
+
+/// Returns the canaries in a phase. Another node takes the place of one that was not drained.
+fn in_phase<'r>(
+    draft: &'r PlanDraft<'_>,
+    phase: CanaryPhase,
+) -> impl Iterator<Item = (&'r Text, &'r NodeState)> {
+    let counts = |state: &NodeState| state.is_in_progress() || state.was_done();
+    draft.state.nodes.iter().filter(move |(_, state)| state.canary == Some(phase) && counts(state))
+}
+
+/// Whether all canaries that are observed together have been started.
+pub fn are_started(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    let Some(canary) = draft.plan.spec.canary() else { return false };
+    let observed = || in_phase(draft, CanaryPhase::Observed);
+    observed().count() >= canary.nodes()
+        || observed().any(|(name, _)| control_plane::goes_first(draft, ctx, name))
+}
+
+/// Whether a node becomes a canary if it is started now.
+pub fn is_needed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
+    let group = |name| control_plane::goes_first(draft, ctx, name);
+    draft.plan.spec.canary().is_some()
+        && in_phase(draft, CanaryPhase::Passed).all(|(name, _)| group(name) != group(node))
+}
+
+/// Whether a canary is still to be chosen.
+pub fn is_chosen_next(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    let is_worker = |name: &Text| !control_plane::goes_first(draft, ctx, name);
+    let has_passed = in_phase(draft, CanaryPhase::Passed).any(|(name, _)| is_worker(name));
+    draft.plan.spec.canary().is_some() && !has_passed && !are_started(draft, ctx)
+}
+
+/// Whether a node would show less than others as a canary: a pod that is broken already is not observed.
+pub fn is_doubtful(ctx: &Context<'_>, node: &str) -> bool {
+    ctx.cluster.pods_on(node).any(|pod| pod.stays() && !pod.ready && !pod.finished())
+}
+
+/// Returns why a node is not started: it waits for the canaries.
+pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
+    draft.plan.spec.canary()?;
+    let observed: Vec<&Text> = in_phase(draft, CanaryPhase::Observed).map(|(name, _)| name).collect();
+    let joins = || !are_started(draft, ctx) && !control_plane::goes_first(draft, ctx, &node.name);
+    let waits = !observed.is_empty() && !joins();
+    waits.then(|| (NodeReason::AwaitingCanary, messages::awaiting_canary(&observed, draft.canary.as_deref())))
+}
+
+/// Returns how long a canary must stay well.
+pub fn soak(spec: &DrainPlanSpec, node: &Node, state: &NodeState) -> SignedDuration {
+    let soak = spec.canary().map_or(SignedDuration::ZERO, Canary::soak);
+    soak.max(daemon_pods::settling(node, state))
+}
+
+/// Observes the canaries that are done. They pass together, or one fails at its deadline.
+pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    if draft.plan.spec.canary().is_none() {
+        return;
+    }
+    let observed = in_phase(draft, CanaryPhase::Observed);
+    let observed: Vec<(Text, NodeState)> =
+        observed.map(|(name, state)| (name.clone(), state.clone())).collect();
+    let mut all_pass = true;
+    for (name, mut state) in observed {
+        if state.is_in_progress() {
+            all_pass = false;
+            continue;
+        }
+        if let Err(why) = check(&draft.plan.spec, ctx, &name, &mut state) {
+            all_pass = false;
+            wait_or_fail(draft, ctx, &name, &mut state, &why);
+        }
+        draft.state.nodes.insert(name, state);
+    }
+    if all_pass && are_started(draft, ctx) {
+        let is_observed =
+            |state: &&mut NodeState| state.canary == Some(CanaryPhase::Observed) && state.was_done();
+        for state in draft.state.nodes.values_mut().filter(is_observed) {
+            state.canary = Some(CanaryPhase::Passed);
+        }
+    }
+}
+
+/// Returns why a canary that is done has not passed.
+fn check(
+    spec: &DrainPlanSpec,
+    ctx: &mut Context<'_>,
+    name: &Text,
+    state: &mut NodeState,
+) -> Result<(), String> {
+    if !spec.expects_return() {
+        // The machine may be off or gone as planned, so only the time counts.
+        let until = soaked_at(spec, state);
+        ctx.wake(until);
+        return if ctx.now >= until { Ok(()) } else { Err(messages::canary_soaks(until)) };
+    }
+    let Some(node) = vanished::follow(spec, ctx, name, state) else {
+        if state.maintenance.removal_announced {
+            // An autoscaler has removed the empty node. The next one becomes a canary.
+            state.canary = None;
+            return Ok(());
+        }
+        state.maintenance.well_since = None;
+        return Err(messages::node_object_gone());
+    };
+    let time = soak(spec, &node, state);
+    daemon_pods::check_stable(ctx, &node, state, time).map_err(|problem| problem.describe(time))?;
+    // The pods were Ready for some seconds before the node was done.
+    let until = soaked_at(spec, state);
+    ctx.wake(until);
+    if ctx.now >= until { Ok(()) } else { Err(messages::canary_soaks(until)) }
+}
+
+/// Returns when a canary passes at the earliest.
+fn soaked_at(spec: &DrainPlanSpec, state: &NodeState) -> Timestamp {
+    let soak = spec.canary().map_or(SignedDuration::ZERO, Canary::soak);
+    state.finished_at.unwrap_or_default().saturating_add(soak).unwrap_or(Timestamp::MAX)
+}
+
+fn wait_or_fail(
+    draft: &mut PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    name: &Text,
+    state: &mut NodeState,
+    why: &str,
+) {
+    let timeout = draft.plan.spec.maintenance_timeout();
+    let deadline =
+        soaked_at(&draft.plan.spec, state).saturating_add(timeout.value()).unwrap_or(Timestamp::MAX);
+    ctx.wake(deadline);
+    if ctx.now < deadline {
+        draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
+        return;
+    }
+    // The cordon comes first, because a plan that has ended changes only the nodes that it has claimed.
+    let node =
+        ctx.cluster.node(name).filter(|node| *node.uid == *state.uid && !ctx.holders.contains_key(name));
+    let given_up = deadline.saturating_add(CORDON_TIME).unwrap_or(Timestamp::MAX);
+    if let Some(node) = node.filter(|node| !node.unschedulable && ctx.now < given_up) {
+        let change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
+        draft.requests.push(node_patch::patch(node, change));
+        ctx.wake(given_up);
+        return;
+    }
+    state.maintenance.left_cordoned = node.is_some_and(|node| node.unschedulable);
+    let message = messages::canary_failed(&timeout, name, state.maintenance.left_cordoned, why);
+    state.fail(NodeReason::CanaryFailed, message, ctx.now);
+}

@@ -1,0 +1,169 @@
+//! Asks for the results of checks and for the state of Job templates, and puts the answers into the draft.
+
+use std::sync::Arc;
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator};
+use crate::memory::{CheckAnswer, CheckQuery, ObjectsQuery, Sample};
+use crate::planner::context::Context;
+use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::messages;
+use crate::planner::request::Request;
+use crate::planner::state::seconds::as_stored;
+
+/// The time between two queries while a plan works, and otherwise.
+const OFTEN: SignedDuration = SignedDuration::from_secs(5);
+const SELDOM: SignedDuration = SignedDuration::from_secs(30);
+/// A slow query is repeated after ten times its duration, or after this time.
+const LONGEST_PAUSE: SignedDuration = SignedDuration::from_secs(45);
+
+/// Reads the answers for a plan, and asks again where that is due.
+pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    let spec = &draft.plan.spec;
+    if let Some(check) = spec.checks.iter().find(|check| check.duration() >= spec.checks_timeout().value()) {
+        let message = messages::check_too_long(check, &spec.checks_timeout());
+        draft.stalled.get_or_insert(Stall::InvalidSpec(message));
+    }
+    let is_working = draft.state.started_at.is_some() && draft.state.finished.is_none();
+    let pause = if is_working && !spec.suspend && !draft.is_scheduled() { OFTEN } else { SELDOM };
+    for check in &spec.checks {
+        observe_check(draft, ctx, check, pause);
+    }
+    for (step, name) in JobStep::ALL.into_iter().filter_map(|step| Some((step, spec.job(step)?))) {
+        observe_template(draft, ctx, step, name);
+    }
+}
+
+/// Makes the plan invalid if an expression is wrong, or a template that a further node needs. Nodes in progress go on first.
+pub fn stall(draft: &mut PlanDraft<'_>) {
+    let mut checks = draft.hooks.checks.iter().map(|(status, _)| status);
+    let check = checks.find(|status| status.result == CheckResult::Invalid);
+    let check = check.map(|status| format!("check {}: {}", status.name, status.message));
+    let has_more = || draft.state.finished.is_some() || draft.pending_nodes().next().is_some();
+    let why = check.or_else(|| draft.hooks.wrong_template.clone().filter(|_| has_more()));
+    if let Some(why) = why.filter(|_| draft.state.in_progress().next().is_none()) {
+        draft.stalled.get_or_insert(Stall::InvalidSpec(why));
+    }
+}
+
+fn observe_check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, check: &Check, pause: SignedDuration) {
+    let Some(query) = query_of(check) else {
+        // The schema refuses this, but a plan in a file has not passed the schema.
+        draft.stalled.get_or_insert(Stall::InvalidSpec(messages::check_incomplete(&check.name)));
+        return;
+    };
+    let from = draft.state.checks_from.as_ref().copied();
+    let passes_at = |sample: &Sample| {
+        let passing = from.filter(|_| sample.verdict.result == CheckResult::Passing)?;
+        passing.max(sample.since).checked_add(check.duration()).ok()
+    };
+    let sample = ask(draft, ctx, query, pause, passes_at);
+    let status = status_of(draft, check, sample.as_ref(), ctx.now);
+    draft.hooks.checks.push((status, sample.filter(|sample| ctx.now < sample.outdated_at())));
+}
+
+fn observe_template(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, step: JobStep, name: &str) {
+    // Somebody who has just created the template should not wait for half a minute.
+    let query = CheckQuery::Template(name.to_owned());
+    let is_usable =
+        ctx.memory.probes.get(&query).is_some_and(|last| last.verdict.result == CheckResult::Passing);
+    let sample = ask(draft, ctx, query, if is_usable { SELDOM } else { OFTEN }, |_| None);
+    let why = match sample.as_ref().map(|sample| &sample.verdict) {
+        Some(CheckAnswer { result: CheckResult::Passing, .. }) => return,
+        Some(CheckAnswer { result: CheckResult::Invalid, message }) => {
+            draft.hooks.wrong_template.get_or_insert_with(|| format!("{step}: {message}"));
+            message
+        }
+        Some(CheckAnswer { message, .. }) => message,
+        None => "it has not been read yet",
+    };
+    let obstacle = (NodeReason::AwaitingJob, messages::awaiting_template(step, name, why));
+    draft.hooks.template.get_or_insert(obstacle);
+}
+
+/// Returns the last answer to a query, and asks again after a pause, or at the time that `needed_at` returns.
+fn ask(
+    draft: &mut PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    query: CheckQuery,
+    pause: SignedDuration,
+    needed_at: impl Fn(&Sample) -> Option<Timestamp>,
+) -> Option<Sample> {
+    if ctx.settings.assumes_checks_pass {
+        let verdict = CheckAnswer::new(CheckResult::Passing, "assumed to pass");
+        return Some(Sample {
+            verdict,
+            asked_at: ctx.now,
+            answered_at: ctx.now,
+            since: Timestamp::UNIX_EPOCH,
+        });
+    }
+    let sample = ctx.memory.probes.get(&query).cloned();
+    let due = sample.as_ref().map_or(ctx.now, |last| {
+        let took = last.answered_at.duration_since(last.asked_at);
+        let pause = took.saturating_mul(10).clamp(pause, LONGEST_PAUSE);
+        let regular = last.asked_at.saturating_add(pause).unwrap_or(ctx.now);
+        ctx.wake(last.outdated_at());
+        needed_at(last).filter(|at| *at > last.asked_at).map_or(regular, |at| at.min(regular))
+    });
+    ctx.wake(due);
+    // The clock may have been set back.
+    if due <= ctx.now || sample.as_ref().is_some_and(|last| last.asked_at > ctx.now) {
+        draft.requests.push(Request::Probe { probe: Arc::new(query), at: ctx.now });
+    }
+    draft.hooks.lacks_answers |= sample.is_none();
+    sample
+}
+
+fn status_of(draft: &PlanDraft<'_>, check: &Check, sample: Option<&Sample>, now: Timestamp) -> CheckStatus {
+    let old =
+        draft.plan.status.as_ref().filter(|old| old.observed_generation == draft.plan.metadata.generation);
+    let old = old.and_then(|old| old.checks.iter().find(|old| old.name == check.name));
+    let (result, since, message) = match sample {
+        Some(last) if now >= last.outdated_at() => {
+            (CheckResult::Outdated, last.outdated_at(), messages::check_outdated(last.asked_at))
+        }
+        Some(last) => (last.verdict.result, last.since, last.verdict.message.clone()),
+        // A new leader keeps a bad result until it knows better.
+        None => match old.filter(|old| old.result != CheckResult::Passing) {
+            Some(old) => return old.clone(),
+            None => (CheckResult::Unknown, now, "it has not been evaluated yet".to_owned()),
+        },
+    };
+    let earlier = old.filter(|old| old.result == result && result != CheckResult::Passing);
+    // Another plan may have asked the same before.
+    let since = since.max(draft.plan.metadata.creation_timestamp.as_ref().map_or(since, |created| created.0));
+    let since = earlier.and_then(|old| old.since.clone()).or(Some(as_stored(since)));
+    CheckStatus { name: check.name.clone(), result, since, message: messages::bounded(message, 512) }
+}
+
+fn query_of(check: &Check) -> Option<CheckQuery> {
+    match (&check.objects, &check.expression, &check.query) {
+        (None, None, Some(query)) => Some(CheckQuery::Query(query.clone())),
+        (Some(objects), Some(expression), None) => Some(CheckQuery::Objects(ObjectsQuery {
+            api_version: objects.api_version.clone(),
+            kind: objects.kind.clone(),
+            namespace: objects.namespace.clone(),
+            name: objects.name.clone(),
+            labels: objects.selector.as_ref().map(as_text).unwrap_or_default(),
+            expression: expression.clone(),
+        })),
+        _ => None,
+    }
+}
+
+/// Writes a selector as the API server reads it in a URL.
+fn as_text(selector: &PodSelector) -> String {
+    let labels = selector.match_labels.iter().map(|(key, value)| format!("{key}={value}"));
+    let requirements = selector.match_expressions.iter().map(|requirement| {
+        let (key, values) = (&requirement.key, requirement.values.join(","));
+        match requirement.operator {
+            RequirementOperator::In => format!("{key} in ({values})"),
+            RequirementOperator::NotIn => format!("{key} notin ({values})"),
+            RequirementOperator::Exists => key.clone(),
+            RequirementOperator::DoesNotExist => format!("!{key}"),
+        }
+    });
+    labels.chain(requirements).collect::<Vec<_>>().join(",")
+}

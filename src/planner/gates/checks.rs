@@ -1,0 +1,111 @@
+//! `spec.checks`: no node is started, and no plan completes, until all checks have passed for their time.
+//!
+//! The time counts from the last uncordon at the earliest, because operators report late. It ends with an answer that was asked for
+//! after that time, never with the clock alone.
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{CheckResult, NodeReason};
+use crate::cluster::Text;
+use crate::planner::context::Context;
+use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::messages::{self, Obstacle};
+use crate::planner::state::seconds::next_second;
+
+/// Records from when on results count: from the moment at which the plan has released all nodes that it is finished with.
+pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    if draft.plan.spec.checks.is_empty() {
+        draft.state.checks_from = None;
+        return;
+    }
+    let is_over = |node: &Text| draft.state.nodes.get(node).is_none_or(|state| !state.is_in_progress());
+    let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
+    if claimed.chain(draft.written.in_progress().map(|(node, _)| node)).any(is_over) {
+        draft.state.checks_from = None;
+        return;
+    }
+    // Before the first node of a run, the results from its preflight or from before its window count.
+    let is_first = draft.written.started_at.is_none() || draft.written.run != draft.state.run;
+    let last_run = draft.state.last.as_ref().map(|last| &last.finished_at);
+    let earlier = last_run.or(draft.plan.metadata.creation_timestamp.as_ref()).filter(|_| is_first);
+    let from =
+        earlier.map_or_else(|| next_second(ctx.now).0, |earlier| earlier.0.min(next_second(ctx.now).0));
+    draft.state.checks_from.get_or_insert(from);
+}
+
+/// Returns why the checks do not let the plan go on. A check that does not pass comes before one that needs more time.
+pub fn obstacle(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
+    let why = |message| Some((NodeReason::AwaitingCheck, message));
+    if let Some(failing) = failing(draft) {
+        return why(failing);
+    }
+    let mut latest: Option<(Timestamp, &str)> = None;
+    for (check, (_, sample)) in draft.plan.spec.checks.iter().zip(&draft.hooks.checks) {
+        let (Some(from), Some(sample)) = (draft.state.checks_from, sample) else {
+            return why(messages::checks_after_uncordon());
+        };
+        let until = from.max(sample.since).saturating_add(check.duration()).unwrap_or(Timestamp::MAX);
+        if sample.asked_at < until {
+            ctx.wake(until);
+            latest = latest.max(Some((until, &check.name)));
+        }
+    }
+    let (until, name) = latest?;
+    why(messages::check_must_last(name, next_second(until).0))
+}
+
+/// Describes the checks that do not pass now.
+pub fn failing(draft: &PlanDraft<'_>) -> Option<String> {
+    let statuses = draft.hooks.checks.iter().map(|(status, _)| status);
+    let mut failing: Vec<_> = statuses.filter(|status| status.result != CheckResult::Passing).collect();
+    failing.sort_by_key(|status| status.result == CheckResult::Unknown);
+    let (first, others) = failing.split_first()?;
+    Some(messages::checks_failing(first, others))
+}
+
+/// Records whether only the checks keep the plan from going on, and since when.
+///
+/// A check that passes for a moment does not start the time again. Otherwise a flapping one could hold the plan for ever. Neither
+/// does the end of a window, which may be shorter than the timeout.
+pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, completes_next: bool) {
+    let is_paused = draft.plan.spec.suspend
+        || matches!(draft.stalled, Some(Stall::InvalidSpec(_)))
+        || !(draft.window.is_open() || completes_next);
+    let is_busy = draft.state.in_progress().next().is_some();
+    let is_check = |(reason, _): &&Obstacle| *reason == NodeReason::AwaitingCheck;
+    let of_nodes = || draft.pending.values().chain(&draft.others_pending).find(is_check).cloned();
+    let why = if completes_next { obstacle(draft, ctx) } else { of_nodes().filter(|_| !is_busy) };
+    draft.hooks.awaited = why.map(|(_, message)| message);
+    if is_busy || draft.plan.spec.checks.is_empty() {
+        (draft.state.awaiting_checks_since, draft.state.awaited_checks_seconds) = (None, 0);
+    } else if is_paused {
+        let waited = draft
+            .state
+            .awaiting_checks_since
+            .take()
+            .map_or(0, |since| ctx.now.duration_since(since).as_secs().max(0));
+        let waited = i32::try_from(waited).unwrap_or(i32::MAX);
+        draft.state.awaited_checks_seconds = draft.state.awaited_checks_seconds.saturating_add(waited);
+    } else if draft.hooks.awaited.is_some() {
+        draft.state.awaiting_checks_since.get_or_insert(next_second(ctx.now).0);
+    }
+}
+
+/// Returns when the plan fails if the checks still hold it.
+pub fn deadline(draft: &PlanDraft<'_>) -> Option<Timestamp> {
+    let since = draft.state.awaiting_checks_since.filter(|_| draft.hooks.awaited.is_some())?;
+    let waited = SignedDuration::from_secs(draft.state.awaited_checks_seconds.into());
+    Some(
+        since
+            .saturating_add(draft.plan.spec.checks_timeout().value().saturating_sub(waited))
+            .unwrap_or(Timestamp::MAX),
+    )
+}
+
+/// Returns why the plan ends, if it has waited for `timeouts.checks`.
+pub fn timed_out(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<String> {
+    let deadline = deadline(draft)?;
+    ctx.wake(deadline);
+    let awaited = draft.hooks.awaited.as_ref().filter(|_| ctx.now >= deadline)?;
+    Some(messages::checks_timed_out(&draft.plan.spec.checks_timeout(), awaited))
+}

@@ -1,0 +1,64 @@
+//! The health of all nodes. A cluster in trouble is not drained further.
+//!
+//! Kubelets without memory, disk or process IDs evict pods themselves and ignore budgets. Each drained node moves load to
+//! the others, so a drain would make that worse.
+
+use crate::api::{DrainPlanSpec, NodePhase, NodeReason};
+use crate::cluster::{Cluster, Node, Text};
+use crate::planner::messages::{self, Obstacle};
+use crate::planner::state::plan_state::PlanState;
+
+/// How many nodes are unhealthy, and how many may be.
+#[derive(Debug, Default)]
+pub struct NodeHealth {
+    /// The unhealthy nodes, by name, and the problem of each.
+    pub unhealthy: Vec<(Text, String)>,
+    /// How many nodes the cluster has.
+    pub all: usize,
+    /// How many nodes may be unhealthy.
+    pub limit: usize,
+}
+
+impl NodeHealth {
+    /// Checks all nodes, except those that are in maintenance for this plan.
+    pub fn of(cluster: &Cluster, state: &PlanState, spec: &DrainPlanSpec) -> Self {
+        let in_maintenance = |node: &Node| {
+            let state = state.nodes.get(&node.name);
+            state.is_some_and(|state| state.phase == NodePhase::Maintenance && *state.uid == *node.uid)
+        };
+        let all = cluster.node_count();
+        let unhealthy = cluster.unhealthy_nodes().filter(|node| !in_maintenance(node));
+        let unhealthy = unhealthy.map(|node| (node.name.clone(), problem(node))).collect();
+        Self { unhealthy, all, limit: spec.max_unhealthy_nodes(all) }
+    }
+
+    /// Whether more nodes are unhealthy than allowed.
+    pub fn is_bad(&self) -> bool {
+        self.unhealthy.len() > self.limit
+    }
+
+    /// Returns why a node is not started: too many other nodes are unhealthy.
+    pub fn obstacle(&self, node: &Node) -> Option<Obstacle> {
+        let itself = self.unhealthy.iter().any(|(name, _)| *name == node.name);
+        let others = self.unhealthy.len() - usize::from(itself);
+        let is_bad = others > self.limit;
+        is_bad.then(|| (NodeReason::AwaitingHealth, self.message()))
+    }
+
+    /// Names the unhealthy nodes.
+    pub fn message(&self) -> String {
+        let nodes: Vec<String> =
+            self.unhealthy.iter().map(|(name, problem)| format!("{name} {problem}")).collect();
+        messages::unhealthy(&nodes, self.all, self.limit)
+    }
+}
+
+fn problem(node: &Node) -> String {
+    let ready = match &*node.ready {
+        "True" => None,
+        "Unknown" => Some("Ready Unknown"),
+        _ => Some("not Ready"),
+    };
+    let parts: Vec<&str> = ready.into_iter().chain(node.pressure.iter().map(AsRef::as_ref)).collect();
+    parts.join(", ")
+}

@@ -1,0 +1,48 @@
+//! When a command gives up a node before its deadline, which may be never.
+//!
+//! `kubectl drain` repeats an eviction only after the answer 429, and ends with any other. So does a command, after some more tries.
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::Reason;
+use crate::budget::Cause;
+use crate::explain::Treatment;
+use crate::memory::Refusal;
+use crate::planner::context::Context;
+use crate::planner::messages;
+use crate::planner::pods::evictable_pods::{EvictablePods, JudgedPod};
+
+/// How often an eviction is sent that the server refuses (4xx): that takes 3 s.
+const TRIES: u32 = 3;
+/// The same if the server fails (5xx): that takes half a minute. The drain may be moving a webhook that the server needs.
+const TRIES_AFTER_ERRORS: u32 = 6;
+/// How long a command holds back an eviction that the server would accept by a wrong status of the budget.
+const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
+
+/// Returns why a command ends the drain of a node that it started at `since`: no pod is left whose eviction can succeed.
+pub fn reason(ctx: &mut Context<'_>, since: Timestamp, pods: &EvictablePods) -> Option<String> {
+    let first = pods.pods.first().filter(|_| ctx.settings.is_command)?;
+    let impatient_at = since.saturating_add(PATIENCE).unwrap_or(Timestamp::MAX);
+    ctx.wake(impatient_at);
+    let is_hopeless = |judged: &JudgedPod| is_hopeless(ctx, judged, ctx.now >= impatient_at);
+    pods.pods.iter().all(is_hopeless).then(|| messages::given_up(pods.pods.len(), &first.describe(true)))
+}
+
+fn is_hopeless(ctx: &Context<'_>, judged: &JudgedPod, is_impatient: bool) -> bool {
+    let JudgedPod { pod, judgement, .. } = judged;
+    let Some(wait) = judgement.wait.as_ref().filter(|_| !pod.terminating()) else { return false };
+    let verdict = &judgement.verdict;
+    let is_wrongly_allowed =
+        verdict.code == 201 && matches!(wait.reason, Reason::BudgetShrunk | Reason::BudgetStale);
+    let has_failed = |refusal: &Refusal| match refusal.code {
+        0 | 429 => false,
+        500.. => refusal.times >= TRIES_AFTER_ERRORS,
+        _ => refusal.times >= TRIES,
+    };
+    wait.reason != Reason::NamespaceTerminating
+        && (judgement.treatment == Treatment::Refuse
+            || verdict.cause == Cause::SeveralBudgets
+            || ctx.memory.permissions.denied(&pod.namespace)
+            || ctx.memory.evictions.refusal(&pod.uid).is_some_and(has_failed)
+            || (is_impatient && (is_wrongly_allowed || verdict.code == 403)))
+}

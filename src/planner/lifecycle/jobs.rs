@@ -1,0 +1,307 @@
+//! `spec.jobs`: which Job a node needs now, and what its result means.
+//!
+//! Each Job runs once, whatever crashes. Every step relies on the written status:
+//!
+//! 1. The status lists the Job as `Pending`, with its name. Then the Job is created, suspended.
+//! 2. The status lists it as `Running`, with its UID. Then it is started. A Job with this UID is never created again.
+//! 3. The status has its result. Then the Job gets a time to live, or is deleted if it still runs.
+//!
+//! The entries outlast their node: a Job may still run, and `afterReturn` has to undo `beforeDrain`. A node is not started while it
+//! has entries, so they always belong to its last start.
+
+use std::collections::BTreeSet;
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, WaitFor};
+use crate::cluster::{Pod, Text};
+use crate::memory::JobView;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages::{self, Obstacle};
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::{as_stored, next_second};
+
+/// How long a plan waits until an ended Job has its time to live, or a deleted one is gone.
+const SETTLING: SignedDuration = SignedDuration::from_mins(2);
+/// The longest name of a Job, which is also the value of a label.
+const MAX_NAME: usize = 63;
+
+/// Why a node cannot go on.
+pub enum Unfinished {
+    Waiting(String),
+    Failed(String),
+}
+
+/// Returns the Job of a node for a step.
+pub fn find<'j>(jobs: &'j [JobStatus], node: &str, step: JobStep) -> Option<&'j JobStatus> {
+    jobs.iter().find(|job| job.node == node && job.step == step)
+}
+
+/// Whether a pod belongs to a Job of this plan for this node.
+pub fn has_pod(draft: &PlanDraft<'_>, node: &str, pod: &Pod) -> bool {
+    let owner = pod.owner.as_ref().map(|owner| &*owner.uid);
+    let owns = |job: &JobStatus| job.namespace == *pod.namespace && job.uid.as_deref() == owner;
+    owner.is_some() && draft.state.jobs.iter().any(|job| job.node == node && owns(job))
+}
+
+/// Records the results of the Jobs that have ended.
+pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let awaits_reboot = draft.plan.spec.wait_for() == WaitFor::Reboot;
+    for job in draft.state.jobs.iter_mut().filter(|job| job.phase == JobPhase::Running) {
+        let may_be_cut_off =
+            (awaits_reboot && job.step == JobStep::Maintenance) || ctx.cluster.node(&job.node).is_none();
+        let (phase, message) = match ctx.memory.jobs.get(&job.name) {
+            Some(JobView::Succeeded) => (JobPhase::Succeeded, String::new()),
+            Some(JobView::Failed { how, is_cut_off: true }) if may_be_cut_off => {
+                (JobPhase::Interrupted, messages::job_interrupted(job, how))
+            }
+            Some(JobView::Failed { how, .. }) => (JobPhase::Failed, messages::job_failed(job, how)),
+            Some(JobView::Deleted) => (JobPhase::Failed, messages::job_deleted(job)),
+            _ => continue,
+        };
+        enter(job, phase, message, ctx.now);
+    }
+}
+
+fn enter(job: &mut JobStatus, phase: JobPhase, message: String, now: Timestamp) {
+    (job.phase, job.since, job.message) = (phase, as_stored(now), messages::bounded(message, 512));
+}
+
+/// Runs the Job of a node in progress for a step, if the plan has one. Without `may_start` a Job that has not started waits.
+pub fn run(
+    draft: &mut PlanDraft<'_>,
+    ctx: &Context<'_>,
+    (node, step): (&str, JobStep),
+    deadline: Timestamp,
+    may_start: bool,
+) -> Result<(), Unfinished> {
+    let template = template(draft, node, step);
+    let template = template.as_deref();
+    let is_it = |job: &JobStatus| job.node == node && job.step == step;
+    if let Some(template) = template.filter(|_| !draft.state.jobs.iter().any(is_it)) {
+        add(draft, ctx.now, (node, step), template);
+    }
+    let may_start = may_start && draft.state.jobs.iter().any(is_it) && draft.ensure_finalizer();
+    let Some(job) = draft.state.jobs.iter_mut().find(|job| is_it(job)) else { return Ok(()) };
+    if !job.phase.has_ended() {
+        // A node that is back just before its deadline still gets its work undone.
+        let least = job.since.0.checked_add(draft.plan.spec.node_timeout().value()).ok();
+        let least = least.filter(|_| step == JobStep::AfterReturn).unwrap_or_default();
+        job.deadline = as_stored(deadline.max(least));
+    }
+    if job.phase == JobPhase::Pending {
+        match template {
+            // The template may have been corrected. A Job that exists already is not replaced.
+            Some(template) => template.clone_into(&mut job.template),
+            None => enter(job, JobPhase::Cancelled, String::new(), ctx.now),
+        }
+    }
+    if may_start && ctx.now < deadline {
+        start(job, ctx);
+    }
+    match job.phase {
+        JobPhase::Succeeded | JobPhase::Cancelled => Ok(()),
+        JobPhase::Pending | JobPhase::Running => Err(Unfinished::Waiting(describe(job, ctx))),
+        JobPhase::Interrupted if step == JobStep::Maintenance => {
+            Err(Unfinished::Waiting(job.message.clone()))
+        }
+        JobPhase::Interrupted | JobPhase::Failed => Err(Unfinished::Failed(job.message.clone())),
+    }
+}
+
+/// Returns the name of the template for a step. A `beforeDrain` is undone even if the spec has changed since.
+fn template(draft: &PlanDraft<'_>, node: &str, step: JobStep) -> Option<String> {
+    let before =
+        || find(&draft.state.jobs, node, JobStep::BeforeDrain).filter(|_| step == JobStep::AfterReturn);
+    draft.plan.spec.job(step).map(ToOwned::to_owned).or_else(|| before()?.undone_by.clone())
+}
+
+fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep), template: &str) {
+    let attempt = draft.state.jobs.iter().find(|job| job.node == node).map(|job| job.attempt);
+    let attempt = attempt.unwrap_or_else(|| {
+        draft.state.job_attempts = draft.state.job_attempts.wrapping_add(1);
+        draft.state.job_attempts
+    });
+    let since = as_stored(now);
+    let deadline = since.0.saturating_add(draft.plan.spec.node_timeout().value()).unwrap_or(Timestamp::MAX);
+    draft.state.jobs.push(JobStatus {
+        name: name(draft.uid(), node, step, attempt),
+        namespace: String::new(),
+        uid: None,
+        node: node.to_owned(),
+        step,
+        attempt,
+        template: template.to_owned(),
+        undone_by: draft
+            .plan
+            .spec
+            .job(JobStep::AfterReturn)
+            .filter(|_| step == JobStep::BeforeDrain)
+            .map(ToOwned::to_owned),
+        phase: JobPhase::Pending,
+        since,
+        deadline: next_second(deadline),
+        message: String::new(),
+    });
+}
+
+/// Returns a name such as `worker-1-maintenance-3f2a9c1e-4`: the node, the step, the end of the plan's UID, and the attempt.
+fn name(plan_uid: &str, node: &str, step: JobStep, attempt: i32) -> String {
+    let uid: Vec<char> = plan_uid.chars().filter(char::is_ascii_alphanumeric).collect();
+    let uid: String = uid.iter().skip(uid.len().saturating_sub(8)).collect();
+    let end = format!("{}-{uid}-{}", step.label(), attempt.cast_unsigned());
+    let host = node.split('.').next().unwrap_or_default();
+    let host: String = host.chars().take(MAX_NAME.saturating_sub(end.len() + 1)).collect();
+    format!("{}-{end}", host.trim_end_matches('-'))
+}
+
+/// Lets a Job start that has been created.
+fn start(job: &mut JobStatus, ctx: &Context<'_>) {
+    if job.phase == JobPhase::Pending
+        && let Some(JobView::Created { namespace, uid }) = ctx.memory.jobs.get(&job.name)
+    {
+        (job.namespace, job.uid) = (namespace.clone(), Some(uid.clone()));
+        enter(job, JobPhase::Running, String::new(), ctx.now);
+    }
+}
+
+/// Says what a Job does that has not ended.
+fn describe(job: &JobStatus, ctx: &Context<'_>) -> String {
+    let problem = match ctx.memory.jobs.get(&job.name) {
+        Some(JobView::Running(Some(problem)) | JobView::Unknown(problem)) => Some(problem.as_str()),
+        _ => None,
+    };
+    messages::awaiting_job(job, problem, ctx.now >= job.deadline.0)
+}
+
+/// Advances the Jobs of nodes that are no longer in progress, and removes their entries when nothing is left to do.
+pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    for node in left_nodes(draft) {
+        let may_start = draft.has_finalizer();
+        for job in draft.state.jobs.iter_mut().filter(|job| job.node == node) {
+            advance_left(job, ctx, may_start);
+        }
+        report_failures(draft, ctx, &node);
+        if !draft.state.jobs.iter().filter(|job| job.node == node).all(|job| is_settled(job, ctx)) {
+            continue;
+        }
+        if let Some(template) = owed_template(draft, &node) {
+            add(draft, ctx.now, (&node, JobStep::AfterReturn), &template);
+        } else if !(draft.is_being_deleted() && is_claimed(draft, ctx, &node)) {
+            // Without the state of the node, only these entries say that it has to stay cordoned.
+            draft.state.jobs.retain(|job| job.node != node);
+        }
+    }
+}
+
+/// Returns the nodes that have Jobs and are not in progress.
+fn left_nodes(draft: &PlanDraft<'_>) -> BTreeSet<String> {
+    let is_in_progress = |node: &str| {
+        !draft.is_being_deleted() && draft.state.nodes.get(node).is_some_and(NodeState::is_in_progress)
+    };
+    draft.state.jobs.iter().filter(|job| !is_in_progress(&job.node)).map(|job| job.node.clone()).collect()
+}
+
+fn is_claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
+    ctx.claimed.get(draft.uid()).is_some_and(|nodes| nodes.iter().any(|claimed| **claimed == *node))
+}
+
+/// A Job that runs may end by itself until its deadline. Of the others, only `afterReturn` is still started.
+fn advance_left(job: &mut JobStatus, ctx: &mut Context<'_>, may_start: bool) {
+    if job.phase == JobPhase::Pending && job.step != JobStep::AfterReturn {
+        enter(job, JobPhase::Cancelled, String::new(), ctx.now);
+    } else if !job.phase.has_ended() && ctx.now >= job.deadline.0 {
+        let message = describe(job, ctx);
+        enter(job, JobPhase::Failed, message, ctx.now);
+    } else if !job.phase.has_ended() {
+        ctx.wake(job.deadline.0);
+        if may_start {
+            start(job, ctx);
+        }
+    }
+}
+
+fn is_settled(job: &JobStatus, ctx: &mut Context<'_>) -> bool {
+    let given_up = job.since.0.saturating_add(SETTLING).unwrap_or(Timestamp::MAX);
+    ctx.wake(given_up);
+    job.phase.has_ended()
+        && (ctx.memory.jobs.get(&job.name) == Some(&JobView::Settled) || ctx.now >= given_up)
+}
+
+/// Returns the template of `afterReturn` if a `beforeDrain` has begun and nothing has undone it.
+fn owed_template(draft: &PlanDraft<'_>, node: &str) -> Option<String> {
+    let has_begun = find(&draft.state.jobs, node, JobStep::BeforeDrain).is_some_and(|job| job.uid.is_some());
+    let is_owed = has_begun && find(&draft.state.jobs, node, JobStep::AfterReturn).is_none();
+    template(draft, node, JobStep::AfterReturn).filter(|_| is_owed)
+}
+
+/// A Job that fails after its node has left is a failed maintenance too, unless it is `beforeDrain`.
+fn report_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
+    let name = Text::from(node);
+    for step in [JobStep::Maintenance, JobStep::AfterReturn] {
+        let has_failed = |job: &&JobStatus| job.phase == JobPhase::Failed;
+        let is_new = find(&draft.written.jobs, node, step).is_none_or(|job| job.phase != JobPhase::Failed);
+        let Some(job) = find(&draft.state.jobs, node, step).filter(has_failed).filter(|_| is_new) else {
+            continue;
+        };
+        let uid = ctx.cluster.node(node).map(|node| node.uid.to_string()).unwrap_or_default();
+        let known = draft.state.node(&name).map(std::borrow::Cow::into_owned);
+        let before = known.as_ref().filter(|state| state.phase == NodePhase::Failed);
+        let before = before.and_then(|state| state.message.clone());
+        if before.as_ref().is_some_and(|before| before.contains(&job.name) || before.contains(&job.message)) {
+            continue;
+        }
+        let (reason, message) = (NodeReason::MaintenanceJobFailed, messages::job_failed_too(before, job));
+        let mut state = known.unwrap_or_else(|| {
+            NodeState::never_started(&uid, NodePhase::Failed, reason, String::new(), ctx.now)
+        });
+        if state.maintenance_failed() {
+            state.message = Some(message);
+        } else {
+            state.maintenance.left_cordoned = step == JobStep::Maintenance && is_claimed(draft, ctx, node);
+            state.evicted = state.evicted.max(draft.state.restart(node));
+            state.fail(reason, message, ctx.now);
+        }
+        draft.state.replace_done(&name, state);
+    }
+}
+
+/// Returns why no node is started: Jobs of an earlier node have not ended, and could undo the work for the next one.
+pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
+    let left = left_nodes(draft);
+    let jobs = || draft.state.jobs.iter().filter(|job| left.contains(&job.node));
+    let message = match jobs().find(|job| !job.phase.has_ended()) {
+        Some(job) => format!("node {}: {}", job.node, describe(job, ctx)),
+        None => messages::awaiting_job_removal(&jobs().next()?.node),
+    };
+    Some((NodeReason::AwaitingJob, message))
+}
+
+/// Whether a Job has begun on an empty node and has not succeeded. Nobody knows whether the machine is in order then.
+pub fn is_in_doubt(jobs: &[JobStatus], node: &str) -> bool {
+    let is_open = |job: &JobStatus| job.uid.is_some() && job.phase != JobPhase::Succeeded;
+    jobs.iter().any(|job| job.node == node && job.step != JobStep::BeforeDrain && is_open(job))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::api::syntax::is_dns_label;
+
+    #[test]
+    fn names_are_labels_for_any_node() {
+        let uid = "0b9d5a0e-7c1f-4a55-9d0e-52aa3f2a9c1e";
+        assert_eq!(
+            name(uid, "worker-1.example.com", JobStep::Maintenance, 4),
+            "worker-1-maintenance-3f2a9c1e-4"
+        );
+        for length in 1..100 {
+            let node = format!("{}-b", "a".repeat(length));
+            for attempt in [1, i32::MAX, i32::MIN] {
+                let name = name(uid, &node, JobStep::AfterReturn, attempt);
+                assert!(is_dns_label(&name), "{name}");
+            }
+        }
+    }
+}

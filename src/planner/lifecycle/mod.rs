@@ -1,0 +1,15 @@
+//! What happens to a node? It starts, is drained, is maintained, and is released.
+
+pub mod command_end;
+pub mod drain;
+pub mod job_requests;
+pub mod jobs;
+pub mod maintenance;
+pub mod not_back;
+pub mod plan_end;
+pub mod preflight;
+pub mod release;
+pub mod start;
+pub mod vanished;
+pub mod volumes;
+pub mod warnings;

@@ -1,0 +1,110 @@
+//! The end of a plan: after its last node, or early.
+//!
+//! A plan that ends early releases the nodes that it drains. Somebody works on the nodes in maintenance: these keep their own
+//! deadlines, and the plan ends with the last of them.
+
+use jiff::Timestamp;
+
+use super::jobs;
+use crate::api::{NodePhase, NodeReason, PlanPhase};
+use crate::planner::context::Context;
+use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::gates::checks;
+use crate::planner::messages;
+use crate::planner::state::plan_state::NodeState;
+
+/// Why a plan ends early.
+struct EarlyEnd {
+    message: String,
+    /// The reason for which draining nodes fail; `None` makes them pending again.
+    fails: Option<NodeReason>,
+}
+
+/// Ends the plan early, if there is a reason. Returns whether there is: then no more nodes are started.
+pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
+    let reason = timed_out(draft, ctx).or_else(|| lost_node(draft)).or_else(|| too_many_failed(draft));
+    let reason = reason.or_else(|| Some(EarlyEnd { message: checks::timed_out(draft, ctx)?, fails: None }));
+    let Some(EarlyEnd { message, fails }) = reason else { return false };
+    if let Some(reason) = fails {
+        let is_draining = |state: &&mut NodeState| state.phase == NodePhase::Draining;
+        for state in draft.state.nodes.values_mut().filter(is_draining) {
+            state.fail(reason, message.clone(), ctx.now);
+        }
+    }
+    draft.state.nodes.retain(|_, state| state.phase != NodePhase::Draining);
+    draft.draining.clear();
+    draft.hold_all_pending(&(NodeReason::PlanEnded, message.clone()));
+    if draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() {
+        draft.state.idle_since = None;
+        draft.hooks.last_job = jobs::obstacle(draft, ctx).map(|(_, why)| why);
+    } else {
+        draft.state.finished = Some((ctx.now, PlanPhase::Failed));
+    }
+    draft.ending = Some(message);
+    true
+}
+
+/// The plan has reached `timeouts.plan`.
+fn timed_out(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<EarlyEnd> {
+    let timeout = draft.plan.spec.timeouts.as_ref()?.plan.clone()?;
+    let deadline = draft.state.started_at?.saturating_add(timeout.value()).unwrap_or(Timestamp::MAX);
+    ctx.wake(deadline);
+    (ctx.now >= deadline).then(|| EarlyEnd {
+        message: format!("the plan took longer than {timeout} (timeouts.plan)"),
+        fails: Some(NodeReason::TimedOut),
+    })
+}
+
+/// A node did not return from maintenance. The same maintenance might break the next node.
+fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
+    let (name, state) = draft.state.nodes.iter().find(|(_, state)| state.maintenance_failed())?;
+    let message = match state.reason.as_deref().and_then(NodeReason::parse) {
+        Some(NodeReason::CanaryFailed) => messages::canary_ends_plan(name),
+        Some(NodeReason::MaintenanceJobFailed) => messages::job_ends_plan(name),
+        _ => messages::maintenance_ends_plan(name),
+    };
+    Some(EarlyEnd { message, fails: None })
+}
+
+fn too_many_failed(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
+    let failed = draft.state.count(NodePhase::Failed);
+    let limit = draft.plan.spec.max_failed_nodes(draft.total);
+    (failed > limit).then(|| EarlyEnd {
+        message: format!("{failed} nodes failed and maxFailedNodes allows {limit}"),
+        fails: None,
+    })
+}
+
+/// Ends the plan when all its nodes and Jobs have ended. It completes only if its checks pass once more.
+pub fn end(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    if draft.state.finished.is_some() {
+        return;
+    }
+    let has_pending = draft.pending_nodes().next().is_some();
+    let is_busy = draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty();
+    let failed = draft.state.count(NodePhase::Failed);
+    let completes_next = !has_pending && !is_busy && failed == 0 && draft.state.node_count() > 0;
+    checks::record_wait(draft, ctx, completes_next);
+    if end_early(draft, ctx) {
+        return;
+    }
+    if draft.state.node_count() == 0 && !has_pending && !draft.plan.spec.nodes.may_be_none() {
+        // The last node is no longer selected.
+        draft.stalled.get_or_insert(Stall::NoNodes(messages::no_nodes(&draft.plan.spec.nodes)));
+    }
+    if !has_pending {
+        draft.hooks.last_job = jobs::obstacle(draft, ctx).map(|(_, why)| why);
+    }
+    if has_pending || is_busy || (completes_next && draft.hooks.awaited.is_some()) {
+        return;
+    }
+    // The spec may have got new names while the plan ran.
+    if let Some(stall) = Stall::nodes_missing(ctx.cluster, &draft.state.missing) {
+        draft.stalled.get_or_insert(stall);
+    }
+    if draft.stalled.is_none() {
+        let phase = if failed == 0 { PlanPhase::Completed } else { PlanPhase::Failed };
+        draft.state.finished = Some((ctx.now, phase));
+        draft.state.idle_since = None;
+    }
+}

@@ -1,0 +1,57 @@
+//! Gives up nodes that a plan no longer works on, and then removes the finalizer of the plan.
+//!
+//! Only the written status counts. If this decision ends a node, the next one gives it up, after the status is written.
+
+use std::sync::Arc;
+
+use super::jobs;
+use crate::api::{DrainPlanStatus, JobPhase, JobStep, NodeReason, Then};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::pods::surge;
+use crate::planner::request::{NodeChange, Request};
+use crate::planner::state::node_patch;
+
+/// Uncordons the nodes that the plan has claimed and no longer works on, or leaves them cordoned as the spec says.
+pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let written = Arc::clone(&draft.written);
+    let is_over = is_over(draft);
+    for name in ctx.claimed.get(draft.uid()).into_iter().flatten() {
+        let state = written.node(name);
+        if !is_over && state.as_ref().is_some_and(|state| state.is_in_progress()) {
+            continue;
+        }
+        let Some(node) = ctx.cluster.node(name) else { continue };
+        let mut change = node_patch::release(draft.name(), &draft.plan.spec, node, state.as_deref());
+        match jobs::find(&written.jobs, name, JobStep::Maintenance).map(|job| job.phase) {
+            // Pods must not come back to a machine that a Job works on, or has left half done.
+            Some(JobPhase::Running) => continue,
+            Some(JobPhase::Failed) if change == NodeChange::Uncordon && !node.is_cordoned_by_others() => {
+                change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
+            }
+            _ => {}
+        }
+        let is_given_up = state.as_ref().is_some_and(|state| state.ended_by(NodeReason::Blocked));
+        let stays_cordoned = (is_over || is_given_up) && draft.plan.spec.then() == Some(Then::KeepCordoned);
+        if ctx.settings.is_command && (stays_cordoned || matches!(change, NodeChange::KeepCordoned { .. })) {
+            // As after `kubectl drain`: cordoned, and without an annotation.
+            change = NodeChange::Release;
+        }
+        draft.requests.push(node_patch::patch(node, change));
+    }
+}
+
+/// Removes the finalizer of a plan that is over, holds no node, has no Job left, and has taken back all extra replicas.
+pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let holds = ctx.claimed.contains_key(draft.uid())
+        || surge::is_unfinished(draft, ctx)
+        || !draft.written.jobs.is_empty();
+    if is_over(draft) && !holds && draft.has_finalizer() {
+        draft.requests.push(Request::RemoveFinalizer(Box::new(draft.plan.metadata.clone())));
+    }
+}
+
+/// Whether the plan is being deleted, or its written status says that the run has ended.
+fn is_over(draft: &PlanDraft<'_>) -> bool {
+    draft.is_being_deleted() || draft.plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended)
+}

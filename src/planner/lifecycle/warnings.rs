@@ -1,0 +1,81 @@
+//! What a plan says about its spec, and when it starts a node. A preflight says the same before that.
+
+use crate::api::{DrainPlanSpec, IntOrPercent, WarningReason, names};
+use crate::cluster::Node;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::gates::daemon_budgets;
+use crate::planner::messages;
+use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::windows::calendar::Calendar;
+
+/// How many windows get a warning. A status needs room for the other warnings.
+const MAX_WINDOWS: usize = 3;
+
+/// Returns the warnings about fields that do not mean what they seem to, for a plan with so many nodes.
+#[must_use]
+pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<(WarningReason, String)> {
+    let windows = Calendar::warnings(spec).take(MAX_WINDOWS);
+    let mut warnings: Vec<_> =
+        windows.map(|warning| (WarningReason::ScheduleMatchesEitherDay, warning)).collect();
+    let most = DrainPlanSpec::MAX_CONCURRENT_NODES;
+    let written = spec.pace.as_ref().and_then(|pace| pace.max_concurrent_nodes.as_ref());
+    if let Some(written) = written.filter(|written| written.of(selected) > Some(most)) {
+        let written = match written {
+            IntOrPercent::Int(number) => &number.to_string(),
+            IntOrPercent::Percent(text) => text,
+        };
+        let warning = format!(
+            "pace.maxConcurrentNodes is {written}, but a plan has at most {most} nodes in progress: lower it, or write several plans"
+        );
+        warnings.push((WarningReason::ConcurrencyLimited, warning));
+    }
+    warnings
+}
+
+/// Keeps the warnings about the spec up to date: they end when it is corrected. `kubectl drainplan drain` has its own words.
+pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    if ctx.settings.is_command {
+        return;
+    }
+    let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());
+    let of_last_run = last_run.and_then(|status| usize::try_from(status.node_counts.as_ref()?.total).ok());
+    let warnings = of_spec(&draft.plan.spec, of_last_run.unwrap_or(draft.total));
+    draft.state.warnings.retain(|old| match WarningReason::parse(&old.reason) {
+        Some(WarningReason::ScheduleMatchesEitherDay | WarningReason::ConcurrencyLimited) => {
+            warnings.iter().any(|(_, message)| *message == old.message)
+        }
+        _ => true,
+    });
+    for (reason, warning) in warnings {
+        draft.state.warn(reason, warning);
+    }
+}
+
+/// Returns the warnings about a node with these pods.
+pub fn of(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: Option<&EvictablePods>,
+) -> Vec<(WarningReason, String)> {
+    let budgets = daemon_budgets::warnings(draft, ctx, node).into_iter();
+    let mut warnings: Vec<_> =
+        budgets.map(|warning| (WarningReason::DaemonSetBudgetExceeded, warning)).collect();
+    let evicted = || pods.into_iter().flat_map(EvictablePods::to_evict);
+    let jobs = evicted().filter_map(|judged| ctx.cluster.job_that_fails_with(&judged.pod));
+    let mut jobs: Vec<String> = jobs.map(|job| format!("{}/{}", job.namespace, job.name)).collect();
+    jobs.sort();
+    jobs.dedup();
+    if !jobs.is_empty() {
+        warnings.push((WarningReason::JobFails, messages::jobs_fail(&node.name, &jobs)));
+    }
+    let unmoved = evicted().filter_map(|judged| ctx.explainer.unmoved_singleton(&judged.pod, &draft.policy));
+    warnings.extend(unmoved.map(|warning| (WarningReason::SingletonEvicted, warning)));
+    let left_by =
+        node.annotations.get(names::LEFT_CORDONED).filter(|_| node.unschedulable && !ctx.settings.is_command);
+    warnings.extend(
+        left_by.map(|plan| (WarningReason::WasLeftCordoned, messages::was_left_cordoned(&node.name, plan))),
+    );
+    warnings
+}

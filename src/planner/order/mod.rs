@@ -1,0 +1,4 @@
+//! Which node is next?
+
+pub mod fastest;
+pub mod queue;

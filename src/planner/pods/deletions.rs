@@ -1,0 +1,167 @@
+//! Pods that are deleted when their node reaches its deadline (`onNodeTimeout: DeletePods`).
+//!
+//! This is the last resort: a deletion ignores all budgets. So a plan deletes only pods that it would also evict, and only in
+//! namespaces whose label allows it. The status of the node says first that the deletion begins.
+
+use jiff::Timestamp;
+
+use super::evictable_pods::{EvictablePods, JudgedPod};
+use crate::api::{NodeReason, OnNodeTimeout, Outlook, Reason, names};
+use crate::cluster::{Cluster, Node, Pod, Text};
+use crate::explain::Treatment;
+use crate::memory::{Permission, Right};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::event::{PlanEvent, Severity, Subject};
+use crate::planner::evictions::controller_pod::is_own;
+use crate::planner::messages;
+use crate::planner::request::{PodDeletion, Request};
+use crate::planner::state::plan_state::NodeState;
+
+/// Whether the plan deletes pods at the deadline of their node.
+fn deletes(draft: &PlanDraft<'_>) -> bool {
+    draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods
+}
+
+/// Whether the label of a namespace allows the deletion of its pods.
+fn is_labelled(cluster: &Cluster, namespace: &str) -> bool {
+    let labels = cluster.namespace(namespace).map(|namespace| &namespace.labels);
+    labels.and_then(|labels| labels.get(names::ALLOW_DELETE)).is_some_and(|value| &**value == "true")
+}
+
+/// Whether a pod would be deleted at the deadline: the plan would evict it, and its namespace allows the deletion. A pod that returns to
+/// its node would do so again.
+fn is_deleted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
+    let returns = judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::ReturnsToNode);
+    judged.judgement.treatment == Treatment::Evict
+        && !returns
+        && !is_own(ctx.settings.own_pod.as_ref(), &judged.pod)
+        && is_labelled(ctx.cluster, &judged.pod.namespace)
+}
+
+/// Explains pods that are deleted at the deadline, and why others are not. Such pods do not keep the node from being started.
+pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) {
+    if !deletes(draft) {
+        return;
+    }
+    for judged in &mut pods.pods {
+        if judged.pod.terminating() || judged.judgement.treatment != Treatment::Evict {
+            continue;
+        }
+        let namespace = judged.pod.namespace.clone();
+        let is_deleted = is_deleted(ctx, judged);
+        if let Some(Permission::Denied { user, .. }) =
+            ctx.memory.delete_permissions.of(&namespace).filter(|_| is_deleted)
+        {
+            let wait = ctx.explainer.deletion_forbidden(&judged.pod, user);
+            judged.set_wait(wait);
+            continue;
+        }
+        let held = judged.judgement.wait.clone().filter(|wait| wait.outlook != Outlook::WillClear);
+        let Some(mut wait) = held else { continue };
+        if is_deleted && wait.reason != Reason::Forbidden {
+            wait.outlook = Outlook::MayClear;
+            wait.message = messages::deleted_at_deadline(&wait.message);
+            judged.is_deleted_at_deadline = true;
+        } else if !is_labelled(ctx.cluster, &namespace) {
+            wait.message = messages::not_deleted_at_deadline(&wait.message, &namespace);
+        }
+        judged.set_wait(wait);
+    }
+}
+
+/// Returns the permissions to delete pods that are unknown or denied.
+pub fn permissions(drafts: &[PlanDraft<'_>], ctx: &Context<'_>) -> Vec<(Right, Option<Text>)> {
+    let pods = drafts.iter().filter(|draft| deletes(draft)).flat_map(|draft| draft.pods.values());
+    let deleted = pods.flat_map(|pods| &pods.pods).filter(|judged| is_deleted(ctx, judged));
+    let namespaces = deleted.map(|judged| &judged.pod.namespace);
+    let asked = ctx.memory.delete_permissions.to_check(namespaces);
+    asked.into_iter().map(|namespace| (Right::Delete, namespace)).collect()
+}
+
+/// Whether it is known if the pods of a node may be deleted.
+pub fn is_complete(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
+    let pods = draft.pods.get(node).filter(|_| deletes(draft)).into_iter().flat_map(|pods| &pods.pods);
+    let mut deleted = pods.filter(|judged| is_deleted(ctx, judged));
+    deleted.all(|judged| ctx.memory.delete_permissions.of(&judged.pod.namespace).is_some())
+}
+
+/// Returns until when the deleted pods of a node must be gone.
+pub fn deadline(draft: &PlanDraft<'_>, state: &NodeState) -> Option<Timestamp> {
+    let timeout = draft.plan.spec.termination_timeout().value();
+    Some(state.deleting_since?.saturating_add(timeout).unwrap_or(Timestamp::MAX))
+}
+
+/// Deletes the pods of a node that has reached its deadline. Returns false if the node fails now.
+pub fn step(
+    draft: &mut PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+    pods: &EvictablePods,
+) -> bool {
+    let is_leaving = |judged: &JudgedPod| judged.pod.terminating() || is_deleted(ctx, judged);
+    let goes_on = if pods.pods.is_empty() {
+        // The API server has to confirm that, and volumes may still be attached.
+        state.deleting_since.is_some()
+    } else {
+        pods.pods.iter().any(is_leaving)
+    };
+    if !deletes(draft) || !draft.allows_evictions() || !goes_on {
+        return false;
+    }
+    state.deleting_since.get_or_insert(ctx.now);
+    // Nobody waits for operators any more.
+    state.awaited.clear();
+    state.awaited_since = None;
+    let Some(until) = deadline(draft, state).filter(|until| *until > ctx.now) else { return false };
+    ctx.wake(until);
+    let is_written = draft.written.node(&node.name).is_some_and(|written| written.deleting_since.is_some());
+    let left = pods.pods.iter().filter(|judged| is_written && !judged.pod.terminating());
+    let deletions: Vec<Request> = left
+        .filter(|judged| {
+            is_deleted(ctx, judged) && !ctx.memory.delete_permissions.denied(&judged.pod.namespace)
+        })
+        .map(|judged| Request::Delete(Box::new(deletion(draft, ctx, node, judged))))
+        .collect();
+    draft.requests.extend(deletions);
+    state.reason = Some(NodeReason::DeletingPods.to_string());
+    true
+}
+
+fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, judged: &JudgedPod) -> PodDeletion {
+    let pod = &judged.pod;
+    PodDeletion {
+        pod: pod.key(),
+        uid: pod.uid.clone(),
+        node: node.name.clone(),
+        plan: draft.uid().to_owned(),
+        events: overridden_budgets(draft, ctx, node, pod, judged.judgement.verdict.code),
+    }
+}
+
+/// Returns an event for each budget that does not allow the eviction of a pod, and one for the plan.
+fn overridden_budgets(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pod: &Pod,
+    code: u16,
+) -> Vec<PlanEvent> {
+    let budgets = ctx.cluster.budgets_of(pod).filter(|_| code != 201);
+    let events = budgets.flat_map(|budget| {
+        let numbers = ctx.explainer.budget_state(budget).computed.numbers;
+        let note = messages::budget_overridden(draft.name(), &node.name, pod, budget, &numbers);
+        let of_budget =
+            Subject::Budget { namespace: budget.namespace.to_string(), name: budget.name.to_string() };
+        let (severity, reason, action) = (Severity::Warning, "BudgetOverridden", "Delete");
+        [Subject::Plan, of_budget].map(|subject| PlanEvent {
+            subject,
+            severity,
+            reason,
+            action,
+            note: note.clone(),
+        })
+    });
+    events.collect()
+}

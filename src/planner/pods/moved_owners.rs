@@ -1,0 +1,266 @@
+//! Owners whose pods a plan moves to other nodes by evicting them.
+//!
+//! The status lists an owner before its first pod is evicted, and until as many of its pods are available as were Ready before. So a crash after
+//! an eviction loses nothing, and an eviction needs no status write of its own.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use foldhash::HashSet;
+use jiff::{SignedDuration, Timestamp};
+
+use super::evictable_pods::JudgedPod;
+use crate::api::{DrainPlan, MovedOwner, NodeReason};
+use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
+use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
+use crate::explain::Treatment;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages::{self, Obstacle};
+
+/// How many bytes of a status the owners may take before no more nodes are started: about a thousand owners.
+///
+/// The list of owners is never shortened, and the names of 5,000 nodes need space too.
+const MAX_BYTES: usize = 192 * 1024;
+
+/// The bytes of an entry without its texts.
+const ENTRY: usize = 160;
+
+/// The typical length of the texts of an entry.
+const TYPICAL_TEXTS: usize = 120;
+
+/// The length of the longest possible entry.
+const LONGEST_ENTRY: usize = 900;
+
+/// Returns about how many bytes an entry has as JSON.
+pub fn size(owner: &MovedOwner) -> usize {
+    let texts = [&owner.namespace, &owner.api_version, &owner.kind, &owner.name, &owner.uid];
+    ENTRY + texts.map(String::len).iter().sum::<usize>() + owner.budget.as_ref().map_or(0, String::len)
+}
+
+/// Returns the owners that all plans have listed, as the budget arithmetic needs them.
+pub fn of_all(plans: &[&Arc<DrainPlan>]) -> impl Iterator<Item = Moved> {
+    let all = plans.iter().filter_map(|plan| plan.status.as_ref()).flat_map(|status| &status.moved);
+    all.map(|owner| Moved {
+        namespace: owner.namespace.as_str().into(),
+        owner: reference(owner),
+        budget: owner.budget.as_deref().map(Text::from),
+        expected: owner.budget_expected,
+    })
+}
+
+/// Returns the owners in the order of the status.
+pub fn sorted(moved: &BTreeMap<Text, Arc<MovedOwner>>) -> Vec<Arc<MovedOwner>> {
+    let mut sorted: Vec<Arc<MovedOwner>> = moved.values().cloned().collect();
+    sorted.sort_by(|a, b| {
+        (&a.namespace, &a.kind, &a.name, &a.uid).cmp(&(&b.namespace, &b.kind, &b.name, &b.uid))
+    });
+    sorted
+}
+
+/// Returns the owner as its pods refer to it.
+pub fn reference(owner: &MovedOwner) -> OwnerRef {
+    OwnerRef {
+        api_version: owner.api_version.as_str().into(),
+        kind: owner.kind.as_str().into(),
+        name: owner.name.as_str().into(),
+        uid: owner.uid.as_str().into(),
+    }
+}
+
+/// Returns how many pods of an owner are Ready and not terminating.
+pub fn ready(cluster: &Cluster, uid: &str) -> i32 {
+    let ready = cluster.pods_of(uid).filter(|pod| pod.ready && !pod.terminating());
+    i32::try_from(ready.count()).unwrap_or(i32::MAX)
+}
+
+/// Returns the `minReadySeconds` of an owner.
+pub fn min_ready(cluster: &Cluster, uid: &str) -> SignedDuration {
+    SignedDuration::from_secs(cluster.min_ready_seconds(uid).into())
+}
+
+/// Returns when the Ready pods of an owner become available, for those that are not yet.
+pub fn becoming_available(ctx: &Context<'_>, uid: &str) -> impl Iterator<Item = Timestamp> {
+    let (wait, now) = (min_ready(ctx.cluster, uid), ctx.now);
+    let pods = (!wait.is_zero()).then(|| ctx.cluster.pods_of(uid)).into_iter().flatten();
+    let ready_since = pods.filter(|pod| pod.ready && !pod.terminating()).map(|pod| pod.running.ready_since);
+    let available =
+        ready_since.filter_map(move |since| Timestamp::from_second(i64::from(since) + wait.as_secs()).ok());
+    available.filter(move |at| *at > now)
+}
+
+/// Returns how many pods of an owner have been Ready for its `minReadySeconds`.
+pub fn available(ctx: &Context<'_>, uid: &str) -> i32 {
+    ready(ctx.cluster, uid) - i32::try_from(becoming_available(ctx, uid).count()).unwrap_or(0)
+}
+
+/// Whether a pod of an owner has been Ready for that time.
+pub fn is_available(ctx: &Context<'_>, pod: &Pod, owner: &str) -> bool {
+    let wait = i64::from(ctx.cluster.min_ready_seconds(owner));
+    pod.ready && (wait == 0 || i64::from(pod.running.ready_since) + wait <= ctx.now.as_second())
+}
+
+/// Asks for a decision when the next replacement becomes available. No object changes then.
+pub fn wake_when_available(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) {
+    if let Some(at) = draft.state.moved.keys().flat_map(|uid| becoming_available(ctx, uid)).min() {
+        ctx.wake(at);
+    }
+}
+
+/// Whether the status already has all it needs for the eviction of a pod.
+pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool {
+    let owner = owner_to_list(draft, judged);
+    let is_listed = owner.is_none_or(|owner| draft.written.moved.contains_key(&owner.uid));
+    is_listed && !draft.pods_awaiting_status.contains(&judged.pod.uid)
+}
+
+/// Returns the owner of a pod, if the status must list it: the plan looks at its replacements, or a budget selects the pod.
+pub fn owner_to_list<'j>(draft: &PlanDraft<'_>, judged: &'j JudgedPod) -> Option<&'j OwnerRef> {
+    let spec = &draft.plan.spec;
+    let is_awaited = spec.awaits_replacements()
+        || spec.awaits_capacity()
+        || spec.awaits_node_pods()
+        || judged.judgement.has_budget;
+    judged.judgement.owner.as_ref().filter(|_| is_awaited)
+}
+
+/// Returns the awaited owners whose scale is not watched, with their namespaces.
+pub fn scales_to_read(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<(Text, OwnerRef)> {
+    let unwatched =
+        draft.state.moved.values().filter(|owner| budget::only_scale_tells(&owner.api_version, &owner.kind));
+    let awaited = unwatched.filter(|owner| awaited_pods(ctx, owner).is_some());
+    awaited.map(|owner| (Text::from(owner.namespace.as_str()), reference(owner))).collect()
+}
+
+/// Counts the evictions that no status has counted yet.
+pub fn count_evictions(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let nodes: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
+    for eviction in nodes.iter().flat_map(|name| ctx.memory.evictions.unreported_of(name)) {
+        let owner = eviction.owner.as_ref().and_then(|owner| draft.state.moved.get_mut(owner));
+        if let Some(owner) = owner {
+            let owner = Arc::make_mut(owner);
+            owner.evicted = owner.evicted.saturating_add(1);
+        }
+    }
+}
+
+/// Lists the owners of pods on the nodes in progress, and drops those whose replacements are Ready.
+pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let in_progress: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
+    let on_nodes = in_progress.iter().filter_map(|name| draft.pods.get(name)).flat_map(|pods| &pods.pods);
+    let on_nodes: HashSet<&Text> =
+        on_nodes.filter_map(|judged| Some(&judged.judgement.owner.as_ref()?.uid)).collect();
+    if on_nodes.iter().any(|owner| !draft.state.moved.contains_key(*owner)) {
+        let new = new_owners(draft, ctx, &in_progress);
+        draft.state.moved.extend(new);
+    }
+    let in_progress: HashSet<&Text> = in_progress.iter().collect();
+    // Evictions of the last run count too.
+    let last_run = draft.state.last.as_ref().and_then(|last| last.started_at.as_ref());
+    let started = last_run.map(|time| time.0).or(draft.state.started_at);
+    draft.state.moved.retain(|uid, owner| {
+        let is_on_node = |pod: &Arc<Pod>| pod.node.as_ref().is_some_and(|node| in_progress.contains(node));
+        on_nodes.contains(uid)
+            || ctx.cluster.pods_of(uid).any(is_on_node)
+            || !(awaited_pods(ctx, owner).is_none() || is_untouched(ctx.cluster, owner, started))
+    });
+}
+
+/// Lists the owners of the pods that must leave a node.
+pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Text) {
+    let new = new_owners(draft, ctx, std::slice::from_ref(node));
+    draft.state.moved.extend(new);
+}
+
+/// Returns the missing entries for the pods that must leave these nodes, with the uids of the owners.
+fn new_owners(draft: &PlanDraft<'_>, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(Text, Arc<MovedOwner>)> {
+    let pods = nodes.iter().filter_map(|node| draft.pods.get(node)).flat_map(|pods| &pods.pods);
+    let evicted = pods.filter(|judged| judged.judgement.treatment == Treatment::Evict);
+    let owners = evicted.filter_map(|judged| Some((&*judged.pod, owner_to_list(draft, judged)?)));
+    let mut owners: Vec<_> =
+        owners.filter(|(_, owner)| !draft.state.moved.contains_key(&owner.uid)).collect();
+    // An entry names the budget of the owner's first pod, and a budget may select only some of its pods.
+    owners.sort_by_cached_key(|(pod, _)| ctx.cluster.budgets_of(pod).next().is_none());
+    let mut listed = HashSet::default();
+    owners
+        .into_iter()
+        .filter(|(_, owner)| listed.insert(&owner.uid))
+        .map(|(pod, owner)| (owner.uid.clone(), Arc::new(entry(ctx, pod, owner))))
+        .collect()
+}
+
+fn entry(ctx: &Context<'_>, pod: &Pod, owner: &OwnerRef) -> MovedOwner {
+    let budget = ctx.cluster.budgets_of(pod).next();
+    let expected = budget.filter(|budget| budget::counts_by_scale(budget)).and_then(|budget| {
+        let state = ctx.explainer.budget_state(budget);
+        let is_known = state.computed.sync_error.is_none() && state.computed.unread_scales.is_empty();
+        let now = state.computed.numbers.expected_pods;
+        is_known.then(|| state.corrected.map_or(now, |corrected| corrected.expected))
+    });
+    MovedOwner {
+        namespace: pod.namespace.to_string(),
+        api_version: owner.api_version.to_string(),
+        kind: owner.kind.to_string(),
+        name: owner.name.to_string(),
+        uid: owner.uid.to_string(),
+        evicted: 0,
+        ready_before: ready(ctx.cluster, &owner.uid),
+        budget: budget.map(|budget| budget.name.to_string()),
+        budget_expected: expected,
+    }
+}
+
+/// Returns how many pods of an owner must be available, if fewer are: as many as before, or as its scale says now.
+pub fn awaited_pods(ctx: &Context<'_>, owner: &MovedOwner) -> Option<i32> {
+    let awaited = match desired(ctx.cluster, owner) {
+        DesiredReplicas::None => return None,
+        DesiredReplicas::Known(pods) => pods.min(owner.ready_before),
+        DesiredReplicas::Unread => owner.ready_before,
+    };
+    (available(ctx, &owner.uid) < awaited).then_some(awaited)
+}
+
+fn desired(cluster: &Cluster, owner: &MovedOwner) -> DesiredReplicas {
+    desired_replicas(cluster, &owner.api_version, &owner.kind, &owner.uid)
+}
+
+/// Returns how many bytes of the status the owners take.
+pub fn used_bytes(draft: &PlanDraft<'_>) -> usize {
+    draft.state.moved.values().map(|owner| size(owner)).sum()
+}
+
+/// Returns why a node is not started: the status has no space for the owners of its pods.
+///
+/// The first node always fits, once the replacements for the nodes before it are Ready.
+pub fn obstacle(draft: &PlanDraft<'_>, node: &Node, used: usize, is_first: bool) -> Option<Obstacle> {
+    let pods = draft.pods.get(&node.name).map_or(0, |pods| pods.pods.len());
+    if (draft.state.moved.len() + pods) * LONGEST_ENTRY <= MAX_BYTES
+        || used + pods * (ENTRY + TYPICAL_TEXTS) <= MAX_BYTES
+    {
+        return None;
+    }
+    let new = || {
+        let pods = draft.pods.get(&node.name)?;
+        let owners = pods.pods.iter().filter_map(|judged| judged.judgement.owner.as_ref());
+        let owners: HashSet<&Text> = owners.map(|owner| &owner.uid).collect();
+        let new = owners.iter().filter(|owner| !draft.state.moved.contains_key(**owner)).count();
+        Some(new * (ENTRY + TYPICAL_TEXTS))
+    };
+    let is_full = used > MAX_BYTES || (!is_first && used + new().unwrap_or(0) > MAX_BYTES);
+    is_full.then(|| (NodeReason::AwaitingReplacements, messages::too_many_moved(draft.state.moved.len())))
+}
+
+/// Whether no pod of an owner was evicted: no eviction is counted, and all pods are older than the run.
+///
+/// The age of the pods shows evictions that a crash has kept from being counted.
+fn is_untouched(cluster: &Cluster, owner: &MovedOwner, started: Option<Timestamp>) -> bool {
+    let DesiredReplicas::Known(wanted) = desired(cluster, owner) else { return false };
+    let mut pods = 0;
+    let is_old = |pod: &Arc<Pod>| {
+        pods += 1;
+        !pod.terminating() && pod.created < started
+    };
+    owner.evicted == 0
+        && cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself()).all(is_old)
+        && pods >= wanted
+}

@@ -1,0 +1,46 @@
+//! The pods that need another node because of a plan.
+
+use std::sync::Arc;
+
+use super::evictable_pods::EvictablePods;
+use super::moved_owners;
+use crate::api::{DrainPlanSpec, MovedOwner, Then, WaitFor};
+use crate::cluster::Pod;
+use crate::planner::context::Context;
+
+/// How many missing pods of one owner are counted.
+const MAX_STAND_INS: usize = 1000;
+
+/// Whether the nodes of a plan take pods again.
+pub fn nodes_return(spec: &DrainPlanSpec) -> bool {
+    spec.then() == Some(Then::Uncordon) && spec.wait_for() != WaitFor::Deletion
+}
+
+/// Returns the pods that have yet to be evicted, and that will be created again.
+pub fn leaving(pods: &EvictablePods) -> Vec<Arc<Pod>> {
+    pods.to_evict().map(|judged| &judged.pod).filter(|pod| is_replaced(pod)).cloned().collect()
+}
+
+/// Whether another pod follows this one.
+pub fn is_replaced(pod: &Pod) -> bool {
+    pod.owner.is_some() && !pod.finished()
+}
+
+/// Returns the replacements of an owner that have no node yet. Another pod stands in for each that does not exist yet.
+///
+/// `None` if some are missing, and the owner has no pod that could stand in.
+pub fn on_their_way(ctx: &Context<'_>, owner: &MovedOwner) -> Option<Vec<Arc<Pod>>> {
+    let Some(awaited) = moved_owners::awaited_pods(ctx, owner) else { return Some(Vec::new()) };
+    let pods = ctx.cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself());
+    let (ending, present): (Vec<&Arc<Pod>>, Vec<&Arc<Pod>>) = pods.partition(|pod| pod.terminating());
+    if ending.is_empty() && present.is_empty() {
+        return None;
+    }
+    let missing = usize::try_from(awaited).unwrap_or(0).saturating_sub(present.len()).min(MAX_STAND_INS);
+    let copies = present.iter().chain(&ending).cycle().enumerate().map(|(number, pod)| {
+        let uid = format!("{number} like {}", pod.uid).into();
+        Arc::new(Pod { uid, node: None, claims: Box::default(), ..Pod::clone(pod) })
+    });
+    let stand_ins = ending.iter().copied().cloned().chain(copies).take(missing);
+    Some(present.iter().copied().filter(|pod| pod.node.is_none()).cloned().chain(stand_ins).collect())
+}

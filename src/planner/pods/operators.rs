@@ -1,0 +1,269 @@
+//! Nodes with pods that their operators move.
+//!
+//! The budget of such a pod never allows an eviction. Its operator moves the pod when it sees the cordon or the eviction
+//! request, so the request is sent although the budget refuses it. The other pods of the node stay until each of these
+//! operators has reacted: otherwise the node might be left half empty. If an operator does not react within
+//! `timeouts.operator`, the node is uncordoned.
+//!
+//! It is tried again after a pause, with twice the time. Meanwhile no other node is started that needs the same operator.
+//!
+//! A storage operator releases its pod only when the other pods of the node are gone. Its own pod has no volume. So the other
+//! pods do not wait while only such pods are awaited.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use jiff::{SignedDuration, Timestamp};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+
+use super::evictable_pods::{EvictablePods, JudgedPod};
+use crate::api::{DrainPlanSpec, Reason, UnansweredNode};
+use crate::budget;
+use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
+use crate::explain::is_denied;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::lifecycle::volumes;
+use crate::planner::messages;
+use crate::planner::state::plan_state::NodeState;
+
+/// How many pods of a node are awaited. Operators that have moved these move the others too.
+const MAX_AWAITED: usize = 20;
+
+/// How often a node is released before only a change of the spec starts it again. Pods and budgets may change without end.
+const MAX_RELEASES: i32 = 3;
+
+/// How long a released node is in service before the next try.
+const PAUSE: SignedDuration = SignedDuration::from_mins(1);
+
+/// Records which pods of a node that starts now must be moved by operators.
+pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
+    state.times_unanswered = released(draft, node).map_or(0, |released| released.times);
+    let pods = draft.pods.get(&node.name).filter(|_| !draft.policy.evicts_others());
+    let Some(pods) = pods else { return };
+    let moved = pods.pods.iter().filter(|judged| judged.is_moved_by_operator()).take(MAX_AWAITED);
+    state.awaited = moved.map(|judged| judged.pod.uid.to_string()).collect();
+    update_timer(&draft.plan.spec, ctx, &node.name, state, pods);
+}
+
+/// Updates which operators have not reacted, and holds back the other pods until all have.
+///
+/// Returns the uids of pods that wait for the next status: it has to say first that no operator is awaited any more.
+pub fn update(
+    draft: &PlanDraft<'_>,
+    ctx: &mut Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+    pods: &mut EvictablePods,
+) -> BTreeSet<Text> {
+    if state.awaited.is_empty() {
+        return BTreeSet::new();
+    }
+    let since = state.started_at;
+    let is_silent = |uid: &String| pods.find(uid).is_some_and(|judged| is_silent(ctx, judged, since));
+    state.awaited.retain(|uid| is_silent(uid) && !draft.policy.evicts_others());
+    update_timer(&draft.plan.spec, ctx, &node.name, state, pods);
+    if let Some(deadline) = deadline(draft, state) {
+        ctx.wake(deadline);
+    }
+    if state.awaited.is_empty() {
+        return pods.pods.iter().map(|judged| judged.pod.uid.clone()).collect();
+    }
+    hold_back_others(ctx, state, pods);
+    BTreeSet::new()
+}
+
+/// Returns when the operators of a node must have reacted.
+pub fn deadline(draft: &PlanDraft<'_>, state: &NodeState) -> Option<Timestamp> {
+    let since = state.awaited_since.filter(|_| !state.awaited.is_empty())?;
+    Some(since.saturating_add(patience(&draft.plan.spec, state.times_unanswered)).unwrap_or(Timestamp::MAX))
+}
+
+/// Returns how long operators may take on a node that was released so often.
+fn patience(spec: &DrainPlanSpec, releases: i32) -> SignedDuration {
+    spec.operator_timeout().value().saturating_mul(1 << releases.clamp(0, MAX_RELEASES))
+}
+
+/// Returns when a released node is tried again, if it is. That is before the plan has idled for `timeouts.node`.
+fn retry_at(spec: &DrainPlanSpec, released: &UnansweredNode) -> Option<Timestamp> {
+    let pause = PAUSE.min(spec.node_timeout().value() / 2);
+    released.at.0.checked_add(pause).ok().filter(|_| released.times < MAX_RELEASES)
+}
+
+/// Releases a node whose operators have not reacted in time. Returns whether it did.
+///
+/// A new leader sends the eviction once more first, because it does not know the earlier responses.
+pub fn give_up(
+    draft: &mut PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    state: &NodeState,
+    pods: &EvictablePods,
+) -> bool {
+    let is_late = deadline(draft, state).is_some_and(|deadline| ctx.now >= deadline);
+    let silent = state.awaited.iter().filter(|uid| pods.find(uid).is_some());
+    if !is_late || !silent.clone().any(|uid| was_signalled(ctx, uid)) {
+        return false;
+    }
+    let released = UnansweredNode {
+        name: node.name.to_string(),
+        uid: state.uid.clone(),
+        at: Time(ctx.now),
+        pods: silent.cloned().collect(),
+        times: state.times_unanswered.saturating_add(1),
+        pods_evicted: state.evicted,
+    };
+    draft.state.unanswered.retain(|other| *other.name != *node.name);
+    draft.state.unanswered.push(released);
+    true
+}
+
+/// Lets released nodes start again after their pause, and after a change of the spec: the user may have repaired the operator.
+pub fn retry(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    for at in draft.state.unanswered.iter().filter_map(|released| retry_at(&draft.plan.spec, released)) {
+        ctx.wake(at);
+    }
+    let observed = draft.plan.status.as_ref().and_then(|status| status.observed_generation);
+    if observed != draft.plan.metadata.generation {
+        for node in &mut draft.state.unanswered {
+            (node.pods, node.times) = (Vec::new(), 0);
+        }
+    }
+}
+
+/// Returns the last release of a node.
+fn released<'d>(draft: &'d PlanDraft<'_>, node: &Node) -> Option<&'d UnansweredNode> {
+    draft.state.unanswered.iter().find(|other| *other.uid == *node.uid)
+}
+
+/// Returns why a released node is not started again: its pause lasts and a pod and its budget have not changed, or the node was
+/// released too often. The waits of these pods then say that their operators did not react.
+pub fn obstacle(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: &mut EvictablePods,
+) -> Option<String> {
+    let Some(released) = released(draft, node) else { return busy_elsewhere(draft, ctx, pods) };
+    let next = retry_at(&draft.plan.spec, released);
+    if next.is_some_and(|at| ctx.now >= at) {
+        return None;
+    }
+    let is_final = next.is_none();
+    let was_awaited = |pod: &Pod| released.pods.iter().any(|uid| **uid == *pod.uid);
+    let mut silent = Vec::new();
+    for judged in &mut pods.pods {
+        let is_unchanged = was_awaited(&judged.pod) && is_silent(ctx, judged, Some(released.at.0));
+        if is_unchanged || (is_final && judged.is_moved_by_operator()) {
+            if let Some(mut wait) = judged.judgement.wait.clone() {
+                ctx.explainer.operator_timed_out(&judged.pod, &mut wait);
+                judged.set_wait(wait);
+            }
+            silent.push(&*judged);
+        }
+    }
+    let silent = silent.first()?;
+    let timeout = patience(&draft.plan.spec, released.times - 1);
+    Some(messages::operator_timed_out(&silent.describe(false), released.at.0, timeout, next))
+}
+
+/// Returns why a node is not started: it needs an operator that has not moved its pod from a released node.
+fn busy_elsewhere(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<String> {
+    let cluster = ctx.cluster;
+    let released = draft.state.unanswered.iter().filter(|node| node.times > 0).map(|node| node.name.as_str());
+    // These are in their next try, or have failed in it.
+    let tried = draft.state.nodes.iter().filter(|(_, state)| state.times_unanswered > 0 && !state.was_done());
+    let nodes = released.chain(tried.map(|(name, _)| &**name));
+    let mut moved =
+        pods.pods.iter().filter(|judged| judged.is_moved_by_operator() && !draft.policy.evicts_others());
+    moved.find_map(|judged| {
+        let is_ahead = |other: &Arc<Pod>| {
+            have_one_operator(cluster, &judged.pod, other)
+                && ctx
+                    .explainer
+                    .judge(other, &draft.policy)
+                    .wait
+                    .is_some_and(|wait| wait.reason == Reason::AwaitingOperator)
+        };
+        let node = nodes.clone().find(|node| cluster.pods_on(node).any(is_ahead))?;
+        Some(messages::operator_is_busy(&judged.describe(false), node))
+    })
+}
+
+fn operator_of<'a>(cluster: &'a Cluster, pod: &'a Pod) -> Option<&'a OwnerRef> {
+    budget::operator(cluster, cluster.budgets_of(pod).next()?, pod)
+}
+
+/// Whether two pods belong to the same resource of an operator. Storage has a resource of the same kind for each node.
+fn have_one_operator(cluster: &Cluster, pod: &Pod, other: &Pod) -> bool {
+    operator_of(cluster, pod).zip(operator_of(cluster, other)).is_some_and(|(one, two)| {
+        let are_alike =
+            (&one.api_version, &one.kind, &pod.namespace) == (&two.api_version, &two.kind, &other.namespace);
+        one.uid == two.uid || (are_alike && may_be_storage(cluster, pod) && may_be_storage(cluster, other))
+    })
+}
+
+/// Whether a pod may provide volumes to the others: it has none itself, and its budget is about no role.
+fn may_be_storage(cluster: &Cluster, pod: &Pod) -> bool {
+    pod.claims.is_empty() && operator_of(cluster, pod).is_some_and(OwnerRef::is_custom)
+}
+
+/// Whether the operator of a pod has not reacted since an instant. Reactions are: the pod is terminating, its budget has
+/// changed, or a webhook has denied the eviction.
+fn is_silent(ctx: &Context<'_>, judged: &JudgedPod, since: Option<Timestamp>) -> bool {
+    let JudgedPod { pod, judgement, .. } = judged;
+    // Reasons are ordered: later ones mean that the pod does not wait for its operator any more.
+    let is_held = judgement.wait.as_ref().is_some_and(|wait| wait.reason <= Reason::AwaitingOperator);
+    let has_changed = ctx.cluster.budgets_of(pod).any(|budget| budget.spec_since > since);
+    let was_denied = ctx.memory.evictions.refusal(&pod.uid).is_some_and(is_denied);
+    is_held && !pod.terminating() && !has_changed && !was_denied
+}
+
+/// Whether the operator of a pod was sent an eviction request, which the budget refused.
+fn was_signalled(ctx: &Context<'_>, uid: &str) -> bool {
+    ctx.memory.evictions.refusal(uid).is_some_and(|refusal| refusal.signals_operator)
+}
+
+/// Holds back the other pods. All may leave if a storage operator may wait for them, and those with volumes if any operator may.
+fn hold_back_others(ctx: &Context<'_>, state: &NodeState, pods: &mut EvictablePods) {
+    let awaited: Vec<Arc<Pod>> =
+        state.awaited.iter().filter_map(|uid| Some(Arc::clone(&pods.find(uid)?.pod))).collect();
+    let awaited: Vec<&Pod> = awaited.iter().map(AsRef::as_ref).collect();
+    let may_need_volumes_gone =
+        awaited.iter().all(|pod| pod.claims.is_empty() && was_signalled(ctx, &pod.uid));
+    if may_need_volumes_gone && awaited.iter().all(|pod| may_be_storage(ctx.cluster, pod)) {
+        return;
+    }
+    for judged in &mut pods.pods {
+        let (pod, wait) = (&judged.pod, &judged.judgement.wait);
+        let is_stronger = wait.as_ref().is_some_and(|wait| wait.reason <= Reason::AwaitingOperator);
+        if is_stronger || pod.terminating() || (may_need_volumes_gone && !pod.claims.is_empty()) {
+            continue;
+        }
+        judged.set_wait(ctx.explainer.behind_operators(pod, &awaited));
+    }
+}
+
+/// Starts the time of the operators. Stops it while the plan is suspended, or while a storage operator may wait for other pods.
+fn update_timer(
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    node: &str,
+    state: &mut NodeState,
+    pods: &EvictablePods,
+) {
+    let is_awaited = |pod: &Pod| state.awaited.iter().any(|uid| **uid == *pod.uid);
+    let has_claims = |judged: &&JudgedPod| !judged.pod.claims.is_empty();
+    let (awaited, others): (Vec<&JudgedPod>, Vec<&JudgedPod>) =
+        pods.pods.iter().partition(|judged| is_awaited(&judged.pod));
+    let has_volumes =
+        || others.iter().any(has_claims) || volumes::attached(spec, ctx.cluster, node).is_some();
+    let is_storage = || awaited.iter().all(|judged| may_be_storage(ctx.cluster, &judged.pod));
+    let waits_for_others =
+        (!awaited.iter().any(has_claims) && has_volumes()) || (!others.is_empty() && is_storage());
+    if awaited.is_empty() || spec.suspend || waits_for_others {
+        state.awaited_since = None;
+    } else {
+        state.awaited_since.get_or_insert(ctx.now);
+    }
+}

@@ -1,0 +1,191 @@
+//! Budgets whose replacements find no other node.
+//!
+//! Such a budget lets its first pods go, and then waits for replacements that stay Pending. The node is never empty, and its other
+//! pods may be down until its deadline.
+//!
+//! - If the pods are tied to the node, and others are too, the node is not started.
+//! - Otherwise a new node may help, and an autoscaler adds one only for Pending pods. So the node starts, and the pods of the budget
+//!   go first. The others wait until the budget can let the node become empty.
+//! - A preflight names both.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::evictable_pods::{EvictablePods, JudgedPod};
+use crate::api::{OnNodeTimeout, Reason};
+use crate::budget;
+use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
+use crate::explain::Wait;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages;
+use crate::planner::state::plan_state::NodeState;
+use crate::scheduler::{is_tied_to, without_other_node};
+
+/// In larger clusters the search for room would delay decisions. Only tied pods count there.
+const MAX_NODES: usize = 500;
+/// How many budgets of a node go first.
+const MAX_BUDGETS: usize = 10;
+/// Labels of nodes in a group that an autoscaler usually grows.
+const GROUPS: [&str; 4] = [
+    "karpenter.sh/nodepool",
+    "eks.amazonaws.com/nodegroup",
+    "cloud.google.com/gke-nodepool",
+    "kubernetes.azure.com/agentpool",
+];
+
+/// A budget that allows evictions, but has more pods on a node than it can do without.
+struct Crowded<'a> {
+    budget: &'a Pdb,
+    pods: Vec<Arc<Pod>>,
+    spare: usize,
+}
+
+impl Crowded<'_> {
+    fn has(&self, pod: &Pod) -> bool {
+        self.pods.iter().any(|own| own.uid == pod.uid)
+    }
+
+    /// Returns its pods that find no node, if they are too many.
+    fn stranded(&self, finds_none: impl Fn(&Pod) -> bool) -> Option<Vec<&Pod>> {
+        let pods: Vec<&Pod> = self.pods.iter().map(AsRef::as_ref).filter(|pod| finds_none(pod)).collect();
+        (pods.len() > self.spare).then_some(pods)
+    }
+}
+
+/// Returns the crowded budgets of a node. There are none where the plan says that the node is emptied as far as possible.
+fn crowded<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, pods: &EvictablePods) -> Vec<Crowded<'a>> {
+    if ctx.settings.is_command || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods {
+        return Vec::new();
+    }
+    let counts = |judged: &&JudgedPod| {
+        let is_next = judged.is_free()
+            || judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder);
+        is_next
+            && judged.judgement.has_budget
+            && judged.pod.ready
+            && judged.pod.restart_policy == RestartPolicy::Always
+    };
+    let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<Arc<Pod>>)> = BTreeMap::new();
+    for JudgedPod { pod, .. } in pods.to_evict().filter(counts) {
+        if let Some(budget) = ctx.cluster.budgets_of(pod).next() {
+            by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(Arc::clone(pod));
+        }
+    }
+    let crowded = |(budget, pods): (&'a Pdb, Vec<Arc<Pod>>)| {
+        let state = ctx.explainer.budget_state(budget);
+        let best = Some(&state.best_case).filter(|best| best.unread_scales.is_empty())?;
+        let spare = usize::try_from(best.healthy.saturating_sub(best.required)).ok()?;
+        (0 < spare && spare < pods.len()).then_some(Crowded { budget, pods, spare })
+    };
+    by_budget.into_values().filter(|(_, pods)| pods.len() > 1).filter_map(crowded).collect()
+}
+
+fn set_waits(pods: &mut EvictablePods, of: &[&Pod], wait: &Wait) {
+    for judged in pods.pods.iter_mut().filter(|judged| of.iter().any(|pod| pod.uid == judged.pod.uid)) {
+        judged.set_wait(wait.clone());
+    }
+}
+
+/// Marks the pods of budgets that can never let a pending node become empty, if pods of others would be down meanwhile. A preflight
+/// marks them in any case.
+pub fn mark_tied(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut EvictablePods) {
+    let is_tied = |pod: &Pod| is_tied_to(ctx.cluster, pod, node);
+    if !pods.to_evict().any(|judged| judged.judgement.has_budget && is_tied(&judged.pod)) {
+        return;
+    }
+    for crowded in crowded(draft, ctx, pods) {
+        let Some(tied) = crowded.stranded(is_tied) else { continue };
+        if draft.is_preflight()
+            || pods.to_evict().any(|other| !crowded.has(&other.pod) && is_tied(&other.pod))
+        {
+            set_waits(pods, &tied, &ctx.explainer.stranded(crowded.budget, &tied, crowded.spare, true));
+        }
+    }
+}
+
+/// Whether room is searched for in this cluster.
+pub fn is_searched(ctx: &Context<'_>) -> bool {
+    ctx.cluster.node_count() <= MAX_NODES && ctx.cluster.knows_all_nodes()
+}
+
+/// Returns the pods of a node that would find no other, if those of crowded budgets go first.
+fn without_room(
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: &EvictablePods,
+    crowded: &[Crowded<'_>],
+) -> Vec<Arc<Pod>> {
+    if crowded.is_empty() || !is_searched(ctx) {
+        return Vec::new();
+    }
+    let mut leaving: Vec<&Pod> = pods.to_evict().map(|judged| &*judged.pod).collect();
+    leaving.sort_by_cached_key(|pod| !crowded.iter().any(|of| of.has(pod)));
+    let left = without_other_node(ctx.cluster, node, &leaving);
+    left.into_iter().filter_map(|pod| Some(Arc::clone(&pods.find(&pod.uid)?.pod))).collect()
+}
+
+/// Marks the pods of budgets that need a new node, for a preflight. Returns why the node will fail, unless its group may grow.
+pub fn check(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: &mut EvictablePods,
+) -> Option<String> {
+    let crowded = crowded(draft, ctx, pods);
+    let left = without_room(ctx, node, pods, &crowded);
+    let is_stranded = |judged: &&JudgedPod| {
+        is_searched(ctx) && !without_other_node(ctx.cluster, node, &[&judged.pod]).is_empty()
+    };
+    let mut first = pods.surged().find(is_stranded).map(|judged| messages::no_room_for_surge(&judged.pod));
+    for crowded in &crowded {
+        let Some(stranded) = crowded.stranded(|pod| left.iter().any(|other| other.uid == pod.uid)) else {
+            continue;
+        };
+        let wait = ctx.explainer.stranded(crowded.budget, &stranded, crowded.spare, false);
+        set_waits(pods, &stranded, &wait);
+        first.get_or_insert_with(|| messages::never_empty(&messages::pod_message(&wait, false)));
+    }
+    first.filter(|_| GROUPS.iter().all(|label| node.labels.get(label).is_none()))
+}
+
+/// Records which budgets go first on a node that starts now.
+pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
+    let Some(pods) = draft.pods.get(&node.name).filter(|_| !draft.policy.evicts_others()) else { return };
+    let crowded = crowded(draft, ctx, pods);
+    let is_other = |pod: &Pod| !crowded.iter().any(|of| of.has(pod));
+    if pods.to_evict().any(|judged| is_other(&judged.pod))
+        && without_room(ctx, node, pods, &crowded).iter().any(|pod| is_other(pod))
+    {
+        let name = |of: &Crowded<'_>| format!("{}/{}", of.budget.namespace, of.budget.name);
+        state.awaiting_room = crowded.iter().take(MAX_BUDGETS).map(name).collect();
+    }
+}
+
+/// Holds back the other pods of a node until the budgets that go first have enough pods on other nodes.
+pub fn hold_back_others(ctx: &Context<'_>, node: &Node, state: &NodeState, pods: &mut EvictablePods) {
+    let budgets = state.awaiting_room.iter().filter_map(|name| {
+        let (namespace, name) = name.split_once('/')?;
+        ctx.cluster.budget(&BudgetKey { namespace: namespace.into(), name: name.into() }).map(AsRef::as_ref)
+    });
+    let budgets: Vec<&Pdb> = budgets.collect();
+    let selects = |budget: &Pdb, pod: &Pod| pod.namespace == budget.namespace && budget.selects(&pod.labels);
+    let lacks_room = |budget: &&&Pdb| {
+        let is_elsewhere = |pod: &&Arc<Pod>| {
+            pod.node.as_ref().is_some_and(|on| *on != node.name) && !pod.terminating() && !pod.finished()
+        };
+        let elsewhere = budget::selected(ctx.cluster, budget).filter(is_elsewhere).count();
+        let mut here = pods.to_evict().filter(|judged| selects(budget, &judged.pod)).peekable();
+        // Its pods may wait for the others themselves.
+        here.peek().is_some()
+            && here.all(JudgedPod::is_free)
+            && usize::try_from(ctx.explainer.budget_state(budget).best_case.required)
+                .is_ok_and(|required| elsewhere < required)
+    };
+    let Some(first) = budgets.iter().find(lacks_room) else { return };
+    for judged in pods.pods.iter_mut().filter(|judged| judged.is_free() && !judged.pod.terminating()) {
+        if !budgets.iter().any(|budget| selects(budget, &judged.pod)) {
+            judged.set_wait(ctx.explainer.behind_budget(&judged.pod, first));
+        }
+    }
+}

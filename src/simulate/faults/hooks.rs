@@ -1,0 +1,92 @@
+//! Checks and Jobs. A forecast needs neither: it assumes that checks pass, and treats Jobs as any other maintenance.
+
+use std::time::Duration;
+
+use jiff::Timestamp;
+
+use super::pending::Job;
+use crate::api::{CheckResult, JobStatus, JobStep};
+use crate::memory::{CheckAnswer, CheckQuery, JobView};
+use crate::planner::{JobAction, JobRequest};
+use crate::simulate::components::WorkStep;
+use crate::simulate::kubelet::work_later;
+use crate::simulate::state::WorldState;
+use crate::simulate::trace::TraceEvent;
+
+/// Answers the query of a check.
+pub fn answer(world: &WorldState, probe: &CheckQuery) -> CheckAnswer {
+    match probe {
+        CheckQuery::Query(query) if world.faults.hooks.failing.contains(query) => {
+            CheckAnswer::new(CheckResult::Failing, "an alert fires")
+        }
+        CheckQuery::Template(name) if world.faults.hooks.failing.contains(name) => {
+            CheckAnswer::new(CheckResult::Invalid, "it is missing")
+        }
+        _ => CheckAnswer::new(CheckResult::Passing, "all is well"),
+    }
+}
+
+/// Takes a step with a Job, as the API server and the Job controller would.
+pub fn step_job(world: &mut WorldState, JobRequest { plan, job: listed, action }: &JobRequest) -> JobView {
+    let hooks = &world.faults.hooks;
+    let found =
+        hooks.jobs.get(&listed.name).filter(|job| listed.uid.as_ref().is_none_or(|uid| *uid == job.uid));
+    let found = found.map(|job| (job.uid.clone(), job.template.clone(), job.ends_at));
+    let created = |uid| JobView::Created { namespace: "jobs".to_owned(), uid };
+    match (action, found) {
+        (JobAction::Create, Some((uid, ..))) => created(uid),
+        (JobAction::Create, None) if hooks.failing.contains(&listed.template) => {
+            JobView::Unknown("no template".to_owned())
+        }
+        (JobAction::Create, None) => {
+            let uid = world.store.new_uid(&listed.name).to_string();
+            let job = Job { uid: uid.clone(), template: listed.template.clone(), ends_at: None };
+            world.faults.hooks.jobs.insert(listed.name.clone(), job);
+            created(uid)
+        }
+        (JobAction::Run, Some((_, template, None))) => start(world, plan, listed, &template),
+        (JobAction::Run, Some((_, template, Some(end)))) if end <= world.now => match template.as_str() {
+            "fails" => JobView::Failed { how: "exit code 1".to_owned(), is_cut_off: false },
+            "works" => JobView::Failed { how: "exit code 143".to_owned(), is_cut_off: true },
+            _ => JobView::Succeeded,
+        },
+        (JobAction::Run, Some(_)) => JobView::Running(None),
+        (JobAction::Run, None) => JobView::Deleted,
+        // The worst case: the Job is removed as soon as that is allowed.
+        (JobAction::Settle, found) => {
+            if found.is_some() {
+                world.faults.hooks.jobs.remove(&listed.name);
+            }
+            JobView::Settled
+        }
+    }
+}
+
+fn start(world: &mut WorldState, plan: &str, listed: &JobStatus, template: &str) -> JobView {
+    let takes = Duration::from_millis(world.random(&listed.name).below(4000));
+    let ends_at = if template == "hangs" { Timestamp::MAX } else { world.later(takes) };
+    world.faults.hooks.jobs.entry(listed.name.clone()).and_modify(|job| job.ends_at = Some(ends_at));
+    world.record(TraceEvent::JobStarted { plan: plan.to_owned(), job: listed.clone(), ends_at });
+    let works = template == "works" && listed.step == JobStep::Maintenance;
+    if let Some(node) = world.store.cluster().node(&listed.node).filter(|_| works).cloned() {
+        work_later(world, &node, takes, WorkStep::Begin(plan.to_owned()));
+    }
+    JobView::Running(None)
+}
+
+/// Lets a query return something or a template be missing, or ends that.
+pub(super) fn set_failing(world: &mut WorldState, name: String, fails: bool) {
+    world.count_fault("check or template changed");
+    if fails {
+        world.faults.hooks.failing.insert(name);
+    } else {
+        world.faults.hooks.failing.remove(&name);
+    }
+}
+
+/// Deletes all Jobs.
+pub(super) fn delete_jobs(world: &mut WorldState) {
+    if !std::mem::take(&mut world.faults.hooks.jobs).is_empty() {
+        world.count_fault("Jobs deleted");
+    }
+}
