@@ -184,6 +184,11 @@ impl JsonSchema for DurationOrZero {
     }
 }
 
+/// Returns the instant some time after another one, or the last possible instant if that is earlier.
+pub fn after(start: jiff::Timestamp, time: SignedDuration) -> jiff::Timestamp {
+    start.saturating_add(time).unwrap_or(jiff::Timestamp::MAX)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

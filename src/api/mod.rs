@@ -26,9 +26,11 @@ mod status;
 pub mod syntax;
 mod visible;
 mod window;
+pub(crate) mod words;
 
 pub use after_drain::{AfterDrain, Then, WaitFor};
 pub use checks::{Check, CheckResult, CheckStatus, CheckedObjects};
+pub(crate) use duration::after;
 pub use duration::{DurationOrZero, PlanDuration};
 pub use history::{LastRun, LongestWait, PlanPhase};
 pub use int_or_percent::IntOrPercent;

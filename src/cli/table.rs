@@ -5,13 +5,13 @@ use std::borrow::Cow;
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::api::visible_line;
+use crate::api::words::MAX_NAMES;
+pub(super) use crate::api::words::instant;
 
 /// The most columns for sentences.
 const MAX_WIDTH: usize = 120;
 /// The fewest columns for sentences.
 pub(super) const MIN_WIDTH: usize = 60;
-/// How many names a cell shows.
-const MAX_NAMES: usize = 3;
 
 /// Returns the width for sentences: `COLUMNS` or that of the terminal, at most 120.
 pub(super) fn width() -> usize {
@@ -29,11 +29,6 @@ pub(super) fn names(names: &[String]) -> String {
         (shown, 0) => shown,
         (shown, more) => format!("{shown} +{more}"),
     }
-}
-
-/// Formats a time as kubectl does.
-pub(super) fn instant(at: jiff::Timestamp) -> String {
-    at.strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }
 
 /// Rows of cells, with sentences between them.

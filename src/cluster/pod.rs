@@ -5,7 +5,7 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{Labels, NodeTerm, Placement, Text};
-use crate::api::names;
+use crate::api::{after, names};
 
 /// A pod's namespace and name.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
@@ -290,7 +290,7 @@ impl Pod {
     #[must_use]
     pub fn protected_until(&self) -> Option<Timestamp> {
         let protection = self.protection.as_ref()?;
-        Some(protection.since?.saturating_add(protection.lasts?).unwrap_or(Timestamp::MAX))
+        Some(after(protection.since?, protection.lasts?))
     }
     /// Returns the namespace and name.
     #[must_use]

@@ -1,28 +1,13 @@
 //! How messages name things.
 
-use jiff::Timestamp;
-use jiff::tz::TimeZone;
-
+pub use crate::api::words::{MAX_NAMES, count, instant};
 use crate::budget::Computed;
 use crate::cluster::{Amount, Operator, Pdb, Pod, Requirement, Selector};
 
-/// How many names a list has before "and N more".
-pub const MAX_NAMES: usize = 3;
 /// The longest message, in characters.
 const MAX_MESSAGE: usize = 600;
 /// The longest quotation, in characters.
 const MAX_QUOTE: usize = 240;
-
-/// A time in whole seconds, so that a message does not change from one decision to the next.
-pub fn at(time: Timestamp) -> String {
-    time.to_zoned(TimeZone::UTC).strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
-}
-
-/// `1 pod`, `2 pods`.
-pub fn count(number: impl TryInto<i64>, one: &str) -> String {
-    let number = number.try_into().unwrap_or(i64::MAX);
-    if number == 1 { format!("1 {one}") } else { format!("{number} {one}s") }
-}
 
 /// `a, b and c`, or `a, b, c and 2 more`.
 pub fn list<T>(items: &[T], mut name: impl FnMut(&T) -> String) -> String {

@@ -46,7 +46,7 @@ fn not_ready(snapshot: &Snapshot<'_>, pod: &Pod) -> String {
         (_, Some(_), Some(created))
             if pod.just_starting(snapshot.clock.now()) && !snapshot.cluster.is_on_unready_node(pod) =>
         {
-            format!("{name} has been starting since {}", messages::at(created))
+            format!("{name} has been starting since {}", messages::instant(created))
         }
         _ => unready::with_problem(snapshot.cluster, pod),
     }

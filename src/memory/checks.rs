@@ -5,7 +5,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::CheckResult;
+use crate::api::{CheckResult, after};
 
 /// A question that no watch answers. Plans that ask the same share the answer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -60,7 +60,7 @@ impl Sample {
     /// Returns when the answer says nothing about the present any more.
     #[must_use]
     pub fn outdated_at(&self) -> Timestamp {
-        self.asked_at.saturating_add(SignedDuration::from_mins(2)).unwrap_or(Timestamp::MAX)
+        after(self.asked_at, SignedDuration::from_mins(2))
     }
 }
 

@@ -86,7 +86,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 }
 
 /// Stalls the plan if its spec makes no sense, and reads its windows.
-fn check_spec(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.plan.spec.then().is_none() {
         // The schema requires this field, but a plan may be older than the schema.
         let message = "afterDrain.then is missing: write KeepCordoned or Uncordon".to_owned();

@@ -1,6 +1,6 @@
 //! What all plans share in one decision.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
@@ -12,6 +12,7 @@ use super::cache::known_capacity::KnownCapacity;
 use super::cache::known_pods::KnownPods;
 use super::cache::long_preflight::LongPreflight;
 use super::input::Settings;
+use super::mode::Mode;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
@@ -31,6 +32,7 @@ pub struct Context<'a> {
     /// Preflights over many nodes, by the uid of the plan.
     pub preflights: HashMap<String, LongPreflight>,
     pub settings: &'a Settings,
+    pub mode: Mode,
     pub now: Timestamp,
     /// Nodes with a claim, by the uid of the plan.
     pub claimed: HashMap<String, Vec<Text>>,
@@ -58,7 +60,7 @@ pub struct Context<'a> {
     pub spent: HashMap<BudgetKey, i32>,
     /// The uids of Deployments that run an extra replica for a plan.
     pub surging: BTreeSet<Text>,
-    pub wake_at: Option<Timestamp>,
+    pub wake_at: Cell<Option<Timestamp>>,
 }
 
 /// The plan or command that holds a node.
@@ -99,9 +101,9 @@ impl Context<'_> {
     }
 
     /// Asks for a decision at an instant, if that is in the future.
-    pub fn wake(&mut self, at: Timestamp) {
+    pub fn wake(&self, at: Timestamp) {
         if at > self.now {
-            self.wake_at = Some(self.wake_at.map_or(at, |earlier| earlier.min(at)));
+            self.wake_at.set(Some(self.wake_at.get().map_or(at, |earlier| earlier.min(at))));
         }
     }
 }

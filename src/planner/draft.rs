@@ -14,7 +14,7 @@ use super::state::node_patch;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
-use crate::api::{CheckStatus, DrainPlan, DrainPlanStatus, PodPolicy, condition, except, names};
+use crate::api::{CheckStatus, DrainPlan, DrainPlanStatus, PodPolicy, after, condition, except, names};
 use crate::cluster::{Cluster, Node, Text};
 use crate::memory::{Sample, WatchGaps};
 
@@ -281,7 +281,7 @@ impl<'a> PlanDraft<'a> {
     /// Returns when a node that was started at `since` must be empty. Times without a view of the cluster do not count.
     pub fn drain_deadline(&self, gaps: &WatchGaps, since: Timestamp) -> Timestamp {
         let timeout = self.plan.spec.node_timeout().value().saturating_add(gaps.since(since));
-        since.saturating_add(timeout).unwrap_or(Timestamp::MAX)
+        after(since, timeout)
     }
 
     /// Returns when the maintenance of a node must be over.

@@ -85,8 +85,7 @@ pub struct Settings {
     pub own_pod: Option<PodKey>,
     /// The namespace in which plans run their Jobs. No drain evicts the pods of these Jobs.
     pub jobs_namespace: Option<String>,
-    /// Whether a person runs the only plan with `kubectl drainplan drain`. The plans of the controller are unknown then, and it
-    /// drains what it is told to, as `kubectl drain` does.
+    /// Whether a person runs the only plan with `kubectl drainplan drain`. `mode.rs` lists what that changes.
     pub is_command: bool,
     /// The uids of earlier commands whose process is gone. This command takes over their nodes before their claims end.
     pub ended_commands: HashSet<String>,

@@ -15,6 +15,7 @@ mod gates;
 mod input;
 mod lifecycle;
 mod messages;
+mod mode;
 mod order;
 mod pods;
 mod report;
@@ -58,6 +59,7 @@ use context::Context;
 use draft::PlanDraft;
 use evictions::{choose, deadlock, pending_taint, webhooks};
 use lifecycle::release;
+use mode::Mode;
 use pods::{deletions, moved_owners, surge};
 use report::{changes, counts, status};
 use state::holders;
@@ -91,6 +93,7 @@ pub fn decide(
         known_capacity: RefCell::new(std::mem::take(&mut cache.known_capacity)),
         preflights: std::mem::take(&mut cache.preflights),
         settings,
+        mode: Mode::of(settings),
         now,
         claimed: HashMap::default(),
         holders: BTreeMap::new(),
@@ -105,7 +108,7 @@ pub fn decide(
         drained: HashMap::default(),
         spent: HashMap::default(),
         surging: surge::in_progress(&known),
-        wake_at: memory.evictions.next_expiry(),
+        wake_at: memory.evictions.next_expiry().into(),
     };
     if has_changed {
         // A budget does not count an owner whose last pod was evicted, and would then allow too much.
@@ -123,11 +126,11 @@ pub fn decide(
     let avoided: Vec<_> = drafts.iter().map(|draft| pending_taint::avoided_nodes(&ctx, draft)).collect();
     let taints = pending_taint::compare(&ctx, &drafts, &avoided, &cleanup);
     for (draft, avoided) in drafts.iter_mut().zip(&avoided) {
-        pending_taint::hold_back_evictions(&mut ctx, draft, avoided);
+        pending_taint::hold_back_evictions(&ctx, draft, avoided);
     }
-    webhooks::hold_back(&mut ctx, &mut drafts);
+    webhooks::hold_back(&ctx, &mut drafts);
     choose::evict_pods(&mut ctx, &mut drafts);
-    deadlock::resolve(&mut ctx, &mut drafts);
+    deadlock::resolve(&ctx, &mut drafts);
     if !taints.left_over {
         for draft in &mut drafts {
             release::remove_finalizer(draft, &ctx);
@@ -158,7 +161,7 @@ pub fn decide(
         scales: follow_up.scales,
         permissions: follow_up.permissions,
         anomalies: follow_up.anomalies,
-        wake_at: ctx.wake_at,
+        wake_at: ctx.wake_at.get(),
     }
 }
 

@@ -8,7 +8,7 @@ use kube::core::Status;
 use super::outcome::{EvictionAnswer, Failure};
 use super::random::Random;
 use super::tasks::{doubled, jittered};
-use crate::api::Reason;
+use crate::api::{Reason, after};
 use crate::cluster::{Cluster, Text, WireObject};
 use crate::explain::reason_of_answer;
 use crate::memory::{Memory, Refusal, Repeat};
@@ -73,7 +73,7 @@ pub fn record(
         signals_operator,
         repeat,
         times,
-        retry_at: now.saturating_add(wait).unwrap_or(Timestamp::MAX),
+        retry_at: after(now, wait),
     };
     if is_in_doubt(status) {
         memory.evictions.in_doubt(refusal);

@@ -8,6 +8,7 @@ use serde_json::Value;
 use super::pauses::Unpaused;
 use super::present::{Present, Statement};
 use super::repairs::Diagnosis;
+pub use crate::api::words::count;
 use crate::api::{kubectl_object, shell_word, visible_line};
 use crate::cli::args::Format;
 use crate::cli::output::{Exit, Outcome};
@@ -281,8 +282,4 @@ pub fn difference(key: &BudgetKey, patch: &Value, budget: Option<&Value>, found:
     }
     lines.extend(found.iter().flat_map(|of| &of.notes).map(|note| format!("  ! {note}")));
     lines.iter().map(|line| visible_line(line).into_owned() + "\n").collect()
-}
-
-pub fn count(number: usize, what: &str) -> String {
-    if number == 1 { format!("1 {what}") } else { format!("{number} {what}s") }
 }

@@ -15,14 +15,13 @@ use tokio::sync::Semaphore;
 
 use super::expression::Expression;
 use crate::api::CheckResult;
+use crate::api::words::MAX_NAMES;
 use crate::memory::CheckAnswer;
 
 /// The argument with which `drainplan-controller` calls [`serve`].
 pub const ARGUMENT: &str = "evaluate-check";
 const CPU_SECONDS: u64 = 5;
 const MEGABYTES: u64 = 96;
-/// How many objects of a page a reply names.
-const MAX_NAMES: usize = 3;
 
 /// Limits how many evaluators work at the same time. The others wait, and need little memory.
 static BUSY: Semaphore = Semaphore::const_new(4);

@@ -76,7 +76,7 @@ pub fn describe(snapshot: &Snapshot<'_>, pod: &Pod) -> String {
     match (pod.deletion, unusual_end(snapshot, pod)) {
         (Some(_), Some(end)) => format!("{} (terminating, {end})", messages::pod(pod)),
         (Some(deletion), None) => {
-            format!("{} (terminating, gone by {})", messages::pod(pod), messages::at(deletion.at))
+            format!("{} (terminating, gone by {})", messages::pod(pod), messages::instant(deletion.at))
         }
         (None, _) => messages::pod(pod),
     }
@@ -91,7 +91,7 @@ fn unusual_end(snapshot: &Snapshot<'_>, pod: &Pod) -> Option<String> {
             format!("{kept_by} {names}")
         }
         Some(Delay::SilentKubelet(node)) => format!("but the kubelet of {node} does not report"),
-        Some(Delay::Overdue(since)) => format!("overdue since {}", messages::at(since)),
+        Some(Delay::Overdue(since)) => format!("overdue since {}", messages::instant(since)),
         None => {
             unconfirmed(snapshot.cluster, pod)?;
             "deleted by pod garbage collection".to_owned()

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::api::{kubectl_object, shell_word};
+use crate::api::{after, kubectl_object, shell_word};
 use crate::cluster::{Cluster, ContainerTrouble, Pod};
-use crate::explain::messages::{self, at, count, list};
+use crate::explain::messages::{self, count, instant, list};
 use crate::explain::snapshot::Snapshot;
 
 /// Whether time helps a pod that is not Ready.
@@ -50,7 +50,7 @@ pub fn is_slow_to_create(snapshot: &Snapshot<'_>, pod: &Pod) -> bool {
     let creating =
         pod.trouble.as_ref().filter(|trouble| trouble.waiting.as_deref() == Some(ContainerTrouble::CREATING));
     let since = creating.and_then(|trouble| trouble.unready_since.or(pod.created));
-    let until = |since: Timestamp| since.saturating_add(snapshot.thresholds.stale).unwrap_or(Timestamp::MAX);
+    let until = |since: Timestamp| after(since, snapshot.thresholds.stale);
     since.is_some_and(|since| snapshot.clock.has_come(until(since)))
 }
 
@@ -77,7 +77,7 @@ pub fn problem(cluster: &Cluster, pod: &Pod) -> String {
         let restarts = (trouble.restarts > 0).then(|| count(trouble.restarts, "restart"));
         let parts: Vec<String> = trouble.waiting.iter().map(ToString::to_string).chain(restarts).collect();
         if !parts.is_empty() {
-            let since = since.map(|since| format!("not Ready since {}", at(since)));
+            let since = since.map(|since| format!("not Ready since {}", instant(since)));
             return parts.into_iter().chain(since).collect::<Vec<_>>().join(", ");
         }
     }
@@ -88,8 +88,8 @@ pub fn problem(cluster: &Cluster, pod: &Pod) -> String {
             "its node is gone, so pod garbage collection deletes it".to_owned()
         }
         (_, created) => match (since, created) {
-            (Some(since), _) => format!("not Ready since {}", at(since)),
-            (None, Some(created)) => format!("not Ready, created {}", at(created)),
+            (Some(since), _) => format!("not Ready since {}", instant(since)),
+            (None, Some(created)) => format!("not Ready, created {}", instant(created)),
             (None, None) => "not Ready".to_owned(),
         },
     }

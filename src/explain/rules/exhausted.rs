@@ -5,7 +5,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::budget_numbers;
 use super::case::Case;
 use super::stale::CHECK_CONTROLLER;
-use crate::api::Outlook;
+use crate::api::{Outlook, after};
 use crate::budget::Cause;
 use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::facts::budget::{self, BudgetDetails, UnhealthyPods};
@@ -174,7 +174,7 @@ fn wait(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
     let counted_until =
         unhealthy.evicted.iter().filter_map(|pod| counted_until(clock, details.budget, pod)).min();
     let wait = match counted_until.filter(|_| only_counted) {
-        Some(until) => format!("nothing to change: wait until {}", messages::at(until)),
+        Some(until) => format!("nothing to change: wait until {}", messages::instant(until)),
         None => "nothing to change: wait until the replacements are Ready".to_owned(),
     };
     if details.budget.operator.is_some() {
@@ -206,8 +206,8 @@ fn evicted_pod(clock: &Clock, budget: &Pdb, pod: &Pod) -> String {
     let Some(accepted) = budget.status.disrupted_pods.get(&pod.name) else {
         return format!("{name} (eviction sent)");
     };
-    let accepted = messages::at(*accepted);
-    match counted_until(clock, budget, pod).map(messages::at) {
+    let accepted = messages::instant(*accepted);
+    match counted_until(clock, budget, pod).map(messages::instant) {
         None => format!("{name} (eviction accepted {accepted})"),
         Some(until) if budget::is_successor(budget, pod) => {
             format!(
@@ -225,14 +225,13 @@ fn evicted_pod(clock: &Clock, budget: &Pdb, pod: &Pod) -> String {
 /// Returns until when a pod counts as evicted that stays: the previous pod of that name was evicted, or its own deletion failed.
 fn counted_until(clock: &Clock, budget: &Pdb, pod: &Pod) -> Option<Timestamp> {
     let accepted = budget.status.disrupted_pods.get(&pod.name)?;
-    let after = |duration| accepted.saturating_add(duration).unwrap_or(Timestamp::MAX);
-    let stays = budget::is_successor(budget, pod) || clock.has_come(after(DELETED_WITHIN));
-    stays.then(|| after(crate::budget::DELETION_TIMEOUT))
+    let stays = budget::is_successor(budget, pod) || clock.has_come(after(*accepted, DELETED_WITHIN));
+    stays.then(|| after(*accepted, crate::budget::DELETION_TIMEOUT))
 }
 
 fn starting_pod(pod: &Pod) -> String {
     match pod.created {
-        Some(created) => format!("{} (starting since {})", messages::pod(pod), messages::at(created)),
+        Some(created) => format!("{} (starting since {})", messages::pod(pod), messages::instant(created)),
         None => messages::pod(pod),
     }
 }

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::case::Case;
-use crate::api::Outlook;
+use crate::api::{Outlook, after};
 use crate::budget::Cause;
 use crate::cluster::{OwnerRef, Pod};
 use crate::explain::facts::owners;
@@ -27,7 +27,7 @@ pub fn awaiting_replacement(case: &Case<'_, '_>) -> Option<Explanation> {
         message: format!(
             "No budget selects this pod, so the plan evicts the pods of {owner} one at a time (spec.pods.unbudgeted). The next \
              eviction waits for {awaited}, at most until {} (spec.pods.unbudgetedWait: {wait}).",
-            messages::at(until)
+            messages::instant(until)
         ),
         remedy: format!(
             "nothing to change: wait for the replacement; to evict more pods at once, write a budget for the pods of {owner}"
@@ -53,7 +53,7 @@ fn awaited<'c>(case: &'c Case<'_, '_>) -> Option<Awaited<'c>> {
         return None;
     }
     let owner = pod.owner.as_deref()?;
-    let after = |at: Timestamp| at.saturating_add(wait).unwrap_or(Timestamp::MAX);
+    let overdue_at = |at: Timestamp| after(at, wait);
     let mut latest: Option<Awaited<'c>> = None;
     let mut consider = |until: Timestamp, pod: Option<&'c Pod>| {
         if latest.as_ref().is_none_or(|known| known.until < until) {
@@ -68,7 +68,7 @@ fn awaited<'c>(case: &'c Case<'_, '_>) -> Option<Awaited<'c>> {
     });
     for sibling in siblings {
         if let Some(deletion) = sibling.deletion {
-            consider(after(deletion.requested_at()), Some(sibling));
+            consider(overdue_at(deletion.requested_at()), Some(sibling));
             continue;
         }
         alive += 1;
@@ -76,16 +76,16 @@ fn awaited<'c>(case: &'c Case<'_, '_>) -> Option<Awaited<'c>> {
             continue;
         }
         if evictions.is_in_flight(&sibling.uid) {
-            consider(after(case.snapshot.clock.now()), Some(sibling));
+            consider(overdue_at(case.snapshot.clock.now()), Some(sibling));
         } else if !sibling.ready {
-            consider(after(sibling.created.unwrap_or(Timestamp::MIN)), Some(sibling));
+            consider(overdue_at(sibling.created.unwrap_or(Timestamp::MIN)), Some(sibling));
         }
     }
     let wants = cluster.workload(&owner.uid).and_then(|workload| usize::try_from(workload.replicas).ok());
     if wants.is_some_and(|wants| alive < wants)
         && let Some(moved) = evictions.owner_last_evicted(&owner.uid)
     {
-        consider(after(moved), None);
+        consider(overdue_at(moved), None);
     }
     latest.filter(|awaited| !case.snapshot.clock.has_come(awaited.until))
 }

@@ -2,10 +2,10 @@
 //!
 //! The treatment of DaemonSet pods, mirror pods and pods with local data follows `kubectl drain` (`pkg/drain/filters.go`).
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::SignedDuration;
 
 use super::case::Case;
-use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, names};
+use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, after, names};
 use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
@@ -101,7 +101,7 @@ fn kept_empty_dirs<'p>(pod: &'p Pod, policy: &PodPolicy) -> &'p [Text] {
 fn is_skipped(pod: &Pod, policy: &PodPolicy, clock: &Clock) -> bool {
     pod.deletion.zip(policy.skip_terminating_after).is_some_and(|(deletion, seconds)| {
         let wait = SignedDuration::from_secs(i64::from(seconds) + 1);
-        clock.has_come(deletion.at.saturating_add(wait).unwrap_or(Timestamp::MAX))
+        clock.has_come(after(deletion.at, wait))
     })
 }
 
@@ -133,7 +133,7 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
     // The pod template of a Job cannot be changed.
     let has_template = pod.owner.as_ref().is_some_and(|owner| &*owner.kind != "Job");
     let (outlook, until) = match pod.protected_until() {
-        Some(until) => (Outlook::WillClear, format!(" until {}", messages::at(until))),
+        Some(until) => (Outlook::WillClear, format!(" until {}", messages::instant(until))),
         None if protection.lasts.is_some() => {
             (Outlook::MayClear, " for that time after its start".to_owned())
         }

@@ -34,7 +34,7 @@ pub fn owner_scaling_down(case: &Case<'_, '_>) -> Option<Explanation> {
         },
         Some(since) => Explanation {
             outlook: Outlook::MayClear,
-            message: format!("{message}, but has deleted none since at least {}.", messages::at(since)),
+            message: format!("{message}, but has deleted none since at least {}.", messages::instant(since)),
             remedy: format!(
                 "check that {} runs",
                 owners::controller_of(cluster, &owner.uid, &format!("{} {}", owner.kind, owner.name))
@@ -142,7 +142,7 @@ fn none_created(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
     let (first, _, _) = lasting.first()?;
     let missing = lasting.iter().map(|(_, shortage, _)| shortage.missing()).sum();
     let shortages = messages::list(&lasting, |(owner, shortage, since)| {
-        format!("{}, and has created none since at least {}", shortage.of(owner), messages::at(*since))
+        format!("{}, and has created none since at least {}", shortage.of(owner), messages::instant(*since))
     });
     // A StatefulSet creates a pod only when those before it are Ready.
     let cluster = case.snapshot.cluster;

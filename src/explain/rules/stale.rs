@@ -1,11 +1,9 @@
 //! Budgets whose status is out of date for longer than the disruption controller ever takes.
 
-use jiff::Timestamp;
-
 use super::budget_numbers::{self, name};
 use super::case::Case;
 use super::never_allows::overlapping_budgets;
-use crate::api::{Outlook, kubectl_object};
+use crate::api::{Outlook, after, kubectl_object};
 use crate::budget::Numbers;
 use crate::cluster::Pdb;
 use crate::explain::facts::budget::BudgetDetails;
@@ -25,7 +23,7 @@ pub fn budget_stale(case: &Case<'_, '_>) -> Option<Explanation> {
 /// The disruption controller has not processed the budget's spec for too long.
 pub fn unobserved_spec(snapshot: &Snapshot<'_>, budget: &Pdb) -> Option<Explanation> {
     let since = budget.spec_since.filter(|_| budget.behind() && budget.status.sync_failed.is_none())?;
-    let until = since.saturating_add(snapshot.thresholds.stale).unwrap_or(Timestamp::MAX);
+    let until = after(since, snapshot.thresholds.stale);
     snapshot.clock.has_come(until).then(|| Explanation {
         outlook: Outlook::MayClear,
         message: format!(
@@ -33,7 +31,7 @@ pub fn unobserved_spec(snapshot: &Snapshot<'_>, budget: &Pdb) -> Option<Explanat
              observed {}), so the server refuses evictions.",
             messages::budget(budget),
             messages::field(budget),
-            messages::at(since),
+            messages::instant(since),
             budget.generation,
             budget.status.observed_generation
         ),
@@ -43,7 +41,7 @@ pub fn unobserved_spec(snapshot: &Snapshot<'_>, budget: &Pdb) -> Option<Explanat
 
 /// The status has been wrong for too long.
 fn wrong_status(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Explanation> {
-    let since = messages::at(case.snapshot.lasting_since(details.stale.as_ref()?)?);
+    let since = messages::instant(case.snapshot.lasting_since(details.stale.as_ref()?)?);
     let budget = details.budget;
     if budget.behind() {
         let message = format!(

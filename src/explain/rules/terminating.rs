@@ -63,7 +63,7 @@ pub fn finalizer_holds(case: &Case<'_, '_>) -> Option<Explanation> {
         outlook: Outlook::MayClear,
         message: format!(
             "Deleted at {} with grace period 0, but the object is kept by {} {names}.",
-            messages::at(deletion.at),
+            messages::instant(deletion.at),
             if pod.finalizers.len() == 1 { "finalizer" } else { "finalizers" },
         ),
         remedy: deletions::remove_finalizers(pod),
@@ -73,7 +73,7 @@ pub fn finalizer_holds(case: &Case<'_, '_>) -> Option<Explanation> {
 /// No kubelet confirms that the containers have ended.
 pub fn kubelet_unreachable(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
-    let by = messages::at(pod.deletion?.at);
+    let by = messages::instant(pod.deletion?.at);
     Some(match deletions::unconfirmed(case.snapshot.cluster, pod)? {
         Unconfirmed::Silent(node) => Explanation {
             outlook: Outlook::MayClear,
@@ -124,7 +124,7 @@ pub fn terminating(case: &Case<'_, '_>) -> Option<Explanation> {
         outlook: Outlook::WillClear,
         message: format!(
             "Terminating, and should be gone by {} (grace period {} s).",
-            messages::at(deletion.at),
+            messages::instant(deletion.at),
             deletion.grace_seconds
         ),
         remedy: "nothing to change: wait until its containers have ended".to_owned(),
@@ -137,9 +137,9 @@ pub fn terminating_overdue(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
     let overdue = format!(
         "Terminating, and overdue since {}: the grace period of {} s ended at {}",
-        messages::at(overdue_at),
+        messages::instant(overdue_at),
         deletion.grace_seconds,
-        messages::at(deletion.at)
+        messages::instant(deletion.at)
     );
     let message = match pod.node.as_deref() {
         None => format!(

@@ -3,6 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::state::{Evictions, Refusal};
+use crate::api::after;
 
 /// How long an accepted eviction counts as in flight if its budgets do not show it.
 const IN_FLIGHT_LIMIT: SignedDuration = SignedDuration::from_secs(2);
@@ -19,7 +20,7 @@ const OVERDUE_LIMIT: SignedDuration = SignedDuration::from_secs(5);
 impl Refusal {
     /// Returns when the refusal is outdated because nobody has tried again.
     fn valid_until(&self) -> Timestamp {
-        self.at.max(self.retry_at).saturating_add(OVERDUE_LIMIT).unwrap_or(Timestamp::MAX)
+        after(self.at.max(self.retry_at), OVERDUE_LIMIT)
     }
 }
 

@@ -6,7 +6,7 @@ use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
 use super::controller_pod::{self, Step, is_own};
-use crate::api::{PodPolicy, Reason};
+use crate::api::{PodPolicy, Reason, after};
 use crate::budget::Cause;
 use crate::cluster::{BudgetKey, OwnerRef, Pod, Text};
 use crate::explain::{Treatment, Wait};
@@ -45,13 +45,11 @@ pub fn evict_pods(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
 }
 
 /// Returns the draining nodes in the order of their start, then in the order of their plan.
-fn turns(ctx: &mut Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<NodeInOrder> {
+fn turns(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<NodeInOrder> {
     let memory = ctx.memory;
     let reserved_until = |node: &Text, since: Timestamp| {
         let is_refused = memory.refused_cordons.contains_key(node);
-        since
-            .saturating_add(if is_refused { RESERVATION_TIME } else { SLOW_RESERVATION_TIME })
-            .unwrap_or(since)
+        after(since, if is_refused { RESERVATION_TIME } else { SLOW_RESERVATION_TIME })
     };
     let keeps_place =
         |node: &DrainingNode| node.is_prepared || reserved_until(&node.node, node.since) > ctx.now;
@@ -167,7 +165,7 @@ fn is_only_one_of_owner(judged: &JudgedPod, policy: &PodPolicy, moving: &mut Has
 
 /// Whether nothing holds the pod, and the API server would accept the eviction as far as the reported state of its budgets goes. A pod
 /// that its operator moves needs no such budget.
-fn can_be_evicted(ctx: &mut Context<'_>, judged: &JudgedPod) -> bool {
+fn can_be_evicted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
     let (pod, judgement) = (&judged.pod, &judged.judgement);
     // The operator of such a pod has to see the request, whatever the budget says.
     let by_operator = judged.is_moved_by_operator();

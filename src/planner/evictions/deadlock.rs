@@ -7,7 +7,7 @@ use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{NodeReason, Reason, YieldedNode};
+use crate::api::{NodeReason, Reason, YieldedNode, after};
 use crate::budget;
 use crate::cluster::{BudgetKey, Pod, Text};
 use crate::planner::context::Context;
@@ -27,7 +27,7 @@ struct StuckNode {
 }
 
 /// Uncordons the latest node that could take a replacement which an earlier node waits for.
-pub fn resolve(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
+pub fn resolve(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
     let stuck = stuck_nodes(ctx, drafts);
     if stuck.len() < 2 {
         return;
@@ -35,7 +35,7 @@ pub fn resolve(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
     let Some((earlier, later, replacement)) = find_deadlock(ctx, drafts, &stuck) else { return };
     let yielded = drafts.iter().flat_map(|draft| &draft.state.yielded).map(|yielded| yielded.at.0);
     let since = yielded.chain(replacement.created).max().unwrap_or(Timestamp::MIN);
-    let until = since.saturating_add(PATIENCE).unwrap_or(since);
+    let until = after(since, PATIENCE);
     if until > ctx.now {
         ctx.wake(until);
         return;

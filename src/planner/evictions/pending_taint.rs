@@ -9,6 +9,7 @@
 use foldhash::HashSet;
 use jiff::SignedDuration;
 
+use crate::api::after;
 use crate::cluster::{Node, Placement, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -38,7 +39,7 @@ pub fn compare(
     avoided: &[Vec<&Node>],
     cleanup: &[Request],
 ) -> Taints {
-    if ctx.settings.is_command {
+    if !ctx.mode.knows_all_plans {
         // The taints belong to the plans of the controller.
         return Taints { patches: Vec::new(), left_over: false };
     }
@@ -93,7 +94,7 @@ pub fn compare(
 pub fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a Node> {
     // The nodes are needed only to add taints, and to hold back evictions.
     let is_needed = may_add_taints(draft) || !draft.draining.is_empty();
-    if ctx.settings.is_command || !is_needed {
+    if !ctx.mode.knows_all_plans || !is_needed {
         return Vec::new();
     }
     let is_kept = |node: &&Node| node_patch::is_kept_by(node, draft.name()) && Claim::on(node).is_none();
@@ -135,7 +136,7 @@ fn patched_node(request: &Request) -> Option<&Text> {
 }
 
 /// Holds back the evictions of a plan until the next nodes have the taint: the pods might land there, and would be moved twice.
-pub fn hold_back_evictions(ctx: &mut Context<'_>, draft: &mut PlanDraft<'_>, avoided: &[&Node]) {
+pub fn hold_back_evictions(ctx: &Context<'_>, draft: &mut PlanDraft<'_>, avoided: &[&Node]) {
     let lacks_taint = |name: &Text| ctx.cluster.node(name).is_some_and(|node| !has_pending_taint(node));
     if !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint)
         && avoided.iter().all(|node| has_both_taints(node))
@@ -145,7 +146,7 @@ pub fn hold_back_evictions(ctx: &mut Context<'_>, draft: &mut PlanDraft<'_>, avo
     let patching = SignedDuration::from_secs(i64::try_from(avoided.len() / FIRST_NODES).unwrap_or(0));
     let wait = MAX_WAIT + patching.min(MAX_PATCHING);
     for node in &mut draft.draining {
-        let until = node.since.saturating_add(wait).unwrap_or(node.since);
+        let until = after(node.since, wait);
         if until > ctx.now {
             node.is_prepared = false;
             ctx.wake(until);

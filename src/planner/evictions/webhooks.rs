@@ -9,7 +9,7 @@ use std::sync::Arc;
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::Reason;
+use crate::api::{Reason, after};
 use crate::cluster::{Cluster, Pod, Text, Webhook};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
@@ -30,7 +30,7 @@ enum Hold<'a> {
 }
 
 /// Holds back the pods on the draining nodes of all plans.
-pub fn hold_back(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
+pub fn hold_back(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
     let webhooks = &ctx.cluster.intermediaries().webhooks;
     if webhooks.is_empty() || drafts.iter().all(|draft| draft.draining.is_empty()) {
         return;
@@ -127,10 +127,6 @@ fn may_be_held(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
         && !is_held
         && !judged.pod.terminating()
         && !ctx.memory.evictions.is_in_flight(&judged.pod.uid)
-}
-
-fn after(time: Timestamp, wait: SignedDuration) -> Timestamp {
-    time.saturating_add(wait).unwrap_or(Timestamp::MAX)
 }
 
 /// Returns until when a webhook without a pod is awaited, if it has just lost its last one.

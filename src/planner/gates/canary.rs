@@ -5,7 +5,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::control_plane;
-use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodeReason};
+use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodeReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -71,7 +71,7 @@ pub fn soak(spec: &DrainPlanSpec, node: &Node, state: &NodeState) -> SignedDurat
 }
 
 /// Observes the canaries that are done. They pass together, or one fails at its deadline.
-pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.plan.spec.canary().is_none() {
         return;
     }
@@ -100,12 +100,7 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 }
 
 /// Returns why a canary that is done has not passed.
-fn check(
-    spec: &DrainPlanSpec,
-    ctx: &mut Context<'_>,
-    name: &Text,
-    state: &mut NodeState,
-) -> Result<(), String> {
+fn check(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> Result<(), String> {
     if !spec.expects_return() {
         // The machine may be off or gone as planned, so only the time counts.
         let until = soaked_at(spec, state);
@@ -132,19 +127,12 @@ fn check(
 /// Returns when a canary passes at the earliest.
 fn soaked_at(spec: &DrainPlanSpec, state: &NodeState) -> Timestamp {
     let soak = spec.canary().map_or(SignedDuration::ZERO, Canary::soak);
-    state.finished_at.unwrap_or_default().saturating_add(soak).unwrap_or(Timestamp::MAX)
+    after(state.finished_at.unwrap_or_default(), soak)
 }
 
-fn wait_or_fail(
-    draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
-    name: &Text,
-    state: &mut NodeState,
-    why: &str,
-) {
+fn wait_or_fail(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState, why: &str) {
     let timeout = draft.plan.spec.maintenance_timeout();
-    let deadline =
-        soaked_at(&draft.plan.spec, state).saturating_add(timeout.value()).unwrap_or(Timestamp::MAX);
+    let deadline = after(soaked_at(&draft.plan.spec, state), timeout.value());
     ctx.wake(deadline);
     if ctx.now < deadline {
         draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
@@ -153,7 +141,7 @@ fn wait_or_fail(
     // The cordon comes first, because a plan that has ended changes only the nodes that it has claimed.
     let node =
         ctx.cluster.node(name).filter(|node| *node.uid == *state.uid && !ctx.holders.contains_key(name));
-    let given_up = deadline.saturating_add(CORDON_TIME).unwrap_or(Timestamp::MAX);
+    let given_up = after(deadline, CORDON_TIME);
     if let Some(node) = node.filter(|node| !node.unschedulable && ctx.now < given_up) {
         let change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
         draft.requests.push(node_patch::patch(node, change));

@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator};
+use crate::api::{
+    Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, after,
+};
 use crate::memory::{CheckAnswer, CheckQuery, ObjectsQuery, Sample};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
@@ -19,7 +21,7 @@ const SELDOM: SignedDuration = SignedDuration::from_secs(30);
 const LONGEST_PAUSE: SignedDuration = SignedDuration::from_secs(45);
 
 /// Reads the answers for a plan, and asks again where that is due.
-pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let spec = &draft.plan.spec;
     if let Some(check) = spec.checks.iter().find(|check| check.duration() >= spec.checks_timeout().value()) {
         let message = messages::check_too_long(check, &spec.checks_timeout());
@@ -47,7 +49,7 @@ pub fn stall(draft: &mut PlanDraft<'_>) {
     }
 }
 
-fn observe_check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, check: &Check, pause: SignedDuration) {
+fn observe_check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, check: &Check, pause: SignedDuration) {
     let Some(query) = query_of(check) else {
         // The schema refuses this, but a plan in a file has not passed the schema.
         draft.stalled.get_or_insert(Stall::InvalidSpec(messages::check_incomplete(&check.name)));
@@ -63,7 +65,7 @@ fn observe_check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, check: &Check
     draft.hooks.checks.push((status, sample.filter(|sample| ctx.now < sample.outdated_at())));
 }
 
-fn observe_template(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, step: JobStep, name: &str) {
+fn observe_template(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, step: JobStep, name: &str) {
     // Somebody who has just created the template should not wait for half a minute.
     let query = CheckQuery::Template(name.to_owned());
     let is_usable =
@@ -85,7 +87,7 @@ fn observe_template(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, step: JobS
 /// Returns the last answer to a query, and asks again after a pause, or at the time that `needed_at` returns.
 fn ask(
     draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     query: CheckQuery,
     pause: SignedDuration,
     needed_at: impl Fn(&Sample) -> Option<Timestamp>,
@@ -103,7 +105,7 @@ fn ask(
     let due = sample.as_ref().map_or(ctx.now, |last| {
         let took = last.answered_at.duration_since(last.asked_at);
         let pause = took.saturating_mul(10).clamp(pause, LONGEST_PAUSE);
-        let regular = last.asked_at.saturating_add(pause).unwrap_or(ctx.now);
+        let regular = after(last.asked_at, pause);
         ctx.wake(last.outdated_at());
         needed_at(last).filter(|at| *at > last.asked_at).map_or(regular, |at| at.min(regular))
     });

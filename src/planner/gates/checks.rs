@@ -5,7 +5,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{CheckResult, NodeReason};
+use crate::api::{CheckResult, NodeReason, after};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
@@ -34,7 +34,7 @@ pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 /// Returns why the checks do not let the plan go on. A check that does not pass comes before one that needs more time.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
+pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
     let why = |message| Some((NodeReason::AwaitingCheck, message));
     if let Some(failing) = failing(draft) {
         return why(failing);
@@ -44,7 +44,7 @@ pub fn obstacle(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle
         let (Some(from), Some(sample)) = (draft.state.checks_from, sample) else {
             return why(messages::checks_after_uncordon());
         };
-        let until = from.max(sample.since).saturating_add(check.duration()).unwrap_or(Timestamp::MAX);
+        let until = after(from.max(sample.since), check.duration());
         if sample.asked_at < until {
             ctx.wake(until);
             latest = latest.max(Some((until, &check.name)));
@@ -67,7 +67,7 @@ pub fn failing(draft: &PlanDraft<'_>) -> Option<String> {
 ///
 /// A check that passes for a moment does not start the time again. Otherwise a flapping one could hold the plan for ever. Neither
 /// does the end of a window, which may be shorter than the timeout.
-pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, completes_next: bool) {
+pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next: bool) {
     let is_paused = draft.plan.spec.suspend
         || matches!(draft.stalled, Some(Stall::InvalidSpec(_)))
         || !(draft.window.is_open() || completes_next);
@@ -95,15 +95,11 @@ pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, completes_n
 pub fn deadline(draft: &PlanDraft<'_>) -> Option<Timestamp> {
     let since = draft.state.awaiting_checks_since.filter(|_| draft.hooks.awaited.is_some())?;
     let waited = SignedDuration::from_secs(draft.state.awaited_checks_seconds.into());
-    Some(
-        since
-            .saturating_add(draft.plan.spec.checks_timeout().value().saturating_sub(waited))
-            .unwrap_or(Timestamp::MAX),
-    )
+    Some(after(since, draft.plan.spec.checks_timeout().value().saturating_sub(waited)))
 }
 
 /// Returns why the plan ends, if it has waited for `timeouts.checks`.
-pub fn timed_out(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<String> {
+pub fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
     let deadline = deadline(draft)?;
     ctx.wake(deadline);
     let awaited = draft.hooks.awaited.as_ref().filter(|_| ctx.now >= deadline)?;

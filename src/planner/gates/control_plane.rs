@@ -24,7 +24,7 @@ pub fn remember(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 
 /// Returns why a member must not go down now.
 pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
-    if ctx.settings.is_command || !ctx.cluster.is_control_plane(&node.name) {
+    if !ctx.mode.protects_cluster || !ctx.cluster.is_control_plane(&node.name) {
         return None;
     }
     let others = || ctx.cluster.control_plane_nodes().filter(|other| other.name != node.name);

@@ -12,7 +12,7 @@ use crate::planner::pods::evictable_pods::EvictablePods;
 const MARGIN: SignedDuration = SignedDuration::from_secs(5);
 
 /// Returns why a node that starts now would miss its deadline. It can start later, when the protection ends soon enough.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, pods: &mut EvictablePods) -> Option<String> {
+pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) -> Option<String> {
     let (mut first, mut count, timeout) = (None, 0, draft.plan.spec.node_timeout());
     for judged in &mut pods.pods {
         let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason == Reason::Protected);

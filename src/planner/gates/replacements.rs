@@ -14,7 +14,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{MovedOwner, NodeReason};
+use crate::api::{MovedOwner, NodeReason, after};
 use crate::cluster::{Node, Placement, Pod, Startup, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -36,7 +36,7 @@ pub struct Replacements {
 
 impl Replacements {
     /// Checks the owners whose pods the plan has moved.
-    pub fn of(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Self {
+    pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Self {
         let mut held = Self::default();
         if !draft.plan.spec.awaits_replacements() || draft.state.moved.is_empty() {
             return held;
@@ -175,7 +175,7 @@ pub fn overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
     let since = ended.chain(released).chain(state.started_at).max().unwrap_or(ctx.now);
     let min_ready = state.moved.keys().map(|owner| moved_owners::min_ready(ctx.cluster, owner)).max();
     let time = ctx.settings.thresholds.starting.saturating_add(min_ready.unwrap_or_default());
-    since.saturating_add(time).unwrap_or(Timestamp::MAX)
+    after(since, time)
 }
 
 /// Whether all awaited pods are starting.

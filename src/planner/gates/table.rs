@@ -2,11 +2,9 @@
 
 use std::cell::LazyCell;
 
-use jiff::Timestamp;
-
 use super::replacements::{self, Replacements};
 use super::{canary, checks, control_plane, daemon_budgets};
-use crate::api::NodeReason;
+use crate::api::{NodeReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::PlanDraft;
@@ -34,7 +32,7 @@ pub struct InProgress {
 
 impl CommonGates {
     /// Checks these gates.
-    pub fn of(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Self {
+    pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Self {
         Self {
             replacements: Replacements::of(draft, ctx),
             jobs: jobs::obstacle(draft, ctx).or_else(|| draft.hooks.template.clone()),
@@ -113,12 +111,11 @@ pub fn is_common(reason: NodeReason) -> bool {
 /// a deadline.
 ///
 /// Each of these has an end that the awaited objects cannot move. Otherwise the plan could wait for ever.
-pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
+pub fn will_open_without_help(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     let overdue = replacements::overdue_at(draft, ctx);
     ctx.wake(overdue);
     let recovered = control_plane::recovered_at(draft, ctx).unwrap_or_default();
     ctx.wake(recovered);
-    let ctx = &*ctx;
     let replaced = LazyCell::new(|| ctx.now < overdue && replacements::are_starting(draft, ctx));
     let has_deadline = |(node, holder): (&Text, &Holder)| {
         !ctx.without_deadline.contains(&holder.uid) && !ctx.overdue_releases.contains(node)
@@ -189,7 +186,7 @@ pub fn is_in_other_domain(ctx: &Context<'_>, current: Option<&(String, Text)>, n
 // --- pace.soak ---
 
 /// A pause follows each node that is done, also if it fails later because a pod has moved to it. Other failed nodes have no pause.
-fn soak(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
+fn soak(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
     let soak = draft.plan.spec.soak();
     if soak.is_zero() {
         return None;
@@ -199,7 +196,7 @@ fn soak(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<Obstacle> {
     // The status no longer has the nodes of the last run. They were done by its end.
     let last_run = draft.state.last.as_ref().filter(|last| last.node_counts.done > 0);
     let (at, name) = last_node.or(last_run.map(|last| (last.finished_at.0, None)))?;
-    let until = at.saturating_add(soak).unwrap_or(Timestamp::MAX);
+    let until = after(at, soak);
     ctx.wake(until);
     (until > ctx.now).then(|| (NodeReason::AwaitingSoak, messages::awaiting_soak(name, at, until)))
 }

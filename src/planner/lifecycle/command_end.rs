@@ -4,7 +4,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::Reason;
+use crate::api::{Reason, after};
 use crate::budget::Cause;
 use crate::explain::Treatment;
 use crate::memory::Refusal;
@@ -20,9 +20,9 @@ const TRIES_AFTER_ERRORS: u32 = 6;
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 
 /// Returns why a command ends the drain of a node that it started at `since`: no pod is left whose eviction can succeed.
-pub fn reason(ctx: &mut Context<'_>, since: Timestamp, pods: &EvictablePods) -> Option<String> {
-    let first = pods.pods.first().filter(|_| ctx.settings.is_command)?;
-    let impatient_at = since.saturating_add(PATIENCE).unwrap_or(Timestamp::MAX);
+pub fn reason(ctx: &Context<'_>, since: Timestamp, pods: &EvictablePods) -> Option<String> {
+    let first = pods.pods.first().filter(|_| ctx.mode.gives_up_early)?;
+    let impatient_at = after(since, PATIENCE);
     ctx.wake(impatient_at);
     let is_hopeless = |judged: &JudgedPod| is_hopeless(ctx, judged, ctx.now >= impatient_at);
     pods.pods.iter().all(is_hopeless).then(|| messages::given_up(pods.pods.len(), &first.describe(true)))

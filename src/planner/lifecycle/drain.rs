@@ -90,7 +90,7 @@ fn step_draining(
             step_claimed(draft, ctx, &node, (since, deadline), state, &pods)
         }
         // Another plan was faster. This one has not changed the node. But a command takes over the nodes of a killed one.
-        Some(_) if !ctx.settings.is_command || ctx.holders.get(name).is_some_and(is_other) => return false,
+        Some(_) if !ctx.mode.claims_expire || ctx.holders.get(name).is_some_and(is_other) => return false,
         _ if now >= deadline => {
             let message = refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend));
             state.fail(NodeReason::TimedOut, message, now);
@@ -143,7 +143,7 @@ fn await_preparation(
 
 /// Claims and cordons a node, or renews the claim.
 fn claim_node(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node, since: Timestamp) {
-    let renewed = ctx.settings.is_command.then_some(ctx.now);
+    let renewed = ctx.mode.claims_expire.then_some(ctx.now);
     let claim = Claim::value(draft.name(), draft.uid(), draft.state.run, since, renewed);
     draft.patch_node(node, NodeChange::Claim { claim });
 }
@@ -211,7 +211,7 @@ fn warn_of_returns(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
     let left = ctx
         .cluster
         .pods_on(node)
-        .filter(|pod| ctx.settings.is_command && accepted_returns::is_accepted(draft, ctx, pod));
+        .filter(|pod| ctx.mode.accepts_returned_pods && accepted_returns::is_accepted(draft, ctx, pod));
     let left: Vec<String> = left.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
     if !left.is_empty() {
         draft.state.warn(WarningReason::PodCameBack, messages::came_back(node, &left));

@@ -2,9 +2,9 @@
 
 use std::sync::Arc;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::SignedDuration;
 
-use crate::api::{JobPhase, JobStatus};
+use crate::api::{JobPhase, JobStatus, after};
 use crate::memory::JobView;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -17,7 +17,7 @@ const LONGEST_PAUSE: SignedDuration = SignedDuration::from_secs(10);
 const PAUSE_PER_JOB: SignedDuration = SignedDuration::from_millis(100);
 
 /// Adds the requests that are due.
-pub fn send(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let written = Arc::clone(&draft.written);
     let running = written.jobs.iter().filter(|job| !job.phase.has_ended()).count();
     let shared_pause = PAUSE_PER_JOB.saturating_mul(i32::try_from(running).unwrap_or(i32::MAX));
@@ -30,8 +30,7 @@ pub fn send(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         };
         let pause = (ctx.now.duration_since(job.since.0) / 10).clamp(SHORTEST_PAUSE, LONGEST_PAUSE);
         let last = ctx.memory.jobs.seen_at(&job.name).filter(|at| is_repeated && *at <= ctx.now);
-        let due =
-            last.map_or(ctx.now, |at| at.saturating_add(pause.max(shared_pause)).unwrap_or(Timestamp::MAX));
+        let due = last.map_or(ctx.now, |at| after(at, pause.max(shared_pause)));
         ctx.wake(due);
         if due <= ctx.now {
             let request = JobRequest { plan: draft.name().to_owned(), job: job.clone(), action };

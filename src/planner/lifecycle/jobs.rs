@@ -13,7 +13,7 @@ use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, WaitFor};
+use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, WaitFor, after};
 use crate::cluster::{Pod, Text};
 use crate::memory::JobView;
 use crate::planner::context::Context;
@@ -124,7 +124,7 @@ fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep),
         draft.state.job_attempts
     });
     let since = as_stored(now);
-    let deadline = since.0.saturating_add(draft.plan.spec.node_timeout().value()).unwrap_or(Timestamp::MAX);
+    let deadline = after(since.0, draft.plan.spec.node_timeout().value());
     draft.state.jobs.push(JobStatus {
         name: name(draft.uid(), node, step, attempt),
         namespace: String::new(),
@@ -176,7 +176,7 @@ fn describe(job: &JobStatus, ctx: &Context<'_>) -> String {
 }
 
 /// Advances the Jobs of nodes that are no longer in progress, and removes their entries when nothing is left to do.
-pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     for node in left_nodes(draft) {
         let may_start = draft.has_finalizer();
         for job in draft.state.jobs.iter_mut().filter(|job| job.node == node) {
@@ -208,7 +208,7 @@ fn is_claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
 }
 
 /// A Job that runs may end by itself until its deadline. Of the others, only `afterReturn` is still started.
-fn advance_left(job: &mut JobStatus, ctx: &mut Context<'_>, may_start: bool) {
+fn advance_left(job: &mut JobStatus, ctx: &Context<'_>, may_start: bool) {
     if job.phase == JobPhase::Pending && job.step != JobStep::AfterReturn {
         enter(job, JobPhase::Cancelled, String::new(), ctx.now);
     } else if !job.phase.has_ended() && ctx.now >= job.deadline.0 {
@@ -222,8 +222,8 @@ fn advance_left(job: &mut JobStatus, ctx: &mut Context<'_>, may_start: bool) {
     }
 }
 
-fn is_settled(job: &JobStatus, ctx: &mut Context<'_>) -> bool {
-    let given_up = job.since.0.saturating_add(SETTLING).unwrap_or(Timestamp::MAX);
+fn is_settled(job: &JobStatus, ctx: &Context<'_>) -> bool {
+    let given_up = after(job.since.0, SETTLING);
     ctx.wake(given_up);
     job.phase.has_ended()
         && (ctx.memory.jobs.get(&job.name) == Some(&JobView::Settled) || ctx.now >= given_up)

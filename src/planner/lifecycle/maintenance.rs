@@ -10,7 +10,7 @@ use jiff::Timestamp;
 
 use super::jobs::{self, Unfinished};
 use super::vanished;
-use crate::api::{JobPhase, JobStep, NodePhase, NodeReason, Then, WaitFor, names};
+use crate::api::{JobPhase, JobStep, NodePhase, NodeReason, Then, WaitFor, after, names};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -65,7 +65,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node, state: &
 }
 
 /// Advances a node in maintenance. Returns false if the plan gives up the node.
-pub fn step(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text, state: &mut NodeState) -> bool {
+pub fn step(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> bool {
     let now = ctx.now;
     // `drained_at` is missing only if the status was unreadable. The timeout then starts now.
     state.drained_at.get_or_insert(now);
@@ -198,7 +198,7 @@ fn is_given_up(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> bool {
 /// Finds out what a node waits for, and patches it if it goes on waiting.
 fn advance(
     draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
     deadline: Timestamp,
@@ -303,7 +303,7 @@ fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Result<String,
 /// Returns the wait for load balancers to drop the node. It counts from when the node has the label for that.
 fn leaving_load_balancers(
     draft: &PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
 ) -> Option<Progress> {
@@ -312,7 +312,7 @@ fn leaving_load_balancers(
         state.maintenance.excluded_since.get_or_insert_with(|| next_second(ctx.now));
     }
     let since = state.maintenance.excluded_since.as_ref();
-    let until = since.map(|since| since.0.saturating_add(time).unwrap_or(Timestamp::MAX));
+    let until = since.map(|since| after(since.0, time));
     ctx.wake(until.unwrap_or_default());
     let waiting =
         || Progress::Waiting(Some(NodeReason::LeavingLoadBalancers), messages::leaving_load_balancers(until));
@@ -322,7 +322,7 @@ fn leaving_load_balancers(
 /// Waits for the pods of a node that is Ready after its maintenance.
 fn await_pods(
     draft: &PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
     event: &str,

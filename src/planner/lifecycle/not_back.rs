@@ -12,7 +12,7 @@ use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
 
 /// Stalls a plan between two runs if a node of the last run is not back.
-pub fn check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if !draft.repeats() || !draft.is_between_runs() {
         return;
     }
@@ -32,7 +32,7 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 /// Returns why a node holds up the next run.
 fn check_node(
     draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
 ) -> Option<String> {

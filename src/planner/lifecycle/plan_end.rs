@@ -3,10 +3,8 @@
 //! A plan that ends early releases the nodes that it drains. Somebody works on the nodes in maintenance: these keep their own
 //! deadlines, and the plan ends with the last of them.
 
-use jiff::Timestamp;
-
 use super::jobs;
-use crate::api::{NodePhase, NodeReason, PlanPhase};
+use crate::api::{NodePhase, NodeReason, PlanPhase, after};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::gates::checks;
@@ -21,7 +19,7 @@ struct EarlyEnd {
 }
 
 /// Ends the plan early, if there is a reason. Returns whether there is: then no more nodes are started.
-pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
+pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     let reason = timed_out(draft, ctx).or_else(|| lost_node(draft)).or_else(|| too_many_failed(draft));
     let reason = reason.or_else(|| Some(EarlyEnd { message: checks::timed_out(draft, ctx)?, fails: None }));
     let Some(EarlyEnd { message, fails }) = reason else { return false };
@@ -45,9 +43,9 @@ pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) -> bool {
 }
 
 /// The plan has reached `timeouts.plan`.
-fn timed_out(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Option<EarlyEnd> {
+fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<EarlyEnd> {
     let timeout = draft.plan.spec.timeouts.as_ref()?.plan.clone()?;
-    let deadline = draft.state.started_at?.saturating_add(timeout.value()).unwrap_or(Timestamp::MAX);
+    let deadline = after(draft.state.started_at?, timeout.value());
     ctx.wake(deadline);
     (ctx.now >= deadline).then(|| EarlyEnd {
         message: format!("the plan took longer than {timeout} (timeouts.plan)"),
@@ -76,7 +74,7 @@ fn too_many_failed(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
 }
 
 /// Ends the plan when all its nodes and Jobs have ended. It completes only if its checks pass once more.
-pub fn end(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.state.finished.is_some() {
         return;
     }

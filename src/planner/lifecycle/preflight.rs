@@ -112,7 +112,7 @@ fn check_next(
 }
 
 /// Checks a node as if it was started.
-fn check(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, name: &Text) -> Option<CheckedNode> {
+fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
     let node = ctx.cluster.node(name)?;
     let obstacle = start::lasting_obstacle(draft, ctx, node)
         .or_else(|| control_plane::obstacle(draft, ctx, node))

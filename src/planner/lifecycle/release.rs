@@ -33,7 +33,9 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         }
         let is_given_up = state.as_ref().is_some_and(|state| state.ended_by(NodeReason::Blocked));
         let stays_cordoned = (is_over || is_given_up) && draft.plan.spec.then() == Some(Then::KeepCordoned);
-        if ctx.settings.is_command && (stays_cordoned || matches!(change, NodeChange::KeepCordoned { .. })) {
+        if !ctx.mode.annotates_cordons
+            && (stays_cordoned || matches!(change, NodeChange::KeepCordoned { .. }))
+        {
             // As after `kubectl drain`: cordoned, and without an annotation.
             change = NodeChange::Release;
         }

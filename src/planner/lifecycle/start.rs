@@ -150,7 +150,7 @@ fn start_candidates<'c>(
             }
         }
         // Nobody would remove the taints of a command that was killed. While something is unknown, only taints that exist stay.
-        let may_taint = !ctx.settings.is_command
+        let may_taint = ctx.mode.knows_all_plans
             && window_too_short.is_none()
             && (!incomplete || has_pending_taint(&node));
         if may_taint && draft.upcoming.len() < slots.upcoming {
@@ -185,7 +185,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     draft.state.nodes.insert(node.name.clone(), state);
     moved_owners::list_owners(draft, ctx, &node.name);
     let (uid, name) = (draft.uid().to_owned(), draft.name().to_owned());
-    ctx.start(&node.name, Holder { uid, name, is_command: ctx.settings.is_command });
+    ctx.start(&node.name, Holder { uid, name, is_command: ctx.mode.claims_expire });
 }
 
 /// Returns the nodes that use a slot.
@@ -196,7 +196,7 @@ fn in_progress<'r>(draft: &'r PlanDraft<'_>) -> impl Iterator<Item = &'r Text> {
 /// Explains why pending nodes are not started. Returns those that nothing blocks, in order.
 fn check_pending(
     draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     slots: &Slots,
     precedence: &Precedence,
 ) -> Vec<Arc<Node>> {
@@ -236,14 +236,14 @@ fn tainted_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Node>> {
 
 /// Returns what blocks a node at any time: another plan, another tool, a dead machine, or its pods. Keeps the judged pods in
 /// `draft.pods` for the later steps.
-pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) -> Option<Obstacle> {
+pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
     if let Some(holder) = ctx.holders.get(&node.name).filter(|holder| holder.uid != draft.uid()) {
         return Some((NodeReason::ClaimedByOther, messages::held_by(&holder.name, holder.is_command)));
     }
     let foreign =
         |key: &str| REMOVAL_TAINTS.into_iter().chain([FOREIGN_DRAIN]).find(|foreign| *foreign == key);
     let taint = node.taints.iter().find_map(|taint| foreign(&taint.key));
-    if let Some(taint) = taint.filter(|_| !ctx.settings.is_command) {
+    if let Some(taint) = taint.filter(|_| ctx.mode.protects_cluster) {
         return Some((NodeReason::ClaimedByOther, messages::taken_away(taint)));
     }
     if !node.is_ready() && matches!(draft.plan.spec.wait_for(), WaitFor::Reboot | WaitFor::Upgrade) {
@@ -260,7 +260,7 @@ pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: 
 
 /// No node is in progress and none can be started. After `timeouts.node` the pending nodes fail, and at once if
 /// only dead machines are left, or nodes that a command may not drain.
-fn idle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.obstacles().next().is_none() {
         return;
     }
@@ -271,7 +271,7 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     ctx.wake(until);
     let reasons = || draft.obstacles().map(|(_, (reason, _))| *reason);
     let is_final = |reason| {
-        reason == NodeReason::NodeNotReady || (ctx.settings.is_command && reason == NodeReason::Blocked)
+        reason == NodeReason::NodeNotReady || (ctx.mode.gives_up_early && reason == NodeReason::Blocked)
     };
     if ctx.now >= until || reasons().all(is_final) {
         fail_pending(draft, ctx);

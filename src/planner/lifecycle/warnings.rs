@@ -35,7 +35,7 @@ pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<(WarningReason, Str
 
 /// Keeps the warnings about the spec up to date: they end when it is corrected. `kubectl drainplan drain` has its own words.
 pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if ctx.settings.is_command {
+    if !ctx.mode.warns_about_spec {
         return;
     }
     let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());
@@ -72,8 +72,10 @@ pub fn of(
     }
     let unmoved = evicted().filter_map(|judged| ctx.explainer.unmoved_singleton(&judged.pod, &draft.policy));
     warnings.extend(unmoved.map(|warning| (WarningReason::SingletonEvicted, warning)));
-    let left_by =
-        node.annotations.get(names::LEFT_CORDONED).filter(|_| node.unschedulable && !ctx.settings.is_command);
+    let left_by = node
+        .annotations
+        .get(names::LEFT_CORDONED)
+        .filter(|_| node.unschedulable && ctx.mode.annotates_cordons);
     warnings.extend(
         left_by.map(|plan| (WarningReason::WasLeftCordoned, messages::was_left_cordoned(&node.name, plan))),
     );

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::maintenance::stays_cordoned;
-use super::words::{instant, list};
+use crate::api::words::{instant, list};
 use crate::api::{Check, CheckResult, CheckStatus, JobPhase, JobStatus, JobStep, PlanDuration};
 
 // --- checks ---

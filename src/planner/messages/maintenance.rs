@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use super::words::{count, instant, list};
+use crate::api::words::{count, instant, list};
 use crate::api::{Nodes, PlanDuration, names};
 
 /// The node is empty and the plan waits for its maintenance.

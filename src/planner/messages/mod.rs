@@ -5,14 +5,14 @@ mod maintenance;
 mod outage;
 mod room;
 mod surge;
-mod words;
 
 pub use checks_and_jobs::*;
 pub use maintenance::*;
 pub use outage::*;
 pub use room::*;
 pub use surge::*;
-pub use words::*;
+
+pub use crate::api::words::*;
 
 use std::borrow::Cow;
 

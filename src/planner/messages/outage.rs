@@ -3,8 +3,8 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::maintenance::stays_cordoned;
-use super::words::{count, instant, list};
 use crate::api::PlanDuration;
+use crate::api::words::{count, instant, list};
 use crate::cluster::{Pdb, Pod, Text};
 
 // --- pods that stay ---
@@ -48,7 +48,7 @@ pub fn pod_missing(key: &str) -> String {
 
 /// Names a pod and its restarts.
 pub fn pod_with_restarts(pod: &Pod) -> String {
-    let restarts = count(usize::try_from(pod.restarts()).unwrap_or(0), "restart");
+    let restarts = count(pod.restarts(), "restart");
     format!("{}/{} ({restarts})", pod.namespace, pod.name)
 }
 

@@ -2,8 +2,8 @@
 
 use jiff::Timestamp;
 
-use super::words::{count, instant};
 use crate::api::SurgedDeployment;
+use crate::api::words::{count, instant};
 
 /// Adds to the message of a waiting pod why it did not move with an extra replica.
 pub fn surge_failed(message: &str, at: Timestamp, why: &str, retry_at: Option<Timestamp>) -> String {
@@ -48,7 +48,7 @@ pub fn scaled_by_others(autoscaler: Option<&str>, deployment: &str, replicas: i3
     );
     format!(
         "{who} has scaled Deployment {deployment} to {}, and the plan does not change that",
-        count(usize::try_from(replicas).unwrap_or(0), "replica")
+        count(replicas, "replica")
     )
 }
 

@@ -17,7 +17,7 @@ pub const MAX_RETURNS: usize = 2;
 /// Whether a pod has come back, and its node counts as empty with it.
 pub fn is_accepted(draft: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool {
     let is_pinned = pod.is_pinned();
-    if !is_pinned && !ctx.settings.is_command {
+    if !is_pinned && !ctx.mode.accepts_returned_pods {
         return false;
     }
     let Some(state) = pod.node.as_ref().and_then(|node| draft.written.nodes.get(node)) else { return false };

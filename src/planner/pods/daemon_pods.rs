@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanSpec, NodeReason};
+use crate::api::{DrainPlanSpec, NodeReason, after};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::messages::{self, Obstacle};
@@ -89,7 +89,7 @@ impl NotHealthy {
 
 /// Checks that a node and its recorded pods have been Ready for a time, without a restart. Records since when they are.
 pub fn check_stable(
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
     time: SignedDuration,
@@ -114,7 +114,7 @@ pub fn check_stable(
         state.maintenance.well_since = None;
     }
     let since = state.maintenance.well_since.get_or_insert_with(|| next_second(ctx.now)).0;
-    let until = since.saturating_add(time).unwrap_or(Timestamp::MAX);
+    let until = after(since, time);
     if ctx.now >= until {
         return Ok(());
     }

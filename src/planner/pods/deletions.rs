@@ -6,7 +6,7 @@
 use jiff::Timestamp;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
-use crate::api::{NodeReason, OnNodeTimeout, Outlook, Reason, names};
+use crate::api::{NodeReason, OnNodeTimeout, Outlook, Reason, after, names};
 use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::explain::Treatment;
 use crate::memory::{Permission, Right};
@@ -89,13 +89,13 @@ pub fn is_complete(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> boo
 /// Returns until when the deleted pods of a node must be gone.
 pub fn deadline(draft: &PlanDraft<'_>, state: &NodeState) -> Option<Timestamp> {
     let timeout = draft.plan.spec.termination_timeout().value();
-    Some(state.deleting_since?.saturating_add(timeout).unwrap_or(Timestamp::MAX))
+    Some(after(state.deleting_since?, timeout))
 }
 
 /// Deletes the pods of a node that has reached its deadline. Returns false if the node fails now.
 pub fn step(
     draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
     pods: &EvictablePods,

@@ -101,7 +101,7 @@ pub fn is_available(ctx: &Context<'_>, pod: &Pod, owner: &str) -> bool {
 }
 
 /// Asks for a decision when the next replacement becomes available. No object changes then.
-pub fn wake_when_available(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn wake_when_available(draft: &PlanDraft<'_>, ctx: &Context<'_>) {
     if let Some(at) = draft.state.moved.keys().flat_map(|uid| becoming_available(ctx, uid)).min() {
         ctx.wake(at);
     }

@@ -17,7 +17,7 @@ use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
-use crate::api::{DrainPlanSpec, Reason, UnansweredNode};
+use crate::api::{DrainPlanSpec, Reason, UnansweredNode, after};
 use crate::budget;
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use crate::explain::is_denied;
@@ -51,7 +51,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
 /// Returns the uids of pods that wait for the next status: it has to say first that no operator is awaited any more.
 pub fn update(
     draft: &PlanDraft<'_>,
-    ctx: &mut Context<'_>,
+    ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
     pods: &mut EvictablePods,
@@ -76,7 +76,7 @@ pub fn update(
 /// Returns when the operators of a node must have reacted.
 pub fn deadline(draft: &PlanDraft<'_>, state: &NodeState) -> Option<Timestamp> {
     let since = state.awaited_since.filter(|_| !state.awaited.is_empty())?;
-    Some(since.saturating_add(patience(&draft.plan.spec, state.times_unanswered)).unwrap_or(Timestamp::MAX))
+    Some(after(since, patience(&draft.plan.spec, state.times_unanswered)))
 }
 
 /// Returns how long operators may take on a node that was released so often.
@@ -119,7 +119,7 @@ pub fn give_up(
 }
 
 /// Lets released nodes start again after their pause, and after a change of the spec: the user may have repaired the operator.
-pub fn retry(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+pub fn retry(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     for at in draft.state.unanswered.iter().filter_map(|released| retry_at(&draft.plan.spec, released)) {
         ctx.wake(at);
     }

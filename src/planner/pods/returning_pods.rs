@@ -15,7 +15,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::accepted_returns::{MAX_RETURNS, returns};
 use super::evictable_pods::EvictablePods;
 use super::judge;
-use crate::api::{NodePhase, NodeReason, Outlook, Reason, ReturnedPod, Then};
+use crate::api::{NodePhase, NodeReason, Outlook, Reason, ReturnedPod, Then, after};
 use crate::cluster::{Cluster, Pod, Scale, Text};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
@@ -70,7 +70,7 @@ pub fn update(
             new.insert(pod.uid.clone());
         }
     }
-    if state.returned.is_empty() || ctx.settings.is_command {
+    if state.returned.is_empty() || ctx.mode.accepts_returned_pods {
         return new;
     }
     for judged in &mut pods.pods {
@@ -90,12 +90,12 @@ pub fn update(
 /// Returns why an empty node is not drained yet: new pods of an owner may still be scheduled to it.
 ///
 /// The wait ends at the node's deadline at the latest.
-pub fn awaited(ctx: &mut Context<'_>, state: &mut NodeState, deadline: Timestamp) -> Option<String> {
+pub fn awaited(ctx: &Context<'_>, state: &mut NodeState, deadline: Timestamp) -> Option<String> {
     let cluster = ctx.cluster;
     let mut owners = state.tolerating.iter().chain(&state.returned);
     let owner = owners.find(|listed| !has_all_pods_bound(cluster, &listed.owner))?.owner.as_str();
     let since = *state.empty_since.get_or_insert(ctx.now);
-    let until = since.saturating_add(PATIENCE).unwrap_or(deadline).min(deadline);
+    let until = after(since, PATIENCE).min(deadline);
     ctx.wake(until);
     (ctx.now < until).then(|| messages::may_return(name_of(cluster, owner).as_deref(), until))
 }
@@ -180,7 +180,7 @@ fn is_weaker(wait: &Wait) -> bool {
 fn has_come_back(pod: &Pod, since: Timestamp, state: &NodeState) -> bool {
     let Some(created) = pod.created else { return false };
     if !pod.tolerates_cordon() {
-        return created > since.saturating_add(BINDING_DELAY).unwrap_or(Timestamp::MAX);
+        return created > after(since, BINDING_DELAY);
     }
     created > since || (created.as_second() == since.as_second() && !has_pod(&state.tolerating, pod))
 }

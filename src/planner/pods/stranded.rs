@@ -55,7 +55,7 @@ impl Crowded<'_> {
 
 /// Returns the crowded budgets of a node. There are none where the plan says that the node is emptied as far as possible.
 fn crowded<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, pods: &EvictablePods) -> Vec<Crowded<'a>> {
-    if ctx.settings.is_command || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods {
+    if !ctx.mode.protects_cluster || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods {
         return Vec::new();
     }
     let counts = |judged: &&JudgedPod| {

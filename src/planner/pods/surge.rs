@@ -22,7 +22,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
 use super::moved_owners;
-use crate::api::{DrainPlanStatus, Outlook, PodPolicy, Reason, SurgedDeployment, names};
+use crate::api::{DrainPlanStatus, Outlook, PodPolicy, Reason, SurgedDeployment, after, names};
 use crate::cluster::{Cluster, Pod, PodKey, Text, Workload};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -47,7 +47,7 @@ pub fn in_progress(plans: &[KnownPlan]) -> BTreeSet<Text> {
 
 /// Takes back the replicas and the deletion costs that no plan needs any more.
 pub fn restore(ctx: &Context<'_>, plans: &[KnownPlan]) -> Vec<Request> {
-    if ctx.settings.is_command {
+    if !ctx.mode.knows_all_plans {
         // Only a controller knows all plans.
         return Vec::new();
     }
@@ -119,7 +119,7 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 }
 
 /// Advances one move. Returns false when the scale can be restored.
-fn advance(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, surge: &mut SurgedDeployment) -> bool {
+fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeployment) -> bool {
     if ctx.cluster.workload(&surge.uid).is_some_and(|deployment| is_unrecorded(deployment, surge)) {
         surge.scaled = true;
         fail(surge, messages::scale_not_recorded(&surge.name, surge.replicas), ctx.now);
@@ -173,7 +173,7 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, surge: &mut SurgedD
     if let Some(why) = lacks_room(ctx.cluster, deployment) {
         // A cluster autoscaler may add a node meanwhile.
         let patience = draft.plan.spec.node_timeout().value() / 5;
-        let until = surge.since.0.saturating_add(patience).unwrap_or(Timestamp::MAX);
+        let until = after(surge.since.0, patience);
         ctx.wake(until);
         if ctx.now >= until {
             fail(surge, why, ctx.now);
@@ -250,7 +250,7 @@ pub fn explain_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut Evi
 
 /// Returns when a failed move is tried again, if it is.
 fn retry_at(cluster: &Cluster, surge: &SurgedDeployment) -> Option<Timestamp> {
-    let at = surge.since.0.saturating_add(PAUSE).unwrap_or(Timestamp::MAX);
+    let at = after(surge.since.0, PAUSE);
     let has_grown = cluster.workload(&surge.uid)?.lasting_replicas() > surge.replicas;
     (surge.attempt < MAX_ATTEMPTS && !has_grown).then_some(at)
 }

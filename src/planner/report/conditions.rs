@@ -230,7 +230,7 @@ fn drain_blocked(status: &DrainPlanStatus) -> NewCondition {
     let mut message =
         if pods.is_empty() { "no pod waits".to_owned() } else { messages::of_pods(&pods, name) };
     if not_listed > 0 {
-        let more = messages::count(usize_of(not_listed), "more pod");
+        let more = messages::count(not_listed, "more pod");
         message.extend([" (", &more, " not listed)"]);
     }
     NewCondition { type_: condition::DRAIN_BLOCKED, status, reason, message }
@@ -271,7 +271,7 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
 /// Formats the node counts: `2 of 3 nodes done, 1 failed`.
 fn counts(status: &DrainPlanStatus) -> String {
     let Some(counts) = &status.node_counts else { return String::new() };
-    let mut text = format!("{} of {} done", counts.done, messages::count(usize_of(counts.total), "node"));
+    let mut text = format!("{} of {} done", counts.done, messages::count(counts.total, "node"));
     for (number, state) in [
         (counts.draining, "draining"),
         (counts.maintenance, "in maintenance"),
@@ -310,8 +310,4 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
 
 fn join<const N: usize>(parts: [String; N]) -> String {
     parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("; ")
-}
-
-fn usize_of(number: i32) -> usize {
-    usize::try_from(number).unwrap_or(0)
 }

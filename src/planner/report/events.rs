@@ -148,7 +148,7 @@ fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus) -> Vec<PlanEv
             format!("maintenance of node {name} is over: {message}"),
         ),
         NodePhase::Done => {
-            let pods = messages::count(usize::try_from(new.pods_evicted).unwrap_or(0), "pod");
+            let pods = messages::count(new.pods_evicted, "pod");
             ((Severity::Normal, "NodeDrained", "Drain"), format!("node {name} is drained: {pods} left it"))
         }
         NodePhase::Failed => {

@@ -4,7 +4,8 @@ use std::fmt;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::names;
+use crate::api::words::instant;
+use crate::api::{after, names};
 use crate::cluster::Node;
 
 /// How long the claim of a command lasts, and when the command renews it.
@@ -42,7 +43,7 @@ impl<'a> Claim<'a> {
     /// Returns the annotation's value for a new claim. `renewed` is the present time if a command makes the claim.
     #[must_use]
     pub fn value(plan: &str, uid: &str, run: i32, since: Timestamp, renewed: Option<Timestamp>) -> String {
-        let expires = renewed.map(|now| now.saturating_add(LIFETIME).unwrap_or(Timestamp::MAX));
+        let expires = renewed.map(|now| after(now, LIFETIME));
         Claim { plan, uid, run: &run.to_string(), since: &instant(since), expires }.to_string()
     }
 
@@ -58,8 +59,4 @@ impl fmt::Display for Claim<'_> {
         write!(f, "{}/{}/{}/{}", self.plan, self.uid, self.run, self.since)?;
         self.expires.map_or(Ok(()), |expires| write!(f, "/{}", instant(expires)))
     }
-}
-
-fn instant(at: Timestamp) -> String {
-    at.strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }

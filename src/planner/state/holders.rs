@@ -46,7 +46,7 @@ pub fn find_holders(
                 ctx.without_deadline.insert(claim.uid.to_owned());
                 expires > ctx.now && !ctx.settings.ended_commands.contains(claim.uid)
             }
-            None => ctx.settings.is_command,
+            None => !ctx.mode.knows_all_plans,
         };
         if is_held || known.contains(claim.uid) {
             let is_command = claim.expires.is_some();
@@ -65,7 +65,7 @@ pub fn find_holders(
         ctx.control_plane_members = ctx.control_plane_members.max(members.unwrap_or(0));
         for (node, state) in &state.nodes {
             let holder =
-                || Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.settings.is_command };
+                || Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.mode.claims_expire };
             if let Some(at) = state.drained_at.filter(|_| state.phase == NodePhase::Done) {
                 ctx.drained.entry(state.uid.clone()).or_default().push(PastDrain { by: holder(), at });
             } else if state.is_in_progress() {
@@ -85,7 +85,7 @@ pub fn find_holders(
     cleanup.extend(
         stale.filter(|node| Claim::on(node).is_none()).map(|node| node_patch::drop_stale_label(node)),
     );
-    if ctx.settings.is_command {
+    if !ctx.mode.knows_all_plans {
         // A command changes only its own nodes: somebody may be working on the others.
         return Vec::new();
     }
@@ -103,7 +103,7 @@ pub fn add_unwritten(ctx: &mut Context<'_>, plans: &[KnownPlan], nodes: &[(Strin
         let Some(plan) = plans.find(|plan| plan.metadata.uid.as_ref() == Some(uid)) else { continue };
         ctx.start(
             node,
-            Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.settings.is_command },
+            Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.mode.claims_expire },
         );
         ctx.going_down.extend(plan.spec.has_maintenance().then(|| node.clone()));
     }

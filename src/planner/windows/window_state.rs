@@ -3,7 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::calendar::{Calendar, Open};
-use crate::api::{DrainPlanSpec, NodeReason};
+use crate::api::{DrainPlanSpec, NodeReason, after};
 use crate::planner::messages::{self, Obstacle};
 
 /// How much of `timeouts.node` may be missing at the end of a window: 5 %, at most this.
@@ -57,7 +57,7 @@ impl WindowState {
 
     /// Returns when an idle plan ends. The end of a window would stop the idle time, so a small rest is waived then.
     pub fn idle_until(&self, since: Timestamp, timeout: SignedDuration) -> Timestamp {
-        let until = since.saturating_add(timeout).unwrap_or(Timestamp::MAX);
+        let until = after(since, timeout);
         let earlier = until.saturating_sub(grace(timeout)).unwrap_or(until);
         match self.open.and_then(|open| open.closes) {
             Some(closes) if earlier < closes && closes <= until => earlier,

@@ -10,7 +10,7 @@ mod tests;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::DrainPlanSpec;
+use crate::api::{DrainPlanSpec, after};
 use pattern::Pattern;
 use schedule::Schedule;
 
@@ -151,7 +151,7 @@ impl Calendar {
         for _ in 0..self.longest_chain {
             let ends = self.windows.iter().filter_map(|window| {
                 let opening = window.schedule.last(end)?;
-                Some(opening.saturating_add(window.duration).unwrap_or(Timestamp::MAX))
+                Some(after(opening, window.duration))
             });
             match ends.max().filter(|later| *later > end) {
                 Some(later) if later.duration_since(at) > SIGHT => return End::OutOfSight,
