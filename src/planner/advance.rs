@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::context::Context;
 use super::draft::{PlanDraft, Stall};
 use super::gates::health::NodeHealth;
-use super::gates::{canary, check_queries, checks, control_plane};
+use super::gates::{canary, check_queries, checks, control_plane, window};
 use super::lifecycle::{drain, job_requests, jobs, not_back, plan_end, preflight, release, start, warnings};
 use super::messages;
 use super::pods::{moved_owners, operators, surge};
@@ -59,10 +59,10 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.state.started_at.get_or_insert(ctx.now);
     }
     if draft.state.started_at.is_none() {
-        let unanswered = || checks::failing(draft).map(|why| (NodeReason::AwaitingCheck, why));
+        let unanswered = || checks::failing(draft).map(checks::waiting);
         let unanswered = unanswered().or(draft.hooks.template.clone()).filter(|_| draft.stalled.is_none());
-        if let Some(why) = draft.window.obstacle(&draft.plan.spec, ctx.now).or(unanswered) {
-            draft.hold_all_pending(&why);
+        if let Some(hold) = window::hold(draft, ctx).or(unanswered) {
+            draft.hold_all_pending(hold);
         }
         return;
     }

@@ -94,6 +94,17 @@ impl Context<'_> {
         limit.map_or(usize::MAX, |limit| limit.max(1))
     }
 
+    /// Whether a plan holds the node, and has a deadline to release it.
+    pub fn will_be_released(&self, node: &Text) -> bool {
+        let has_deadline = |holder: &Holder| !self.without_deadline.contains(&holder.uid);
+        self.holders.get(node).is_some_and(has_deadline) && !self.overdue_releases.contains(node)
+    }
+
+    /// Whether any node will be released.
+    pub fn will_release_any(&self) -> bool {
+        self.holders.keys().any(|node| self.will_be_released(node))
+    }
+
     /// Records that a plan starts a node.
     pub fn start(&mut self, node: &Text, plan: Holder) {
         self.holders.insert(node.clone(), plan);

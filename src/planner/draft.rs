@@ -7,7 +7,8 @@ use jiff::Timestamp;
 use kube::ResourceExt as _;
 
 use super::gates::health::NodeHealth;
-use super::messages::{self, Obstacle};
+use super::gates::hold::{Hold, Scope};
+use super::messages;
 use super::pods::evictable_pods::EvictablePods;
 use super::request::{NodeChange, Request};
 use super::state::node_patch;
@@ -38,9 +39,9 @@ pub struct PlanDraft<'a> {
     /// The pods of the nodes that were checked.
     pub pods: BTreeMap<Text, EvictablePods>,
     /// Why some pending nodes are not started.
-    pub pending: BTreeMap<Text, Obstacle>,
+    pub pending: BTreeMap<Text, Hold>,
     /// Why all other pending nodes are not started.
-    pub others_pending: Option<Obstacle>,
+    pub others_pending: Option<Hold>,
     /// Why a canary that is done has not passed.
     pub canary: Option<String>,
     /// The next nodes in order that nothing blocks.
@@ -64,7 +65,7 @@ pub struct HookResults {
     /// Whether a check or a template has had no answer yet.
     pub lacks_answers: bool,
     /// Why a template is not known to be usable.
-    pub template: Option<Obstacle>,
+    pub template: Option<Hold>,
     /// What a person has to correct in a template.
     pub wrong_template: Option<String>,
     /// What the plan waits for, if only its checks keep it from going on.
@@ -206,6 +207,11 @@ impl<'a> PlanDraft<'a> {
         self.plan.spec.preflight_only && self.state.started_at.is_none() && self.state.finished.is_none()
     }
 
+    /// Whether a preflight has found that a node could be drained.
+    pub fn passes_preflight(&self, node: &Text) -> bool {
+        self.is_preflight() && self.pending.get(node).is_some_and(|hold| hold.scope == Scope::Turn)
+    }
+
     // --- runs: with `repeat: EachWindow` a new one starts whenever a window opens ---
 
     /// Whether another run follows each run.
@@ -254,9 +260,15 @@ impl<'a> PlanDraft<'a> {
     }
 
     /// Returns why each pending node is not started, by name.
-    pub fn obstacles(&self) -> impl Iterator<Item = (&Text, &Obstacle)> {
-        let obstacle = |name| self.pending.get(name).or(self.others_pending.as_ref());
-        self.pending_nodes().filter_map(move |name| Some((name, obstacle(name)?)))
+    pub fn holds(&self) -> impl Iterator<Item = (&Text, &Hold)> {
+        let hold = |name| self.pending.get(name).or(self.others_pending.as_ref());
+        self.pending_nodes().filter_map(move |name| Some((name, hold(name)?)))
+    }
+
+    /// Returns the holds of the pending nodes. Thousands of them may share `others_pending`, which comes only once.
+    pub fn distinct_holds(&self) -> impl Iterator<Item = &Hold> {
+        let has_others = self.pending_count() > self.pending.len();
+        self.pending.values().chain(self.others_pending.iter().filter(move |_| has_others))
     }
 
     /// Whether the plan allows evictions now: it is not suspended or stalled, and no window has ended its drains.
@@ -290,9 +302,9 @@ impl<'a> PlanDraft<'a> {
     }
 
     /// Starts no node now, for this reason.
-    pub fn hold_all_pending(&mut self, why: &Obstacle) {
+    pub fn hold_all_pending(&mut self, hold: Hold) {
         self.pending.clear();
-        self.others_pending = Some(why.clone());
+        self.others_pending = Some(hold);
         self.upcoming.clear();
     }
 

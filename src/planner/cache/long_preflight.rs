@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::api::WarningReason;
 use crate::cluster::Text;
-use crate::planner::messages::Obstacle;
+use crate::planner::gates::hold::Hold;
 use crate::planner::pods::evictable_pods::EvictablePods;
 
 /// A preflight over many nodes that is in progress.
@@ -17,7 +17,7 @@ pub struct LongPreflight {
 /// A node of a preflight: why it would not be started, and its pods.
 #[derive(Debug)]
 pub struct CheckedNode {
-    pub obstacle: Obstacle,
+    pub hold: Hold,
     pub pods: Option<EvictablePods>,
     pub warnings: Vec<(WarningReason, String)>,
     /// Whether the API server has answered all questions about the pods.

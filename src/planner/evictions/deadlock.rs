@@ -7,11 +7,12 @@ use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{NodeReason, Reason, YieldedNode, after};
+use crate::api::{Reason, YieldedNode, after};
 use crate::budget;
 use crate::cluster::{BudgetKey, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::{DrainingNode, PlanDraft};
+use crate::planner::gates::slots;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 
@@ -42,22 +43,22 @@ pub fn resolve(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
     }
     let replacement = format!("{}/{}", replacement.namespace, replacement.name);
     if let Some(draft) = drafts.get_mut(later.plan) {
-        uncordon(draft, &later.node, &earlier.node, &replacement, ctx.now);
+        uncordon(draft, ctx, &later.node, &earlier.node, &replacement);
     }
 }
 
 /// Releases a node: it is pending again and starts after the other one.
-fn uncordon(draft: &mut PlanDraft<'_>, name: &Text, to: &Text, replacement: &str, now: Timestamp) {
+fn uncordon(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, to: &Text, replacement: &str) {
     let Some(state) = draft.state.nodes.remove(name) else { return };
     draft.draining.retain(|node| node.node != *name);
     draft.pods.remove(name);
-    draft.pending.insert(name.clone(), (NodeReason::AwaitingSlot, messages::yielded(to)));
+    draft.pending.insert(name.clone(), slots::waiting(ctx, messages::yielded(to)));
     draft.state.yielded.retain(|yielded| *yielded.name != **name);
     draft.state.yielded.push(YieldedNode {
         name: name.to_string(),
         uid: state.uid,
         to: to.to_string(),
-        at: Time(now),
+        at: Time(ctx.now),
         pods_evicted: state.evicted,
         message: messages::yields(name, to, replacement),
     });

@@ -22,7 +22,7 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 const ROUTING: SignedDuration = SignedDuration::from_secs(3);
 
 /// The pods that wait because of one webhook.
-enum Hold<'a> {
+enum Delay<'a> {
     /// All but its own pods.
     Others(&'a Webhook),
     /// Its last pod, by its uid.
@@ -41,13 +41,13 @@ pub fn hold_back(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
         on_nodes.flat_map(|pods| &pods.pods).filter(|judged| is_evicted(judged)).collect();
     let serves_any = |judged: &&&JudgedPod| webhooks.iter().any(|webhook| serves(&judged.pod, webhook));
     let servers: HashSet<&Text> = leaving.iter().filter(serves_any).map(|judged| &judged.pod.uid).collect();
-    let mut holds: Vec<Hold<'_>> = Vec::new();
+    let mut delays: Vec<Delay<'_>> = Vec::new();
     // The last pods of two webhooks do not leave together.
     let mut has_gap = false;
     for webhook in webhooks {
         if let Some(until) = gap(ctx, webhook) {
             ctx.wake(until);
-            holds.push(Hold::Others(webhook));
+            delays.push(Delay::Others(webhook));
             has_gap = true;
         }
     }
@@ -66,18 +66,18 @@ pub fn hold_back(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
         let replaced_at = starting_until(ctx, webhook).max(unreplaced_until(ctx)).filter(|at| *at > ctx.now);
         ctx.wake(replaced_at.unwrap_or_default());
         if !is_due || replaced_at.is_some() {
-            holds.push(Hold::Last(webhook, last.pod.uid.clone()));
+            delays.push(Delay::Last(webhook, last.pod.uid.clone()));
         }
         if is_due && last.judgement.wait.is_none() {
             due = Some(&last.pod.uid);
-            holds.push(Hold::Others(webhook));
+            delays.push(Delay::Others(webhook));
         }
     }
     for draft in drafts {
         for node in &draft.draining {
             let pods = draft.pods.get_mut(&node.node).into_iter().flat_map(|pods| &mut pods.pods);
             for judged in pods.filter(|judged| may_be_held(ctx, judged)) {
-                if let Some(wait) = holds.iter().find_map(|hold| hold.of(ctx, &judged.pod)) {
+                if let Some(wait) = delays.iter().find_map(|delay| delay.of(ctx, &judged.pod)) {
                     judged.set_wait(wait);
                 }
             }
@@ -85,7 +85,7 @@ pub fn hold_back(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
     }
 }
 
-impl Hold<'_> {
+impl Delay<'_> {
     fn of(&self, ctx: &Context<'_>, pod: &Pod) -> Option<Wait> {
         match self {
             Self::Others(webhook) => {

@@ -5,12 +5,13 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::control_plane;
+use super::hold::{Ends, Hold, Scope};
 use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodeReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::vanished;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
 use crate::planner::request::NodeChange;
 use crate::planner::state::node_patch;
@@ -55,13 +56,17 @@ pub fn is_doubtful(ctx: &Context<'_>, node: &str) -> bool {
     ctx.cluster.pods_on(node).any(|pod| pod.stays() && !pod.ready && !pod.finished())
 }
 
-/// Returns why a node is not started: it waits for the canaries.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
+/// Holds a node until the canaries have passed.
+pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     draft.plan.spec.canary()?;
     let observed: Vec<&Text> = in_phase(draft, CanaryPhase::Observed).map(|(name, _)| name).collect();
     let joins = || !are_started(draft, ctx) && !control_plane::goes_first(draft, ctx, &node.name);
     let waits = !observed.is_empty() && !joins();
-    waits.then(|| (NodeReason::AwaitingCanary, messages::awaiting_canary(&observed, draft.canary.as_deref())))
+    let message = waits.then(|| messages::awaiting_canary(&observed, draft.canary.as_deref()))?;
+    // A worker is the canary if no member of the control plane could be started. The other workers then do not wait for the members.
+    let delays_workers = observed.iter().any(|name| ctx.cluster.is_control_plane(name));
+    let ends = Ends::by_itself_if(are_started(draft, ctx));
+    Some(Hold { delays_workers, ..Hold::new(NodeReason::AwaitingCanary, Scope::Plan, ends, message) })
 }
 
 /// Returns how long a canary must stay well.

@@ -8,14 +8,15 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use super::table;
+use super::domain;
+use super::hold::{Ends, Hold, Scope};
 use super::unmodelled_pods::{self, UnmodelledPods};
 use crate::api::{NodeReason, WarningReason};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::cache::known_capacity::{Away, Refusals};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way};
 use crate::planner::pods::{judge, stranded};
 use crate::planner::state::plan_state::NodeState;
@@ -34,25 +35,33 @@ pub struct Capacity<'a> {
     /// Whether the cluster can spare a node, for those that were examined.
     answers: HashMap<Text, bool>,
     /// Why the first one was refused.
-    refusal: Option<Obstacle>,
+    refusal: Option<Hold>,
     unmodelled: UnmodelledPods<'a>,
 }
 
 impl<'a> Capacity<'a> {
-    /// Returns why the cluster cannot spare a node now.
-    pub fn obstacle(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Obstacle> {
+    /// Holds a node that the cluster cannot spare now.
+    pub fn hold(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Hold> {
         if !draft.plan.spec.awaits_capacity() {
             return None;
         }
+        let hold = |message| {
+            Hold::new(
+                NodeReason::AwaitingCapacity,
+                Scope::NodeAndLater,
+                Ends::by_itself_if(ctx.will_release_any()),
+                message,
+            )
+        };
         let is_examined = self.answers.len() * ctx.cluster.node_count() < MAX_LOOKS || self.refusal.is_none();
         if is_examined && !self.answers.contains_key(&node.name) {
-            if let Some(why) = self.unmodelled.obstacle(draft, ctx, node) {
-                return Some((NodeReason::AwaitingCapacity, why));
+            if let Some(why) = self.unmodelled.awaited(draft, ctx, node) {
+                return Some(hold(why));
             }
             let lacking = self.lacking(draft, ctx, node);
             self.answers.insert(node.name.clone(), lacking.is_none());
             let message = lacking.map(|pod| messages::awaiting_capacity(&node.name, &pod));
-            self.refusal = self.refusal.take().or(message.map(|why| (NodeReason::AwaitingCapacity, why)));
+            self.refusal = self.refusal.take().or(message.map(hold));
         }
         self.refusal.clone().filter(|_| self.answers.get(&node.name) != Some(&true))
     }
@@ -116,7 +125,7 @@ impl<'a> Capacity<'a> {
 /// Warns in a preflight if the cluster cannot spare as many nodes as the plan would start together, or if that is not known.
 pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let limit = draft.plan.spec.max_concurrent_nodes(draft.total);
-    let can_start = |name: &&Text| matches!(draft.pending.get(*name), Some((NodeReason::PreflightOnly, _)));
+    let can_start = |name: &&Text| draft.passes_preflight(name);
     let nodes = draft.remaining.in_order.iter().filter(can_start).filter_map(|name| ctx.cluster.node(name));
     let nodes: Vec<&Node> = nodes.map(AsRef::as_ref).collect();
     unmodelled_pods::check(draft, ctx, &nodes, limit);
@@ -125,7 +134,7 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     let mut domains: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();
     for node in nodes.into_iter().filter(|node| !ctx.cluster.is_control_plane(&node.name)) {
-        let domain = draft.plan.spec.topology_key().map_or("", |key| table::domain_of(node, key));
+        let domain = draft.plan.spec.topology_key().map_or("", |key| domain::domain_of(node, key));
         domains.entry(domain).or_default().push(node);
     }
     let pods_of = |node: &Node| leaving(&judge::pods_of(node, ctx, draft));

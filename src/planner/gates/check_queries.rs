@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::hold::{Ends, Hold, Scope};
 use crate::api::{
     Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, after,
 };
@@ -80,8 +81,13 @@ fn observe_template(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, step: JobStep,
         Some(CheckAnswer { message, .. }) => message,
         None => "it has not been read yet",
     };
-    let obstacle = (NodeReason::AwaitingJob, messages::awaiting_template(step, name, why));
-    draft.hooks.template.get_or_insert(obstacle);
+    let message = messages::awaiting_template(step, name, why);
+    draft.hooks.template.get_or_insert(Hold::new(
+        NodeReason::AwaitingJob,
+        Scope::Plan,
+        Ends::Uncertain,
+        message,
+    ));
 }
 
 /// Returns the last answer to a query, and asks again after a pause, or at the time that `needed_at` returns.

@@ -5,11 +5,12 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::hold::{Ends, Hold, Scope};
 use crate::api::{CheckResult, NodeReason, after};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::state::seconds::next_second;
 
 /// Records from when on results count: from the moment at which the plan has released all nodes that it is finished with.
@@ -33,16 +34,15 @@ pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     draft.state.checks_from.get_or_insert(from);
 }
 
-/// Returns why the checks do not let the plan go on. A check that does not pass comes before one that needs more time.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
-    let why = |message| Some((NodeReason::AwaitingCheck, message));
+/// Holds all nodes until the checks have passed. A check that does not pass is reported before one that needs more time.
+pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
     if let Some(failing) = failing(draft) {
-        return why(failing);
+        return Some(waiting(failing));
     }
     let mut latest: Option<(Timestamp, &str)> = None;
     for (check, (_, sample)) in draft.plan.spec.checks.iter().zip(&draft.hooks.checks) {
         let (Some(from), Some(sample)) = (draft.state.checks_from, sample) else {
-            return why(messages::checks_after_uncordon());
+            return Some(waiting(messages::checks_after_uncordon()));
         };
         let until = after(from.max(sample.since), check.duration());
         if sample.asked_at < until {
@@ -51,7 +51,13 @@ pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
         }
     }
     let (until, name) = latest?;
-    why(messages::check_must_last(name, next_second(until).0))
+    let until = next_second(until).0;
+    Some(Hold { ends: Ends::At(until), ..waiting(messages::check_must_last(name, until)) })
+}
+
+/// Returns a hold by the checks. `timeouts.checks` is its deadline.
+pub fn waiting(message: String) -> Hold {
+    Hold::new(NodeReason::AwaitingCheck, Scope::Plan, Ends::ByItself, message)
 }
 
 /// Describes the checks that do not pass now.
@@ -72,10 +78,10 @@ pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next:
         || matches!(draft.stalled, Some(Stall::InvalidSpec(_)))
         || !(draft.window.is_open() || completes_next);
     let is_busy = draft.state.in_progress().next().is_some();
-    let is_check = |(reason, _): &&Obstacle| *reason == NodeReason::AwaitingCheck;
+    let is_check = |hold: &&Hold| hold.reason == NodeReason::AwaitingCheck;
     let of_nodes = || draft.pending.values().chain(&draft.others_pending).find(is_check).cloned();
-    let why = if completes_next { obstacle(draft, ctx) } else { of_nodes().filter(|_| !is_busy) };
-    draft.hooks.awaited = why.map(|(_, message)| message);
+    let why = if completes_next { hold(draft, ctx) } else { of_nodes().filter(|_| !is_busy) };
+    draft.hooks.awaited = why.map(|hold| hold.message);
     if is_busy || draft.plan.spec.checks.is_empty() {
         (draft.state.awaiting_checks_since, draft.state.awaited_checks_seconds) = (None, 0);
     } else if is_paused {

@@ -4,11 +4,12 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::hold::{Ends, Hold, Scope};
 use crate::api::{NodePhase, NodeReason, WaitFor, WarningReason};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 
 /// So many healthy members keep a quorum, whatever happens to the others.
 const QUORUM: usize = 3;
@@ -22,28 +23,24 @@ pub fn remember(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         draft.state.control_plane_members.or(members.filter(|count| *count > 0));
 }
 
-/// Returns why a member must not go down now.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
+/// Holds a member that must not go down now.
+pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     if !ctx.mode.protects_cluster || !ctx.cluster.is_control_plane(&node.name) {
         return None;
     }
     let others = || ctx.cluster.control_plane_nodes().filter(|other| other.name != node.name);
     let unavailable =
         |other: &Arc<Node>| Some(messages::control_plane_at_risk(&other.name, &problem(draft, ctx, other)?));
-    let message = only_member(draft, ctx.cluster, node)
+    let only = only_member(draft, ctx.cluster, node);
+    let is_any_held = ctx.cluster.control_plane_nodes().any(|member| ctx.holders.contains_key(&member.name));
+    let is_upcoming = is_any_held && only.is_none();
+    let message = only
         .or_else(|| others().find_map(unavailable))
         .or_else(|| missing_members(draft, ctx, node))
         .or_else(|| second_of_two(draft, ctx.cluster, node))?;
-    Some((NodeReason::ControlPlaneAtRisk, message))
-}
-
-/// Whether a member that must not go down now only waits for its turn, behind another one.
-pub fn is_next(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
-    is_any_held(ctx) && only_member(draft, ctx.cluster, node).is_none()
-}
-
-fn is_any_held(ctx: &Context<'_>) -> bool {
-    ctx.cluster.control_plane_nodes().any(|member| ctx.holders.contains_key(&member.name))
+    let ends = Ends::by_itself_if(others().any(|other| ctx.will_be_released(&other.name)));
+    let hold = Hold::new(NodeReason::ControlPlaneAtRisk, Scope::Node, ends, message);
+    Some(Hold { is_upcoming, delays_workers: is_any_held || is_recovering(draft, ctx), ..hold })
 }
 
 /// No other node runs an API server, or no other node runs etcd.
@@ -130,20 +127,16 @@ pub fn goes_first(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool 
     draft.plan.spec.wait_for() == WaitFor::Upgrade && ctx.cluster.is_control_plane(node)
 }
 
-/// Whether the workers wait for a member that is not started for this reason.
-pub fn is_worth_waiting(draft: &PlanDraft<'_>, ctx: &Context<'_>, reason: NodeReason) -> bool {
-    match reason {
-        NodeReason::ControlPlaneAtRisk => {
-            is_any_held(ctx) || recovered_at(draft, ctx).is_some_and(|at| ctx.now < at)
-        }
-        // Only for a canary of the control plane. A worker is the canary if the member could not be started.
-        NodeReason::AwaitingCanary => draft
-            .state
-            .nodes
-            .iter()
-            .any(|(name, state)| state.is_observed() && ctx.cluster.is_control_plane(name)),
-        _ => true,
-    }
+/// Holds a worker behind a member that is in progress, or is next.
+pub fn hold_worker(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, member: &str) -> Option<Hold> {
+    let message =
+        (!ctx.cluster.is_control_plane(&node.name)).then(|| messages::awaiting_control_plane(member))?;
+    let ends = Ends::by_itself_if(is_recovering(draft, ctx));
+    Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
+}
+
+fn is_recovering(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    recovered_at(draft, ctx).is_some_and(|at| ctx.now < at)
 }
 
 /// Returns when the control plane has had its time to recover from the last upgrade.
@@ -160,9 +153,7 @@ pub fn warn_of_skew(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, worker: &str) 
         return;
     }
     let is_behind = |name: &&Text| {
-        // A preflight has started no node, and lists those that it could start.
-        let can_start = matches!(draft.pending.get(*name), Some((NodeReason::PreflightOnly, _)));
-        let is_waiting = draft.selection.contains(name) && !can_start;
+        let is_waiting = draft.selection.contains(name) && !draft.passes_preflight(name);
         draft
             .state
             .node(name)

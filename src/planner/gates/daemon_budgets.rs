@@ -2,18 +2,19 @@
 //!
 //! Kubernetes cannot compute most of these budgets, because a DaemonSet has no scale. Here `desiredNumberScheduled` is its scale.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use super::hold::{Ends, Hold, Moment, Scope};
 use crate::api::NodeReason;
 use crate::budget::scaled;
 use crate::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use crate::planner::context::{BudgetPods, Context};
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
 
 /// Returns the budgets over the Ready DaemonSet pods of a node, each once.
@@ -80,19 +81,19 @@ impl BudgetPods {
     }
 }
 
-/// Returns why a node must not go down now. The pods of the nodes in `down` count as down already.
-pub fn obstacle<'n>(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    down: &(impl Iterator<Item = &'n Text> + Clone),
-) -> Option<Obstacle> {
+/// Holds a node that a budget needs. The pods of nodes that went before it count as down already.
+pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
+    let down = match moment {
+        Moment::Preflight | Moment::Choice => &BTreeSet::new(),
+        Moment::Queue | Moment::Start => &ctx.going_down,
+        Moment::Maintenance | Moment::Job => &ctx.in_maintenance,
+    };
     budgets_on(draft, ctx.cluster, node).into_iter().find_map(|budget| {
         let pods = count(ctx, budget);
         let own = pods.healthy_on(&node.name);
         // A budget that could never allow one node allows one.
         let desired = desired_healthy(budget, pods.expected).min(pods.expected.saturating_sub(own));
-        let others = down.clone().filter(|name| **name != node.name);
+        let others = down.iter().filter(|name| **name != node.name);
         let left = pods.healthy - own - others.clone().map(|name| pods.healthy_on(name)).sum::<i32>();
         if left >= desired {
             return None;
@@ -106,7 +107,12 @@ pub fn obstacle<'n>(
         let unready = unready.map(|pod| messages::pod_not_ready(pod, &ctx.explainer.problem(pod)));
         let message =
             messages::daemon_budget(budget, (left, desired, pods.expected), &nodes, unready.as_deref());
-        Some((NodeReason::AwaitingDaemonSet, message))
+        Some(Hold::new(
+            NodeReason::AwaitingDaemonSet,
+            Scope::Node,
+            Ends::by_itself_if(!ctx.going_down.is_empty()),
+            message,
+        ))
     })
 }
 

@@ -3,9 +3,10 @@
 //! Kubelets without memory, disk or process IDs evict pods themselves and ignore budgets. Each drained node moves load to
 //! the others, so a drain would make that worse.
 
+use super::hold::{Ends, Hold, Scope};
 use crate::api::{DrainPlanSpec, NodePhase, NodeReason};
 use crate::cluster::{Cluster, Node, Text};
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::state::plan_state::PlanState;
 
 /// How many nodes are unhealthy, and how many may be.
@@ -37,12 +38,12 @@ impl NodeHealth {
         self.unhealthy.len() > self.limit
     }
 
-    /// Returns why a node is not started: too many other nodes are unhealthy.
-    pub fn obstacle(&self, node: &Node) -> Option<Obstacle> {
+    /// Holds a node while too many other nodes are unhealthy.
+    pub fn hold(&self, node: &Node) -> Option<Hold> {
         let itself = self.unhealthy.iter().any(|(name, _)| *name == node.name);
         let others = self.unhealthy.len() - usize::from(itself);
         let is_bad = others > self.limit;
-        is_bad.then(|| (NodeReason::AwaitingHealth, self.message()))
+        is_bad.then(|| Hold::new(NodeReason::AwaitingHealth, Scope::Plan, Ends::Uncertain, self.message()))
     }
 
     /// Names the unhealthy nodes.

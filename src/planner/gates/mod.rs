@@ -1,13 +1,117 @@
-//! May this node start now? Each gate answers for one cause, and [`table`] has their order.
+//! May this node go on now? Each gate answers for one cause, and [`GATES`] has their order.
+//!
+//! `CONTRIBUTING.md` says how to add a gate.
 
+mod blocked_pods;
 pub mod canary;
 pub mod capacity;
 pub mod check_queries;
 pub mod checks;
 pub mod control_plane;
 pub mod daemon_budgets;
+pub mod domain;
+mod earlier_jobs;
 pub mod health;
-pub mod protection;
+pub mod hold;
 pub mod replacements;
-pub mod table;
-pub mod unmodelled_pods;
+pub mod round;
+pub mod slots;
+mod soak;
+mod unavailable;
+mod unmodelled_pods;
+pub mod window;
+
+use super::context::Context;
+use super::draft::PlanDraft;
+use super::order::precedence::Precedence;
+use super::pods::evictable_pods::EvictablePods;
+use crate::cluster::Node;
+use hold::{Hold, Moment};
+use replacements::Replacements;
+use round::Round;
+
+/// A gate: its name in `docs/reasons.md`, when it is asked, and how.
+pub struct Gate(
+    #[allow(dead_code, reason = "a test compares the names with the manual")] pub &'static str,
+    &'static [Moment],
+    Ask,
+);
+
+enum Ask {
+    /// Once in a decision, for all nodes of a plan.
+    Once(fn(&PlanDraft<'_>, &Context<'_>) -> Option<Hold>),
+    EachNode(fn(&mut Case<'_, '_>) -> Option<Hold>),
+}
+
+/// What a gate is asked about.
+struct Case<'c, 'a> {
+    draft: &'c PlanDraft<'c>,
+    ctx: &'c Context<'a>,
+    round: &'c mut Round<'a>,
+    node: &'c Node,
+    moment: Moment,
+    /// The pods of the node, once a gate has judged them.
+    pods: Option<EvictablePods>,
+}
+
+/// All gates. The first one that holds a node is reported.
+///
+/// The soak comes late, because other reasons say more. The checks follow it, because their timeout counts only while nothing else
+/// holds the plan. The search for room is last, because it takes longest.
+#[rustfmt::skip]
+#[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
+pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
+    Gate("claim", &[Preflight, Choice], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node))),
+    Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),
+    Gate("blocked pods", &[Preflight, Choice], EachNode(|c| blocked_pods::hold(c.draft, c.ctx, c.node, &mut c.pods))),
+    Gate("control plane", &[Preflight, Queue, Start, Maintenance, Job], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
+    Gate("upgrade order", &[Queue, Start], EachNode(|c| control_plane::hold_worker(c.draft, c.ctx, c.node, c.round.member.as_ref()?))),
+    Gate("deadlock", &[Queue, Start], EachNode(|c| slots::after_deadlock(c.draft, c.ctx, c.node))),
+    Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),
+    Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
+    Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.ctx, c.node))),
+    Gate("node health", &[Queue, Start], EachNode(|c| c.draft.health.hold(c.node))),
+    Gate("replacements", &[Queue, Start], EachNode(|c| c.round.replacements.hold(c.draft, c.ctx, c.node))),
+    Gate("space for owners", &[Start], EachNode(|c| c.round.space_for_owners(c.draft, c.ctx, c.node))),
+    Gate("DaemonSet budgets", &[Preflight, Start, Maintenance], EachNode(|c| daemon_budgets::hold(c.draft, c.ctx, c.node, c.moment))),
+    Gate("space for DaemonSet pods", &[Start], EachNode(|c| slots::space_for_pods(c.draft, c.ctx, c.node, c.round.in_progress.len()))),
+    Gate("stranded pods", &[Preflight], EachNode(|c| blocked_pods::without_room(c.draft, c.ctx, c.node, c.pods.as_mut()?))),
+    Gate("Jobs", &[Start], Once(earlier_jobs::hold)),
+    Gate("soak", &[Start], Once(soak::hold)),
+    Gate("checks", &[Start], Once(checks::hold)),
+    Gate("window", &[Queue, Start], EachNode(|c| window::hold(c.draft, c.ctx))),
+    Gate("capacity", &[Start], EachNode(|c| c.round.capacity(c.draft, c.ctx, c.node))),
+]};
+
+/// Begins the starts of a decision. Asks the gates that answer for all nodes, if a slot is free.
+pub fn begin<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, has_slot: bool) -> Round<'a> {
+    let mut round = Round { precedence: Precedence::of(draft, ctx, has_slot), ..Round::default() };
+    if has_slot {
+        round.replacements = Replacements::of(draft, ctx);
+        let ask = |Gate(_, _, ask): &Gate| if let Ask::Once(ask) = ask { ask(draft, ctx) } else { None };
+        round.answers = GATES.iter().map(ask).collect();
+    }
+    round
+}
+
+/// Returns the first hold of a node, and its pods if a gate has judged them.
+pub fn ask<'a>(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'a>,
+    round: &mut Round<'a>,
+    node: &Node,
+    moment: Moment,
+) -> (Option<Hold>, Option<EvictablePods>) {
+    let mut case = Case { draft, ctx, round, node, moment, pods: None };
+    let mut gates = GATES.iter().enumerate().filter(|(_, Gate(_, moments, _))| moments.contains(&moment));
+    let hold = gates.find_map(|(row, Gate(_, _, ask))| match ask {
+        Ask::Once(ask) => case.round.answers.get(row).map_or_else(|| ask(draft, ctx), Clone::clone),
+        Ask::EachNode(ask) => ask(&mut case),
+    });
+    (hold, case.pods)
+}
+
+/// Returns the first hold of a node that is not about to be started.
+pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
+    ask(draft, ctx, &mut Round::default(), node, moment).0
+}

@@ -8,17 +8,19 @@
 //! | they are starting as usual | the nodes with pods of the owner |
 //! | the same, and an earlier one has become available in this run | only these pods: their nodes start, and the other pods leave |
 
+use std::cell::OnceCell;
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
+use super::hold::{Ends, Hold, Scope};
 use crate::api::{MovedOwner, NodeReason, after};
 use crate::cluster::{Node, Placement, Pod, Startup, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::moved_owners;
 use crate::planner::state::node_patch;
@@ -29,7 +31,9 @@ const MARGIN: SignedDuration = SignedDuration::from_secs(30);
 /// The nodes that replacements hold back.
 #[derive(Debug, Default)]
 pub struct Replacements {
-    all: Option<Obstacle>,
+    all: Option<String>,
+    /// Whether the awaited pods are starting, once a hold has needed to know.
+    are_starting: OnceCell<bool>,
     /// An owner that holds back the node, and how many available pods it needs.
     nodes: HashMap<Text, (Arc<MovedOwner>, i32)>,
 }
@@ -45,9 +49,9 @@ impl Replacements {
         for (owner, awaited) in short_owners(draft, ctx) {
             let pods = draft.plan.spec.is_fastest().then(|| Pods::of(draft, ctx, owner));
             let Some(pods) = pods.filter(|pods| pods.start_as_usual(ctx, awaited)) else {
-                let (reason, why) = obstacle(ctx, owner, awaited);
+                let why = describe(ctx, owner, awaited);
                 let why = if draft.plan.spec.is_fastest() { messages::unusual_start(&why) } else { why };
-                return Self { all: Some((reason, why)), ..Self::default() };
+                return Self { all: Some(why), ..Self::default() };
             };
             // The node must be able to tell them from the replacements of its own pods, by their age.
             let are_older = pods.starting.iter().all(|pod| is_older(pod, ctx.now));
@@ -69,16 +73,29 @@ impl Replacements {
         self.all.is_some()
     }
 
-    /// Returns why a node is not started.
-    pub fn obstacle(&self, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
-        let own = || self.nodes.get(&node.name).map(|(owner, awaited)| obstacle(ctx, owner, *awaited));
-        self.all.clone().or_else(own)
+    /// Holds a node for the replacements of an owner.
+    pub fn hold(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+        let own = || self.nodes.get(&node.name).map(|(owner, awaited)| describe(ctx, owner, *awaited));
+        self.all.clone().or_else(own).map(|message| self.waiting(draft, ctx, message))
+    }
+
+    /// Returns a hold that ends when replacements are available. Their time counts only after the last node in progress has ended.
+    pub fn waiting(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, message: String) -> Hold {
+        let will_have = |(owner, awaited): (&Arc<MovedOwner>, i32)| {
+            ctx.explainer.will_have(&moved_owners::reference(owner), awaited)
+        };
+        let are_starting = || {
+            draft.state.in_progress().next().is_some()
+                || (ctx.now < overdue_at(draft, ctx) && short_owners(draft, ctx).all(will_have))
+        };
+        let ends = Ends::by_itself_if(*self.are_starting.get_or_init(are_starting));
+        Hold::new(NodeReason::AwaitingReplacements, Scope::NodeAndLater, ends, message)
     }
 }
 
-fn obstacle(ctx: &Context<'_>, owner: &MovedOwner, awaited: i32) -> Obstacle {
+fn describe(ctx: &Context<'_>, owner: &MovedOwner, awaited: i32) -> String {
     let lacks = ctx.explainer.lacks(&moved_owners::reference(owner), awaited);
-    (NodeReason::AwaitingReplacements, messages::awaiting_replacements(&owner.namespace, &lacks))
+    messages::awaiting_replacements(&owner.namespace, &lacks)
 }
 
 /// The pods of an owner. Those that were broken before the run are left out.
@@ -176,12 +193,6 @@ pub fn overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
     let min_ready = state.moved.keys().map(|owner| moved_owners::min_ready(ctx.cluster, owner)).max();
     let time = ctx.settings.thresholds.starting.saturating_add(min_ready.unwrap_or_default());
     after(since, time)
-}
-
-/// Whether all awaited pods are starting.
-pub fn are_starting(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
-    short_owners(draft, ctx)
-        .all(|(owner, awaited)| ctx.explainer.will_have(&moved_owners::reference(owner), awaited))
 }
 
 /// Returns the owners with too few available pods, and how many each needs.

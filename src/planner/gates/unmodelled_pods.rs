@@ -37,7 +37,7 @@ pub struct UnmodelledPods<'a> {
 
 impl<'a> UnmodelledPods<'a> {
     /// Returns why a node has to wait.
-    pub fn obstacle(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<String> {
+    pub fn awaited(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<String> {
         let moves = self.moves.get_or_insert_with(|| Moves::of(draft, ctx));
         let (own, others) = moves.unknown(ctx, node, &pods_of(draft, ctx, node));
         let describe = |(pod, what): &Unknown| messages::unknown_room(pod, *what);
@@ -68,7 +68,7 @@ impl<'a> UnmodelledPods<'a> {
             if is_first || self.warning.is_some() || has_warned(draft) || !stranded::is_searched(ctx) {
                 return;
             }
-            self.obstacle(draft, ctx, node);
+            self.awaited(draft, ctx, node);
         }
         let Some(moves) = &mut self.moves else { return };
         let pods = pods_of(draft, ctx, node);

@@ -10,7 +10,8 @@ use crate::api::{JobStep, NodePhase, NodeReason, WarningReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{DrainingNode, PlanDraft};
-use crate::planner::gates::replacements;
+use crate::planner::gates::hold::{Hold, Moment};
+use crate::planner::gates::{self, replacements};
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::{accepted_returns, deletions, judge, operators, returning_pods, stranded, surge};
@@ -168,7 +169,11 @@ fn step_claimed(
     let attached = volumes::attached(&draft.plan.spec, ctx.cluster, name).filter(|_| is_empty);
     let returning = if is_empty { returning_pods::awaited(ctx, state, deadline) } else { None };
     let is_drained = is_empty && attached.is_none() && returning.is_none();
-    let at_risk = if is_drained { maintenance::obstacle(draft, ctx, node) } else { None };
+    let at_risk = if is_drained && draft.plan.spec.has_maintenance() {
+        gates::hold(draft, ctx, node, Moment::Maintenance)
+    } else {
+        None
+    };
     if is_drained && at_risk.is_none() {
         warn_of_returns(draft, ctx, name);
         maintenance::begin(draft, ctx, node, state);
@@ -179,7 +184,7 @@ fn step_claimed(
         }
     } else if now >= deadline {
         let message = attached
-            .or(at_risk.map(|(_, why)| why))
+            .or(at_risk.map(|hold| hold.message))
             .unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend));
         state.fail(NodeReason::TimedOut, message, now);
     } else if let Some(why) = command_end::reason(ctx, since, pods) {
@@ -189,7 +194,7 @@ fn step_claimed(
             && (operators::give_up(draft, ctx, node, state, pods) || surge::give_up(draft, state, pods)))
     {
         return false;
-    } else if let Some((reason, why)) = at_risk {
+    } else if let Some(Hold { reason, message: why, .. }) = at_risk {
         state.reason = Some(reason.to_string());
         state.message = Some(format!("the node is empty, and its maintenance waits: {why}"));
     } else if attached.is_some() {

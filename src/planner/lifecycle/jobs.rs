@@ -18,7 +18,7 @@ use crate::cluster::{Pod, Text};
 use crate::memory::JobView;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::{as_stored, next_second};
 
@@ -267,15 +267,14 @@ fn report_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
     }
 }
 
-/// Returns why no node is started: Jobs of an earlier node have not ended, and could undo the work for the next one.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Obstacle> {
+/// Describes a Job that is left from a node that is no longer in progress.
+pub fn left_behind(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
     let left = left_nodes(draft);
     let jobs = || draft.state.jobs.iter().filter(|job| left.contains(&job.node));
-    let message = match jobs().find(|job| !job.phase.has_ended()) {
+    Some(match jobs().find(|job| !job.phase.has_ended()) {
         Some(job) => format!("node {}: {}", job.node, describe(job, ctx)),
         None => messages::awaiting_job_removal(&jobs().next()?.node),
-    };
-    Some((NodeReason::AwaitingJob, message))
+    })
 }
 
 /// Whether a Job has begun on an empty node and has not succeeded. Nobody knows whether the machine is in order then.

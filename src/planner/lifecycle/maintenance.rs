@@ -14,8 +14,7 @@ use crate::api::{JobPhase, JobStep, NodePhase, NodeReason, Then, WaitFor, after,
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::gates::{control_plane, daemon_budgets};
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::pods::daemon_pods::{self, NotHealthy};
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::judge;
@@ -24,6 +23,7 @@ use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::next_second;
 use crate::planner::state::{marks, node_patch};
+use crate::planner::{gates, messages};
 
 /// The progress of maintenance, with a sentence.
 enum Progress {
@@ -31,15 +31,6 @@ enum Progress {
     Waiting(Option<NodeReason>, String),
     /// A Job has failed.
     Failed(String),
-}
-
-/// Returns why the maintenance of an empty node must not begin now. Something has failed elsewhere since the node was started.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
-    if !draft.plan.spec.has_maintenance() {
-        return None;
-    }
-    control_plane::obstacle(draft, ctx, node)
-        .or_else(|| daemon_budgets::obstacle(draft, ctx, node, &ctx.in_maintenance.iter()))
 }
 
 /// Ends the drain of an empty node: the node is done, or its maintenance begins.
@@ -140,7 +131,7 @@ fn maintenance_job(
 ) -> Result<(), Unfinished> {
     let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
     // Another member may have failed while the Job waited.
-    let at_risk = is_job_to_come(draft, node).then(|| control_plane::obstacle(draft, ctx, node)).flatten();
+    let at_risk = is_job_to_come(draft, node).then(|| gates::hold(draft, ctx, node, Moment::Job)).flatten();
     let may_start =
         is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend && at_risk.is_none();
     let result = jobs::run(draft, ctx, (&node.name, JobStep::Maintenance), deadline, may_start);
@@ -156,7 +147,7 @@ fn maintenance_job(
         Unfinished::Waiting(why) if is_pending && draft.plan.spec.suspend => {
             Unfinished::Waiting(format!("{why}: the plan is suspended"))
         }
-        Unfinished::Waiting(why) if let Some((_, risk)) = at_risk => {
+        Unfinished::Waiting(why) if let Some(Hold { message: risk, .. }) = at_risk => {
             Unfinished::Waiting(format!("{why}: {risk}"))
         }
         other => other,

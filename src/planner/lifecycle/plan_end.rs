@@ -8,6 +8,7 @@ use crate::api::{NodePhase, NodeReason, PlanPhase, after};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::gates::checks;
+use crate::planner::gates::hold::{Ends, Hold, Scope};
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 
@@ -31,10 +32,10 @@ pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     }
     draft.state.nodes.retain(|_, state| state.phase != NodePhase::Draining);
     draft.draining.clear();
-    draft.hold_all_pending(&(NodeReason::PlanEnded, message.clone()));
+    draft.hold_all_pending(Hold::new(NodeReason::PlanEnded, Scope::Plan, Ends::Never, message.clone()));
     if draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() {
         draft.state.idle_since = None;
-        draft.hooks.last_job = jobs::obstacle(draft, ctx).map(|(_, why)| why);
+        draft.hooks.last_job = jobs::left_behind(draft, ctx);
     } else {
         draft.state.finished = Some((ctx.now, PlanPhase::Failed));
     }
@@ -91,7 +92,7 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         draft.stalled.get_or_insert(Stall::NoNodes(messages::no_nodes(&draft.plan.spec.nodes)));
     }
     if !has_pending {
-        draft.hooks.last_job = jobs::obstacle(draft, ctx).map(|(_, why)| why);
+        draft.hooks.last_job = jobs::left_behind(draft, ctx);
     }
     if has_pending || is_busy || (completes_next && draft.hooks.awaited.is_some()) {
         return;

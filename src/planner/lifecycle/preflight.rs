@@ -4,16 +4,17 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::{start, warnings};
+use super::warnings;
 use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
 use crate::planner::cache::long_preflight::{CheckedNode, LongPreflight};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Preflight};
-use crate::planner::gates::{capacity, control_plane, daemon_budgets};
+use crate::planner::gates::hold::{Ends, Hold, Moment, Scope};
+use crate::planner::gates::round::Round;
+use crate::planner::gates::{self, capacity, control_plane};
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::pods::stranded;
 
 /// Up to this many nodes are checked in every decision.
 const MAX_ALWAYS: usize = 50;
@@ -45,7 +46,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         nodes.iter().filter_map(|name| Some((name.clone(), check(draft, ctx, name)?))).collect()
     };
     draft.preflight = if draft.hooks.lacks_answers { Preflight::Incomplete } else { Preflight::Complete };
-    for (name, CheckedNode { obstacle, pods, warnings, is_complete }) in checked {
+    for (name, CheckedNode { hold, pods, warnings, is_complete }) in checked {
         for (reason, warning) in warnings {
             draft.state.warn(reason, warning);
         }
@@ -53,9 +54,9 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
             draft.preflight = Preflight::Incomplete;
         }
         draft.pods.extend(pods.map(|pods| (name.clone(), pods)));
-        draft.pending.insert(name, obstacle);
+        draft.pending.insert(name, hold);
     }
-    let can_start = |name: &&Text| matches!(draft.pending.get(*name), Some((NodeReason::PreflightOnly, _)));
+    let can_start = |name: &&Text| draft.passes_preflight(name);
     if let Some(worker) = nodes.iter().filter(can_start).find(|name| !ctx.cluster.is_control_plane(name)) {
         control_plane::warn_of_skew(draft, ctx, worker);
     }
@@ -112,21 +113,23 @@ fn check_next(
 }
 
 /// Checks a node as if it was started.
-fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
+fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
     let node = ctx.cluster.node(name)?;
-    let obstacle = start::lasting_obstacle(draft, ctx, node)
-        .or_else(|| control_plane::obstacle(draft, ctx, node))
-        .or_else(|| daemon_budgets::obstacle(draft, ctx, node, &std::iter::empty()));
-    let mut pods = draft.pods.remove(name);
-    let obstacle =
-        obstacle.or_else(|| Some((NodeReason::Blocked, stranded::check(draft, ctx, node, pods.as_mut()?)?)));
+    let (hold, pods) = gates::ask(draft, ctx, &mut Round::default(), node, Moment::Preflight);
     for changes_at in pods.iter().flat_map(|pods| &pods.pods).filter_map(|judged| judged.judgement.changes_at)
     {
         ctx.wake(changes_at);
     }
-    let can_be_drained = || Some((NodeReason::PreflightOnly, can_be_drained(pods.as_ref()?)));
+    let can_be_drained = || {
+        Some(Hold::new(
+            NodeReason::PreflightOnly,
+            Scope::Turn,
+            Ends::ByChange,
+            can_be_drained(pods.as_ref()?),
+        ))
+    };
     Some(CheckedNode {
-        obstacle: obstacle.or_else(can_be_drained)?,
+        hold: hold.or_else(can_be_drained)?,
         is_complete: pods.as_ref().is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory)),
         warnings: warnings::of(draft, ctx, node, pods.as_ref()),
         pods,

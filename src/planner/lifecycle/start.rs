@@ -2,23 +2,23 @@
 
 use std::sync::Arc;
 
-use super::vanished::REMOVAL_TAINTS;
+use jiff::Timestamp;
+
 use super::warnings;
-use crate::api::{CanaryPhase, NodePhase, NodeReason, WaitFor};
+use crate::api::{CanaryPhase, NodePhase};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{PlanDraft, Stall};
-use crate::planner::gates::table::{self, CommonGates, InProgress};
-use crate::planner::gates::{canary, control_plane, protection};
-use crate::planner::messages::{self, Obstacle};
-use crate::planner::order::queue::{Precedence, Queue};
-use crate::planner::pods::{deletions, judge, moved_owners, operators, returning_pods, stranded};
+use crate::planner::gates::hold::{Ends, Hold, Moment, Scope};
+use crate::planner::gates::round::Round;
+use crate::planner::gates::{self, canary, control_plane, replacements, slots, window};
+use crate::planner::messages;
+use crate::planner::order::precedence::Precedence;
+use crate::planner::order::queue::Queue;
+use crate::planner::pods::{deletions, moved_owners, operators, returning_pods, stranded};
 use crate::planner::report::summary;
 use crate::planner::state::node_patch::has_pending_taint;
 use crate::planner::state::plan_state::NodeState;
-
-/// The taint by which medik8s announces that it drains a node.
-const FOREIGN_DRAIN: &str = "medik8s.io/drain";
 
 /// How many nodes may be in progress, and how many are.
 struct Slots {
@@ -41,130 +41,99 @@ impl Slots {
     }
 }
 
-/// Starts as many nodes as possible. If none is in progress, the plan is idle.
+/// Starts as many nodes as possible, and gives the others their holds.
 pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    if !draft.window.is_open()
-        && let Some(why) = draft.window.obstacle(&draft.plan.spec, ctx.now)
-    {
-        draft.state.idle_since = None;
-        draft.hold_all_pending(&why);
+    let idle_since = draft.state.idle_since.take();
+    if let Some(closed) = window::hold(draft, ctx).filter(|_| !draft.window.is_open()) {
+        draft.hold_all_pending(closed);
         return;
     }
     let slots = Slots::of(draft, ctx);
-    // Without a free slot no gate matters.
-    let common_gates = if slots.free() > 0 { CommonGates::of(draft, ctx) } else { CommonGates::default() };
-    let nothing_starts = slots.free() == 0 || common_gates.are_closed();
+    let mut round = gates::begin(draft, ctx, slots.free() > 0);
     // If nothing starts and nobody asks for reasons, the next nodes stay the same.
-    let announced =
-        if nothing_starts && ctx.settings.lookahead == 0 { tainted_nodes(draft, ctx) } else { Vec::new() };
-    let are_enough = !announced.is_empty() && announced.len() >= slots.upcoming.min(draft.pending_count());
-    let precedence = Precedence::of(draft, ctx, slots.free() > 0);
-    let candidates = if are_enough { announced } else { check_pending(draft, ctx, &slots, &precedence) };
-    let candidates = Queue::new(candidates, slots.free() + slots.upcoming, precedence);
-    draft.others_pending = Some((NodeReason::AwaitingSlot, messages::awaiting_slot(slots.limit)));
+    let is_quiet = (slots.free() == 0 || round.is_closed()) && ctx.settings.lookahead == 0;
+    let tainted = if is_quiet { tainted_nodes(draft, ctx) } else { Vec::new() };
+    let are_enough = !tainted.is_empty() && tainted.len() >= slots.upcoming.min(draft.pending_count());
+    let candidates = if are_enough { tainted } else { choose(draft, ctx, &slots, &round.precedence) };
+    draft.others_pending = Some(slots::waiting(ctx, messages::awaiting_slot(slots.limit)));
     if draft.plan.spec.suspend {
-        draft.state.idle_since = None;
         return;
     }
-    let (in_progress, incomplete) = start_candidates(draft, ctx, &slots, &common_gates, candidates);
-    if in_progress == 0 && !incomplete && !table::will_open_without_help(draft, ctx) {
-        idle(draft, ctx);
-    } else {
-        draft.state.idle_since = None;
+    start_candidates(draft, ctx, &slots, &mut round, Queue::new(candidates, slots.free() + slots.upcoming));
+    if round.in_progress.is_empty() && !round.is_incomplete {
+        idle(draft, ctx, idle_since);
     }
 }
 
-/// Starts those candidates whose gates are open. Returns how many nodes are in progress, and whether a node waits for answers
-/// of the API server.
+/// Starts those candidates whose gates are open.
 fn start_candidates<'c>(
     draft: &mut PlanDraft<'_>,
     ctx: &mut Context<'c>,
     slots: &Slots,
-    common_gates: &CommonGates,
-    mut candidates: Queue<'c>,
-) -> (usize, bool) {
-    let window_too_short = draft.window.obstacle(&draft.plan.spec, ctx.now);
-    let mut free = slots.free();
-    let mut incomplete = false;
-    let may_start = free > 0 && !candidates.is_empty();
-    let mut common_reason = None;
-    let mut in_progress = InProgress {
-        nodes: in_progress(draft).cloned().collect(),
-        first: in_progress(draft).find(|name| control_plane::goes_first(draft, ctx, name)).cloned(),
-        owner_bytes: may_start.then(|| moved_owners::used_bytes(draft)),
-    };
+    round: &mut Round<'c>,
+    mut candidates: Queue,
+) {
+    round.in_progress = in_progress(draft).cloned().collect();
+    round.member = in_progress(draft).find(|name| control_plane::goes_first(draft, ctx, name)).cloned();
+    let too_short = window::hold(draft, ctx);
+    let (mut free, mut shared) = (slots.free(), None);
     loop {
-        let is_open = free > 0 && !common_gates.are_closed();
-        let starts_now = is_open && window_too_short.is_none();
-        let passes = |node: &Node| table::obstacle(draft, ctx, common_gates, node, &in_progress).is_none();
-        let next = if starts_now { candidates.best(draft, ctx, passes) } else { candidates.first() };
-        let Some(node) = next else { break };
-        if is_open
-            && !draft.pods.contains_key(&node.name)
-            && let Some(obstacle) = lasting_obstacle(draft, ctx, &node)
-        {
-            draft.pending.insert(node.name.clone(), obstacle);
+        let has_slot = free > 0 && !round.is_incomplete;
+        let is_open = has_slot && !round.is_closed();
+        let starts_now = is_open && too_short.is_none();
+        let Some(node) = (if starts_now { candidates.best(draft, ctx, round) } else { candidates.first() })
+        else {
+            break;
+        };
+        if is_open && !draft.pods.contains_key(&node.name) && !is_candidate(draft, ctx, &node) {
             continue;
         }
-        let mut obstacle = table::obstacle(draft, ctx, common_gates, &node, &in_progress);
-        if starts_now {
-            obstacle = candidates.obstacle(draft, ctx, &node, obstacle);
-        }
+        let (hold, _) =
+            gates::ask(draft, ctx, round, &node, if free > 0 { Moment::Start } else { Moment::Queue });
         if control_plane::goes_first(draft, ctx, &node.name)
-            && obstacle
-                .as_ref()
-                .is_none_or(|(reason, _)| control_plane::is_worth_waiting(draft, ctx, *reason))
+            && hold.as_ref().is_none_or(|hold| hold.delays_workers)
         {
-            in_progress.first.get_or_insert_with(|| node.name.clone());
+            round.member.get_or_insert_with(|| node.name.clone());
         }
-        match obstacle {
-            None if free > 0 && window_too_short.is_none() => {
-                if draft.pods.get(&node.name).is_some_and(|pods| !pods.is_complete(ctx.cluster, ctx.memory))
-                    || !deletions::is_complete(draft, ctx, &node.name)
-                {
-                    // The node is not cordoned before it is known whether its pods can be evicted.
-                    incomplete = true;
-                    draft.others_pending = Some((NodeReason::AwaitingSlot, messages::awaiting_answers()));
-                    free = 0;
-                } else {
-                    free -= 1;
-                    in_progress.nodes.push(node.name.clone());
-                    candidates.count_start(draft, ctx, &node);
-                    start(draft, ctx, &node);
-                    in_progress.owner_bytes = (free > 0).then(|| moved_owners::used_bytes(draft));
-                    continue;
-                }
+        let is_upcoming = hold.as_ref().is_none_or(|hold| hold.is_upcoming);
+        if let Some(hold) = hold {
+            if starts_now {
+                round.count_hold(draft, ctx, &node, &hold);
             }
-            Some((reason, message)) => {
-                if table::is_common(reason) && free > 0 {
-                    common_reason = Some((reason, message.clone()));
-                }
-                draft.pending.insert(node.name.clone(), (reason, message));
-                if reason == NodeReason::ControlPlaneAtRisk && !control_plane::is_next(draft, ctx, &node) {
-                    continue;
-                }
+            if too_short.as_ref() == Some(&hold) {
+                shared.get_or_insert_with(|| hold.clone());
+            } else if has_slot && matches!(hold.scope, Scope::Plan | Scope::NodeAndLater) {
+                shared = Some(hold.clone());
             }
-            None => {
-                draft.pending.extend(window_too_short.iter().map(|why| (node.name.clone(), why.clone())));
-                common_reason = common_reason.or_else(|| window_too_short.clone());
-            }
+            draft.pending.insert(node.name.clone(), hold);
+        } else if has_slot && is_known(draft, ctx, &node.name) {
+            free -= 1;
+            round.count_start(draft, ctx, &node);
+            start(draft, ctx, &node);
+            continue;
+        } else if has_slot {
+            round.is_incomplete = true;
+            draft.others_pending = Some(slots::waiting(ctx, messages::awaiting_answers()));
         }
         // Nobody would remove the taints of a command that was killed. While something is unknown, only taints that exist stay.
         let may_taint = ctx.mode.knows_all_plans
-            && window_too_short.is_none()
-            && (!incomplete || has_pending_taint(&node));
-        if may_taint && draft.upcoming.len() < slots.upcoming {
+            && too_short.is_none()
+            && (!round.is_incomplete || has_pending_taint(&node));
+        if is_upcoming && may_taint && draft.upcoming.len() < slots.upcoming {
             draft.upcoming.push(node.name.clone());
         }
     }
-    candidates.warn(draft);
-    if let Some(common) = common_reason {
-        // Nodes that wait for their turn have this reason, too.
+    round.capacity.warn(draft);
+    if let Some(shared) = shared {
         let all = draft.pending.values_mut().chain(&mut draft.others_pending);
-        let waiting = all.filter(|(reason, _)| *reason == NodeReason::AwaitingSlot);
-        waiting.for_each(|why| why.clone_from(&common));
+        all.filter(|hold| hold.scope == Scope::Turn).for_each(|hold| hold.clone_from(&shared));
     }
-    (in_progress.nodes.len(), incomplete)
+}
+
+/// Whether the API server has said if the pods of a node can be evicted. The node is not cordoned before that.
+fn is_known(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
+    draft.pods.get(node).is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory))
+        && deletions::is_complete(draft, ctx, node)
 }
 
 fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
@@ -194,7 +163,7 @@ fn in_progress<'r>(draft: &'r PlanDraft<'_>) -> impl Iterator<Item = &'r Text> {
 }
 
 /// Explains why pending nodes are not started. Returns those that nothing blocks, in order.
-fn check_pending(
+fn choose(
     draft: &mut PlanDraft<'_>,
     ctx: &Context<'_>,
     slots: &Slots,
@@ -213,14 +182,9 @@ fn check_pending(
         }
         checked += 1;
         let Some(node) = ctx.cluster.node(name) else { continue };
-        if ctx.settings.lookahead == 0 && has_pending_taint(node) {
-            // Nobody asks for reasons, and nothing blocked it when it got the taint. It is judged when it is its turn.
+        // If nobody asks for reasons, a node with the taint is judged in its turn. Nothing blocked it when it got the taint.
+        if (ctx.settings.lookahead == 0 && has_pending_taint(node)) || is_candidate(draft, ctx, node) {
             candidates.push(Arc::clone(node));
-            continue;
-        }
-        match lasting_obstacle(draft, ctx, node) {
-            Some(obstacle) => drop(draft.pending.insert(name.clone(), obstacle)),
-            None => candidates.push(Arc::clone(node)),
         }
     }
     candidates
@@ -234,64 +198,44 @@ fn tainted_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Node>> {
     ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node)).filter(is_pending).cloned().collect()
 }
 
-/// Returns what blocks a node at any time: another plan, another tool, a dead machine, or its pods. Keeps the judged pods in
-/// `draft.pods` for the later steps.
-pub fn lasting_obstacle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Obstacle> {
-    if let Some(holder) = ctx.holders.get(&node.name).filter(|holder| holder.uid != draft.uid()) {
-        return Some((NodeReason::ClaimedByOther, messages::held_by(&holder.name, holder.is_command)));
-    }
-    let foreign =
-        |key: &str| REMOVAL_TAINTS.into_iter().chain([FOREIGN_DRAIN]).find(|foreign| *foreign == key);
-    let taint = node.taints.iter().find_map(|taint| foreign(&taint.key));
-    if let Some(taint) = taint.filter(|_| ctx.mode.protects_cluster) {
-        return Some((NodeReason::ClaimedByOther, messages::taken_away(taint)));
-    }
-    if !node.is_ready() && matches!(draft.plan.spec.wait_for(), WaitFor::Reboot | WaitFor::Upgrade) {
-        return Some((NodeReason::NodeNotReady, messages::dead_before_its_turn(&node.ready)));
-    }
-    let mut pods = judge::pods_of(node, ctx, draft);
-    let unanswered = operators::obstacle(draft, ctx, node, &mut pods);
-    let protected = protection::obstacle(draft, ctx, &mut pods);
-    stranded::mark_tied(draft, ctx, node, &mut pods);
-    let blocked = pods.blocked(&draft.policy).or(unanswered).or(protected);
-    draft.pods.insert(node.name.clone(), pods);
-    blocked.map(|message| (NodeReason::Blocked, message))
+/// Whether the plan can take a node at all. Keeps its hold, and its judged pods for the later steps.
+fn is_candidate(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let (hold, pods) = gates::ask(draft, ctx, &mut Round::default(), node, Moment::Choice);
+    let is_candidate = hold.is_none();
+    draft.pods.extend(pods.map(|pods| (node.name.clone(), pods)));
+    draft.pending.extend(hold.map(|hold| (node.name.clone(), hold)));
+    is_candidate
 }
 
-/// No node is in progress and none can be started. After `timeouts.node` the pending nodes fail, and at once if
-/// only dead machines are left, or nodes that a command may not drain.
-fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if draft.obstacles().next().is_none() {
+/// Lets a plan idle that has no node in progress and can start none, unless a hold ends by itself. In the end its pending nodes fail.
+fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>) {
+    ctx.wake(replacements::overdue_at(draft, ctx));
+    ctx.wake(control_plane::recovered_at(draft, ctx).unwrap_or_default());
+    let Some(best) = draft.distinct_holds().map(|hold| hold.ends).min() else {
+        draft.state.idle_since = before;
+        return;
+    };
+    if best <= Ends::ByItself {
         return;
     }
-    let idle_since = *draft.state.idle_since.get_or_insert(ctx.now);
-    let gaps = ctx.memory.watch_gaps.since(idle_since);
-    let timeout = draft.plan.spec.node_timeout().value().saturating_add(gaps);
-    let until = draft.window.idle_until(idle_since, timeout);
+    let since = *draft.state.idle_since.insert(before.unwrap_or(ctx.now));
+    let timeout = draft.plan.spec.node_timeout().value().saturating_add(ctx.memory.watch_gaps.since(since));
+    let until = draft.window.idle_until(since, timeout);
     ctx.wake(until);
-    let reasons = || draft.obstacles().map(|(_, (reason, _))| *reason);
-    let is_final = |reason| {
-        reason == NodeReason::NodeNotReady || (ctx.mode.gives_up_early && reason == NodeReason::Blocked)
-    };
-    if ctx.now >= until || reasons().all(is_final) {
+    if ctx.now >= until || best == Ends::Never {
         fail_pending(draft, ctx);
-    } else if reasons().all(|reason| matches!(reason, NodeReason::Blocked | NodeReason::NodeNotReady)) {
-        let message = messages::all_blocked(draft.obstacles().count(), until, &summary::pending(draft));
+    } else if best == Ends::ByChange {
+        let message = messages::all_blocked(draft.holds().count(), until, &summary::pending(draft));
         draft.stalled = Some(Stall::AllBlocked(message));
     }
 }
 
 /// Fails the pending nodes, each for its present reason.
 fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let obstacles: Vec<(Text, Obstacle)> =
-        draft.obstacles().map(|(name, why)| (name.clone(), why.clone())).collect();
-    for (name, (reason, message)) in obstacles {
+    let holds: Vec<(Text, Hold)> = draft.holds().map(|(name, hold)| (name.clone(), hold.clone())).collect();
+    for (name, Hold { reason, message, if_failed, .. }) in holds {
         let Some(node) = ctx.cluster.node(&name) else { continue };
-        let message = if reason == NodeReason::NodeNotReady {
-            messages::still_dead(&node.ready)
-        } else {
-            messages::for_next_plan(message)
-        };
+        let message = if_failed.unwrap_or_else(|| messages::for_next_plan(message));
         let evicted = draft.state.restart(&name);
         let failed = NodeState::never_started(&node.uid, NodePhase::Failed, reason, message, ctx.now);
         draft.state.nodes.insert(name, NodeState { evicted, ..failed });

@@ -18,16 +18,11 @@ use std::borrow::Cow;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{
-    LastRun, NodeReason, Nodes, Outlook, PlanDuration, PlanPhase, Reason, WaitingPod, names, visible_line,
-};
+use crate::api::{LastRun, Nodes, Outlook, PlanDuration, PlanPhase, Reason, WaitingPod, names, visible_line};
 use crate::budget::Numbers;
 use crate::cluster::{Pdb, Pod};
 use crate::explain::Wait;
 use crate::memory::ExpectedCourse;
-
-/// Why a node is not started: the reason, and a sentence.
-pub type Obstacle = (NodeReason, String);
 
 // --- plans ---
 

@@ -5,11 +5,10 @@
 
 use foldhash::HashMap;
 
-use crate::api::{NodePhase, NodeReason};
+use crate::api::NodePhase;
 use crate::cluster::{Node, Pdb, Pod, PreStop, Startup, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages::{self, Obstacle};
 
 /// The seconds until a pod is Ready, if none of its kind ever was.
 const UNKNOWN_STARTUP: f64 = 20.0;
@@ -134,8 +133,8 @@ impl<'a> Ranking<'a> {
         }
     }
 
-    /// Returns why a node should not start: it would spend most of its time behind the nodes in progress, and might run out of it.
-    pub fn obstacle(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Obstacle> {
+    /// Returns a budget for which a node would spend most of its time behind the nodes in progress, and might miss its deadline.
+    pub fn long_queue(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<&'a Pdb> {
         if self.queued.is_empty() {
             return None;
         }
@@ -144,7 +143,7 @@ impl<'a> Ranking<'a> {
             let DisruptionGroup::Budget(budget) = group else { return None };
             let queued = *self.queued.get(&group.key())?;
             let is_long = self.waves(ctx, group).wait(queued + pods) > longest;
-            is_long.then(|| (NodeReason::AwaitingReplacements, messages::long_queue(budget)))
+            is_long.then_some(budget)
         })
     }
 

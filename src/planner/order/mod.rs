@@ -1,4 +1,5 @@
 //! Which node is next?
 
 pub mod fastest;
+pub mod precedence;
 pub mod queue;

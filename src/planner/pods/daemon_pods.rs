@@ -7,10 +7,10 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanSpec, NodeReason, after};
+use crate::api::{DrainPlanSpec, after};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::next_second;
 
@@ -52,15 +52,9 @@ pub fn size(pods: &BTreeMap<String, String>) -> usize {
     pods.iter().map(|(key, containers)| key.len() + containers.len() + 6).sum()
 }
 
-/// Returns why a node is not started: the status has no space for the pods of one more node like this. The first node always fits.
-pub fn obstacle(
-    spec: &DrainPlanSpec,
-    cluster: &Cluster,
-    node: &Node,
-    in_progress: usize,
-) -> Option<Obstacle> {
-    let is_full = in_progress > 0 && size(&record(spec, cluster, node)) * (in_progress + 1) > MAX_BYTES;
-    is_full.then(|| (NodeReason::AwaitingSlot, messages::too_many_node_pods(in_progress)))
+/// Whether the pods of one more node like this fit into the status. The first node always fits.
+pub fn fit(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, in_progress: usize) -> bool {
+    in_progress == 0 || size(&record(spec, cluster, node)) * (in_progress + 1) <= MAX_BYTES
 }
 
 /// Returns how long the pods of a node must stay Ready before the node is back.

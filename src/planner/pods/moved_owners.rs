@@ -10,13 +10,12 @@ use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
 use super::evictable_pods::JudgedPod;
-use crate::api::{DrainPlan, MovedOwner, NodeReason};
+use crate::api::{DrainPlan, MovedOwner};
 use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use crate::explain::Treatment;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages::{self, Obstacle};
 
 /// How many bytes of a status the owners may take before no more nodes are started: about a thousand owners.
 ///
@@ -229,15 +228,15 @@ pub fn used_bytes(draft: &PlanDraft<'_>) -> usize {
     draft.state.moved.values().map(|owner| size(owner)).sum()
 }
 
-/// Returns why a node is not started: the status has no space for the owners of its pods.
+/// Whether the owners of the pods of a node fit into the status.
 ///
 /// The first node always fits, once the replacements for the nodes before it are Ready.
-pub fn obstacle(draft: &PlanDraft<'_>, node: &Node, used: usize, is_first: bool) -> Option<Obstacle> {
+pub fn fit(draft: &PlanDraft<'_>, node: &Node, used: usize, is_first: bool) -> bool {
     let pods = draft.pods.get(&node.name).map_or(0, |pods| pods.pods.len());
     if (draft.state.moved.len() + pods) * LONGEST_ENTRY <= MAX_BYTES
         || used + pods * (ENTRY + TYPICAL_TEXTS) <= MAX_BYTES
     {
-        return None;
+        return true;
     }
     let new = || {
         let pods = draft.pods.get(&node.name)?;
@@ -246,8 +245,7 @@ pub fn obstacle(draft: &PlanDraft<'_>, node: &Node, used: usize, is_first: bool)
         let new = owners.iter().filter(|owner| !draft.state.moved.contains_key(**owner)).count();
         Some(new * (ENTRY + TYPICAL_TEXTS))
     };
-    let is_full = used > MAX_BYTES || (!is_first && used + new().unwrap_or(0) > MAX_BYTES);
-    is_full.then(|| (NodeReason::AwaitingReplacements, messages::too_many_moved(draft.state.moved.len())))
+    used <= MAX_BYTES && (is_first || used + new().unwrap_or(0) <= MAX_BYTES)
 }
 
 /// Whether no pod of an owner was evicted: no eviction is counted, and all pods are older than the run.

@@ -138,7 +138,7 @@ fn released<'d>(draft: &'d PlanDraft<'_>, node: &Node) -> Option<&'d UnansweredN
 
 /// Returns why a released node is not started again: its pause lasts and a pod and its budget have not changed, or the node was
 /// released too often. The waits of these pods then say that their operators did not react.
-pub fn obstacle(
+pub fn unanswered(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,

@@ -11,6 +11,7 @@ use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
 use crate::planner::draft::{PlanDraft, Preflight};
 use crate::planner::gates::checks;
+use crate::planner::gates::hold::Scope;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::{JudgedPod, rank};
 
@@ -241,9 +242,9 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     if !draft.is_preflight() || draft.stalled.is_some() || draft.preflight != Preflight::Complete {
         return None;
     }
-    let has_blocked = draft.pending.values().any(|(reason, _)| reason.fails_preflight());
+    let has_blocked = draft.pending.values().any(|hold| hold.reason.fails_preflight());
     // The pods of nodes that another plan holds are not checked.
-    let has_unchecked = draft.pending.values().any(|(reason, _)| *reason == NodeReason::ClaimedByOther);
+    let has_unchecked = draft.pending.values().any(|hold| hold.scope != Scope::Turn);
     let (status, reason) = if has_blocked {
         (false, "NodesBlocked")
     } else if !draft.selection.missing.is_empty() {

@@ -22,7 +22,7 @@ pub fn number(count: usize) -> i32 {
 pub fn nodes(draft: &PlanDraft<'_>) -> NodeCounts {
     let of = |phase| number(draft.state.count(phase));
     let pending = draft.pending_count();
-    let blocked = draft.pending.values().filter(|(reason, _)| *reason == NodeReason::Blocked).count();
+    let blocked = draft.pending.values().filter(|hold| hold.reason == NodeReason::Blocked).count();
     NodeCounts {
         total: number(pending + draft.state.node_count()),
         pending: number(pending),
@@ -38,7 +38,7 @@ pub fn nodes(draft: &PlanDraft<'_>) -> NodeCounts {
 /// Returns the waiting pods of nodes that are in progress or blocked. A preflight counts all nodes.
 fn waiting<'r>(draft: &'r PlanDraft<'_>) -> impl Iterator<Item = &'r JudgedPod> {
     let is_blocked = |name: &Text| {
-        draft.is_preflight() || matches!(draft.pending.get(name), Some((NodeReason::Blocked, _)))
+        draft.is_preflight() || draft.pending.get(name).is_some_and(|hold| hold.reason == NodeReason::Blocked)
     };
     let counts = move |name: &Text| {
         draft.state.nodes.get(name).map_or_else(|| is_blocked(name), NodeState::is_in_progress)

@@ -22,6 +22,7 @@ use crate::memory::ExpectedCourse;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::gates::checks;
+use crate::planner::gates::hold::{Hold, Scope};
 use crate::planner::lifecycle::jobs;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::{EvictablePods, JudgedPod};
@@ -60,7 +61,7 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         expected_end: None,
         ..old.clone()
     };
-    let awaited = jobs::obstacle(draft, ctx).map(|(_, why)| format!("; {why}")).unwrap_or_default();
+    let awaited = jobs::left_behind(draft, ctx).map(|why| format!("; {why}")).unwrap_or_default();
     for found in &mut status.conditions {
         found.observed_generation = observed_generation;
         if found.type_ == condition::READY {
@@ -93,9 +94,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     for (name, state) in &draft.state.nodes {
         nodes.push(started_node(draft, ctx, &previous, name, state, &mut space));
     }
-    for (name, (reason, message)) in draft.pending.iter().filter(|(name, why)| is_listed(draft, name, why.0))
-    {
-        let mut node = pending_node(ctx, name, *reason, message);
+    for (name, hold) in draft.pending.iter().filter(|(name, hold)| is_listed(draft, name, hold)) {
+        let mut node = pending_node(ctx, name, hold.reason, &hold.message);
         if let Some(pods) = draft.pods.get(name) {
             count_pods(&mut node, pods, ctx);
             list_waiting(&mut node, pods, ctx, &previous, &mut space);
@@ -338,17 +338,14 @@ fn drained_again(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &
     by_other.or_else(|| kept_by.map(|plan| messages::drained_again(plan, None)))
 }
 
-/// Whether a pending node is listed: it is blocked, or another plan holds it. A preflight also lists nodes with pods that cannot
-/// be evicted now, or that move with an extra replica.
-fn is_listed(draft: &PlanDraft<'_>, name: &Text, reason: NodeReason) -> bool {
-    match reason {
-        NodeReason::Blocked | NodeReason::ClaimedByOther | NodeReason::NodeNotReady => true,
-        NodeReason::ControlPlaneAtRisk | NodeReason::AwaitingDaemonSet => draft.is_preflight(),
-        _ => {
-            let is_special =
-                |pods: &EvictablePods| pods.held().next().is_some() || pods.surged().next().is_some();
-            draft.is_preflight() && draft.pods.get(name).is_some_and(is_special)
-        }
+/// Whether a pending node is listed: the plan cannot take it. A preflight lists all nodes that a gate holds, and nodes with pods that
+/// cannot be evicted now or that move with an extra replica.
+fn is_listed(draft: &PlanDraft<'_>, name: &Text, hold: &Hold) -> bool {
+    let is_special = |pods: &EvictablePods| pods.held().next().is_some() || pods.surged().next().is_some();
+    match hold.scope {
+        Scope::Unavailable => true,
+        Scope::Node | Scope::NodeAndLater | Scope::Plan => draft.is_preflight(),
+        Scope::Turn => draft.is_preflight() && draft.pods.get(name).is_some_and(is_special),
     }
 }
 

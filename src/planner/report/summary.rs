@@ -3,10 +3,10 @@
 use std::borrow::Cow;
 
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus};
-use crate::cluster::Text;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::checks;
-use crate::planner::messages::{self, Obstacle};
+use crate::planner::gates::hold::{Hold, Scope};
+use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 
 /// How many reasons a line shows. Each names [`messages::MAX_NAMES`] nodes.
@@ -17,16 +17,12 @@ const MAX_BYTES: usize = 480;
 /// Says why pending nodes are not started. Nodes that wait for their turn are left out while others are in progress.
 pub fn pending(draft: &PlanDraft<'_>) -> String {
     let is_idle = draft.state.in_progress().next().is_none();
-    let is_shown = |(reason, _): &Obstacle| match reason {
-        NodeReason::AwaitingSlot => is_idle,
-        NodeReason::PreflightOnly => false,
-        _ => true,
-    };
+    let is_shown = |hold: &Hold| hold.scope != Scope::Turn || (is_idle && !draft.is_preflight());
     // Thousands of nodes may wait for their turn.
-    let others = draft.others_pending.iter().any(is_shown).then(|| draft.obstacles());
+    let others = draft.others_pending.iter().any(is_shown).then(|| draft.holds());
     let listed = others.is_none().then_some(&draft.pending);
-    let obstacles = others.into_iter().flatten().chain(listed.into_iter().flatten());
-    let reasons = obstacles.filter(|(_, why)| is_shown(why)).map(|(name, (reason, message))| {
+    let holds = others.into_iter().flatten().chain(listed.into_iter().flatten());
+    let reasons = holds.filter(|(_, why)| is_shown(why)).map(|(name, Hold { reason, message, .. })| {
         let pods = draft.pods.get(name).filter(|_| *reason == NodeReason::Blocked);
         let blocker = pods.and_then(|pods| {
             let by_operator = || pods.pods.iter().find(|judged| judged.is_moved_by_operator());
@@ -101,10 +97,8 @@ fn group<'a>(nodes: impl Iterator<Item = (&'a str, Cow<'a, str>)>, not_listed: u
 
 /// Says what a preflight has found.
 pub fn preflight(draft: &PlanDraft<'_>) -> String {
-    let can_be_drained =
-        |name: &Text| matches!(draft.pending.get(name), Some((NodeReason::PreflightOnly, _)));
     let free: Vec<&EvictablePods> =
-        draft.pods.iter().filter(|(name, _)| can_be_drained(name)).map(|(_, pods)| pods).collect();
+        draft.pods.iter().filter(|(name, _)| draft.passes_preflight(name)).map(|(_, pods)| pods).collect();
     let surged: Vec<String> = free
         .iter()
         .flat_map(|pods| pods.surged())
@@ -140,7 +134,7 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
     if !missing.is_empty() {
         text.extend(["; there is no node ", &messages::list(&missing)]);
     }
-    let hooks = checks::failing(draft).or(draft.hooks.template.clone().map(|(_, why)| why));
+    let hooks = checks::failing(draft).or(draft.hooks.template.clone().map(|hold| hold.message));
     for more in
         [hooks.unwrap_or_default(), pending(draft), warnings(draft)].iter().filter(|more| !more.is_empty())
     {

@@ -3,8 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::calendar::{Calendar, Open};
-use crate::api::{DrainPlanSpec, NodeReason, after};
-use crate::planner::messages::{self, Obstacle};
+use crate::api::after;
 
 /// How much of `timeouts.node` may be missing at the end of a window: 5 %, at most this.
 const MAX_GRACE: SignedDuration = SignedDuration::from_secs(30);
@@ -64,25 +63,9 @@ impl WindowState {
             _ => until,
         }
     }
-
-    /// Returns why no node can be started: no window is open, or its rest is too short for a node.
-    pub fn obstacle(&self, spec: &DrainPlanSpec, now: Timestamp) -> Option<Obstacle> {
-        let Some(open) = self.open else {
-            let message = messages::awaiting_window(self.only_exclusions, self.next_opens());
-            return Some((NodeReason::AwaitingWindow, message));
-        };
-        let closes = open.closes.filter(|_| !spec.finishes_after_window())?;
-        let timeout = spec.node_timeout();
-        let needed = timeout.value();
-        (closes.duration_since(now).saturating_add(grace(needed)) < needed).then(|| {
-            let next = self.next_opens();
-            let message = messages::window_too_short(self.only_exclusions, closes, &timeout, next);
-            (NodeReason::WindowTooShort, message)
-        })
-    }
 }
 
 /// A window may be exactly as long as the timeout, and no decision falls on its first instant.
-fn grace(timeout: SignedDuration) -> SignedDuration {
+pub fn grace(timeout: SignedDuration) -> SignedDuration {
     (timeout / 20).min(MAX_GRACE)
 }

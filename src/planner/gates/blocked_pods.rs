@@ -1,18 +1,50 @@
-//! Pods whose protection ends by itself, but too late for the deadline of their node.
+//! Nodes with pods that would keep them from becoming empty in time.
 
 use jiff::SignedDuration;
 
-use crate::api::{Outlook, Reason};
+use super::hold::{Ends, Hold, Scope};
+use crate::api::{NodeReason, Outlook, Reason};
+use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::pods::{judge, operators, stranded};
 
 /// How long the eviction and the end of a pod take beside its grace period.
 const MARGIN: SignedDuration = SignedDuration::from_secs(5);
 
+/// Judges the pods of a node. Holds the node for a pod that never leaves, whose operator has not reacted, or that is protected for too long.
+pub fn hold(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    judged: &mut Option<EvictablePods>,
+) -> Option<Hold> {
+    let pods = judged.insert(judge::pods_of(node, ctx, draft));
+    let unanswered = operators::unanswered(draft, ctx, node, pods);
+    let protected = protected(draft, ctx, pods);
+    stranded::mark_tied(draft, ctx, node, pods);
+    pods.blocked(&draft.policy).or(unanswered).or(protected).map(|message| blocked(ctx, message))
+}
+
+/// Holds a node whose budgets would wait for replacements that find no room.
+pub fn without_room(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: &mut EvictablePods,
+) -> Option<Hold> {
+    stranded::check(draft, ctx, node, pods).map(|message| blocked(ctx, message))
+}
+
+fn blocked(ctx: &Context<'_>, message: String) -> Hold {
+    let ends = if ctx.mode.gives_up_early { Ends::Never } else { Ends::ByChange };
+    Hold::new(NodeReason::Blocked, Scope::Unavailable, ends, message)
+}
+
 /// Returns why a node that starts now would miss its deadline. It can start later, when the protection ends soon enough.
-pub fn obstacle(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) -> Option<String> {
+fn protected(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) -> Option<String> {
     let (mut first, mut count, timeout) = (None, 0, draft.plan.spec.node_timeout());
     for judged in &mut pods.pods {
         let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason == Reason::Protected);

@@ -1,0 +1,95 @@
+//! What the gates know about the nodes that one decision starts for one plan.
+
+use super::capacity::Capacity;
+use super::hold::{Hold, Scope};
+use super::replacements::Replacements;
+use crate::cluster::{Node, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages;
+use crate::planner::order::fastest::Ranking;
+use crate::planner::order::precedence::{Class, Precedence};
+use crate::planner::pods::moved_owners;
+
+/// The starts of one decision, so far.
+#[derive(Default)]
+pub struct Round<'a> {
+    /// The nodes in progress, with those that this decision has started.
+    pub in_progress: Vec<Text>,
+    /// A control-plane node that the workers wait for, in an upgrade.
+    pub member: Option<Text>,
+    /// Whether a node waits for answers of the API server. No later node starts then.
+    pub is_incomplete: bool,
+    pub precedence: Precedence,
+    pub replacements: Replacements,
+    /// The answers of the gates that are asked once, by their row.
+    pub answers: Vec<Option<Hold>>,
+    /// The first class with a node that later classes must not pass, and its hold.
+    pub waiting_class: Option<(Class, Hold)>,
+    pub capacity: Capacity<'a>,
+    pub ranking: Option<Ranking<'a>>,
+    /// How many bytes of the status the owners of moved pods take.
+    pub owner_bytes: Option<usize>,
+}
+
+impl<'a> Round<'a> {
+    /// Whether no node can start.
+    pub fn is_closed(&self) -> bool {
+        self.replacements.hold_all() || self.answers.iter().any(Option::is_some)
+    }
+
+    /// Returns what the fastest order knows about the budgets.
+    pub fn ranking(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>) -> &mut Ranking<'a> {
+        self.ranking.get_or_insert_with(|| Ranking::of(draft, ctx))
+    }
+
+    /// Holds a node while the status has no space for the owners of its pods.
+    pub fn space_for_owners(
+        &mut self,
+        draft: &PlanDraft<'_>,
+        ctx: &Context<'_>,
+        node: &Node,
+    ) -> Option<Hold> {
+        let used = *self.owner_bytes.get_or_insert_with(|| moved_owners::used_bytes(draft));
+        let is_full = !moved_owners::fit(draft, node, used, self.in_progress.is_empty());
+        is_full
+            .then(|| self.replacements.waiting(draft, ctx, messages::too_many_moved(draft.state.moved.len())))
+    }
+
+    /// Holds a node for what the nodes in progress take from it: room for its pods, and the disruptions that budgets allow.
+    ///
+    /// The search for room takes longer, so it comes last. After a refusal it comes first, because its answer is probably cached.
+    pub fn capacity(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Hold> {
+        if self.is_incomplete {
+            return None;
+        }
+        let is_earlier = |(class, _): &&(Class, Hold)| *class < self.precedence.class(draft, ctx, &node.name);
+        if let Some((_, hold)) = self.waiting_class.as_ref().filter(is_earlier) {
+            return Some(hold.clone());
+        }
+        let known = self.capacity.has_refused().then(|| self.capacity.hold(draft, ctx, node)).flatten();
+        let is_ranked = known.is_none() && draft.plan.spec.is_fastest();
+        let queue = is_ranked.then(|| self.ranking(draft, ctx).long_queue(draft, ctx, node)).flatten();
+        let queue = queue.map(|budget| self.replacements.waiting(draft, ctx, messages::long_queue(budget)));
+        known.or(queue).or_else(|| self.capacity.hold(draft, ctx, node))
+    }
+
+    /// Records the hold of a node that could have started now.
+    pub fn count_hold(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, hold: &Hold) {
+        let spec = &draft.plan.spec;
+        if hold.scope == Scope::NodeAndLater && (spec.is_fastest() || spec.awaits_capacity()) {
+            self.waiting_class
+                .get_or_insert_with(|| (self.precedence.class(draft, ctx, &node.name), hold.clone()));
+        }
+    }
+
+    /// Counts a node that is about to be started.
+    pub fn count_start(&mut self, draft: &mut PlanDraft<'_>, ctx: &Context<'a>, node: &Node) {
+        self.in_progress.push(node.name.clone());
+        self.owner_bytes = None;
+        self.capacity.take(draft, ctx, node);
+        if let Some(ranking) = &mut self.ranking {
+            ranking.start(ctx, &node.name);
+        }
+    }
+}
