@@ -15,6 +15,7 @@ mod lenient;
 mod maintenance_status;
 mod name_rules;
 mod node_counts;
+mod node_life;
 mod node_names;
 mod pace;
 mod pods;
@@ -37,6 +38,7 @@ pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
 pub use maintenance_status::{CanaryPhase, MaintenanceStatus, PlanWarning};
 pub use node_counts::NodeCounts;
+pub use node_life::{NodePhase, NodeStage};
 pub use node_names::{NodeNames, except};
 pub use pace::{Canary, NodeOrder, Pace};
 pub use pods::{
@@ -47,7 +49,7 @@ pub use reasons::{Finding, NodeReason, Outlook, Reason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenNone};
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
-    BudgetNumbers, BudgetStatus, DrainPlanStatus, MovedOwner, NodePhase, NodeStatus, PodCounts, ReturnedPod,
+    BudgetNumbers, BudgetStatus, DrainPlanStatus, MovedOwner, NodeStatus, PodCounts, ReturnedPod,
     SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
 };
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};

@@ -4,13 +4,12 @@ use std::sync::Arc;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 use kube::KubeSchema;
-use schemars::JsonSchema;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintenanceStatus, NodeCounts, NodeNames,
-    NodeReason, Outlook, PlanPhase, PlanWarning, enum_values, lenient, shared,
+    NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, enum_values, lenient, shared,
 };
 
 /// Types of conditions.
@@ -206,40 +205,8 @@ pub struct PodCounts {
     pub terminating: i32,
 }
 
-/// Phase of a node.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
-pub enum NodePhase {
-    /// The node has not been started.
-    Pending,
-    /// The node is cordoned and its pods are being evicted.
-    Draining,
-    /// The node is empty, and the plan waits for its maintenance.
-    #[serde(alias = "HandedOff")]
-    Maintenance,
-    /// The node was drained and, if the plan waits for it, maintained.
-    Done,
-    /// The node was not drained, or its maintenance did not end in time. The reason says why.
-    Failed,
-    /// The node was deleted before it was done.
-    Skipped,
-}
-
-impl NodePhase {
-    /// Whether the plan works on the node, or waits for its maintenance.
-    #[must_use]
-    pub fn is_in_progress(self) -> bool {
-        matches!(self, Self::Draining | Self::Maintenance)
-    }
-
-    /// Whether the plan is finished with the node.
-    #[must_use]
-    pub fn has_ended(self) -> bool {
-        matches!(self, Self::Done | Self::Failed | Self::Skipped)
-    }
-}
-
 /// A node of the plan.
-#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeStatus {
     /// Name of the node.

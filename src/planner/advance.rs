@@ -6,13 +6,15 @@ use super::context::Context;
 use super::draft::{PlanDraft, Stall};
 use super::gates::health::NodeHealth;
 use super::gates::{canary, check_queries, checks, control_plane, window};
-use super::lifecycle::{drain, job_requests, jobs, not_back, plan_end, preflight, release, start, warnings};
+use super::lifecycle::transition::{self, Next};
+use super::lifecycle::{
+    in_progress, job_requests, jobs, not_back, plan_end, preflight, release, start, warnings,
+};
 use super::messages;
 use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
-use crate::api::{NodePhase, NodeReason};
 use crate::cluster::Text;
 
 /// More nodes do not fit into a status.
@@ -43,7 +45,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
     draft
 }
 
-/// Advances the nodes of a run that has not ended.
+/// Advances the nodes of a run that has not ended. The gates of the next node read what all steps before them have recorded.
 fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     select_nodes(draft, ctx);
     check_queries::stall(draft);
@@ -71,7 +73,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     skip_deleted_nodes(draft, ctx);
     operators::retry(draft, ctx);
     moved_owners::count_evictions(draft, ctx);
-    drain::step_nodes(draft, ctx);
+    in_progress::step_nodes(draft, ctx);
     jobs::follow_up(draft, ctx);
     checks::count_from(draft, ctx);
     canary::observe(draft, ctx);
@@ -157,13 +159,10 @@ fn select_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 fn skip_deleted_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let missing = draft.state.missing.clone();
     let existed = |name: &&Text| !missing.contains(&***name);
-    let skipped = |name: &Text| {
-        let message = format!("there is no node {name} that existed when the plan started");
-        NodeState::never_started("", NodePhase::Skipped, NodeReason::NodeGone, message, ctx.now)
-    };
     for name in Arc::clone(&draft.selection).missing.iter().filter(existed) {
         if draft.state.node(name).is_none() {
-            draft.state.nodes.insert(name.clone(), skipped(name));
+            let next = Next::Skip(format!("there is no node {name} that existed when the plan started"));
+            transition::apply(&mut draft.state, name, NodeState::default(), next, ctx.now);
         }
     }
 }

@@ -10,13 +10,12 @@ use super::gates::health::NodeHealth;
 use super::gates::hold::{Hold, Scope};
 use super::messages;
 use super::pods::evictable_pods::EvictablePods;
-use super::request::{NodeChange, Request};
-use super::state::node_patch;
+use super::request::Request;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
 use crate::api::{CheckStatus, DrainPlan, DrainPlanStatus, PodPolicy, after, condition, except, names};
-use crate::cluster::{Cluster, Node, Text};
+use crate::cluster::{Cluster, Text};
 use crate::memory::{Sample, WatchGaps};
 
 /// The decision for one plan while it is being made. The steps in [`super::advance`] fill it in, in their order.
@@ -306,21 +305,5 @@ impl<'a> PlanDraft<'a> {
         self.pending.clear();
         self.others_pending = Some(hold);
         self.upcoming.clear();
-    }
-
-    /// Patches a node. The plan gets its finalizer first.
-    pub fn patch_node(&mut self, node: &Node, change: NodeChange) {
-        if self.ensure_finalizer() {
-            self.requests.push(node_patch::patch(node, change));
-        }
-    }
-
-    /// Whether the plan has the finalizer. Asks for it if not.
-    pub fn ensure_finalizer(&mut self) -> bool {
-        let is_asked = self.requests.iter().any(|request| matches!(request, Request::AddFinalizer(_)));
-        if !self.has_finalizer() && !is_asked {
-            self.requests.push(Request::AddFinalizer(Box::new(self.plan.metadata.clone())));
-        }
-        self.has_finalizer()
     }
 }

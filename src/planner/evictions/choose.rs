@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use super::controller_pod::{self, Step, is_own};
+use super::controller_pod::{self, Action, is_own};
 use crate::api::{PodPolicy, Reason, after};
 use crate::budget::Cause;
 use crate::cluster::{BudgetKey, OwnerRef, Pod, Text};
@@ -120,10 +120,10 @@ fn evict_own_pod(
         if !reserve(ctx, draft, judged, moving) {
             continue;
         }
-        let request = match controller_pod::step(ctx, &judged.pod, &leaving) {
-            Step::HandOverLease(request) => request,
-            Step::Evict => eviction(draft, judged, &turn.node),
-            Step::Wait => continue,
+        let request = match controller_pod::action(ctx, &judged.pod, &leaving) {
+            Action::HandOverLease(request) => request,
+            Action::Evict => eviction(draft, judged, &turn.node),
+            Action::Wait => continue,
         };
         draft.requests.push(request);
     }

@@ -33,7 +33,7 @@ pub fn is_replica(ctx: &Context<'_>, pod: &Pod) -> bool {
 }
 
 /// What to do with the own pod.
-pub enum Step {
+pub enum Action {
     /// Hand over the lease, so that another replica evicts the pod.
     HandOverLease(Request),
     /// Wait: another replica is being evicted in this decision.
@@ -43,14 +43,18 @@ pub enum Step {
 }
 
 /// Returns what to do with the own pod. `leaving` has the uids of the pods that this decision evicts.
-pub fn step(ctx: &Context<'_>, own: &Pod, leaving: &HashSet<Text>) -> Step {
+pub fn action(ctx: &Context<'_>, own: &Pod, leaving: &HashSet<Text>) -> Action {
     if ctx.memory.evictions.was_handed_over(&own.uid) {
-        return Step::Evict;
+        return Action::Evict;
     }
     if standby(ctx, own, leaving).is_some() {
-        return Step::HandOverLease(Request::HandOverLease { pod: own.uid.clone() });
+        return Action::HandOverLease(Request::HandOverLease { pod: own.uid.clone() });
     }
-    if replicas(ctx.cluster, own).any(|pod| leaving.contains(&pod.uid)) { Step::Wait } else { Step::Evict }
+    if replicas(ctx.cluster, own).any(|pod| leaving.contains(&pod.uid)) {
+        Action::Wait
+    } else {
+        Action::Evict
+    }
 }
 
 /// Returns a Ready replica on another node, if possible on a node that no plan holds.

@@ -13,6 +13,7 @@ use crate::cluster::{BudgetKey, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::gates::slots;
+use crate::planner::lifecycle::transition::{self, Next, Requeue};
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 
@@ -53,15 +54,15 @@ fn uncordon(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, to: &Text
     draft.draining.retain(|node| node.node != *name);
     draft.pods.remove(name);
     draft.pending.insert(name.clone(), slots::waiting(ctx, messages::yielded(to)));
-    draft.state.yielded.retain(|yielded| *yielded.name != **name);
-    draft.state.yielded.push(YieldedNode {
+    let yielded = YieldedNode {
         name: name.to_string(),
-        uid: state.uid,
+        uid: state.uid.clone(),
         to: to.to_string(),
         at: Time(ctx.now),
         pods_evicted: state.evicted,
         message: messages::yields(name, to, replacement),
-    });
+    };
+    transition::apply(&mut draft.state, name, state, Next::Requeue(Requeue::Deadlock(yielded)), ctx.now);
 }
 
 /// Returns the nodes that wait for a replacement without a node, in the order of their start.

@@ -10,6 +10,7 @@ use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodeReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
+use crate::planner::lifecycle::transition::{self, Next};
 use crate::planner::lifecycle::vanished;
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
@@ -91,7 +92,10 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         }
         if let Err(why) = check(&draft.plan.spec, ctx, &name, &mut state) {
             all_pass = false;
-            wait_or_fail(draft, ctx, &name, &mut state, &why);
+            if let Some(failure) = wait_or_fail(draft, ctx, &name, &mut state, &why) {
+                transition::apply(&mut draft.state, &name, state, failure, ctx.now);
+                continue;
+            }
         }
         draft.state.nodes.insert(name, state);
     }
@@ -135,13 +139,20 @@ fn soaked_at(spec: &DrainPlanSpec, state: &NodeState) -> Timestamp {
     after(state.finished_at.unwrap_or_default(), soak)
 }
 
-fn wait_or_fail(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState, why: &str) {
+/// Returns the failure of a canary that has reached its deadline.
+fn wait_or_fail(
+    draft: &mut PlanDraft<'_>,
+    ctx: &Context<'_>,
+    name: &Text,
+    state: &mut NodeState,
+    why: &str,
+) -> Option<Next> {
     let timeout = draft.plan.spec.maintenance_timeout();
     let deadline = after(soaked_at(&draft.plan.spec, state), timeout.value());
     ctx.wake(deadline);
     if ctx.now < deadline {
         draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
-        return;
+        return None;
     }
     // The cordon comes first, because a plan that has ended changes only the nodes that it has claimed.
     let node =
@@ -151,9 +162,9 @@ fn wait_or_fail(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state
         let change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
         draft.requests.push(node_patch::patch(node, change));
         ctx.wake(given_up);
-        return;
+        return None;
     }
     state.maintenance.left_cordoned = node.is_some_and(|node| node.unschedulable);
     let message = messages::canary_failed(&timeout, name, state.maintenance.left_cordoned, why);
-    state.fail(NodeReason::CanaryFailed, message, ctx.now);
+    Some(Next::Fail(NodeReason::CanaryFailed, message))
 }

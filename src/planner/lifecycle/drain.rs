@@ -1,14 +1,14 @@
-//! Nodes in progress: draining, then in maintenance.
-
-use std::sync::Arc;
+//! Nodes that are being drained: from the Job before the cordon until they are empty.
 
 use jiff::Timestamp;
 
 use super::jobs::{self, Unfinished};
+use super::step::Step;
+use super::transition::{Next, Requeue, Wait};
 use super::{command_end, maintenance, volumes};
-use crate::api::{JobStep, NodePhase, NodeReason, WarningReason};
-use crate::cluster::{Node, Text};
-use crate::planner::context::{Context, Holder};
+use crate::api::{JobStep, NodeReason, NodeStage};
+use crate::cluster::Node;
+use crate::planner::context::Context;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::gates::{self, replacements};
@@ -19,206 +19,255 @@ use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
 
-/// Advances the nodes in progress. A node that the plan gives up loses its state and is pending again.
-pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    for name in in_order(draft) {
-        let Some(mut state) = draft.state.nodes.remove(&name) else { continue };
-        let keeps = match state.phase {
-            NodePhase::Maintenance => maintenance::step(draft, ctx, &name, &mut state),
-            _ => step_draining(draft, ctx, &name, &mut state),
-        };
-        if keeps {
-            draft.state.nodes.insert(name, state);
-        }
-    }
+/// What keeps a cordoned node in the phase Draining.
+enum Left {
+    /// Pods, or the API server has not confirmed yet that there are none.
+    Pods,
+    Volumes(String),
+    Returns(String),
+    /// Nothing is left on the node, but something has failed elsewhere since it was started.
+    Hold(Hold),
 }
 
-/// Returns the nodes in progress, in the order of the plan. Nodes that are no longer selected come last.
-fn in_order(draft: &PlanDraft<'_>) -> Vec<Text> {
-    let mut ordered: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
-    ordered.sort_by_key(|name| (!draft.selection.contains(name), draft.selection.position(name)));
-    ordered
+/// When the drain of a node began, and when it must be over.
+#[derive(Clone, Copy)]
+struct Times {
+    since: Timestamp,
+    deadline: Timestamp,
 }
 
-/// Advances a draining node. Returns false if the plan gives up the node.
-fn step_draining(
-    draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
-    name: &Text,
-    state: &mut NodeState,
-) -> bool {
-    let now = ctx.now;
-    let Some(node) = ctx.cluster.node(name).filter(|node| *node.uid == *state.uid).cloned() else {
-        let message = messages::node_deleted(name, ctx.cluster.pods_on(name).count());
-        state.end(NodePhase::Skipped, Some((NodeReason::NodeGone, message)), now);
-        return true;
+/// Advances a draining node.
+pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
+    let Some(node) = ctx.cluster.node(&step.name).filter(|node| *node.uid == *step.state.uid) else {
+        return Next::Skip(messages::node_deleted(&step.name, ctx.cluster.pods_on(&step.name).count()));
     };
     if !draft.selection.contains(&node.name) {
-        return false;
+        return Next::Requeue(Requeue::GivenUp);
     }
     // Absent only if `startedAt` could not be read. Then the time starts now.
-    let since = *state.started_at.get_or_insert(now);
-    let deadline = draft.drain_deadline(&ctx.memory.watch_gaps, since);
-    ctx.wake(deadline);
-    if let Some(keeps) = await_preparation(draft, ctx, &node, deadline, state) {
-        return keeps;
+    let since = *step.state.started_at.get_or_insert(ctx.now);
+    let times = Times { since, deadline: draft.drain_deadline(&ctx.memory.watch_gaps, since) };
+    ctx.wake(times.deadline);
+    if let Some(next) = prepare(draft, ctx, node, step, times) {
+        return next;
     }
-    let mut pods = judge::pods_of(&node, ctx, draft);
-    draft.pods_awaiting_status.append(&mut returning_pods::update(ctx, since, state, &mut pods));
-    returning_pods::fail_refilled(draft, ctx, name, state);
-    let mut awaiting_status = operators::update(draft, ctx, &node, state, &mut pods);
-    draft.pods_awaiting_status.append(&mut awaiting_status);
-    surge::hold_back_others(draft, ctx, &mut pods);
-    if !draft.policy.evicts_others() {
-        stranded::hold_back_others(ctx, &node, state, &mut pods);
-    }
-    replacements::hold_back_pods(draft, ctx, since, &mut pods);
-    for changes_at in pods.pods.iter().filter_map(|judged| judged.judgement.changes_at) {
-        ctx.wake(changes_at);
-    }
-    state.evicted = state.evicted.saturating_add(ctx.memory.evictions.count_unreported(name));
-
-    let uid = draft.uid();
-    let is_other = |holder: &Holder| holder.uid != uid;
-    let refused = ctx.memory.refused_cordons.get(name).map(|(_, why)| messages::cordon_refused(why));
-    let keeps = match Claim::on(&node) {
+    let pods = judge_pods(draft, ctx, node, step, since);
+    let next = match Claim::on(node) {
         Some(claim) if claim.uid == draft.uid() => {
-            if claim.renew_at().is_some_and(|at| now >= at) {
-                claim_node(draft, ctx, &node, since);
-            } else if let Some(at) = claim.renew_at() {
-                ctx.wake(at);
+            match claim.renew_at() {
+                Some(at) if ctx.now >= at => claim_node(draft, ctx, node, step, since),
+                at => ctx.wake(at.unwrap_or_default()),
             }
-            step_claimed(draft, ctx, &node, (since, deadline), state, &pods)
+            empty(draft, ctx, node, step, times, &pods)
         }
         // Another plan was faster. This one has not changed the node. But a command takes over the nodes of a killed one.
-        Some(_) if !ctx.mode.claims_expire || ctx.holders.get(name).is_some_and(is_other) => return false,
-        _ if now >= deadline => {
-            let message = refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend));
-            state.fail(NodeReason::TimedOut, message, now);
-            true
+        Some(_)
+            if !ctx.mode.claims_expire
+                || ctx.holders.get(&node.name).is_some_and(|by| by.uid != draft.uid()) =>
+        {
+            Next::Requeue(Requeue::GivenUp)
         }
-        _ if draft.must_stop_for_window() => return false,
-        _ => {
-            state.reason = refused.is_some().then(|| NodeReason::CordonRefused.to_string());
-            state.message = refused;
-            draft.draining.push(DrainingNode { node: name.clone(), since, is_prepared: false });
-            claim_node(draft, ctx, &node, since);
-            true
-        }
+        Some(_) | None => cordon(draft, ctx, node, step, times, &pods),
     };
-    if keeps {
-        draft.pods.insert(name.clone(), pods);
-    }
-    keeps
+    step.pods = Some(pods);
+    next
 }
 
-/// Runs the Job before the cordon. Returns `None` when the drain may begin, or else whether the plan keeps the node.
-fn await_preparation(
-    draft: &mut PlanDraft<'_>,
+/// Runs the Job before the cordon. Returns `None` when the drain may begin.
+fn prepare(
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
-    deadline: Timestamp,
-    state: &mut NodeState,
-) -> Option<bool> {
-    let (name, step) = (&*node.name, JobStep::BeforeDrain);
-    let is_listed = jobs::find(&draft.state.jobs, name, step).is_some();
-    // If another plan was faster, or the spec has got the Job after the cordon, it is too late. A claim from an earlier start is neither.
-    let is_late = |claim: Claim<'_>| claim.uid != draft.uid() || claim.since.parse().ok() == state.started_at;
-    if !is_listed && (draft.plan.spec.job(step).is_none() || Claim::on(node).is_some_and(is_late)) {
+    step: &mut Step,
+    times: Times,
+) -> Option<Next> {
+    let job = JobStep::BeforeDrain;
+    // It is too late for the Job if another plan has the node, or if this start has cordoned it before the spec got the Job.
+    let is_late =
+        |claim: Claim<'_>| claim.uid != draft.uid() || claim.since.parse().ok() == Some(times.since);
+    if step.job(job).is_none() && (draft.plan.spec.job(job).is_none() || Claim::on(node).is_some_and(is_late))
+    {
         return None;
     }
-    let is_stopped = draft.must_stop_for_window();
-    match jobs::run(draft, ctx, (name, step), deadline, !is_stopped && !draft.plan.spec.suspend).err()? {
-        Unfinished::Waiting(_) if is_stopped && ctx.now < deadline => return Some(false),
-        Unfinished::Waiting(why) if ctx.now < deadline => {
-            (state.reason, state.message) = (Some(NodeReason::AwaitingJob.to_string()), Some(why));
+    let (is_stopped, has_time) = (draft.must_stop_for_window(), ctx.now < times.deadline);
+    let next = match jobs::run(draft, ctx, step, job, times.deadline, !is_stopped && !draft.plan.spec.suspend)
+        .err()?
+    {
+        Unfinished::Waiting(_) if has_time && is_stopped => return Some(Next::Requeue(Requeue::GivenUp)),
+        Unfinished::Waiting(why) if has_time => {
+            Next::Stay(Wait::new(NodeStage::BeforeDrainJob, NodeReason::AwaitingJob, why))
         }
-        Unfinished::Waiting(why) | Unfinished::Failed(why) => state.fail(NodeReason::JobFailed, why, ctx.now),
-    }
+        Unfinished::Waiting(why) | Unfinished::Failed(why) => Next::Fail(NodeReason::JobFailed, why),
+    };
     // Operators cannot react before the cordon.
-    state.awaited_since = None;
-    let pods = judge::pods_of(node, ctx, draft).numbers(ctx.memory);
-    draft.pods.insert(node.name.clone(), EvictablePods::counted(pods));
-    Some(true)
+    step.state.awaited_since = None;
+    step.pods = Some(EvictablePods::counted(judge::pods_of(node, ctx, draft).numbers(ctx.memory)));
+    Some(next)
+}
+
+/// Judges the pods of the node, and holds back those that have to wait for others.
+fn judge_pods(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    step: &mut Step,
+    since: Timestamp,
+) -> EvictablePods {
+    let state = &mut step.state;
+    let mut pods = judge::pods_of(node, ctx, draft);
+    step.pods_awaiting_status = returning_pods::update(ctx, since, state, &mut pods);
+    step.refilled = returning_pods::refilled(draft, ctx, &node.name, state);
+    step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, &mut pods));
+    surge::hold_back_others(draft, ctx, &mut pods);
+    if !draft.policy.evicts_others() {
+        stranded::hold_back_others(ctx, node, state, &mut pods);
+    }
+    replacements::hold_back_pods(draft, ctx, since, &mut pods);
+    pods.pods.iter().filter_map(|judged| judged.judgement.changes_at).for_each(|at| ctx.wake(at));
+    state.evicted = state.evicted.saturating_add(ctx.memory.evictions.count_unreported(&node.name));
+    pods
+}
+
+/// Advances a node that does not have the plan's claim yet.
+fn cordon(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    step: &mut Step,
+    times: Times,
+    pods: &EvictablePods,
+) -> Next {
+    let refused = ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
+    if ctx.now >= times.deadline {
+        return Next::Fail(
+            NodeReason::TimedOut,
+            refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend)),
+        );
+    }
+    if draft.must_stop_for_window() {
+        return Next::Requeue(Requeue::GivenUp);
+    }
+    step.draining = Some(DrainingNode { node: node.name.clone(), since: times.since, is_prepared: false });
+    claim_node(draft, ctx, node, step, times.since);
+    Next::Stay(Wait::new(
+        NodeStage::Cordoning,
+        refused.is_some().then_some(NodeReason::CordonRefused),
+        refused,
+    ))
 }
 
 /// Claims and cordons a node, or renews the claim.
-fn claim_node(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node, since: Timestamp) {
+fn claim_node(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, step: &mut Step, since: Timestamp) {
     let renewed = ctx.mode.claims_expire.then_some(ctx.now);
     let claim = Claim::value(draft.name(), draft.uid(), draft.state.run, since, renewed);
-    draft.patch_node(node, NodeChange::Claim { claim });
+    step.patch(draft, node, NodeChange::Claim { claim });
 }
 
-/// Advances a draining node that has the plan's claim. Returns false if the plan gives up the node.
-fn step_claimed(
-    draft: &mut PlanDraft<'_>,
-    ctx: &mut Context<'_>,
-    node: &Arc<Node>,
-    (since, deadline): (Timestamp, Timestamp),
-    state: &mut NodeState,
+/// Advances a node that has the plan's claim.
+fn empty(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    step: &mut Step,
+    times: Times,
     pods: &EvictablePods,
-) -> bool {
-    let (name, now) = (&node.name, ctx.now);
+) -> Next {
     if !node.unschedulable {
-        let message =
-            format!("somebody uncordoned node {name} while it was being drained, so the drain was cancelled");
-        state.fail(NodeReason::UncordonedByHand, message, now);
-        return true;
+        return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name));
     }
-    let is_empty = pods.pods.is_empty() && ctx.memory.evictions.is_empty_confirmed(name, since);
-    let attached = volumes::attached(&draft.plan.spec, ctx.cluster, name).filter(|_| is_empty);
-    let returning = if is_empty { returning_pods::awaited(ctx, state, deadline) } else { None };
-    let is_drained = is_empty && attached.is_none() && returning.is_none();
-    let at_risk = if is_drained && draft.plan.spec.has_maintenance() {
-        gates::hold(draft, ctx, node, Moment::Maintenance)
-    } else {
-        None
+    let Some(left) = left(draft, ctx, node, &mut step.state, times, pods) else {
+        step.warning = accepted_returns::warning(draft, ctx, &node.name);
+        return maintenance::begin(draft, ctx, node, &mut step.state);
     };
-    if is_drained && at_risk.is_none() {
-        warn_of_returns(draft, ctx, name);
-        maintenance::begin(draft, ctx, node, state);
-    } else if now >= deadline && !is_drained && deletions::step(draft, ctx, node, state, pods) {
-        state.message = Some(messages::deleting_pods(&draft.plan.spec.node_timeout()));
-        if pods.pods.is_empty() && !is_empty {
-            draft.requests.push(Request::ListPods { node: name.clone(), since });
+    let next = if ctx.now >= times.deadline {
+        Some(at_deadline(draft, ctx, node, step, &left, pods))
+    } else {
+        give_up(draft, ctx, node, &step.state, times, pods)
+    };
+    let next = next.unwrap_or_else(|| Next::Stay(left.wait()));
+    if let (Left::Pods, Next::Stay(wait)) = (left, &next) {
+        if pods.pods.is_empty() {
+            step.requests.push(Request::ListPods { node: node.name.clone(), since: times.since });
+        } else if wait.stage == NodeStage::Evicting && draft.allows_evictions() {
+            step.draining =
+                Some(DrainingNode { node: node.name.clone(), since: times.since, is_prepared: true });
         }
-    } else if now >= deadline {
-        let message = attached
-            .or(at_risk.map(|hold| hold.message))
-            .unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend));
-        state.fail(NodeReason::TimedOut, message, now);
-    } else if let Some(why) = command_end::reason(ctx, since, pods) {
-        state.fail(NodeReason::Blocked, why, now);
-    } else if draft.must_stop_for_window()
-        || (draft.allows_evictions()
-            && (operators::give_up(draft, ctx, node, state, pods) || surge::give_up(draft, state, pods)))
-    {
-        return false;
-    } else if let Some(Hold { reason, message: why, .. }) = at_risk {
-        state.reason = Some(reason.to_string());
-        state.message = Some(format!("the node is empty, and its maintenance waits: {why}"));
-    } else if attached.is_some() {
-        state.reason = Some(NodeReason::VolumesAttached.to_string());
-        state.message = attached;
-    } else if returning.is_some() {
-        state.reason = Some(NodeReason::PodsMayReturn.to_string());
-        state.message = returning;
-    } else if pods.pods.is_empty() {
-        draft.requests.push(Request::ListPods { node: name.clone(), since });
-    } else if draft.allows_evictions() {
-        draft.draining.push(DrainingNode { node: name.clone(), since, is_prepared: true });
     }
-    true
+    next
 }
 
-/// Names the pods that a command leaves on a drained node.
-fn warn_of_returns(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
-    let left = ctx
-        .cluster
-        .pods_on(node)
-        .filter(|pod| ctx.mode.accepts_returned_pods && accepted_returns::is_accepted(draft, ctx, pod));
-    let left: Vec<String> = left.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
-    if !left.is_empty() {
-        draft.state.warn(WarningReason::PodCameBack, messages::came_back(node, &left));
+/// Returns what the node still waits for.
+fn left(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+    times: Times,
+    pods: &EvictablePods,
+) -> Option<Left> {
+    if !pods.pods.is_empty() || !ctx.memory.evictions.is_empty_confirmed(&node.name, times.since) {
+        return Some(Left::Pods);
     }
+    let volumes = volumes::attached(&draft.plan.spec, ctx.cluster, &node.name).map(Left::Volumes);
+    let returns = returning_pods::awaited(ctx, state, times.deadline).map(Left::Returns);
+    let hold =
+        || draft.plan.spec.has_maintenance().then(|| gates::hold(draft, ctx, node, Moment::Maintenance))?;
+    volumes.or(returns).or_else(|| hold().map(Left::Hold))
+}
+
+impl Left {
+    fn wait(&self) -> Wait {
+        match self {
+            Self::Pods => Wait::new(NodeStage::Evicting, None, None),
+            Self::Volumes(why) => Wait::new(NodeStage::Detaching, NodeReason::VolumesAttached, why.clone()),
+            Self::Returns(why) => {
+                Wait::new(NodeStage::AwaitingReturns, NodeReason::PodsMayReturn, why.clone())
+            }
+            Self::Hold(hold) => {
+                Wait::new(NodeStage::Empty, hold.reason, messages::maintenance_waits(&hold.message))
+            }
+        }
+    }
+}
+
+/// Deletes the pods that are left at the deadline, if the plan says so. Otherwise the node fails.
+fn at_deadline(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    step: &mut Step,
+    left: &Left,
+    pods: &EvictablePods,
+) -> Next {
+    if !matches!(left, Left::Hold(_))
+        && let Some(deletions) = deletions::step(draft, ctx, node, &mut step.state, pods)
+    {
+        step.requests.extend(deletions);
+        let message = messages::deleting_pods(&draft.plan.spec.node_timeout());
+        return Next::Stay(Wait::new(NodeStage::Deleting, NodeReason::DeletingPods, message));
+    }
+    let message = match left {
+        Left::Volumes(why) | Left::Hold(Hold { message: why, .. }) => why.clone(),
+        Left::Pods | Left::Returns(_) => pods.timed_out(draft.plan.spec.suspend),
+    };
+    Next::Fail(NodeReason::TimedOut, message)
+}
+
+/// Returns how the drain ends before its deadline, if it does.
+fn give_up(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    state: &NodeState,
+    times: Times,
+    pods: &EvictablePods,
+) -> Option<Next> {
+    if let Some(why) = command_end::reason(ctx, times.since, pods) {
+        return Some(Next::Fail(NodeReason::Blocked, why));
+    }
+    if !draft.allows_evictions() {
+        return draft.must_stop_for_window().then_some(Next::Requeue(Requeue::GivenUp));
+    }
+    let silent = operators::give_up(draft, ctx, node, state, pods).map(Requeue::SilentOperator);
+    silent.or_else(|| surge::give_up(draft, state, pods).then_some(Requeue::GivenUp)).map(Next::Requeue)
 }

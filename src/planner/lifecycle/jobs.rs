@@ -9,10 +9,13 @@
 //! The entries outlast their node: a Job may still run, and `afterReturn` has to undo `beforeDrain`. A node is not started while it
 //! has entries, so they always belong to its last start.
 
+use std::borrow::Cow;
 use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::step::Step;
+use super::transition::{self, Next};
 use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, WaitFor, after};
 use crate::cluster::{Pod, Text};
 use crate::memory::JobView;
@@ -38,11 +41,10 @@ pub fn find<'j>(jobs: &'j [JobStatus], node: &str, step: JobStep) -> Option<&'j 
     jobs.iter().find(|job| job.node == node && job.step == step)
 }
 
-/// Whether a pod belongs to a Job of this plan for this node.
-pub fn has_pod(draft: &PlanDraft<'_>, node: &str, pod: &Pod) -> bool {
-    let owner = pod.owner.as_ref().map(|owner| &*owner.uid);
-    let owns = |job: &JobStatus| job.namespace == *pod.namespace && job.uid.as_deref() == owner;
-    owner.is_some() && draft.state.jobs.iter().any(|job| job.node == node && owns(job))
+/// Whether a pod belongs to a Job.
+pub fn owns(job: &JobStatus, pod: &Pod) -> bool {
+    job.namespace == *pod.namespace
+        && pod.owner.as_ref().is_some_and(|owner| job.uid.as_deref() == Some(&*owner.uid))
 }
 
 /// Records the results of the Jobs that have ended.
@@ -68,22 +70,27 @@ fn enter(job: &mut JobStatus, phase: JobPhase, message: String, now: Timestamp) 
     (job.phase, job.since, job.message) = (phase, as_stored(now), messages::bounded(message, 512));
 }
 
-/// Runs the Job of a node in progress for a step, if the plan has one. Without `may_start` a Job that has not started waits.
+/// Runs a Job of a node in progress, if the plan has one. Without `may_start` a Job that has not started waits.
 pub fn run(
-    draft: &mut PlanDraft<'_>,
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
-    (node, step): (&str, JobStep),
+    node: &mut Step,
+    step: JobStep,
     deadline: Timestamp,
     may_start: bool,
 ) -> Result<(), Unfinished> {
-    let template = template(draft, node, step);
+    let template = template(draft, node.job(JobStep::BeforeDrain), step);
     let template = template.as_deref();
-    let is_it = |job: &JobStatus| job.node == node && job.step == step;
-    if let Some(template) = template.filter(|_| !draft.state.jobs.iter().any(is_it)) {
-        add(draft, ctx.now, (node, step), template);
+    if let Some(template) = template.filter(|_| node.job(step).is_none()) {
+        let attempt = node.jobs.first().map(|job| job.attempt);
+        let attempt = attempt.unwrap_or_else(|| {
+            node.job_attempts = node.job_attempts.wrapping_add(1);
+            node.job_attempts
+        });
+        node.jobs.push(entry(draft, ctx.now, (&node.name, step, attempt), template));
     }
-    let may_start = may_start && draft.state.jobs.iter().any(is_it) && draft.ensure_finalizer();
-    let Some(job) = draft.state.jobs.iter_mut().find(|job| is_it(job)) else { return Ok(()) };
+    let may_start = may_start && node.job(step).is_some() && node.ensure_finalizer(draft);
+    let Some(job) = node.jobs.iter_mut().find(|job| job.step == step) else { return Ok(()) };
     if !job.phase.has_ended() {
         // A node that is back just before its deadline still gets its work undone.
         let least = job.since.0.checked_add(draft.plan.spec.node_timeout().value()).ok();
@@ -111,21 +118,20 @@ pub fn run(
 }
 
 /// Returns the name of the template for a step. A `beforeDrain` is undone even if the spec has changed since.
-fn template(draft: &PlanDraft<'_>, node: &str, step: JobStep) -> Option<String> {
-    let before =
-        || find(&draft.state.jobs, node, JobStep::BeforeDrain).filter(|_| step == JobStep::AfterReturn);
-    draft.plan.spec.job(step).map(ToOwned::to_owned).or_else(|| before()?.undone_by.clone())
+fn template(draft: &PlanDraft<'_>, before: Option<&JobStatus>, step: JobStep) -> Option<String> {
+    let undo = || before.filter(|_| step == JobStep::AfterReturn)?.undone_by.clone();
+    draft.plan.spec.job(step).map(ToOwned::to_owned).or_else(undo)
 }
 
-fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep), template: &str) {
-    let attempt = draft.state.jobs.iter().find(|job| job.node == node).map(|job| job.attempt);
-    let attempt = attempt.unwrap_or_else(|| {
-        draft.state.job_attempts = draft.state.job_attempts.wrapping_add(1);
-        draft.state.job_attempts
-    });
+fn entry(
+    draft: &PlanDraft<'_>,
+    now: Timestamp,
+    (node, step, attempt): (&str, JobStep, i32),
+    template: &str,
+) -> JobStatus {
     let since = as_stored(now);
     let deadline = after(since.0, draft.plan.spec.node_timeout().value());
-    draft.state.jobs.push(JobStatus {
+    JobStatus {
         name: name(draft.uid(), node, step, attempt),
         namespace: String::new(),
         uid: None,
@@ -143,7 +149,7 @@ fn add(draft: &mut PlanDraft<'_>, now: Timestamp, (node, step): (&str, JobStep),
         since,
         deadline: next_second(deadline),
         message: String::new(),
-    });
+    }
 }
 
 /// Returns a name such as `worker-1-maintenance-3f2a9c1e-4`: the node, the step, the end of the plan's UID, and the attempt.
@@ -186,8 +192,8 @@ pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         if !draft.state.jobs.iter().filter(|job| job.node == node).all(|job| is_settled(job, ctx)) {
             continue;
         }
-        if let Some(template) = owed_template(draft, &node) {
-            add(draft, ctx.now, (&node, JobStep::AfterReturn), &template);
+        if let Some(undo) = owed_job(draft, ctx.now, &node) {
+            draft.state.jobs.push(undo);
         } else if !(draft.is_being_deleted() && is_claimed(draft, ctx, &node)) {
             // Without the state of the node, only these entries say that it has to stay cordoned.
             draft.state.jobs.retain(|job| job.node != node);
@@ -229,41 +235,46 @@ fn is_settled(job: &JobStatus, ctx: &Context<'_>) -> bool {
         && (ctx.memory.jobs.get(&job.name) == Some(&JobView::Settled) || ctx.now >= given_up)
 }
 
-/// Returns the template of `afterReturn` if a `beforeDrain` has begun and nothing has undone it.
-fn owed_template(draft: &PlanDraft<'_>, node: &str) -> Option<String> {
-    let has_begun = find(&draft.state.jobs, node, JobStep::BeforeDrain).is_some_and(|job| job.uid.is_some());
-    let is_owed = has_begun && find(&draft.state.jobs, node, JobStep::AfterReturn).is_none();
-    template(draft, node, JobStep::AfterReturn).filter(|_| is_owed)
+/// Returns the Job `afterReturn` if a `beforeDrain` has begun and nothing has undone it.
+fn owed_job(draft: &PlanDraft<'_>, now: Timestamp, node: &str) -> Option<JobStatus> {
+    let step = JobStep::AfterReturn;
+    let before = find(&draft.state.jobs, node, JobStep::BeforeDrain).filter(|job| job.uid.is_some())?;
+    let template =
+        template(draft, Some(before), step).filter(|_| find(&draft.state.jobs, node, step).is_none())?;
+    Some(entry(draft, now, (node, step, before.attempt), &template))
 }
 
 /// A Job that fails after its node has left is a failed maintenance too, unless it is `beforeDrain`.
 fn report_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
     let name = Text::from(node);
     for step in [JobStep::Maintenance, JobStep::AfterReturn] {
-        let has_failed = |job: &&JobStatus| job.phase == JobPhase::Failed;
         let is_new = find(&draft.written.jobs, node, step).is_none_or(|job| job.phase != JobPhase::Failed);
-        let Some(job) = find(&draft.state.jobs, node, step).filter(has_failed).filter(|_| is_new) else {
+        let Some(job) =
+            find(&draft.state.jobs, node, step).filter(|job| is_new && job.phase == JobPhase::Failed)
+        else {
             continue;
         };
-        let uid = ctx.cluster.node(node).map(|node| node.uid.to_string()).unwrap_or_default();
-        let known = draft.state.node(&name).map(std::borrow::Cow::into_owned);
-        let before = known.as_ref().filter(|state| state.phase == NodePhase::Failed);
-        let before = before.and_then(|state| state.message.clone());
+        let pending = || NodeState::pending(ctx.cluster.node(node).map_or("", |node| &node.uid));
+        let mut state = draft.state.node(&name).map_or_else(pending, Cow::into_owned);
+        let before = state.message.take().filter(|_| state.phase == NodePhase::Failed);
         if before.as_ref().is_some_and(|before| before.contains(&job.name) || before.contains(&job.message)) {
             continue;
         }
-        let (reason, message) = (NodeReason::MaintenanceJobFailed, messages::job_failed_too(before, job));
-        let mut state = known.unwrap_or_else(|| {
-            NodeState::never_started(&uid, NodePhase::Failed, reason, String::new(), ctx.now)
-        });
+        let message = messages::job_failed_too(before, job);
         if state.maintenance_failed() {
-            state.message = Some(message);
-        } else {
-            state.maintenance.left_cordoned = step == JobStep::Maintenance && is_claimed(draft, ctx, node);
-            state.evicted = state.evicted.max(draft.state.restart(node));
-            state.fail(reason, message, ctx.now);
+            draft.state.replace_done(&name, NodeState { message: Some(message), ..state });
+            continue;
         }
-        draft.state.replace_done(&name, state);
+        let was_started = state.phase != NodePhase::Pending;
+        state.maintenance.left_cordoned =
+            was_started && step == JobStep::Maintenance && is_claimed(draft, ctx, node);
+        transition::apply(
+            &mut draft.state,
+            &name,
+            state,
+            Next::Fail(NodeReason::MaintenanceJobFailed, message),
+            ctx.now,
+        );
     }
 }
 
@@ -275,12 +286,6 @@ pub fn left_behind(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
         Some(job) => format!("node {}: {}", job.node, describe(job, ctx)),
         None => messages::awaiting_job_removal(&jobs().next()?.node),
     })
-}
-
-/// Whether a Job has begun on an empty node and has not succeeded. Nobody knows whether the machine is in order then.
-pub fn is_in_doubt(jobs: &[JobStatus], node: &str) -> bool {
-    let is_open = |job: &JobStatus| job.uid.is_some() && job.phase != JobPhase::Succeeded;
-    jobs.iter().any(|job| job.node == node && job.step != JobStep::BeforeDrain && is_open(job))
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! Nodes in maintenance: empty, and waiting for a reboot, an upgrade, a release or their deletion.
 //!
 //! The boot ID, the kubelet's version and the pods that stay are written to the status before the label announces the maintenance.
-//! So no reboot is missed. The maintenance is over when the node can do its work again: see [`staying_pods`].
+//! So no reboot is missed. The maintenance is over when the node can do its work again: see [`daemon_pods`].
 //!
 //! A cordon does not keep every pod away. A node on which pods have arrived is not announced. If it is announced already, its
 //! maintenance may have begun and goes on; the status names the pods.
@@ -9,12 +9,14 @@
 use jiff::Timestamp;
 
 use super::jobs::{self, Unfinished};
+use super::step::Step;
+use super::transition::{Next, Requeue, Wait};
 use super::vanished;
-use crate::api::{JobPhase, JobStep, NodePhase, NodeReason, Then, WaitFor, after, names};
+use crate::api::{JobPhase, JobStatus, JobStep, NodeReason, NodeStage, Then, WaitFor, after, names};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::gates::hold::{Hold, Moment};
+use crate::planner::gates::hold::Moment;
 use crate::planner::pods::daemon_pods::{self, NotHealthy};
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::judge;
@@ -25,160 +27,117 @@ use crate::planner::state::seconds::next_second;
 use crate::planner::state::{marks, node_patch};
 use crate::planner::{gates, messages};
 
-/// The progress of maintenance, with a sentence.
+/// The progress of a maintenance, with a sentence.
 enum Progress {
     Over(String),
-    Waiting(Option<NodeReason>, String),
+    Waiting(NodeStage, Option<NodeReason>, String),
     /// A Job has failed.
     Failed(String),
 }
 
 /// Ends the drain of an empty node: the node is done, or its maintenance begins.
-pub fn begin(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node, state: &mut NodeState) {
+pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) -> Next {
     let spec = &draft.plan.spec;
     state.drained_at = Some(ctx.now);
     if !spec.has_maintenance() {
-        state.end(NodePhase::Done, None, ctx.now);
-        return;
+        return Next::Done(None);
     }
-    state.phase = NodePhase::Maintenance;
-    ctx.in_maintenance.insert(node.name.clone());
     remember(state, node);
     state.maintenance.node_pods = daemon_pods::record(spec, ctx.cluster, node);
-    let awaited = match spec.leave_load_balancers() {
-        Some(_) => messages::leaving_load_balancers(None),
-        None if spec.job(JobStep::Maintenance).is_some() => {
-            format!("waits for its Job ({})", JobStep::Maintenance)
-        }
-        None => work(draft, node, state).unwrap_or_else(|awaited| awaited),
+    let (stage, awaited) = if spec.leave_load_balancers().is_some() {
+        (NodeStage::LeavingLoadBalancers, messages::leaving_load_balancers(None))
+    } else if spec.job(JobStep::Maintenance).is_some() {
+        (NodeStage::MaintenanceJob, format!("waits for its Job ({})", JobStep::Maintenance))
+    } else {
+        work(draft, node, state).map_or_else(|awaited| awaited, |event| (NodeStage::AwaitingReady, event))
     };
-    state.message = Some(messages::in_maintenance(&awaited, draft.maintenance_deadline(state)));
+    Next::Maintain(Wait::new(
+        stage,
+        None,
+        messages::in_maintenance(&awaited, draft.maintenance_deadline(state)),
+    ))
 }
 
-/// Advances a node in maintenance. Returns false if the plan gives up the node.
-pub fn step(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> bool {
-    let now = ctx.now;
+/// Advances a node in maintenance.
+pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
+    let spec = &draft.plan.spec;
     // `drained_at` is missing only if the status was unreadable. The timeout then starts now.
-    state.drained_at.get_or_insert(now);
-    let deadline = draft.maintenance_deadline(state).unwrap_or(Timestamp::MAX);
-    let node = vanished::follow(&draft.plan.spec, ctx, name, state);
+    step.state.drained_at.get_or_insert(ctx.now);
+    let deadline = draft.maintenance_deadline(&step.state).unwrap_or(Timestamp::MAX);
+    let node = vanished::follow(spec, ctx, &step.name, &mut step.state);
     let progress = match &node {
-        Some(node) if is_given_up(draft, node, state) => return false,
-        Some(node) => advance(draft, ctx, node, state, deadline),
-        None if vanished::end(draft, ctx, name, state) => return true,
-        None => {
-            Progress::Waiting(Some(NodeReason::NodeGone), messages::awaiting_return(&draft.plan.spec.nodes))
-        }
+        Some(node) if is_given_up(draft, node, step) => return Next::Requeue(Requeue::GivenUp),
+        Some(node) => advance(draft, ctx, node, step, deadline),
+        None if let Some(end) = vanished::end(draft, ctx, &step.name, &mut step.state) => return end,
+        None => Progress::Waiting(
+            NodeStage::AwaitingRegistration,
+            Some(NodeReason::NodeGone),
+            messages::awaiting_return(&spec.nodes),
+        ),
     };
     match progress {
-        Progress::Over(why) => {
-            state.end(NodePhase::Done, None, now);
-            state.message = Some(why);
+        Progress::Over(how) => Next::Done(Some(how)),
+        Progress::Failed(why) => fail_by_job(step, &why),
+        Progress::Waiting(_, _, awaited) if ctx.now >= deadline => {
+            time_out(draft, ctx, node.as_deref(), step, &awaited)
         }
-        Progress::Failed(why) => fail_by_job(draft, name, state, &why, now),
-        Progress::Waiting(_, awaited)
-            if now >= deadline && is_job_unfinished(draft, name, node.as_deref(), state) =>
-        {
-            let timeout = draft.plan.spec.maintenance_timeout();
-            fail_by_job(
-                draft,
-                name,
-                state,
-                &messages::maintenance_timed_out(&timeout, name, false, &awaited),
-                now,
-            );
-        }
-        Progress::Waiting(_, awaited) if now >= deadline => {
-            let is_broken = |node: &Node| {
-                let time = daemon_pods::settling(node, state);
-                daemon_pods::check_stable(ctx, node, state, time).is_err()
-            };
-            state.maintenance.left_cordoned = node.as_deref().is_some_and(is_broken);
-            let (timeout, stays) = (draft.plan.spec.maintenance_timeout(), state.maintenance.left_cordoned);
-            let message = messages::maintenance_timed_out(&timeout, name, stays, &awaited);
-            state.fail(NodeReason::MaintenanceTimedOut, message, now);
-        }
-        Progress::Waiting(reason, awaited) => {
+        Progress::Waiting(stage, reason, awaited) => {
             ctx.wake(deadline);
-            state.message = Some(messages::in_maintenance(&awaited, draft.maintenance_deadline(state)));
-            state.reason = reason.map(|reason| reason.to_string());
+            Next::Stay(Wait::new(
+                stage,
+                reason,
+                messages::in_maintenance(&awaited, draft.maintenance_deadline(&step.state)),
+            ))
         }
     }
-    true
 }
 
-/// Fails a node because of a Job. If that has begun, the node stays cordoned: it may be Ready and still not in order.
-fn fail_by_job(draft: &PlanDraft<'_>, name: &str, state: &mut NodeState, why: &str, now: Timestamp) {
-    let stays = jobs::is_in_doubt(&draft.state.jobs, name);
-    state.maintenance.left_cordoned = stays;
-    state.fail(NodeReason::MaintenanceJobFailed, messages::maintenance_job_failed(name, why, stays), now);
-}
-
-/// Whether a Job has begun or is due, and has not succeeded. One that the reboot has cut off has.
-fn is_job_unfinished(draft: &PlanDraft<'_>, name: &str, node: Option<&Node>, state: &NodeState) -> bool {
-    let has_rebooted = node.is_none_or(|node| state.has_rebooted(node));
-    let mut jobs = draft.state.jobs.iter().filter(|job| job.node == name);
-    jobs.any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_rebooted))
-}
-
-/// Runs the Job that does the maintenance. It starts when the node is empty and has its marks.
-fn maintenance_job(
-    draft: &mut PlanDraft<'_>,
+/// Fails a node at its deadline. It stays cordoned if it is broken.
+fn time_out(
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
-    node: &Node,
-    state: &NodeState,
-    (deadline, is_free): (Timestamp, bool),
-) -> Result<(), Unfinished> {
-    let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
-    // Another member may have failed while the Job waited.
-    let at_risk = is_job_to_come(draft, node).then(|| gates::hold(draft, ctx, node, Moment::Job)).flatten();
-    let may_start =
-        is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend && at_risk.is_none();
-    let result = jobs::run(draft, ctx, (&node.name, JobStep::Maintenance), deadline, may_start);
-    let job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance);
-    if job.is_some_and(|job| job.phase == JobPhase::Interrupted) && state.has_rebooted(node) {
-        return Ok(());
+    node: Option<&Node>,
+    step: &mut Step,
+    awaited: &str,
+) -> Next {
+    let timeout = draft.plan.spec.maintenance_timeout();
+    // A Job that the reboot has cut off counts as finished.
+    let has_rebooted = node.is_none_or(|node| step.state.has_rebooted(node));
+    if step
+        .jobs
+        .iter()
+        .any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_rebooted))
+    {
+        return fail_by_job(step, &messages::maintenance_timed_out(&timeout, &step.name, false, awaited));
     }
-    let is_pending = job.is_some_and(|job| job.phase == JobPhase::Pending);
-    result.map_err(|unfinished| match unfinished {
-        Unfinished::Waiting(why) if !node.unschedulable => {
-            Unfinished::Waiting(messages::uncordoned_for_job(&node.name, &why))
-        }
-        Unfinished::Waiting(why) if is_pending && draft.plan.spec.suspend => {
-            Unfinished::Waiting(format!("{why}: the plan is suspended"))
-        }
-        Unfinished::Waiting(why) if let Some(Hold { message: risk, .. }) = at_risk => {
-            Unfinished::Waiting(format!("{why}: {risk}"))
-        }
-        other => other,
-    })
+    let state = &mut step.state;
+    let stays = node.is_some_and(|node| {
+        daemon_pods::check_stable(ctx, node, state, daemon_pods::settling(node, state)).is_err()
+    });
+    state.maintenance.left_cordoned = stays;
+    Next::Fail(
+        NodeReason::MaintenanceTimedOut,
+        messages::maintenance_timed_out(&timeout, &step.name, stays, awaited),
+    )
 }
 
-/// Whether the plan has a Job for the maintenance that has not started.
-fn is_job_to_come(draft: &PlanDraft<'_>, node: &Node) -> bool {
-    let job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance);
-    draft.plan.spec.job(JobStep::Maintenance).is_some()
-        && job.is_none_or(|job| job.phase == JobPhase::Pending)
-}
-
-/// Returns the progress of a node that cannot go on because of a Job.
-fn behind(job: Unfinished) -> Progress {
-    match job {
-        Unfinished::Waiting(why) => Progress::Waiting(Some(NodeReason::AwaitingJob), why),
-        Unfinished::Failed(why) => Progress::Failed(why),
-    }
+/// Fails a node because of a Job. If a Job has begun and not succeeded, the node stays cordoned: it may be Ready and still not in order.
+fn fail_by_job(step: &mut Step, why: &str) -> Next {
+    let is_open = |job: &JobStatus| job.uid.is_some() && job.phase != JobPhase::Succeeded;
+    let stays = step.jobs.iter().any(|job| job.step != JobStep::BeforeDrain && is_open(job));
+    step.state.maintenance.left_cordoned = stays;
+    Next::Fail(NodeReason::MaintenanceJobFailed, messages::maintenance_job_failed(&step.name, why, stays))
 }
 
 /// Whether another plan has claimed the node, or this plan no longer selects it.
 ///
 /// The maintenance itself may change the labels that a selector matches. So a node on which it has visibly begun keeps its slot.
-fn is_given_up(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> bool {
+fn is_given_up(draft: &PlanDraft<'_>, node: &Node, step: &Step) -> bool {
     let spec = &draft.plan.spec;
-    let has_job =
-        jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance).is_some_and(|job| job.uid.is_some());
+    let has_job = step.job(JobStep::Maintenance).is_some_and(|job| job.uid.is_some());
     let has_begun = || {
-        let is_done = spec.wait_for() != WaitFor::Nothing && work(draft, node, state).is_ok();
-        is_done || !node.is_ready() || state.maintenance.registered_again
+        let is_done = spec.wait_for() != WaitFor::Nothing && work(draft, node, &step.state).is_ok();
+        is_done || !node.is_ready() || step.state.maintenance.registered_again
     };
     let is_selected = draft.selection.contains(&node.name)
         || spec.nodes.names.iter().any(|name| **name == *node.name)
@@ -186,81 +145,145 @@ fn is_given_up(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> bool {
     !is_selected || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid())
 }
 
-/// Finds out what a node waits for, and patches it if it goes on waiting.
+/// Finds the stage of a node: load balancers, Job, the awaited work, the return, the last Job. Patches the node if it goes on waiting.
 fn advance(
-    draft: &mut PlanDraft<'_>,
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
-    state: &mut NodeState,
+    step: &mut Step,
     deadline: Timestamp,
 ) -> Progress {
-    if is_job_to_come(draft, node) {
+    if is_job_to_come(draft, step) {
         // A reboot or an upgrade before the Job is not the one that the plan waits for.
-        (state.boot_id, state.kubelet_version) = (None, None);
+        (step.state.boot_id, step.state.kubelet_version) = (None, None);
     }
-    remember(state, node);
-    let arrived = if state.maintenance.uncordoned_early { None } else { arrived_pods(draft, ctx, node) };
-    let work = work(draft, node, state);
-    let leaving = if work.is_err() { leaving_load_balancers(draft, ctx, node, state) } else { None };
-    // A machine that has registered again after its maintenance must not get another one.
-    let is_repeated = work.is_ok() && state.maintenance.registered_again;
-    let job = maintenance_job(draft, ctx, node, state, (deadline, leaving.is_none() && arrived.is_none()));
-    // The label calls other programs. They must not interrupt the Job, nor repeat its work.
-    let has_job = jobs::find(&draft.state.jobs, &node.name, JobStep::Maintenance).is_some();
-    let is_left_to_others =
-        draft.plan.spec.wait_for() != WaitFor::Nothing && (!has_job || (job.is_ok() && work.is_err()));
-    let may_announce = is_left_to_others
-        && leaving.is_none()
-        && !is_repeated
-        && (arrived.is_none() || node_patch::has_drained_label(node));
-    let progress = match work {
-        _ if let Err(unfinished) = job => leaving.unwrap_or(behind(unfinished)),
-        Ok(event) if !draft.plan.spec.expects_return() => Progress::Over(event),
-        Ok(event) if node.is_ready() => await_pods(draft, ctx, node, state, &event),
-        not_back => {
-            (state.maintenance.ready_since, state.maintenance.well_since) = (None, None);
-            let awaited = match not_back {
-                Ok(event) => messages::not_ready(&event, &node.ready),
-                Err(awaited) if node.is_ready() => awaited,
-                Err(awaited) => format!("{}, and {awaited}", messages::node_not_ready(&node.ready)),
-            };
-            leaving.unwrap_or(Progress::Waiting(None, awaited))
-        }
+    remember(&mut step.state, node);
+    let arrived =
+        if step.state.maintenance.uncordoned_early { None } else { arrived_pods(draft, ctx, node, step) };
+    let work = work(draft, node, &step.state);
+    let leaving =
+        if work.is_err() { leaving_load_balancers(draft, ctx, node, &mut step.state) } else { None };
+    let job = maintenance_job(draft, ctx, node, step, deadline, leaving.is_none() && arrived.is_none()).err();
+    // The label calls other programs. They must not interrupt the Job, nor repeat what the Job or a machine that has registered again has done.
+    let has_job = step.job(JobStep::Maintenance).is_some();
+    let is_needed = if work.is_ok() {
+        !has_job && !step.state.maintenance.registered_again
+    } else {
+        !has_job || job.is_none()
     };
-    let is_back = matches!(progress, Progress::Over(_));
-    let is_tested = is_back || jobs::find(&draft.state.jobs, &node.name, JobStep::AfterReturn).is_some();
-    let test =
-        is_tested.then(|| jobs::run(draft, ctx, (&node.name, JobStep::AfterReturn), deadline, is_back));
-    let progress = match test {
-        Some(Err(unfinished)) if is_back || matches!(unfinished, Unfinished::Failed(_)) => behind(unfinished),
-        _ => progress,
+    let calls_others = draft.plan.spec.wait_for() != WaitFor::Nothing && is_needed && leaving.is_none();
+    let progress = match job {
+        Some(unfinished) => behind(NodeStage::MaintenanceJob, unfinished),
+        None => await_return(draft, ctx, node, &mut step.state, work),
     };
-    let Progress::Waiting(reason, awaited) = progress else { return progress };
-    let may_announce = may_announce && (!is_tested || node_patch::has_drained_label(node));
-    if ctx.now < deadline
-        && let Some(change) = next_change(draft, node, state, may_announce)
-    {
-        draft.patch_node(node, change);
+    let progress = after_return(draft, ctx, step, deadline, leaving.unwrap_or(progress));
+    let Progress::Waiting(stage, reason, awaited) = progress else { return progress };
+    let is_untouched = arrived.is_none() && step.job(JobStep::AfterReturn).is_none();
+    let may_label = calls_others && (is_untouched || node_patch::has_drained_label(node));
+    if let Some(change) = next_change(draft, node, &step.state, may_label).filter(|_| ctx.now < deadline) {
+        step.patch(draft, node, change);
     }
-    let is_uncordoned = !node.unschedulable && reason == Some(NodeReason::AwaitingJob);
-    match arrived.filter(|_| reason != Some(NodeReason::AwaitingNodePods) && !is_uncordoned) {
-        Some(pods) => {
-            let has_begun = node_patch::has_drained_label(node) || (has_job && !is_job_to_come(draft, node));
-            let message = messages::pods_arrived(&pods, has_begun, &awaited);
-            Progress::Waiting(Some(NodeReason::PodsArrived), message)
-        }
-        None => Progress::Waiting(reason, awaited),
+    let says_more = stage == NodeStage::AwaitingNodePods
+        || (!node.unschedulable && reason == Some(NodeReason::AwaitingJob));
+    let Some(pods) = arrived.filter(|_| !says_more) else { return Progress::Waiting(stage, reason, awaited) };
+    let has_begun = node_patch::has_drained_label(node) || (has_job && !is_job_to_come(draft, step));
+    Progress::Waiting(
+        stage,
+        Some(NodeReason::PodsArrived),
+        messages::pods_arrived(&pods, has_begun, &awaited),
+    )
+}
+
+/// Runs the Job that does the maintenance. It starts when the node is empty and has its marks.
+fn maintenance_job(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    step: &mut Step,
+    deadline: Timestamp,
+    is_free: bool,
+) -> Result<(), Unfinished> {
+    let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
+    let hold = is_job_to_come(draft, step).then(|| gates::hold(draft, ctx, node, Moment::Job)).flatten();
+    let may_start = is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend && hold.is_none();
+    let result = jobs::run(draft, ctx, step, JobStep::Maintenance, deadline, may_start);
+    let phase = step.job(JobStep::Maintenance).map(|job| job.phase);
+    if phase == Some(JobPhase::Interrupted) && step.state.has_rebooted(node) {
+        return Ok(());
+    }
+    let Err(Unfinished::Waiting(why)) = result else { return result };
+    Err(Unfinished::Waiting(if !node.unschedulable {
+        messages::uncordoned_for_job(&node.name, &why)
+    } else if phase == Some(JobPhase::Pending) && draft.plan.spec.suspend {
+        format!("{why}: the plan is suspended")
+    } else {
+        hold.map(|hold| format!("{why}: {}", hold.message)).unwrap_or(why)
+    }))
+}
+
+/// Whether the plan has a Job for the maintenance that has not started.
+fn is_job_to_come(draft: &PlanDraft<'_>, step: &Step) -> bool {
+    let job = step.job(JobStep::Maintenance);
+    draft.plan.spec.job(JobStep::Maintenance).is_some()
+        && job.is_none_or(|job| job.phase == JobPhase::Pending)
+}
+
+/// Returns the progress of a node that cannot go on because of a Job.
+fn behind(stage: NodeStage, job: Unfinished) -> Progress {
+    match job {
+        Unfinished::Waiting(why) => Progress::Waiting(stage, Some(NodeReason::AwaitingJob), why),
+        Unfinished::Failed(why) => Progress::Failed(why),
     }
 }
 
+/// Waits for the work on a node, and then until the node is back.
+fn await_return(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+    work: Work,
+) -> Progress {
+    let (stage, awaited) = match work {
+        Ok(event) if !draft.plan.spec.expects_return() => return Progress::Over(event),
+        Ok(event) if node.is_ready() => return await_pods(draft, ctx, node, state, &event),
+        Ok(event) => (NodeStage::AwaitingReady, messages::not_ready(&event, &node.ready)),
+        Err(awaited) if node.is_ready() => awaited,
+        Err((stage, awaited)) => (stage, format!("{}, and {awaited}", messages::node_not_ready(&node.ready))),
+    };
+    (state.maintenance.ready_since, state.maintenance.well_since) = (None, None);
+    Progress::Waiting(stage, None, awaited)
+}
+
+/// Runs the last Job when the node is back. Its failure also counts if the node has become unhealthy again.
+fn after_return(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    step: &mut Step,
+    deadline: Timestamp,
+    progress: Progress,
+) -> Progress {
+    let is_back = matches!(progress, Progress::Over(_));
+    let is_due = is_back || step.job(JobStep::AfterReturn).is_some();
+    let unfinished =
+        is_due.then(|| jobs::run(draft, ctx, step, JobStep::AfterReturn, deadline, is_back).err()).flatten();
+    let unfinished = unfinished.filter(|job| is_back || matches!(job, Unfinished::Failed(_)));
+    unfinished.map_or(progress, |job| behind(NodeStage::AfterReturnJob, job))
+}
+
 /// Counts the pods that a drain would remove from the node now. Returns their names, if there are any.
-fn arrived_pods(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Vec<String>> {
+fn arrived_pods(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    step: &mut Step,
+) -> Option<Vec<String>> {
     let mut pods = judge::pods_of(node, ctx, draft);
-    pods.pods.retain(|judged| !jobs::has_pod(draft, &node.name, &judged.pod));
+    pods.pods.retain(|judged| !step.jobs.iter().any(|job| jobs::owns(job, &judged.pod)));
     let names = pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name));
     let names: Vec<String> = names.collect();
     // The plan does not evict them, so none of them waits.
-    draft.pods.insert(node.name.clone(), EvictablePods::counted(pods.numbers(ctx.memory)));
+    step.pods = Some(EvictablePods::counted(pods.numbers(ctx.memory)));
     (!names.is_empty()).then_some(names)
 }
 
@@ -271,23 +294,29 @@ fn remember(state: &mut NodeState, node: &Node) {
     state.kubelet_version = state.kubelet_version.take().or_else(|| known(&node.kubelet_version));
 }
 
-/// Returns the work that was done on the node, or else what the plan waits for.
-fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Result<String, String> {
+/// The work that was done on a node, or else the stage in which the plan waits for it, each with a sentence.
+type Work = Result<String, (NodeStage, String)>;
+
+fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Work {
     match draft.plan.spec.wait_for() {
         WaitFor::Nothing if draft.plan.spec.has_maintenance() => Ok("maintained by Jobs".to_owned()),
         WaitFor::Nothing => Ok("the plan no longer waits for maintenance".to_owned()),
         WaitFor::Release => match node.annotations.get(names::RELEASE).map(AsRef::as_ref) {
             Some(plan) if plan == draft.name() => Ok("released".to_owned()),
-            other => Err(messages::not_released(&node.name, draft.name(), other)),
+            other => {
+                Err((NodeStage::AwaitingRelease, messages::not_released(&node.name, draft.name(), other)))
+            }
         },
-        WaitFor::Deletion => Err("waits for the deletion of the Node object".to_owned()),
+        WaitFor::Deletion => {
+            Err((NodeStage::AwaitingDeletion, "waits for the deletion of the Node object".to_owned()))
+        }
         WaitFor::Reboot if state.has_rebooted(node) => Ok("rebooted".to_owned()),
-        WaitFor::Reboot => Err(messages::not_rebooted(&node.boot_id)),
+        WaitFor::Reboot => Err((NodeStage::AwaitingReboot, messages::not_rebooted(&node.boot_id))),
         WaitFor::Upgrade if state.was_upgraded(node) => Ok(messages::upgraded(
             state.kubelet_version.as_deref().unwrap_or_default(),
             &node.kubelet_version,
         )),
-        WaitFor::Upgrade => Err(messages::not_upgraded(&node.kubelet_version)),
+        WaitFor::Upgrade => Err((NodeStage::AwaitingUpgrade, messages::not_upgraded(&node.kubelet_version))),
     }
 }
 
@@ -305,8 +334,13 @@ fn leaving_load_balancers(
     let since = state.maintenance.excluded_since.as_ref();
     let until = since.map(|since| after(since.0, time));
     ctx.wake(until.unwrap_or_default());
-    let waiting =
-        || Progress::Waiting(Some(NodeReason::LeavingLoadBalancers), messages::leaving_load_balancers(until));
+    let waiting = || {
+        Progress::Waiting(
+            NodeStage::LeavingLoadBalancers,
+            Some(NodeReason::LeavingLoadBalancers),
+            messages::leaving_load_balancers(until),
+        )
+    };
     until.is_none_or(|until| ctx.now < until).then(waiting)
 }
 
@@ -339,7 +373,7 @@ fn await_pods(
     }
     let message =
         messages::awaiting_node_pods(event, &problem.describe(time), state.maintenance.uncordoned_early);
-    Progress::Waiting(Some(NodeReason::AwaitingNodePods), message)
+    Progress::Waiting(NodeStage::AwaitingNodePods, Some(NodeReason::AwaitingNodePods), message)
 }
 
 /// Whether the replacement of an evicted pod finds no other node than this one. The node's own pods may need it, as they need DNS.
@@ -350,12 +384,7 @@ fn is_needed_by_evicted_pods(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &No
 }
 
 /// Returns the next patch of a node in maintenance. Each relies on the status that is written.
-fn next_change(
-    draft: &PlanDraft<'_>,
-    node: &Node,
-    state: &NodeState,
-    may_announce: bool,
-) -> Option<NodeChange> {
+fn next_change(draft: &PlanDraft<'_>, node: &Node, state: &NodeState, may_label: bool) -> Option<NodeChange> {
     let written = draft.written.nodes.get(&node.name).filter(|written| *written.uid == *node.uid)?;
     let since = state.started_at.or(state.drained_at).unwrap_or_default();
     let claim = || Claim::value(draft.name(), draft.uid(), draft.state.run, since, None);
@@ -363,14 +392,14 @@ fn next_change(
     let marks = marks::missing(&draft.plan.spec, node);
     if !is_claimed && written.maintenance.registered_again && !written.maintenance.uncordoned_early {
         Some(NodeChange::ClaimAgain { claim: claim() })
-    } else if !marks.is_empty() || (!is_claimed && !may_announce) {
+    } else if !marks.is_empty() || (!is_claimed && !may_label) {
         Some(NodeChange::AddMarks { claim: claim(), marks })
     } else if state.maintenance.uncordoned_early {
         let is_closed =
             node_patch::has_drained_label(node) || (node.cordon.ours && !node.is_cordoned_by_others());
         (written.maintenance.uncordoned_early && is_closed).then_some(NodeChange::UncordonEarly)
     } else {
-        let is_announced = node_patch::has_drained_label(node) && is_claimed;
-        (may_announce && !is_announced).then(|| NodeChange::AnnounceMaintenance { claim: claim() })
+        let has_label = node_patch::has_drained_label(node) && is_claimed;
+        (may_label && !has_label).then(|| NodeChange::AnnounceMaintenance { claim: claim() })
     }
 }

@@ -2,6 +2,7 @@
 
 pub mod command_end;
 pub mod drain;
+pub mod in_progress;
 pub mod job_requests;
 pub mod jobs;
 pub mod maintenance;
@@ -10,6 +11,8 @@ pub mod plan_end;
 pub mod preflight;
 pub mod release;
 pub mod start;
+pub mod step;
+pub mod transition;
 pub mod vanished;
 pub mod volumes;
 pub mod warnings;

@@ -4,13 +4,13 @@
 //! deadlines, and the plan ends with the last of them.
 
 use super::jobs;
+use super::transition::{self, Next, Requeue};
 use crate::api::{NodePhase, NodeReason, PlanPhase, after};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::{Ends, Hold, Scope};
 use crate::planner::messages;
-use crate::planner::state::plan_state::NodeState;
 
 /// Why a plan ends early.
 struct EarlyEnd {
@@ -24,13 +24,13 @@ pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     let reason = timed_out(draft, ctx).or_else(|| lost_node(draft)).or_else(|| too_many_failed(draft));
     let reason = reason.or_else(|| Some(EarlyEnd { message: checks::timed_out(draft, ctx)?, fails: None }));
     let Some(EarlyEnd { message, fails }) = reason else { return false };
-    if let Some(reason) = fails {
-        let is_draining = |state: &&mut NodeState| state.phase == NodePhase::Draining;
-        for state in draft.state.nodes.values_mut().filter(is_draining) {
-            state.fail(reason, message.clone(), ctx.now);
-        }
+    let draining: Vec<_> =
+        draft.state.nodes.extract_if(.., |_, state| state.phase == NodePhase::Draining).collect();
+    for (name, state) in draining {
+        let next =
+            fails.map_or(Next::Requeue(Requeue::GivenUp), |reason| Next::Fail(reason, message.clone()));
+        transition::apply(&mut draft.state, &name, state, next, ctx.now);
     }
-    draft.state.nodes.retain(|_, state| state.phase != NodePhase::Draining);
     draft.draining.clear();
     draft.hold_all_pending(Hold::new(NodeReason::PlanEnded, Scope::Plan, Ends::Never, message.clone()));
     if draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() {

@@ -4,8 +4,9 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+use super::transition::{self, Next};
 use super::warnings;
-use crate::api::{CanaryPhase, NodePhase};
+use crate::api::{CanaryPhase, JobStep, NodeStage};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{PlanDraft, Stall};
@@ -138,7 +139,7 @@ fn is_known(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
 
 fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     draft.pending.remove(&node.name);
-    let mut state = NodeState::started(&node.uid, ctx.now);
+    let mut state = NodeState::pending(&node.uid);
     state.canary = canary::is_needed(draft, ctx, &node.name).then_some(CanaryPhase::Observed);
     control_plane::warn_of_skew(draft, ctx, &node.name);
     for (reason, warning) in warnings::of(draft, ctx, node, draft.pods.get(&node.name)) {
@@ -150,8 +151,9 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     if let Some(pods) = draft.pods.get(&node.name) {
         returning_pods::begin(ctx.now, &mut state, pods);
     }
-    state.evicted = draft.state.restart(&node.name);
-    draft.state.nodes.insert(node.name.clone(), state);
+    let has_job = draft.plan.spec.job(JobStep::BeforeDrain).is_some();
+    let stage = if has_job { NodeStage::BeforeDrainJob } else { NodeStage::Cordoning };
+    transition::apply(&mut draft.state, &node.name, state, Next::Start(stage), ctx.now);
     moved_owners::list_owners(draft, ctx, &node.name);
     let (uid, name) = (draft.uid().to_owned(), draft.name().to_owned());
     ctx.start(&node.name, Holder { uid, name, is_command: ctx.mode.claims_expire });
@@ -236,9 +238,13 @@ fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     for (name, Hold { reason, message, if_failed, .. }) in holds {
         let Some(node) = ctx.cluster.node(&name) else { continue };
         let message = if_failed.unwrap_or_else(|| messages::for_next_plan(message));
-        let evicted = draft.state.restart(&name);
-        let failed = NodeState::never_started(&node.uid, NodePhase::Failed, reason, message, ctx.now);
-        draft.state.nodes.insert(name, NodeState { evicted, ..failed });
+        transition::apply(
+            &mut draft.state,
+            &name,
+            NodeState::pending(&node.uid),
+            Next::Fail(reason, message),
+            ctx.now,
+        );
     }
     draft.pending.clear();
 }

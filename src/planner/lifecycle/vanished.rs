@@ -5,7 +5,8 @@
 
 use std::sync::Arc;
 
-use crate::api::{DrainPlanSpec, NodePhase, NodeReason, WaitFor};
+use super::transition::Next;
+use crate::api::{DrainPlanSpec, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -36,26 +37,21 @@ pub fn follow(
     Some(Arc::clone(node))
 }
 
-/// Ends the maintenance of a node without an object, unless its machine may come back. Returns whether it has ended.
-pub fn end(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> bool {
+/// Ends the maintenance of a node without an object, unless its machine may come back.
+pub fn end(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> Option<Next> {
     if draft.plan.spec.wait_for() == WaitFor::Deletion {
-        state.end(NodePhase::Done, None, ctx.now);
-        state.message = Some("the Node object was deleted".to_owned());
-        return true;
+        return Some(Next::Done(Some("the Node object was deleted".to_owned())));
     }
     let how = if !draft.plan.spec.expects_return() {
         String::new()
     } else if state.maintenance.removal_announced {
         " by an autoscaler".to_owned()
-    } else if let Some(new) = replacement(draft, ctx, state) {
+    } else {
+        let new = replacement(draft, ctx, state)?;
         state.maintenance.replaced_by = Some(new.name.to_string());
         format!(", and the new node {} is Ready in its place", new.name)
-    } else {
-        return false;
     };
-    let message = messages::deleted_in_maintenance(name, &how);
-    state.end(NodePhase::Skipped, Some((NodeReason::NodeGone, message)), ctx.now);
-    true
+    Some(Next::Skip(messages::deleted_in_maintenance(name, &how)))
 }
 
 /// Returns a Ready node that has joined since the node was empty, and has not taken the place of another one.

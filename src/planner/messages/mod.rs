@@ -363,6 +363,16 @@ pub fn timed_out(pods: usize, suspended: bool, first: Option<String>) -> String 
     }
 }
 
+/// Somebody has ended the drain.
+pub fn uncordoned_by_hand(node: &str) -> String {
+    format!("somebody uncordoned node {node} while it was being drained, so the drain was cancelled")
+}
+
+/// A gate holds an empty node.
+pub fn maintenance_waits(why: &str) -> String {
+    format!("the node is empty, and its maintenance waits: {why}")
+}
+
 /// The API server does not let the plan cordon a node.
 pub fn cordon_refused(why: &str) -> String {
     format!("the node could not be cordoned: {why}")

@@ -5,10 +5,11 @@
 
 use jiff::Timestamp;
 
-use crate::api::NodePhase;
+use crate::api::{NodePhase, WarningReason};
 use crate::cluster::Pod;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
+use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 
 /// How many pods of one owner may come back.
@@ -41,4 +42,14 @@ fn follows_eviction(ctx: &Context<'_>, state: &NodeState, pod: &Pod) -> bool {
 /// Returns how many pods of an owner have come back.
 pub fn returns(state: &NodeState, owner: &str) -> usize {
     state.returned.iter().filter(|returned| returned.owner == owner).count()
+}
+
+/// Names the pods that a command leaves on a drained node.
+pub fn warning(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> Option<(WarningReason, String)> {
+    let left = ctx
+        .cluster
+        .pods_on(node)
+        .filter(|pod| ctx.mode.accepts_returned_pods && is_accepted(draft, ctx, pod));
+    let left: Vec<String> = left.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
+    (!left.is_empty()).then(|| (WarningReason::PodCameBack, messages::came_back(node, &left)))
 }

@@ -6,7 +6,7 @@
 use jiff::Timestamp;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
-use crate::api::{NodeReason, OnNodeTimeout, Outlook, Reason, after, names};
+use crate::api::{OnNodeTimeout, Outlook, Reason, after, names};
 use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::explain::Treatment;
 use crate::memory::{Permission, Right};
@@ -92,14 +92,14 @@ pub fn deadline(draft: &PlanDraft<'_>, state: &NodeState) -> Option<Timestamp> {
     Some(after(state.deleting_since?, timeout))
 }
 
-/// Deletes the pods of a node that has reached its deadline. Returns false if the node fails now.
+/// Returns the deletions for a node that has reached its deadline, or `None` if the node fails now.
 pub fn step(
-    draft: &mut PlanDraft<'_>,
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
     state: &mut NodeState,
     pods: &EvictablePods,
-) -> bool {
+) -> Option<Vec<Request>> {
     let is_leaving = |judged: &JudgedPod| judged.pod.terminating() || is_deleted(ctx, judged);
     let goes_on = if pods.pods.is_empty() {
         // The API server has to confirm that, and volumes may still be attached.
@@ -108,25 +108,22 @@ pub fn step(
         pods.pods.iter().any(is_leaving)
     };
     if !deletes(draft) || !draft.allows_evictions() || !goes_on {
-        return false;
+        return None;
     }
     state.deleting_since.get_or_insert(ctx.now);
     // Nobody waits for operators any more.
     state.awaited.clear();
     state.awaited_since = None;
-    let Some(until) = deadline(draft, state).filter(|until| *until > ctx.now) else { return false };
+    let until = deadline(draft, state).filter(|until| *until > ctx.now)?;
     ctx.wake(until);
     let is_written = draft.written.node(&node.name).is_some_and(|written| written.deleting_since.is_some());
     let left = pods.pods.iter().filter(|judged| is_written && !judged.pod.terminating());
-    let deletions: Vec<Request> = left
+    let deletions = left
         .filter(|judged| {
             is_deleted(ctx, judged) && !ctx.memory.delete_permissions.denied(&judged.pod.namespace)
         })
-        .map(|judged| Request::Delete(Box::new(deletion(draft, ctx, node, judged))))
-        .collect();
-    draft.requests.extend(deletions);
-    state.reason = Some(NodeReason::DeletingPods.to_string());
-    true
+        .map(|judged| Request::Delete(Box::new(deletion(draft, ctx, node, judged))));
+    Some(deletions.collect())
 }
 
 fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, judged: &JudgedPod) -> PodDeletion {

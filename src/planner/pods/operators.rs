@@ -90,32 +90,29 @@ fn retry_at(spec: &DrainPlanSpec, released: &UnansweredNode) -> Option<Timestamp
     released.at.0.checked_add(pause).ok().filter(|_| released.times < MAX_RELEASES)
 }
 
-/// Releases a node whose operators have not reacted in time. Returns whether it did.
+/// Returns the entry for a node whose operators have not reacted in time. The plan releases the node.
 ///
 /// A new leader sends the eviction once more first, because it does not know the earlier responses.
 pub fn give_up(
-    draft: &mut PlanDraft<'_>,
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
     state: &NodeState,
     pods: &EvictablePods,
-) -> bool {
+) -> Option<UnansweredNode> {
     let is_late = deadline(draft, state).is_some_and(|deadline| ctx.now >= deadline);
     let silent = state.awaited.iter().filter(|uid| pods.find(uid).is_some());
     if !is_late || !silent.clone().any(|uid| was_signalled(ctx, uid)) {
-        return false;
+        return None;
     }
-    let released = UnansweredNode {
+    Some(UnansweredNode {
         name: node.name.to_string(),
         uid: state.uid.clone(),
         at: Time(ctx.now),
         pods: silent.cloned().collect(),
         times: state.times_unanswered.saturating_add(1),
         pods_evicted: state.evicted,
-    };
-    draft.state.unanswered.retain(|other| *other.name != *node.name);
-    draft.state.unanswered.push(released);
-    true
+    })
 }
 
 /// Lets released nodes start again after their pause, and after a change of the spec: the user may have repaired the operator.

@@ -7,16 +7,16 @@
 //! gone, so the node looks empty for a moment. It counts as empty only when the new pods are on other nodes. If that
 //! other node is one that the plan has drained and keeps cordoned, it is no longer drained, and fails.
 
-use std::borrow::Cow;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
 use super::accepted_returns::{MAX_RETURNS, returns};
 use super::evictable_pods::EvictablePods;
 use super::judge;
-use crate::api::{NodePhase, NodeReason, Outlook, Reason, ReturnedPod, Then, after};
-use crate::cluster::{Cluster, Pod, Scale, Text};
+use crate::api::{NodePhase, Outlook, Reason, ReturnedPod, Then, after};
+use crate::cluster::{Cluster, Node, Pod, Scale, Text};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -100,24 +100,43 @@ pub fn awaited(ctx: &Context<'_>, state: &mut NodeState, deadline: Timestamp) ->
     (ctx.now < until).then(|| messages::may_return(name_of(cluster, owner).as_deref(), until))
 }
 
-/// Fails the drained nodes to which the replacement of a pod of this node was scheduled.
-pub fn fail_refilled(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, from: &Text, state: &NodeState) {
-    if draft.plan.spec.then() != Some(Then::KeepCordoned) {
-        return;
-    }
-    let owners: BTreeSet<&str> = state.tolerating.iter().map(|listed| listed.owner.as_str()).collect();
+/// A drained node that has a pod again.
+pub struct Refilled {
+    pub uid: String,
+    pub message: String,
+    pub pods: EvictablePods,
+}
+
+/// Returns the drained nodes to which the replacement of a pod of this node was scheduled.
+pub fn refilled(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    from: &Text,
+    state: &NodeState,
+) -> BTreeMap<Text, Refilled> {
+    let keeps_cordon = draft.plan.spec.then() == Some(Then::KeepCordoned);
+    let owners: BTreeSet<&str> =
+        state.tolerating.iter().filter(|_| keeps_cordon).map(|listed| listed.owner.as_str()).collect();
+    let is_drained = |node: &&Arc<Node>| {
+        node.unschedulable && draft.state.node(&node.name).is_some_and(|done| done.phase == NodePhase::Done)
+    };
+    let mut refilled = BTreeMap::new();
     for pod in owners.into_iter().flat_map(|owner| ctx.cluster.pods_of(owner)) {
-        let Some(node) = pod.node.as_ref().and_then(|name| ctx.cluster.node(name)) else { continue };
-        let done = draft.state.node(&node.name).filter(|done| done.phase == NodePhase::Done);
-        let Some(done) = done.filter(|_| node.unschedulable).map(Cow::into_owned) else { continue };
+        let Some(node) = pod.node.as_ref().and_then(|name| ctx.cluster.node(name)).filter(is_drained) else {
+            continue;
+        };
         let pods = judge::pods_of(node, ctx, draft);
         if pods.find(&pod.uid).is_some() {
-            let mut failed = NodeState { uid: node.uid.to_string(), drained_at: None, ..done };
-            failed.fail(NodeReason::PodsArrived, messages::refilled(pod, from), ctx.now);
-            draft.state.replace_done(&node.name, failed);
-            draft.pods.insert(node.name.clone(), EvictablePods::counted(pods.numbers(ctx.memory)));
+            let (message, pods) =
+                (messages::refilled(pod, from), EvictablePods::counted(pods.numbers(ctx.memory)));
+            refilled.entry(node.name.clone()).or_insert(Refilled {
+                uid: node.uid.to_string(),
+                message,
+                pods,
+            });
         }
     }
+    refilled
 }
 
 /// Whether an owner is known to have all its pods on nodes.

@@ -21,6 +21,42 @@ pub enum StatusChange {
     Now,
 }
 
+/// Lists what the next decision reads back and must not miss, of a status or of a [`PlanState`]. The arguments are the parts for which
+/// the two have different names.
+macro_rules! read_back {
+    ($plan:expr, $nodes:expr, $awaited:ident, $finished:ident, $last:ident) => {{
+        let nodes = $nodes.map(|(name, node)| {
+            let pods = (&node.returned, &node.tolerating, &node.$awaited, &node.deleting_since);
+            (name, (node.phase, &node.started_at, &node.uid, &node.maintenance, node.canary, pods))
+        });
+        let times = (
+            &$plan.started_at,
+            &$plan.$finished,
+            &$plan.idle_since,
+            &$plan.checks_from,
+            &$plan.awaiting_checks_since,
+        );
+        let lists = (&$plan.yielded, &$plan.unanswered, &$plan.surges, &$plan.jobs);
+        (
+            $plan.run,
+            $plan.$last.as_ref().map(|last| last.run),
+            times,
+            lists,
+            nodes.collect::<BTreeMap<_, _>>(),
+        )
+    }};
+}
+
+fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
+    let started =
+        status.nodes.iter().filter(|node| node.phase != NodePhase::Pending).map(|node| (&node.name, node));
+    (status.phase, read_back!(status, started, awaiting_operators, finished_at, last_run))
+}
+
+fn read_back_of(state: &PlanState) -> impl PartialEq {
+    read_back!(state, state.nodes.iter(), awaited, finished, last)
+}
+
 /// Whether the new status has something that the next decision reads back. [`compare`] says the same about two statuses.
 pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
     draft.plan.status.as_ref().and_then(|status| status.phase) != Some(phase(draft))
@@ -44,54 +80,6 @@ pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusCh
 fn has_new_owners(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
     let listed: HashSet<&str> = old.moved.iter().map(|owner| owner.uid.as_str()).collect();
     new.moved.iter().any(|owner| !listed.contains(owner.uid.as_str()))
-}
-
-/// Returns what the next decision reads back and must not miss.
-fn read_back(status: &DrainPlanStatus) -> impl PartialEq {
-    let started = status.nodes.iter().filter(|node| node.phase != NodePhase::Pending);
-    let nodes: BTreeMap<_, _> = started
-        .map(|node| {
-            (
-                &node.name,
-                (
-                    node.phase,
-                    &node.started_at,
-                    (&node.returned, &node.tolerating),
-                    &node.awaiting_operators,
-                    &node.deleting_since,
-                    (&node.uid, &node.maintenance, node.canary),
-                ),
-            )
-        })
-        .collect();
-    let last_run = status.last_run.as_ref().map(|last| last.run);
-    let times = (&status.started_at, &status.finished_at, &status.idle_since);
-    let left_out = (&status.yielded, &status.unanswered, &status.surges);
-    let hooks = (&status.checks_from, &status.awaiting_checks_since, &status.jobs);
-    (status.phase, status.run, last_run, times, left_out, hooks, nodes)
-}
-
-/// Returns the same as [`read_back`], without the phase.
-fn read_back_of(state: &PlanState) -> impl PartialEq {
-    let nodes = state.nodes.iter().map(|(name, node)| {
-        let returns = (&node.returned, &node.tolerating);
-        (
-            name,
-            (
-                node.phase,
-                node.started_at,
-                returns,
-                &node.awaited,
-                node.deleting_since,
-                (&node.uid, &node.maintenance, node.canary),
-            ),
-        )
-    });
-    let last_run = state.last.as_ref().map(|last| last.run);
-    let times = (state.started_at, state.finished, state.idle_since);
-    let left_out = (&state.yielded, &state.unanswered, &state.surges);
-    let hooks = (state.checks_from, state.awaiting_checks_since, &state.jobs);
-    (state.run, last_run, times, left_out, hooks, nodes.collect::<Vec<_>>())
 }
 
 /// Returns everything but the conditions and the numbers of budgets.

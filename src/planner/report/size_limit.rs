@@ -59,7 +59,7 @@ fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
         NodePhase::Skipped => 4,
         NodePhase::Done => 5,
     };
-    // So do the canaries.
+    // Decisions read back the canaries and the last node that is done, so these stay listed.
     let is_read_back =
         |node: &NodeStatus| is_last(node) || (node.canary.is_some() && node.drained_at.is_some());
     let rank = |node: &NodeStatus| if is_read_back(node) { 0 } else { order(node) };

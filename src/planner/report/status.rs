@@ -249,27 +249,9 @@ fn started_node(
 ) -> NodeStatus {
     let in_progress = state.is_in_progress();
     let mut node = NodeStatus {
-        uid: state.uid.clone(),
-        reason: state.reason.clone(),
         message: state.message.clone().map(|message| messages::bounded(message, MAX_MESSAGE)),
-        started_at: state.started_at.map(Time),
         deadline: deadline(draft, ctx, state).map(as_stored),
-        drained_at: state.drained_at.map(Time),
-        boot_id: state.boot_id.clone(),
-        kubelet_version: state.kubelet_version.clone(),
-        maintenance: state.maintenance_status(),
-        canary: state.canary,
-        finished_at: state.finished_at.map(Time),
-        pods_evicted: state.evicted,
-        awaiting_operators: if in_progress { state.awaited.clone() } else { Vec::new() },
-        awaiting_operators_since: state.awaited_since.filter(|_| in_progress).map(Time),
-        awaiting_room: if in_progress { state.awaiting_room.clone() } else { Vec::new() },
-        deleting_since: state.deleting_since.filter(|_| in_progress).map(Time),
-        returned: if in_progress { state.returned.clone() } else { Vec::new() },
-        tolerating: if in_progress { state.tolerating.clone() } else { Vec::new() },
-        empty_since: state.empty_since.filter(|_| state.phase == NodePhase::Draining).map(Time),
-        times_unanswered: state.times_unanswered,
-        ..empty_node(name, state.phase)
+        ..state.to_status(name)
     };
     let pods = draft.pods.get(name);
     if let Some(pods) = pods {
@@ -354,40 +336,8 @@ fn pending_node(ctx: &Context<'_>, name: &Text, reason: NodeReason, message: &st
         uid: ctx.cluster.node(name).map(|node| node.uid.to_string()).unwrap_or_default(),
         reason: Some(reason.to_string()),
         message: Some(messages::bounded(message.to_owned(), MAX_MESSAGE)),
-        ..empty_node(name, NodePhase::Pending)
-    }
-}
-
-fn empty_node(name: &Text, phase: NodePhase) -> NodeStatus {
-    NodeStatus {
         name: name.to_string(),
-        uid: String::new(),
-        phase,
-        reason: None,
-        message: None,
-        reason_since: None,
-        longest_wait: None,
-        started_at: None,
-        deadline: None,
-        drained_at: None,
-        boot_id: None,
-        kubelet_version: None,
-        maintenance: None,
-        canary: None,
-        finished_at: None,
-        pods_left: 0,
-        pods_terminating: 0,
-        pods_evicted: 0,
-        waiting: Vec::new(),
-        more_waiting: 0,
-        awaiting_operators: Vec::new(),
-        awaiting_operators_since: None,
-        awaiting_room: Vec::new(),
-        deleting_since: None,
-        returned: Vec::new(),
-        tolerating: Vec::new(),
-        empty_since: None,
-        times_unanswered: 0,
+        ..NodeStatus::default()
     }
 }
 

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use jiff::Timestamp;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanStatus, JobStatus, LastRun, MaintenanceStatus, MovedOwner, NodeNames,
-    NodePhase, NodeReason, NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode,
-    WarningReason, YieldedNode,
+    NodePhase, NodeReason, NodeStage, NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment,
+    UnansweredNode, WarningReason, YieldedNode,
 };
 use crate::cluster::{Node, Text};
 
@@ -79,12 +80,14 @@ pub struct UnlistedNodes {
 }
 
 /// The state of a node that was started or has ended.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, Default, PartialEq)]
 pub struct NodeState {
     /// The uid of the node. Empty if nobody has seen the node.
     pub uid: String,
-    /// Never Pending: pending nodes have no state.
+    /// Only `transition::apply` changes it. A plan keeps no state for a Pending node.
     pub phase: NodePhase,
+    /// Stage, reason and message of a node in progress are not read back: each decision derives them.
+    pub stage: Option<NodeStage>,
     pub reason: Option<String>,
     pub message: Option<String>,
     pub started_at: Option<Timestamp>,
@@ -222,10 +225,10 @@ impl PlanState {
         let unlisted =
             || phases.into_iter().find(|phase| self.unlisted.of(*phase).binary_search(name).is_ok());
         let listed = self.nodes.get(name).map(Cow::Borrowed);
-        listed.or_else(|| Some(Cow::Owned(NodeState::new("", unlisted()?))))
+        listed.or_else(|| Some(Cow::Owned(NodeState { phase: unlisted()?, ..NodeState::default() })))
     }
 
-    /// Gives another state to a node that has ended, whether it is listed or not.
+    /// Stores the state of a node, also of one that was only listed by its name.
     pub fn replace_done(&mut self, name: &Text, state: NodeState) {
         if self.nodes.insert(name.clone(), state).is_none() && self.unlisted.contains(name) {
             let UnlistedNodes { done, failed, skipped, evicted } = &*self.unlisted;
@@ -283,90 +286,66 @@ impl UnlistedNodes {
 }
 
 impl NodeState {
-    fn new(uid: &str, phase: NodePhase) -> Self {
-        Self {
-            uid: uid.to_owned(),
-            phase,
-            reason: None,
-            message: None,
-            started_at: None,
-            drained_at: None,
-            boot_id: None,
-            kubelet_version: None,
-            maintenance: MaintenanceStatus::default(),
-            canary: None,
-            finished_at: None,
-            evicted: 0,
-            returned: Vec::new(),
-            awaiting_room: Vec::new(),
-            tolerating: Vec::new(),
-            empty_since: None,
-            times_unanswered: 0,
-            awaited: Vec::new(),
-            awaited_since: None,
-            deleting_since: None,
-        }
+    /// Returns the state of a node that has not been started.
+    pub fn pending(uid: &str) -> Self {
+        Self { uid: uid.to_owned(), ..Self::default() }
     }
 
     fn of(node: &NodeStatus) -> Self {
-        let mut state = Self::new(&node.uid, node.phase);
-        // The text about a node in progress is written anew each time.
-        if !state.is_in_progress() {
-            state.reason.clone_from(&node.reason);
-            state.message.clone_from(&node.message);
-        }
+        let time = |time: &Option<Time>| time.as_ref().map(|time| time.0);
+        let of_ended = |text: &Option<String>| text.clone().filter(|_| !node.phase.is_in_progress());
         Self {
-            started_at: node.started_at.as_ref().map(|time| time.0),
-            drained_at: node.drained_at.as_ref().map(|time| time.0),
+            uid: node.uid.clone(),
+            phase: node.phase,
+            stage: None,
+            reason: of_ended(&node.reason),
+            message: of_ended(&node.message),
+            started_at: time(&node.started_at),
+            drained_at: time(&node.drained_at),
             boot_id: node.boot_id.clone(),
             kubelet_version: node.kubelet_version.clone(),
             maintenance: node.maintenance.clone().unwrap_or_default(),
             canary: node.canary,
-            finished_at: node.finished_at.as_ref().map(|time| time.0),
+            finished_at: time(&node.finished_at),
             evicted: node.pods_evicted,
             returned: node.returned.clone(),
             awaiting_room: node.awaiting_room.clone(),
             tolerating: node.tolerating.clone(),
-            empty_since: node.empty_since.as_ref().map(|time| time.0),
+            empty_since: time(&node.empty_since),
             times_unanswered: node.times_unanswered,
             awaited: node.awaiting_operators.clone(),
-            awaited_since: node.awaiting_operators_since.as_ref().map(|time| time.0),
-            deleting_since: node.deleting_since.as_ref().map(|time| time.0),
-            ..state
+            awaited_since: time(&node.awaiting_operators_since),
+            deleting_since: time(&node.deleting_since),
         }
     }
 
-    /// Creates the state of a node that starts now.
-    pub fn started(uid: &str, now: Timestamp) -> Self {
-        Self { started_at: Some(now), ..Self::new(uid, NodePhase::Draining) }
-    }
-
-    /// Creates the state of a node that ends without a start.
-    pub fn never_started(
-        uid: &str,
-        phase: NodePhase,
-        reason: NodeReason,
-        message: String,
-        now: Timestamp,
-    ) -> Self {
-        let mut state = Self::new(uid, phase);
-        state.end(phase, Some((reason, message)), now);
-        state
-    }
-
-    /// Ends the work on the node.
-    pub fn end(&mut self, phase: NodePhase, why: Option<(NodeReason, String)>, now: Timestamp) {
-        self.phase = phase;
-        self.finished_at = Some(now);
-        (self.reason, self.message) = match why {
-            Some((reason, message)) => (Some(reason.to_string()), Some(message)),
-            None => (None, None),
-        };
-    }
-
-    /// Fails the node.
-    pub fn fail(&mut self, reason: NodeReason, message: String, now: Timestamp) {
-        self.end(NodePhase::Failed, Some((reason, message)), now);
+    /// Returns the fields that [`Self::of`] reads. Those of the drain are left out when the node has ended.
+    pub(in crate::planner) fn to_status(&self, name: &str) -> NodeStatus {
+        let ended = Self::default();
+        let drain = if self.is_in_progress() { self } else { &ended };
+        NodeStatus {
+            name: name.to_owned(),
+            uid: self.uid.clone(),
+            phase: self.phase,
+            reason: self.reason.clone(),
+            started_at: self.started_at.map(Time),
+            drained_at: self.drained_at.map(Time),
+            boot_id: self.boot_id.clone(),
+            kubelet_version: self.kubelet_version.clone(),
+            maintenance: self.maintenance_status(),
+            canary: self.canary,
+            finished_at: self.finished_at.map(Time),
+            pods_evicted: self.evicted,
+            returned: drain.returned.clone(),
+            awaiting_room: drain.awaiting_room.clone(),
+            tolerating: drain.tolerating.clone(),
+            empty_since: self.empty_since.filter(|_| self.phase == NodePhase::Draining).map(Time),
+            times_unanswered: self.times_unanswered,
+            awaiting_operators: drain.awaited.clone(),
+            awaiting_operators_since: drain.awaited_since.map(Time),
+            deleting_since: drain.deleting_since.map(Time),
+            ..NodeStatus::default()
+        }
     }
 
     /// Whether the node is Draining or in Maintenance.

@@ -1,0 +1,94 @@
+//! The life of a node in a plan: its phases, and the stages within them.
+
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::reasons::reasons;
+
+/// Phase of a node.
+#[derive(
+    Debug, Clone, Copy, Default, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize, JsonSchema,
+)]
+pub enum NodePhase {
+    /// The node has not been started.
+    #[default]
+    Pending,
+    /// The node is cordoned and its pods are being evicted.
+    Draining,
+    /// The node is empty, and the plan waits for its maintenance.
+    #[serde(alias = "HandedOff")]
+    Maintenance,
+    /// The node was drained and, if the plan waits for it, maintained.
+    Done,
+    /// The node was not drained, or its maintenance did not end in time. The reason says why.
+    Failed,
+    /// The node was deleted before it was done.
+    Skipped,
+}
+
+impl NodePhase {
+    /// Returns the phases that may follow this one in a run. `docs/reasons.md` draws them.
+    #[must_use]
+    pub fn successors(self) -> &'static [Self] {
+        match self {
+            Self::Pending => &[Self::Draining, Self::Failed, Self::Skipped],
+            Self::Draining => &[Self::Pending, Self::Maintenance, Self::Done, Self::Failed, Self::Skipped],
+            Self::Maintenance => &[Self::Pending, Self::Done, Self::Failed, Self::Skipped],
+            // A canary breaks, a pod moves to the drained node, or a Job fails that has outlasted its node.
+            Self::Done | Self::Skipped => &[Self::Failed],
+            Self::Failed => &[],
+        }
+    }
+
+    /// Whether the plan works on the node, or waits for its maintenance.
+    #[must_use]
+    pub fn is_in_progress(self) -> bool {
+        matches!(self, Self::Draining | Self::Maintenance)
+    }
+
+    /// Whether the plan is finished with the node.
+    #[must_use]
+    pub fn has_ended(self) -> bool {
+        matches!(self, Self::Done | Self::Failed | Self::Skipped)
+    }
+}
+
+reasons! {
+    /// The step that a node in progress has reached. Each decision derives it anew.
+    NodeStage {
+        /// The Job `jobs.beforeDrain` runs. The node is not cordoned yet.
+        BeforeDrainJob,
+        /// The plan claims and cordons the node.
+        Cordoning,
+        /// The pods leave the node.
+        Evicting,
+        /// The deadline has passed, and the plan deletes the pods that are left.
+        Deleting,
+        /// The pods are gone, and volumes are still attached.
+        Detaching,
+        /// The pods are gone, and the replacement of one may still be scheduled to the node.
+        AwaitingReturns,
+        /// The node is empty, and a gate holds its maintenance.
+        Empty,
+        /// Load balancers get their time to drop the node.
+        LeavingLoadBalancers,
+        /// The Job `jobs.maintenance` runs.
+        MaintenanceJob,
+        /// The plan waits for a new boot ID.
+        AwaitingReboot,
+        /// The plan waits for another version of the kubelet.
+        AwaitingUpgrade,
+        /// The plan waits for the annotation that releases the node.
+        AwaitingRelease,
+        /// The plan waits until the Node object is deleted.
+        AwaitingDeletion,
+        /// The Node object is gone, and the machine may register again.
+        AwaitingRegistration,
+        /// The work is done, and the node is not Ready.
+        AwaitingReady,
+        /// The node is Ready, and its DaemonSet pods or static pods are not.
+        AwaitingNodePods,
+        /// The Job `jobs.afterReturn` runs.
+        AfterReturnJob,
+    }
+}

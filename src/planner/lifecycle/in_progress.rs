@@ -1,0 +1,67 @@
+//! Gives each node in progress its step, and puts the results into the plan.
+
+use jiff::Timestamp;
+
+use super::step::Step;
+use super::transition::{self, Next};
+use super::{drain, maintenance};
+use crate::api::{NodePhase, NodeReason};
+use crate::cluster::Text;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::pods::returning_pods::Refilled;
+use crate::planner::state::plan_state::NodeState;
+
+/// Advances the nodes in progress, in the order of the plan. Nodes that are no longer selected come last.
+pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    let mut names: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
+    names.sort_by_key(|name| (!draft.selection.contains(name), draft.selection.position(name)));
+    for name in names {
+        let Some(state) = draft.state.nodes.remove(&name) else { continue };
+        let jobs = draft.state.jobs.iter().filter(|job| *job.node == *name).cloned().collect();
+        let mut step = Step { name, state, jobs, job_attempts: draft.state.job_attempts, ..Step::default() };
+        let next = if step.state.phase == NodePhase::Maintenance {
+            maintenance::step(draft, ctx, &mut step)
+        } else {
+            drain::step(draft, ctx, &mut step)
+        };
+        ctx.in_maintenance.extend(matches!(next, Next::Maintain(_)).then(|| step.name.clone()));
+        finish(draft, ctx.now, step, next);
+    }
+}
+
+fn finish(draft: &mut PlanDraft<'_>, now: Timestamp, step: Step, next: Next) {
+    let Step {
+        name,
+        state,
+        jobs,
+        job_attempts,
+        requests,
+        pods,
+        draining,
+        pods_awaiting_status,
+        refilled,
+        warning,
+    } = step;
+    for job in jobs {
+        match draft.state.jobs.iter_mut().find(|old| old.node == job.node && old.step == job.step) {
+            Some(old) => *old = job,
+            None => draft.state.jobs.push(job),
+        }
+    }
+    draft.state.job_attempts = job_attempts;
+    draft.requests.extend(requests);
+    draft.pods.extend(pods.filter(|_| !matches!(next, Next::Requeue(_))).map(|pods| (name.clone(), pods)));
+    draft.draining.extend(draining);
+    draft.pods_awaiting_status.extend(pods_awaiting_status);
+    if let Some((reason, message)) = warning {
+        draft.state.warn(reason, message);
+    }
+    for (other, Refilled { uid, message, pods }) in refilled {
+        let done =
+            NodeState { uid, drained_at: None, ..draft.state.node(&other).unwrap_or_default().into_owned() };
+        transition::apply(&mut draft.state, &other, done, Next::Fail(NodeReason::PodsArrived, message), now);
+        draft.pods.insert(other, pods);
+    }
+    transition::apply(&mut draft.state, &name, state, next, now);
+}
