@@ -29,6 +29,7 @@ fn in_effect(spec: &Value) -> String {
         &spec.max_unhealthy_nodes(1000),
         &spec.node_timeout().value(),
         &spec.on_node_timeout(),
+        &spec.idle_timeout().value(),
         &spec.operator_timeout().value(),
         &spec.termination_timeout().value(),
         &spec.maintenance_timeout().value(),

@@ -67,8 +67,13 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
         &["NODE PHASE TOOK DRAIN PODS LONGEST WAIT", &format!("{a} Done"), &format!("{b} Failed")],
     )
     .await?;
-    answers(&env, "list", 0, &["NAME PHASE NODES WAITING BLOCKED ON ETA AGE", &format!("{name} Failed 1/2")])
-        .await?;
+    answers(
+        &env,
+        "list",
+        0,
+        &["NAME PHASE NODES WAITING BLOCKED ON ETA NEXT NODE AGE", &format!("{name} Failed 1/2")],
+    )
+    .await?;
 
     answers(&env, &format!("retry {name} --set pods.emptydir=Evict"), 1, &["spec.pods.emptydir"]).await?;
     let retry = format!("retry {name} --set pods.emptyDir=Evict --set timeouts.node=2m");

@@ -181,7 +181,7 @@ fn wrong_plans() -> Vec<Wrong> {
         table.push(wrong(json!({"pace": {"maxConcurrentNodes": number}}), NUMBER));
         table.push(wrong(json!({"pace": {"maxUnhealthyNodes": number}}), NUMBER));
     }
-    for field in ["node", "operator", "termination", "maintenance", "handOff", "checks", "plan"] {
+    for field in ["node", "idle", "operator", "termination", "maintenance", "handOff", "checks", "plan"] {
         for (text, says) in [
             ("15", DURATION),
             ("1d", DURATION),

@@ -13,7 +13,7 @@ spec:
       matchLabels:
         pool: workers
   timeouts:
-    node: 15s
+    idle: 15s
   afterDrain:
     waitFor: Nothing
     then: Uncordon

@@ -18,6 +18,13 @@ impl DrainPlanSpec {
         written.unwrap_or_else(|| PlanDuration::minutes(15))
     }
 
+    /// Returns how long the plan may be unable to start a node.
+    #[must_use]
+    pub fn idle_timeout(&self) -> PlanDuration {
+        let written = self.timeouts.as_ref().and_then(|timeouts| timeouts.idle.clone());
+        written.unwrap_or_else(|| self.node_timeout())
+    }
+
     /// Returns what to do with a node that is not empty at its deadline.
     ///
     /// `EvictOthers` is meant for a machine that is failing, which should stay cordoned.

@@ -81,11 +81,11 @@ pub struct JobStatus {
     pub node: String,
     /// When the Job runs.
     pub step: JobStep,
-    /// Number of the start of a node that the Job belongs to. All starts of a plan are counted.
+    /// Internal: number of the start of a node that the Job belongs to. All starts of a plan are counted.
     pub attempt: i32,
     /// Name of the CronJob that the Job is made from.
     pub template: String,
-    /// With beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec.
+    /// Internal: with beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub undone_by: Option<String>,
     /// Phase of the Job.

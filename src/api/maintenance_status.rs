@@ -15,29 +15,29 @@ use super::lenient;
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MaintenanceStatus {
-    /// DaemonSet pods and static pods that were Ready when the maintenance began. The key is NAMESPACE/daemonset/NAME or
+    /// Internal: DaemonSet pods and static pods that were Ready when the maintenance began. The key is NAMESPACE/daemonset/NAME or
     /// NAMESPACE/pod/NAME. The value identifies the containers that ran then.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub node_pods: BTreeMap<String, String>,
-    /// Since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers).
+    /// Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers).
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub excluded_since: Option<Time>,
     /// Since when the node is Ready after its reboot, upgrade or release.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub ready_since: Option<Time>,
-    /// Since when the node and these pods are Ready without a restart.
+    /// Internal: since when the node and these pods are Ready without a restart.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub well_since: Option<Time>,
-    /// Checksum of these pods at that time. It changes with each restart.
+    /// Internal: checksum of these pods at that time. It changes with each restart.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub checksum: Option<i64>,
     /// Whether the node is uncordoned before these pods are Ready, because evicted pods find no other node.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub uncordoned_early: bool,
-    /// Whether an autoscaler has announced the removal of the node by a taint.
+    /// Internal: whether an autoscaler has announced the removal of the node by a taint.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub removal_announced: bool,
-    /// Whether the Node object was deleted, and the machine has registered again under the same name.
+    /// Internal: whether the Node object was deleted, and the machine has registered again under the same name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub registered_again: bool,
     /// Name of the new node that took the place of this deleted one.

@@ -38,7 +38,7 @@ pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
 pub use maintenance_status::{CanaryPhase, MaintenanceStatus, PlanWarning};
 pub use node_counts::NodeCounts;
-pub use node_life::{NodePhase, NodeStage};
+pub use node_life::{NodePhase, NodeStage, WaitingFor};
 pub use node_names::{NodeNames, except};
 pub use pace::{Canary, NodeOrder, Pace};
 pub use pods::{

@@ -1,9 +1,29 @@
-//! The life of a node in a plan: its phases, and the stages within them.
+//! The life of a node in a plan: what it waits for before its start, its phases, and the stages within them.
 
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::lenient;
 use super::reasons::reasons;
+
+/// Why the next node does not start.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct WaitingFor {
+    /// The cause, as one word, such as AwaitingSoak. docs/node-life.md lists all causes.
+    #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
+    pub reason: String,
+    /// The cause, as a sentence.
+    pub message: String,
+    /// When the wait ends if nothing goes wrong. Absent if that is not known.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub until: Option<Time>,
+    /// When the pending nodes fail if none can start until then (timeouts.idle). Present when the plan has idled for 30 s.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub fails_at: Option<Time>,
+}
 
 /// Phase of a node.
 #[derive(
@@ -27,7 +47,7 @@ pub enum NodePhase {
 }
 
 impl NodePhase {
-    /// Returns the phases that may follow this one in a run. `docs/reasons.md` draws them.
+    /// Returns the phases that may follow this one in a run. `docs/node-life.md` draws them.
     #[must_use]
     pub fn successors(self) -> &'static [Self] {
         match self {

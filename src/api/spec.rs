@@ -32,6 +32,7 @@ use super::{
     printcolumn(name = "Waiting", type_ = "integer", json_path = ".status.podCounts.waiting", description = "Pods that cannot be evicted now"),
     printcolumn(name = "Blocked On", type_ = "string", json_path = ".status.blockedOn", description = "PodDisruptionBudgets or reasons that these pods wait on"),
     printcolumn(name = "ETA", type_ = "string", json_path = ".status.expectedEnd", description = "When the plan will end if nothing changes"),
+    printcolumn(name = "Next Node", type_ = "string", json_path = ".status.waitingFor.reason", description = "Why the next node does not start"),
     printcolumn(name = "Age", type_ = "date", json_path = ".metadata.creationTimestamp"),
     printcolumn(name = "Next Window", type_ = "string", json_path = ".status.nextWindow", priority = 1),
     printcolumn(name = "Message", type_ = "string", json_path = ".status.conditions[?(@.type==\"Ready\")].message", priority = 1)
@@ -133,10 +134,13 @@ fn is_false(value: &bool) -> bool {
 #[serde(rename_all = "camelCase")]
 #[x_kube(validation = Rule::new("!(has(self.maintenance) && has(self.handOff))").message(schema::BOTH_TIMEOUTS))]
 pub struct Timeouts {
-    /// Time from a node's start until the node must be empty. Also how long a plan may idle, with no node in progress and
-    /// none that can be started, before its remaining nodes fail. Default: 15m.
+    /// Time from a node's start until the node must be empty. Default: 15m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<PlanDuration>,
+    /// How long the plan may idle, with no node in progress and none that can be started, before its pending nodes fail. Default: the
+    /// value of timeouts.node.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub idle: Option<PlanDuration>,
     /// How long operators that move their own pods may take to react to a node's cordon. Without a reaction the node is
     /// uncordoned. Default: 5m.
     #[serde(default, skip_serializing_if = "Option::is_none")]

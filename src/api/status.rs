@@ -9,7 +9,7 @@ use serde::{Deserialize, Deserializer, Serialize};
 use super::deprecated::schema;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintenanceStatus, NodeCounts, NodeNames,
-    NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, enum_values, lenient, shared,
+    NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, WaitingFor, enum_values, lenient, shared,
 };
 
 /// Types of conditions.
@@ -64,7 +64,7 @@ pub struct DrainPlanStatus {
     /// Up to nine runs before lastRun, the latest first.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub earlier_runs: Vec<LastRun>,
-    /// When all nodes were last checked. Only with preflightOnly and more than 50 nodes.
+    /// Internal: when all nodes were last checked. Only with preflightOnly and more than 50 nodes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub preflight_at: Option<Time>,
     /// Since when no node is in progress and none can be started.
@@ -87,7 +87,10 @@ pub struct DrainPlanStatus {
     /// first if it is worse, and so does a check that holds the plan.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
-    /// Number of control-plane nodes when the run started. No member is started while there are fewer.
+    /// Why the next pending node does not start. Absent when no node is pending.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub waiting_for: Option<WaitingFor>,
+    /// Internal: number of control-plane nodes when the run started. No member is started while there are fewer.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub control_plane_members: Option<i32>,
     /// Risks that the run has taken, or that a preflight foresees; at most 10.
@@ -96,19 +99,19 @@ pub struct DrainPlanStatus {
     /// The last result of each check.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,
-    /// From when on the results of checks count: the uncordon of the last node.
+    /// Internal: from when on the results of checks count: the uncordon of the last node.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub checks_from: Option<Time>,
     /// Since when only checks keep the plan from going on. timeouts.checks counts from then.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_checks_since: Option<Time>,
-    /// Seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks.
+    /// Internal: seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub awaited_checks_seconds: i32,
     /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub jobs: Vec<JobStatus>,
-    /// Number of starts of nodes that have had Jobs, in all runs.
+    /// Internal: number of starts of nodes that have had Jobs, in all runs.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub job_attempts: i32,
     /// Number of nodes in each phase.
@@ -134,10 +137,10 @@ pub struct DrainPlanStatus {
     /// Names of nodes that were skipped and are not listed in nodes.
     #[serde(default, skip_serializing_if = "NodeNames::is_empty")]
     pub more_skipped: NodeNames,
-    /// Nodes that were uncordoned to resolve a deadlock with another node. They are started again after all others.
+    /// Internal: nodes that were uncordoned to resolve a deadlock with another node. They are started again after all others.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub yielded: Vec<YieldedNode>,
-    /// Nodes that were uncordoned because an operator did not move its pod. They are started again when the pod, its
+    /// Internal: nodes that were uncordoned because an operator did not move its pod. They are started again when the pod, its
     /// budget or the spec has changed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unanswered: Vec<UnansweredNode>,
@@ -145,7 +148,7 @@ pub struct DrainPlanStatus {
     /// failed attempt.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub surges: Vec<SurgedDeployment>,
-    /// Owners of the pods that this plan evicts, until as many of their pods are available as were Ready before.
+    /// Internal: owners of the pods that this plan evicts, until as many of their pods are available as were Ready before.
     #[serde(with = "shared", default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<MovedOwner>")]
     pub moved: Vec<Arc<MovedOwner>>,
@@ -216,6 +219,10 @@ pub struct NodeStatus {
     pub uid: String,
     /// Phase of the node.
     pub phase: NodePhase,
+    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/node-life.md lists all stages.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
+    pub stage: Option<String>,
     /// Why the node is in this phase, as one word. docs/reasons.md lists all reasons.
     #[serde(default, deserialize_with = "node_reason", skip_serializing_if = "Option::is_none")]
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
@@ -278,30 +285,30 @@ pub struct NodeStatus {
     /// Number of waiting pods that are not listed in waiting.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub more_waiting: i32,
-    /// UIDs of pods that an operator has to move and has not reacted to yet, at most 20. The other pods are not evicted
+    /// Internal: UIDs of pods that an operator has to move and has not reacted to yet, at most 20. The other pods are not evicted
     /// meanwhile.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaiting_operators: Vec<String>,
-    /// Since when only these operators are awaited. timeouts.operator counts from then.
+    /// Internal: since when only these operators are awaited. timeouts.operator counts from then.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_operators_since: Option<Time>,
     /// Since when the pods are deleted that were left at the deadline (onNodeTimeout: DeletePods). timeouts.termination counts from
     /// then.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub deleting_since: Option<Time>,
-    /// Pods that were created again on this node although it was cordoned, at most two of an owner.
+    /// Internal: pods that were created again on this node although it was cordoned, at most two of an owner.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub returned: Vec<ReturnedPod>,
-    /// PodDisruptionBudgets whose pods leave this node first, because the other nodes have too little room. At most 10, such as shop/db.
+    /// Internal: PodDisruptionBudgets whose pods leave this node first, because the other nodes have too little room. At most 10, such as shop/db.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaiting_room: Vec<String>,
-    /// Pods of this node that tolerate the cordon, at most 20 and mostly one of an owner. Their replacements may come back.
+    /// Internal: pods of this node that tolerate the cordon, at most 20 and mostly one of an owner. Their replacements may come back.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tolerating: Vec<ReturnedPod>,
-    /// Since when the node has no pods, and waits until such replacements are on other nodes.
+    /// Internal: since when the node has no pods, and waits until such replacements are on other nodes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub empty_since: Option<Time>,
-    /// How often the node was uncordoned before, because an operator did not move its pod.
+    /// Internal: how often the node was uncordoned before, because an operator did not move its pod.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub times_unanswered: i32,
 }

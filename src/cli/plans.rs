@@ -15,7 +15,7 @@ use super::status::missing;
 use super::table::{self, Table};
 use super::view::times::length;
 use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::api::{DrainPlan, PlanPhase};
+use crate::api::{DrainPlan, PlanPhase, WaitingFor};
 use crate::controller::transport::connection::url_path::segment;
 
 /// The report. Scripts read its JSON, so its keys stay.
@@ -33,6 +33,7 @@ struct Plan {
     pods_waiting: i32,
     blocked_on: Option<String>,
     expected_end: Option<Time>,
+    waiting_for: Option<WaitingFor>,
     created_at: Option<Time>,
 }
 
@@ -50,6 +51,7 @@ pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
             pods_waiting: status.pod_counts.map_or(0, |counts| counts.waiting),
             blocked_on: status.blocked_on,
             expected_end: status.expected_end,
+            waiting_for: status.waiting_for,
             created_at: plan.creation_timestamp(),
         }
     };
@@ -61,7 +63,8 @@ fn text(report: &PlansReport, width: usize) -> String {
     if report.plans.is_empty() {
         return "There are no plans. `kubectl drainplan drain NODE` drains a node without one.\n".to_owned();
     }
-    let mut table = Table::new(&["NAME", "PHASE", "NODES", "WAITING", "BLOCKED ON", "ETA", "AGE"], width);
+    let mut table =
+        Table::new(&["NAME", "PHASE", "NODES", "WAITING", "BLOCKED ON", "ETA", "NEXT NODE", "AGE"], width);
     let or_dash = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
     for plan in &report.plans {
         table.row(vec![
@@ -71,6 +74,7 @@ fn text(report: &PlansReport, width: usize) -> String {
             plan.pods_waiting.to_string(),
             or_dash(plan.blocked_on.clone()),
             or_dash(plan.expected_end.as_ref().map(|at| table::instant(at.0))),
+            or_dash(plan.waiting_for.as_ref().map(|waiting| waiting.reason.clone())),
             or_dash(plan.created_at.as_ref().map(|at| {
                 length(Timestamp::now().duration_since(at.0)).replace("min", "m").replace(' ', "")
             })),

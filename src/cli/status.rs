@@ -61,7 +61,10 @@ fn is_blocked(plan: &DrainPlan) -> bool {
     let starts_nothing = status.idle_since.is_some() || status.phase == Some(PlanPhase::Checked);
     // The outlooks of its pods say whether a blocked node needs more than time.
     let needs_help = |reason: NodeReason| reason.fails_preflight() && reason != NodeReason::Blocked;
-    let mut reasons = status.nodes.iter().filter_map(|node| NodeReason::parse(node.reason.as_deref()?));
+    let reasons = status.nodes.iter().filter_map(|node| node.reason.as_deref());
+    let mut reasons = reasons
+        .chain(status.waiting_for.as_ref().map(|waiting| &*waiting.reason))
+        .filter_map(NodeReason::parse);
     (starts_nothing && reasons.any(needs_help))
         || (is_held && status.checks.iter().any(|check| check.result.is_bad()))
         || is_true(condition::STALLED)
@@ -182,7 +185,7 @@ fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
         status.nodes.iter().filter_map(|node| Some((rank(node)?, node))).collect();
     shown.sort_by_key(|(rank, node)| (*rank, &node.name));
     let more = shown.len().saturating_sub(MAX_NODES) + status.more_failed.len() + status.more_skipped.len();
-    let mut table = Table::new(&["NODE", "PHASE", "REASON", "PODS GONE", "DEADLINE"], width);
+    let mut table = Table::new(&["NODE", "PHASE", "REASON", "PODS GONE", "DEADLINE", "STAGE"], width);
     for (_, node) in shown.iter().take(MAX_NODES) {
         let (gone, total) = node.pods_gone();
         let pods = format!("{gone}/{total}");
@@ -193,6 +196,7 @@ fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
             node.reason.clone().unwrap_or_else(|| "-".to_owned()),
             if active { format!("{} {pods}", bar((gone, total), BAR_WIDTH)) } else { pods },
             node.deadline.as_ref().map_or_else(|| "-".to_owned(), |at| instant(at.0)),
+            node.stage.clone().unwrap_or_else(|| "-".to_owned()),
         ]);
         // The table below explains waiting pods.
         if let Some(message) = node.message.as_ref().filter(|_| !active && node.waiting.is_empty()) {

@@ -11,8 +11,8 @@ use super::limits::{self, Bounded, Limit};
 use super::pod_times::Learner;
 use super::question::Question;
 use crate::api::{
-    Canary, CanaryPhase, Check, DrainPlan, DrainPlanStatus, JobStep, NodeNames, NodePhase, NodeReason,
-    NodeStatus, PlanPhase, PlanWarning, Reason, WaitFor, condition,
+    Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NodeNames, NodePhase, NodeReason, NodeStatus,
+    PlanPhase, PlanWarning, Reason, WaitFor, condition,
 };
 use crate::cluster::{Cluster, Text};
 use crate::planner::{Settings, selects};
@@ -155,7 +155,7 @@ pub fn run_within(
             // Between two runs the question is about the next one.
             let is_earlier = status.finished_at.is_none() && earlier_run == Some(status.current_run());
             if !is_earlier {
-                course.record(status, !plan.spec.soak().is_zero(), world.now());
+                course.record(status, world.now());
                 course.record_unplaced(&world, &already_unplaced);
             }
             if status.run_has_ended() && !is_earlier {
@@ -273,7 +273,7 @@ pub fn maintenance(plan: &DrainPlan, question: &Question) -> Option<MaintenanceS
 }
 
 impl Course {
-    fn record(&mut self, status: &DrainPlanStatus, soaks: bool, now: Timestamp) {
+    fn record(&mut self, status: &DrainPlanStatus, now: Timestamp) {
         self.started_at = self.started_at.or(status.started_at.as_ref().map(|at| at.0));
         self.warnings.clone_from(&status.warnings);
         let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
@@ -295,7 +295,7 @@ impl Course {
                 ))
             }));
         }
-        let pause = pause(status, soaks, now).filter(|_| is_idle);
+        let pause = pause(status, now).filter(|_| is_idle);
         if self.pauses.last().map(|last| &last.cause) != pause.as_ref().map(|pause| &pause.cause) {
             for last in self.pauses.iter_mut().filter(|last| last.until.is_none()) {
                 last.until = Some(now);
@@ -383,34 +383,14 @@ impl Course {
     }
 }
 
-/// Returns what the next node waits for while none is in progress.
-fn pause(status: &DrainPlanStatus, soaks: bool, now: Timestamp) -> Option<WaitCourse> {
-    if status.phase != Some(PlanPhase::Running) {
-        return None;
-    }
-    let ready = status.condition(condition::READY);
-    let is_unhealthy =
-        status.condition(condition::NODES_HEALTHY).is_some_and(|healthy| healthy.status == "False");
-    let is_observed =
-        |node: &NodeStatus| node.canary == Some(CanaryPhase::Observed) && node.phase == NodePhase::Done;
-    let owner = status.moved.first();
+/// Returns what the next node of a running plan waits for.
+fn pause(status: &DrainPlanStatus, now: Timestamp) -> Option<WaitCourse> {
+    let waiting = status.waiting_for.as_ref().filter(|_| status.phase == Some(PlanPhase::Running))?;
+    // Between two nodes the status lists only those owners whose replacements are awaited.
+    let owner = status.moved.first().filter(|_| waiting.reason == NodeReason::AwaitingReplacements.as_str());
     let budget = owner.and_then(|owner| Some((owner.namespace.clone(), owner.budget.clone()?)));
-    let reason = match owner {
-        _ if status.nodes.iter().any(is_observed) => NodeReason::AwaitingCanary,
-        _ if is_unhealthy => NodeReason::AwaitingHealth,
-        _ if status.awaiting_checks_since.is_some() => NodeReason::AwaitingCheck,
-        Some(_) => NodeReason::AwaitingReplacements,
-        None if soaks => NodeReason::AwaitingSoak,
-        None if status.next_window.is_some() => NodeReason::WindowTooShort,
-        None => NodeReason::AwaitingSlot,
-    };
-    Some(WaitCourse {
-        from: now,
-        until: None,
-        cause: WaitCause { reason: reason.to_string(), budget },
-        pods: 0,
-        message: ready.map(|ready| ready.message.clone()).unwrap_or_default(),
-    })
+    let cause = WaitCause { reason: waiting.reason.clone(), budget };
+    Some(WaitCourse { from: now, until: None, cause, pods: 0, message: waiting.message.clone() })
 }
 
 impl Unplaced {

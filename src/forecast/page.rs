@@ -176,7 +176,7 @@ fn idle_end(forecast: &Forecast, last: Timestamp) -> String {
         return String::new();
     }
     let why = if forecast.blocked_nodes() > 0 {
-        "It waits for the nodes below, in case somebody frees them, and then gives up (<code>timeouts.node</code>)."
+        "It waits for the nodes below, in case somebody frees them, and then gives up (<code>timeouts.idle</code>)."
     } else {
         "It waits until its last node and the moved pods have stayed well."
     };

@@ -111,6 +111,12 @@ impl Context<'_> {
         self.cordoned.insert(node.clone());
     }
 
+    /// Whether an instant is still to come. If so, asks for a decision then.
+    pub fn is_before(&self, at: Timestamp) -> bool {
+        self.wake(at);
+        self.now < at
+    }
+
     /// Asks for a decision at an instant, if that is in the future.
     pub fn wake(&self, at: Timestamp) {
         if at > self.now {

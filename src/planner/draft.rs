@@ -41,6 +41,10 @@ pub struct PlanDraft<'a> {
     pub pending: BTreeMap<Text, Hold>,
     /// Why all other pending nodes are not started.
     pub others_pending: Option<Hold>,
+    /// The first node in order that waits to be started.
+    pub next_node: Option<Text>,
+    /// When the pending nodes fail, if the plan has been idling for some time.
+    pub fails_at: Option<Timestamp>,
     /// Why a canary that is done has not passed.
     pub canary: Option<String>,
     /// The next nodes in order that nothing blocks.
@@ -170,6 +174,8 @@ impl<'a> PlanDraft<'a> {
             pods: BTreeMap::new(),
             pending: BTreeMap::new(),
             others_pending: None,
+            next_node: None,
+            fails_at: None,
             canary: None,
             upcoming: Vec::new(),
             draining: Vec::new(),

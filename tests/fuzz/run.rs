@@ -213,7 +213,10 @@ fn longest(world: &World, starting: Duration) -> Duration {
         plan.spec.canary().filter(|_| plan.spec.expects_return()).map_or(Duration::ZERO, observed)
     };
     let timeout = |plan: &DrainPlan| {
-        of(plan.spec.node_timeout()) + termination(plan) + maintenance(plan) + canary(plan)
+        of(plan.spec.node_timeout()).max(of(plan.spec.idle_timeout()))
+            + termination(plan)
+            + maintenance(plan)
+            + canary(plan)
     };
     // Windows open every minute, so a plan waits less than a minute for one.
     let waits = |plan: &DrainPlan| Duration::from_mins(u64::from(!plan.spec.windows.is_empty()));

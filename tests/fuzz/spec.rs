@@ -52,6 +52,9 @@ pub fn spec(chance: &mut Chance, nodes: &[NodeSetup]) -> Value {
     if chance.percent(10) {
         spec["afterDrain"]["awaitVolumesDetached"] = json!(false);
     }
+    if chance.percent(20) {
+        spec["timeouts"]["idle"] = json!(format!("{}s", chance.number(2, 60)));
+    }
     if by_selector && chance.percent(20) {
         spec["nodes"]["whenNone"] = json!("Complete");
     }

@@ -64,6 +64,7 @@ impl<'de> Deserialize<'de> for DrainPlanSpec {
 #[serde(rename_all = "camelCase", expecting = "timeouts, such as {node: 15m}")]
 struct WrittenTimeouts {
     node: Option<PlanDuration>,
+    idle: Option<PlanDuration>,
     operator: Option<PlanDuration>,
     termination: Option<PlanDuration>,
     maintenance: Option<PlanDuration>,
@@ -74,10 +75,10 @@ struct WrittenTimeouts {
 
 impl<'de> Deserialize<'de> for Timeouts {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
-        let WrittenTimeouts { node, operator, termination, maintenance, hand_off, checks, plan } =
+        let WrittenTimeouts { node, idle, operator, termination, maintenance, hand_off, checks, plan } =
             WrittenTimeouts::deserialize(from)?;
         let maintenance = either(maintenance, hand_off, BOTH_TIMEOUTS)?;
-        Ok(Self { node, operator, termination, maintenance, checks, plan })
+        Ok(Self { node, idle, operator, termination, maintenance, checks, plan })
     }
 }
 

@@ -8,10 +8,10 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::times::{length, relative};
 use crate::api::{
-    DrainPlanStatus, NodePhase, NodeStatus, Outlook, PlanPhase, Reason, condition, visible_line,
+    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, condition, visible_line,
 };
 use crate::cli::status::{WaitingGroup, bar};
-use crate::cli::table::{lines_of, padded};
+use crate::cli::table::{instant, lines_of, padded};
 
 /// What a frame shows.
 pub struct Subject<'a> {
@@ -170,6 +170,9 @@ fn nodes(status: &DrainPlanStatus, now: Timestamp, width: usize) -> Vec<String> 
             }
             _ => node.waiting().next().map(|pod| pod.reason.clone()).unwrap_or_default(),
         };
+        let doing =
+            [node.stage.as_deref().unwrap_or_default(), &doing].into_iter().filter(|part| !part.is_empty());
+        let doing = doing.collect::<Vec<_>>().join(": ");
         let name = padded(&truncate_str(&visible_line(&node.name), name_width, "…"), name_width);
         let (numbers, since) = (numbers(node), since.unwrap_or_default());
         format!("{name}  {bar}  {numbers:>numbers_width$}  {since:<15}  {}", dim(&doing))
@@ -203,9 +206,10 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
         .collect();
     let groups = WaitingGroup::all(status);
     let is_idle = status.nodes.iter().all(|node| !node.phase.is_in_progress());
-    // No node and no pod says what an idle plan waits for.
-    let ready = status.condition(condition::READY);
-    if let Some(ready) = ready.filter(|_| is_idle && groups.is_empty() && !status.run_has_ended()) {
+    let next = next_node(status, is_idle).map(|(head, text)| note(Style::new().yellow(), &head, &text));
+    // Nothing else says what a preflight or a closed window waits for. A controller of an earlier version writes no `waitingFor`.
+    let ready = status.condition(condition::READY).filter(|_| is_idle && next.is_none());
+    if let Some(ready) = ready.filter(|_| groups.is_empty() && !status.run_has_ended()) {
         blocks.push(note(Style::new().yellow(), &ready.reason, &ready.message));
     }
     let mut with_command = BTreeSet::new();
@@ -236,7 +240,26 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
         let head = format!("{} {verb}: {}", node.name, node.reason.as_deref().unwrap_or_default());
         blocks.push(note(style, &head, node.message.as_deref().unwrap_or_default()));
     }
+    blocks.extend(next);
     blocks
+}
+
+/// Returns what the next node of a running plan waits for, unless the nodes in progress or the blocked pods show that.
+fn next_node(status: &DrainPlanStatus, is_idle: bool) -> Option<(String, String)> {
+    let waiting = status.waiting_for.as_ref().filter(|_| status.phase == Some(PlanPhase::Running))?;
+    let is = |reason: NodeReason| waiting.reason == reason.as_str();
+    let is_listed = status
+        .nodes
+        .iter()
+        .any(|node| node.phase == NodePhase::Pending && node.reason.as_ref() == Some(&waiting.reason));
+    let is_shown = is(NodeReason::Blocked) || (!is_idle && (is_listed || is(NodeReason::AwaitingSlot)));
+    let fails = waiting.fails_at.as_ref().map(|at| format!("; the pending nodes fail at {}", instant(at.0)));
+    (!is_shown).then(|| {
+        (
+            format!("The next node waits: {}", waiting.reason),
+            waiting.message.clone() + &fails.unwrap_or_default(),
+        )
+    })
 }
 
 fn of_pods(

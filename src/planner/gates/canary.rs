@@ -66,7 +66,13 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
     let message = waits.then(|| messages::awaiting_canary(&observed, draft.canary.as_deref()))?;
     // A worker is the canary if no member of the control plane could be started. The other workers then do not wait for the members.
     let delays_workers = observed.iter().any(|name| ctx.cluster.is_control_plane(name));
-    let ends = Ends::by_itself_if(are_started(draft, ctx));
+    let soaked = |(_, state): (_, &NodeState)| {
+        state.finished_at.map_or(Timestamp::MAX, |_| soaked_at(&draft.plan.spec, state))
+    };
+    let ends = match in_phase(draft, CanaryPhase::Observed).map(soaked).max() {
+        Some(at) if ctx.now < at && at < Timestamp::MAX && are_started(draft, ctx) => Ends::At(at),
+        _ => Ends::by_itself_if(are_started(draft, ctx)),
+    };
     Some(Hold { delays_workers, ..Hold::new(NodeReason::AwaitingCanary, Scope::Plan, ends, message) })
 }
 

@@ -136,11 +136,11 @@ pub fn hold_worker(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, member
 }
 
 fn is_recovering(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
-    recovered_at(draft, ctx).is_some_and(|at| ctx.now < at)
+    recovered_at(draft, ctx).is_some_and(|at| ctx.is_before(at))
 }
 
 /// Returns when the control plane has had its time to recover from the last upgrade.
-pub fn recovered_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestamp> {
+fn recovered_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestamp> {
     let members = ctx.cluster.control_plane_nodes().filter(|member| goes_first(draft, ctx, &member.name));
     let states = members.filter_map(|member| draft.state.nodes.get(&member.name));
     let done = states.filter(|state| state.phase == NodePhase::Done).filter_map(|state| state.finished_at);

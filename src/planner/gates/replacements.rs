@@ -86,7 +86,7 @@ impl Replacements {
         };
         let are_starting = || {
             draft.state.in_progress().next().is_some()
-                || (ctx.now < overdue_at(draft, ctx) && short_owners(draft, ctx).all(will_have))
+                || (ctx.is_before(overdue_at(draft, ctx)) && short_owners(draft, ctx).all(will_have))
         };
         let ends = Ends::by_itself_if(*self.are_starting.get_or_init(are_starting));
         Hold::new(NodeReason::AwaitingReplacements, Scope::NodeAndLater, ends, message)
@@ -184,7 +184,7 @@ pub fn hold_back_pods(draft: &PlanDraft<'_>, ctx: &Context<'_>, since: Timestamp
 
 /// Returns when the replacements have had their time to start. It counts from the end of the last node, not from the creation of a
 /// pod: a pod that is deleted every few minutes is always young.
-pub fn overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
+fn overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
     let state = &draft.state;
     let ended = state.nodes.values().filter_map(|node| node.finished_at);
     let released =

@@ -60,9 +60,6 @@ impl<'a> Round<'a> {
     ///
     /// The search for room takes longer, so it comes last. After a refusal it comes first, because its answer is probably cached.
     pub fn capacity(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Hold> {
-        if self.is_incomplete {
-            return None;
-        }
         let is_earlier = |(class, _): &&(Class, Hold)| *class < self.precedence.class(draft, ctx, &node.name);
         if let Some((_, hold)) = self.waiting_class.as_ref().filter(is_earlier) {
             return Some(hold.clone());

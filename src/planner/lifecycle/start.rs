@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::transition::{self, Next};
 use super::warnings;
-use crate::api::{CanaryPhase, JobStep, NodeStage};
+use crate::api::{CanaryPhase, JobStep, NodeStage, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::gates::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::gates::round::Round;
-use crate::planner::gates::{self, canary, control_plane, replacements, slots, window};
+use crate::planner::gates::{self, canary, control_plane, slots, window};
 use crate::planner::messages;
 use crate::planner::order::precedence::Precedence;
 use crate::planner::order::queue::Queue;
@@ -20,6 +20,9 @@ use crate::planner::pods::{deletions, moved_owners, operators, returning_pods, s
 use crate::planner::report::summary;
 use crate::planner::state::node_patch::has_pending_taint;
 use crate::planner::state::plan_state::NodeState;
+
+/// A plan often idles for a moment, such as until a replacement is created. That is not worth a warning.
+const SHORT_IDLING: SignedDuration = SignedDuration::from_secs(30);
 
 /// How many nodes may be in progress, and how many are.
 struct Slots {
@@ -90,7 +93,7 @@ fn start_candidates<'c>(
             continue;
         }
         let (hold, _) =
-            gates::ask(draft, ctx, round, &node, if free > 0 { Moment::Start } else { Moment::Queue });
+            gates::ask(draft, ctx, round, &node, if has_slot { Moment::Start } else { Moment::Queue });
         if control_plane::goes_first(draft, ctx, &node.name)
             && hold.as_ref().is_none_or(|hold| hold.delays_workers)
         {
@@ -101,9 +104,7 @@ fn start_candidates<'c>(
             if starts_now {
                 round.count_hold(draft, ctx, &node, &hold);
             }
-            if too_short.as_ref() == Some(&hold) {
-                shared.get_or_insert_with(|| hold.clone());
-            } else if has_slot && matches!(hold.scope, Scope::Plan | Scope::NodeAndLater) {
+            if (has_slot || too_short.is_some()) && matches!(hold.scope, Scope::Plan | Scope::NodeAndLater) {
                 shared = Some(hold.clone());
             }
             draft.pending.insert(node.name.clone(), hold);
@@ -115,6 +116,9 @@ fn start_candidates<'c>(
         } else if has_slot {
             round.is_incomplete = true;
             draft.others_pending = Some(slots::waiting(ctx, messages::awaiting_answers()));
+        }
+        if is_upcoming {
+            draft.next_node.get_or_insert_with(|| node.name.clone());
         }
         // Nobody would remove the taints of a command that was killed. While something is unknown, only taints that exist stay.
         let may_taint = ctx.mode.knows_all_plans
@@ -211,8 +215,6 @@ fn is_candidate(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bo
 
 /// Lets a plan idle that has no node in progress and can start none, unless a hold ends by itself. In the end its pending nodes fail.
 fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>) {
-    ctx.wake(replacements::overdue_at(draft, ctx));
-    ctx.wake(control_plane::recovered_at(draft, ctx).unwrap_or_default());
     let Some(best) = draft.distinct_holds().map(|hold| hold.ends).min() else {
         draft.state.idle_since = before;
         return;
@@ -221,10 +223,10 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
         return;
     }
     let since = *draft.state.idle_since.insert(before.unwrap_or(ctx.now));
-    let timeout = draft.plan.spec.node_timeout().value().saturating_add(ctx.memory.watch_gaps.since(since));
+    let timeout = draft.plan.spec.idle_timeout().value().saturating_add(ctx.memory.watch_gaps.since(since));
     let until = draft.window.idle_until(since, timeout);
-    ctx.wake(until);
-    if ctx.now >= until || best == Ends::Never {
+    draft.fails_at = (!ctx.is_before(after(since, SHORT_IDLING))).then_some(until);
+    if !ctx.is_before(until) || best == Ends::Never {
         fail_pending(draft, ctx);
     } else if best == Ends::ByChange {
         let message = messages::all_blocked(draft.holds().count(), until, &summary::pending(draft));

@@ -129,6 +129,11 @@ pub fn all_blocked(nodes: usize, until: Timestamp, which: &str) -> String {
     )
 }
 
+/// The plan has been idling for some time.
+pub fn idles(until: Timestamp, why: &str) -> String {
+    format!("no node can be started, and the pending nodes fail at {} (timeouts.idle): {why}", instant(until))
+}
+
 /// The plan ends because a node did not return from maintenance.
 pub fn maintenance_ends_plan(node: &str) -> String {
     format!("node {node} did not return from maintenance, so the plan starts no more nodes")

@@ -84,9 +84,9 @@ fn patience(spec: &DrainPlanSpec, releases: i32) -> SignedDuration {
     spec.operator_timeout().value().saturating_mul(1 << releases.clamp(0, MAX_RELEASES))
 }
 
-/// Returns when a released node is tried again, if it is. That is before the plan has idled for `timeouts.node`.
+/// Returns when a released node is tried again, if it is. That is before the plan has idled for `timeouts.idle`.
 fn retry_at(spec: &DrainPlanSpec, released: &UnansweredNode) -> Option<Timestamp> {
-    let pause = PAUSE.min(spec.node_timeout().value() / 2);
+    let pause = PAUSE.min(spec.idle_timeout().value() / 2);
     released.at.0.checked_add(pause).ok().filter(|_| released.times < MAX_RELEASES)
 }
 

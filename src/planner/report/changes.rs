@@ -6,7 +6,7 @@ use foldhash::HashSet;
 
 use super::conditions;
 use super::status::phase;
-use crate::api::{DrainPlanStatus, NodePhase};
+use crate::api::{BudgetStatus, DrainPlanStatus, NodePhase};
 use crate::planner::draft::PlanDraft;
 use crate::planner::state::plan_state::PlanState;
 
@@ -70,7 +70,7 @@ pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusCh
     let Some(old) = old else { return StatusChange::Now };
     if (old.moved != new.moved && has_new_owners(old, new)) || read_back(old) != read_back(new) {
         StatusChange::Now
-    } else if report(old) == report(new) && conditions::are_stored(&old.conditions, &new.conditions) {
+    } else if has_same_report(old, new) && conditions::are_stored(&old.conditions, &new.conditions) {
         StatusChange::None
     } else {
         StatusChange::Soon
@@ -82,70 +82,22 @@ fn has_new_owners(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
     new.moved.iter().any(|owner| !listed.contains(owner.uid.as_str()))
 }
 
-/// Returns everything but the conditions and the numbers of budgets.
-fn report(status: &DrainPlanStatus) -> impl PartialEq {
-    let DrainPlanStatus {
-        observed_generation,
-        phase,
-        run,
-        started_at,
-        suspended_at,
-        finished_at,
-        last_run,
-        earlier_runs,
-        preflight_at,
-        idle_since,
-        missing_nodes,
-        expected_end,
-        next_window,
-        progress,
-        blocked_on,
-        control_plane_members,
-        warnings,
-        checks,
-        checks_from,
-        awaiting_checks_since,
-        awaited_checks_seconds,
-        jobs,
-        job_attempts,
-        node_counts,
-        pod_counts,
-        conditions: _,
-        nodes,
-        more_done,
-        more_failed,
-        more_skipped,
-        yielded,
-        unanswered,
-        surges,
-        moved,
-        budgets,
-    } = status;
-    let budgets = budgets.iter().map(|budget| (&budget.namespace, &budget.name, budget.waiting_pods));
-    (
-        (observed_generation, phase, run, started_at, suspended_at, finished_at, last_run, preflight_at),
-        (idle_since, missing_nodes, expected_end, next_window, progress, blocked_on, node_counts, pod_counts),
-        (
-            nodes,
-            more_done,
-            more_failed,
-            more_skipped,
-            yielded,
-            unanswered,
-            surges,
-            moved,
-            control_plane_members,
-            warnings,
-        ),
-        (
-            checks,
-            checks_from,
-            awaiting_checks_since,
-            awaited_checks_seconds,
-            jobs,
-            job_attempts,
-            earlier_runs,
-        ),
-        budgets.collect::<Vec<_>>(),
-    )
+/// Compares all but the conditions and the numbers of budgets.
+fn has_same_report(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
+    // The pattern makes the compiler ask for each new field.
+    macro_rules! are_equal {
+        ($($field:ident)*) => {{
+            let DrainPlanStatus { $($field,)* conditions: _, budgets: _ } = old;
+            $(*$field == new.$field)&&*
+        }};
+    }
+    let is_same = |(a, b): (&BudgetStatus, &BudgetStatus)| {
+        (&a.namespace, &a.name, a.waiting_pods) == (&b.namespace, &b.name, b.waiting_pods)
+    };
+    are_equal!(
+        observed_generation phase run started_at suspended_at finished_at last_run earlier_runs preflight_at idle_since missing_nodes
+        expected_end next_window progress blocked_on waiting_for control_plane_members warnings checks checks_from awaiting_checks_since
+        awaited_checks_seconds jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
+    ) && old.budgets.len() == new.budgets.len()
+        && old.budgets.iter().zip(&new.budgets).all(is_same)
 }

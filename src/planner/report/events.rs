@@ -107,6 +107,19 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     {
         add(Severity::Warning, reason, "Wait", message);
     }
+    // A stalled plan has the event above instead.
+    let idling = |status: &DrainPlanStatus| {
+        let waiting = status.waiting_for.as_ref().filter(|_| status.stalled_reason().is_none())?;
+        Some((
+            NodeReason::parse(&waiting.reason)?,
+            messages::idles(waiting.fails_at.as_ref()?.0, &waiting.message),
+        ))
+    };
+    if let Some((reason, note)) = idling(new)
+        && idling(old).is_none_or(|(before, _)| before != reason)
+    {
+        add(Severity::Warning, reason.as_str(), "Wait", note);
+    }
     events
 }
 

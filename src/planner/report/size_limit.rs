@@ -95,8 +95,8 @@ fn shorten(node: &mut NodeStatus, message: usize, pods: usize) {
 
 /// Estimates the size of a status as JSON, rather too long than too short.
 fn size(status: &DrainPlanStatus) -> usize {
-    // The conditions repeat some messages, each within 2 KiB.
-    const CONDITIONS: usize = 16 * 1024;
+    // The conditions and `waitingFor` repeat some messages, each within 2 KiB.
+    const CONDITIONS: usize = 18 * 1024;
     let names = [&status.more_done, &status.more_failed, &status.more_skipped];
     let names: usize = names.into_iter().flat_map(|names| names.iter()).map(|name| name.len() + 3).sum();
     let nodes: usize = status.nodes.iter().map(node_size).sum();

@@ -14,7 +14,7 @@ use super::counts::{self, number};
 use super::{conditions, history, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase,
-    WaitingPod, condition, names,
+    WaitingFor, WaitingPod, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -22,7 +22,7 @@ use crate::memory::ExpectedCourse;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::gates::checks;
-use crate::planner::gates::hold::{Hold, Scope};
+use crate::planner::gates::hold::{Ends, Hold, Scope};
 use crate::planner::lifecycle::jobs;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::{EvictablePods, JudgedPod};
@@ -59,6 +59,7 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         jobs: draft.state.jobs.clone(),
         observed_generation,
         expected_end: None,
+        waiting_for: None,
         ..old.clone()
     };
     let awaited = jobs::left_behind(draft, ctx).map(|why| format!("; {why}")).unwrap_or_default();
@@ -121,6 +122,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         preflight_at: draft.state.preflight_at.filter(|_| draft.is_preflight()).map(Time),
         idle_since: draft.state.idle_since.map(Time),
         missing_nodes: draft.state.missing.iter().cloned().collect(),
+        waiting_for: waiting_for(draft),
         control_plane_members: draft.state.control_plane_members,
         warnings: draft.state.warnings.clone(),
         checks: check_results(draft),
@@ -156,6 +158,35 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.earlier_runs = history::earlier_runs(old, status.last_run.as_ref());
     status.conditions = conditions::of(draft, &status, &old.conditions, expected, ctx.now);
     status
+}
+
+/// Returns why the next node does not start. If no node is next, that is the hold with the best prospect.
+fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
+    draft.pending_nodes().next().filter(|_| draft.state.finished.is_none())?;
+    let (reason, message, ends) = match &draft.stalled {
+        Some(stall) if !matches!(stall, Stall::AllBlocked(_)) => {
+            (stall.reason(), stall.message().to_owned(), None)
+        }
+        _ if draft.is_preflight() => {
+            ("PreflightOnly", "the plan only checks its nodes (spec.preflightOnly)".to_owned(), None)
+        }
+        _ if draft.plan.spec.suspend => {
+            ("Suspended", "the plan is suspended (spec.suspend)".to_owned(), None)
+        }
+        _ => {
+            let best = || draft.pending.iter().min_by_key(|(_, hold)| hold.ends).map(|(name, _)| name);
+            let own =
+                draft.next_node.as_ref().or_else(best).and_then(|name| draft.pending.get_key_value(name));
+            let hold = own.map(|(_, hold)| hold).or(draft.others_pending.as_ref())?;
+            let node = own.filter(|_| matches!(hold.scope, Scope::Unavailable | Scope::Node));
+            let message = node
+                .map_or_else(|| hold.message.clone(), |(name, _)| format!("node {name}: {}", hold.message));
+            (hold.reason.as_str(), message, Some(hold.ends))
+        }
+    };
+    let until = if let Some(Ends::At(at)) = ends { Some(as_stored(at)) } else { None };
+    let (message, fails_at) = (messages::bounded(message, MAX_MESSAGE), draft.fails_at.map(as_stored));
+    Some(WaitingFor { reason: reason.to_owned(), message, until, fails_at })
 }
 
 fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {

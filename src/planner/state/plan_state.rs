@@ -327,6 +327,7 @@ impl NodeState {
             name: name.to_owned(),
             uid: self.uid.clone(),
             phase: self.phase,
+            stage: self.stage.map(|stage| stage.to_string()),
             reason: self.reason.clone(),
             started_at: self.started_at.map(Time),
             drained_at: self.drained_at.map(Time),
