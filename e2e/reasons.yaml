@@ -8,6 +8,7 @@
 # message  the whole message without the remedy; the namespace is `shop`, nodes are `node-…`. Between ‹ and › stands an example
 #          of a part that differs from run to run; the same example twice means the same text twice
 # remedy   one line
+# kind     the remedyKind in the status
 # case     the case of e2e/cases/README.md in which a real control plane shows it; or
 # unit     why a unit test (src/explain/tests/rows.rs) shows it instead
 # explain  same (default); verify: with --verify; otherwise: another text, because the command knows no plan, or no 30 s of
@@ -20,6 +21,7 @@
   remedy: >-
     once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or set
     spec.pods.protected: Ignore in the plan, which evicts all protected pods on its nodes
+  kind: EditPlan
   case: 68
 
 - row: Protected/MayClear
@@ -30,6 +32,7 @@
   remedy: >-
     once eviction is safe, remove the annotation from this pod, or set spec.pods.protected: Ignore in the plan, which
     evicts all protected pods on its nodes
+  kind: EditPlan
   case: 130
 
 - row: Protected/WillClear
@@ -40,6 +43,7 @@
   remedy: >-
     once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or set
     spec.pods.protected: Ignore in the plan, which evicts all protected pods on its nodes
+  kind: EditPlan
   case: 130
 
 - row: Unmanaged/NeverClears
@@ -48,6 +52,7 @@
     Refuse).
   remedy: >-
     delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
+  kind: EditPlan
   case: 13
 
 - row: Unmanaged/MayClear
@@ -57,6 +62,7 @@
     Refuse). It may finish by itself.
   remedy: >-
     delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
+  kind: EditPlan
   case: 130
 
 - row: LocalData/NeverClears
@@ -65,6 +71,7 @@
     (spec.pods.emptyDir: Refuse).
   remedy: >-
     if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan
+  kind: EditPlan
   case: 13
 
 - row: LocalData/NeverClears/unmarked
@@ -75,6 +82,7 @@
   remedy: >-
     if the pod may lose this data, list each such volume in its annotation
     cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes, with commas between them
+  kind: Other
   case: 326
   explain: otherwise
 
@@ -85,6 +93,7 @@
     (spec.pods.emptyDir: Refuse). It may finish by itself.
   remedy: >-
     if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan
+  kind: EditPlan
   case: 130
 
 - row: AwaitingCompletion/MayClear
@@ -93,6 +102,7 @@
     cluster.x-k8s.io/drain).
   remedy: >-
     nothing to change: wait until the pod has finished; to evict it now, change the rule or the label
+  kind: Wait
   case: 130
 
 - row: AwaitingCompletion/NeverClears
@@ -102,6 +112,7 @@
     cluster.x-k8s.io/drain). It never finishes: restartPolicy Always restarts its containers.
   remedy: >-
     change the rule in spec.pods.rules, or the label cluster.x-k8s.io/drain, that matches this pod
+  kind: EditPlan
   case: 131
 
 - row: AwaitingOrder/WillClear
@@ -110,6 +121,7 @@
     This pod has order 0, and 1 pod with a lower order (lowest: -1) must be gone first: proxy-‹6c9d7f8b54-x2k1p›.
   remedy: >-
     nothing to change: wait until the earlier pods are gone, or change the orders in spec.pods.rules
+  kind: Wait
   case: 66
   explain: otherwise
 
@@ -121,6 +133,7 @@
   remedy: >-
     follow the remedy of batch-‹7h2kq›, cache-‹m4x9z›, report-‹p5r8w› and 1 more, or change the orders in
     spec.pods.rules
+  kind: Other
   case: 130
   explain: otherwise
 
@@ -130,6 +143,7 @@
     This pod has order 1, and 1 pod with a lower order (lowest: 0) must be gone first: server-‹6c9d7f8b54-x2k1p›.
   remedy: >-
     follow the remedy of server-‹6c9d7f8b54-x2k1p›, or change the orders in spec.pods.rules
+  kind: Other
   case: 131
   explain: otherwise
 
@@ -139,6 +153,7 @@
     This is the last Ready pod of the admission webhook sidecar.example.dev. It is evicted when the other pods of its
     node are gone and their replacements exist, so that the webhook sees them.
   remedy: "nothing to change: wait for the other pods; to avoid the wait, run this webhook on two nodes"
+  kind: Wait
   case: 325
   explain: otherwise
 
@@ -150,6 +165,7 @@
   remedy: >-
     nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned. If an operator
     needs the other pods gone first, set spec.pods.whenBlocked: EvictOthers
+  kind: Wait
   case: 155
   explain: otherwise
 
@@ -160,6 +176,7 @@
     enough of their replacements have a node.
   remedy: >-
     add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers
+  kind: Other
   case: 341
   explain: otherwise
 
@@ -170,6 +187,7 @@
   remedy: >-
     grant user system:serviceaccount:drainplan-system:drainplan-controller the verb create on pods/eviction (API group
     "")
+  kind: Other
   case: 23
   explain: otherwise
 
@@ -182,6 +200,7 @@
     the namespace "shop"”.
   remedy: >-
     grant the user in this message the verb create on pods/eviction (API group "")
+  kind: Other
   unit: it lasts only milliseconds, until the SelfSubjectAccessReview is answered
   explain: otherwise
 
@@ -194,6 +213,7 @@
     shop.
   remedy: >-
     install the component manifests/components/surge (Helm: --set components.surge=true), or set spec.pods.surge: Never
+  kind: Other
   case: 234
   explain: otherwise
 
@@ -205,6 +225,7 @@
     system:serviceaccount:drainplan-system:drainplan-controller may not delete pods in namespace shop.
   remedy: >-
     install the component manifests/components/delete-pods (Helm: --set components.deletePods=true), or set spec.onNodeTimeout: Uncordon
+  kind: Other
   case: 241
   explain: otherwise
 
@@ -216,6 +237,7 @@
     pod is deleted.
   remedy: >-
     nothing to change: the plan does this while it drains the node
+  kind: Wait
   case: 230
   explain: otherwise
 
@@ -229,6 +251,7 @@
   remedy: >-
     read the events of web-7d-1 (kubectl describe pod web-7d-1 -n shop): a slow image pull ends by itself, but
     FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair
+  kind: Other
   unit: simulated kubelets create no containers
 
 - row: AwaitingSurge/NeverClears
@@ -238,6 +261,7 @@
     an extra replica (spec.pods.surge) failed at ‹2026-12-01T10:00:00Z›: somebody else has scaled Deployment solo to 1
     replica, and the plan does not change that. The next try is at ‹2026-12-01T10:05:00Z›.
   remedy: "remove the cause, or set spec.pods.surge: WhenBlocked, which evicts such pods"
+  kind: EditPlan
   case: 330
   explain: otherwise
 
@@ -248,6 +272,7 @@
     (500).
   remedy: >-
     keep one of shop/gold and shop/silver: delete the others, or exclude this pod from their selectors
+  kind: EditBudget
   case: 10
 
 - row: MultipleBudgets/MayClear
@@ -258,6 +283,7 @@
     (500). It may finish by itself.
   remedy: >-
     keep one of shop/again and shop/import: delete the others, or exclude this pod from their selectors
+  kind: EditBudget
   case: 157
 
 - row: AwaitingOperator/MayClear
@@ -267,6 +293,7 @@
     sees the cordon or the eviction request.
   remedy: >-
     wait for the operator of Cluster db; if the pod stays, run kubectl describe cluster.silent.example.dev db -n shop
+  kind: Wait
   case: 155
 
 - row: AwaitingOperator/MayClear/runs
@@ -278,6 +305,7 @@
   remedy: >-
     wait for the operator of Manager engine; if the pod stays, run kubectl describe manager.storage.example.dev engine
     -n shop
+  kind: Wait
   case: 151
 
 - row: AwaitingOperator/MayClear/role
@@ -288,6 +316,7 @@
     an operator probably gives that role to another pod when it sees the cordon or the eviction request.
   remedy: >-
     wait for the operator that assigns roles in StatefulSet sql; if the pod stays, look at the log of that operator
+  kind: Wait
   case: 155
 
 - row: AwaitingOperator/MayClear/answered
@@ -300,6 +329,7 @@
   remedy: >-
     wait for the operator of PodSet broker; if the pod stays, run kubectl describe podset.kafka.example.dev broker -n
     shop
+  kind: Wait
   case: 153
   explain: verify
 
@@ -313,6 +343,7 @@
   remedy: >-
     find out why the operator of Cluster db did not react: run kubectl describe cluster.silent.example.dev db -n shop;
     once it is repaired, or if it needs more time, raise spec.timeouts.operator to try this node again at once
+  kind: Other
   case: 155
   explain: otherwise
 
@@ -325,6 +356,7 @@
   remedy: >-
     delete Job import, or append to matchExpressions of budget shop/mixed: {key: batch.kubernetes.io/job-name, operator:
     DoesNotExist}, {key: job-name, operator: DoesNotExist}
+  kind: EditBudget
   case: 131
 
 - row: BudgetSyncFailed/NeverClears/daemonset
@@ -336,6 +368,7 @@
   remedy: >-
     exclude the pods of DaemonSet agent from the selector of budget shop/tier, or in budget shop/tier write
     minAvailable: 1 instead of maxUnavailable: 1
+  kind: EditBudget
   case: 131
 
 - row: BudgetSyncFailed/NeverClears/misspelt
@@ -347,6 +380,7 @@
   remedy: >-
     in budget shop/web write a number of pods, such as maxUnavailable: 1, or a whole percentage, such as maxUnavailable:
     "50%"
+  kind: EditBudget
   unit: the server refuses such an amount
 
 - row: BudgetSyncFailed/MayClear
@@ -359,6 +393,7 @@
     wait until Job report ends, then delete it (or set its ttlSecondsAfterFinished), or append to matchExpressions of
     budget shop/web: {key: batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: job-name, operator:
     DoesNotExist}
+  kind: EditBudget
   case: 11
 
 - row: BudgetNeverAllows/NeverClears
@@ -367,6 +402,7 @@
     Budget shop/web (maxUnavailable 0 of 2) can never allow an eviction: it requires 2 healthy pods, and Deployment web
     (2 replicas) can have 2 at most.
   remedy: "in budget shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
+  kind: EditBudget
   case: 3
 
 - row: BudgetNeverAllows/NeverClears/minAvailable
@@ -376,6 +412,7 @@
     Budget shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 healthy pods, and Deployment web (3
     replicas) can have 3 at most.
   remedy: "in budget shop/web write maxUnavailable: 1 instead of minAvailable: 3, or run at least 4 replicas"
+  kind: EditBudget
   case: 7
 
 - row: BudgetNeverAllows/NeverClears/neither
@@ -384,6 +421,7 @@
   message: >-
     Budget shop/empty has neither minAvailable nor maxUnavailable, so it can never allow an eviction.
   remedy: "write maxUnavailable: 1 in budget shop/empty"
+  kind: EditBudget
   case: 131
 
 - row: BudgetNeverAllows/NeverClears/unread
@@ -393,6 +431,7 @@
     Budget shop/web (maxUnavailable 0) can never allow an eviction: it requires as many healthy pods as Store kv wants,
     whatever the scale.
   remedy: "in budget shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
+  kind: EditBudget
   case: 206
   explain: otherwise
 
@@ -405,6 +444,7 @@
   remedy: >-
     in budget shop/report write minAvailable: 0 instead of minAvailable: 1 (its only pod is then down while it is
     replaced)
+  kind: EditBudget
   case: 157
 
 - row: BudgetNeverAllows/MayClear/surplus
@@ -415,6 +455,7 @@
     (2 replicas) can have 2 at most. StatefulSet db is scaling down from 3 to 2 pods, so its controller may delete this
     pod.
   remedy: "in budget shop/db write maxUnavailable: 1 instead of maxUnavailable: 0"
+  kind: EditBudget
   case: 139
 
 - row: BudgetCountsNone/NeverClears
@@ -423,6 +464,7 @@
     Budget shop/lone (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its pods
     have no controller (lone).
   remedy: "in budget shop/lone write minAvailable: 0 instead of maxUnavailable: 1"
+  kind: EditBudget
   case: 131
   explain: otherwise
 
@@ -433,6 +475,7 @@
     Budget shop/task (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its pods
     have no controller (task). It may finish by itself.
   remedy: "in budget shop/task write minAvailable: 0 instead of maxUnavailable: 1"
+  kind: EditBudget
   case: 157
   explain: otherwise
 
@@ -443,6 +486,7 @@
     reports expected 3, healthy 3, desired 2, allowed 0). ReplicaSet web-‹6c9d7f8b54› of Deployment web is scaling down
     from 2 to 1 pod, and deletes the others itself.
   remedy: "nothing to change: wait until ReplicaSet web-‹6c9d7f8b54› of Deployment web has scaled down"
+  kind: Wait
   case: 28
 
 - row: OwnerScalingDown/MayClear/idle
@@ -453,6 +497,7 @@
     reports expected 3, healthy 3, desired 2, allowed 0). ReplicaSet web-‹6c9d7f8b54› of Deployment web is scaling down
     from 2 to 1 pod, but has deleted none since at least ‹2026-12-01T10:00:00Z›.
   remedy: check that kube-controller-manager runs
+  kind: Other
   case: 28
   explain: otherwise
 
@@ -464,6 +509,7 @@
     web is scaling down from 3 to 2 pods, one by one, and waits for web-1 on node-a (CrashLoopBackOff, 3 restarts, not
     Ready since ‹2026-12-01T10:00:00Z›).
   remedy: repair web-1 on node-a
+  kind: Other
   case: 139
 
 - row: BudgetStale/MayClear
@@ -474,6 +520,7 @@
   remedy: >-
     have it computed again: kubectl annotate pdb web -n shop checked=yes; if it stays outdated, check that
     kube-controller-manager runs and is not overloaded
+  kind: Other
   case: 28
   explain: otherwise
 
@@ -487,6 +534,7 @@
   remedy: >-
     find out why Deployment ‹one› creates no pod (kubectl describe deployment ‹one› -n shop), or scale to 0 if it is not
     needed
+  kind: Other
   case: 110
   explain: otherwise
 
@@ -499,6 +547,7 @@
     limited: pods=0”.
   remedy: >-
     raise ResourceQuota shop/full, or free some of it, so that Deployment web can create pods
+  kind: Other
   case: 132
 
 - row: ReplacementMissing/MayClear/order
@@ -509,6 +558,7 @@
     2 of 3 pods, and has created none since at least ‹2026-12-01T10:00:00Z›. A StatefulSet creates its pods in order,
     and waits for db-0 on node-b (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T09:59:30Z›).
   remedy: repair db-0 on node-b
+  kind: Other
   case: 204
   explain: otherwise
 
@@ -521,6 +571,7 @@
   remedy: >-
     give web-‹6c9d7f8b54-x2k1p› a node: add one that fits, uncordon one that no plan drains, or relax the pod's
     affinity, topology spread, selector or requests
+  kind: Other
   case: 133
 
 - row: ReplacementPending/MayClear/preflight
@@ -532,6 +583,7 @@
   remedy: >-
     add or uncordon a node that fits these pods, or let budget shop/db allow 2 unavailable pods; if an autoscaler adds a node,
     the plan succeeds
+  kind: Other
   case: 341
   explain: otherwise
 
@@ -543,6 +595,7 @@
     their node selector: db-‹6c9d7f8b54-m4x9z› and db-‹6c9d7f8b54-x2k1p›.
   remedy: >-
     let budget shop/db allow 2 unavailable pods, or move these pods to other nodes
+  kind: EditBudget
   case: 340
   explain: otherwise
 
@@ -553,6 +606,7 @@
     web-‹6c9d7f8b54-x2k1p› on node-a (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:00Z›) and
     web-‹6c9d7f8b54-z7m4q› on node-a (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:01Z›).
   remedy: repair web-‹6c9d7f8b54-x2k1p› on node-a and web-‹6c9d7f8b54-z7m4q› on node-a
+  kind: Other
   case: 8
 
 - row: BudgetUnhealthy/MayClear/itself
@@ -566,6 +620,7 @@
   remedy: >-
     repair web-‹6c9d7f8b54-z7m4q› on node-a and web-‹6c9d7f8b54-x2k1p› on node-a, or set unhealthyPodEvictionPolicy:
     AlwaysAllow in budget shop/web
+  kind: Other
   case: 8
 
 - row: BudgetExhausted/WillClear
@@ -576,6 +631,7 @@
   remedy: >-
     nothing to change: wait until the replacements are Ready; to drain faster, let budget shop/web allow more evictions
     at once
+  kind: Wait
   case: 136
 
 - row: BudgetExhausted/MayClear
@@ -587,6 +643,7 @@
   remedy: >-
     bring node-a back; or, once the machine is confirmed to be off: kubectl taint node node-a
     node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+  kind: Other
   case: 84
 
 - row: BudgetExhausted/MayClear/finalizer
@@ -598,6 +655,7 @@
   remedy: >-
     find out why the controller of finalizer example.com/hold does not remove it; if its work is done, remove it from
     metadata.finalizers of pod shop/web-0
+  kind: Other
   case: 140
 
 - row: BudgetExhausted/MayClear/overdue
@@ -608,6 +666,7 @@
     starting: web-0 on node-a (terminating, overdue since ‹2026-12-01T10:00:35Z›).
   remedy: >-
     check the kubelet and the container runtime of node-a: the containers of web-0 do not end
+  kind: Other
   case: 205
 
 - row: BudgetExhausted/MayClear/creating
@@ -619,6 +678,7 @@
   remedy: >-
     read the events of web-7d-1 (kubectl describe pod web-7d-1 -n shop): a slow image pull ends by itself, but
     FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair
+  kind: Other
   unit: simulated kubelets create no containers; e2e/nodes shows it on real ones
 
 - row: BudgetExhausted/MayClear/unread
@@ -631,6 +691,7 @@
     grant the drainplan controller (for kubectl drainplan explain: your user) the verb get on the scale subresource of
     Store kv, or with --from add the object and its CustomResourceDefinition: only the scale shows whether budget
     shop/web can ever allow an eviction
+  kind: Other
   case: 206
   explain: otherwise
 
@@ -644,6 +705,7 @@
   remedy: >-
     check that Job ‹left› replaces its pods; if not, in budget shop/jobs write minAvailable: 0 instead of minAvailable:
     1
+  kind: Other
   case: 138
 
 - row: BudgetRefused/MayClear
@@ -654,6 +716,7 @@
     while there are more than 2000 (403).
   remedy: >-
     check that kube-controller-manager runs: its disruption controller corrects the budget's status
+  kind: Other
   case: 28
 
 - row: BudgetRefused/MayClear/negative
@@ -663,6 +726,7 @@
     Budget shop/web reports disruptionsAllowed -1. The server refuses evictions while it is below 0 (403).
   remedy: >-
     check that kube-controller-manager runs: its disruption controller corrects the budget's status
+  kind: Other
   unit: the server refuses to store a negative allowance (422)
 
 - row: AwaitingReplacement/WillClear
@@ -673,6 +737,7 @@
   remedy: >-
     nothing to change: wait for the replacement; to evict more pods at once, write a budget for the pods of Deployment
     free
+  kind: Wait
   case: 136
   explain: otherwise
 
@@ -683,6 +748,7 @@
     (spec.pace.awaitReplacements): web-‹6c9d7f8b54-x2k1p› on node-spare.
   remedy: >-
     nothing to change: wait for the replacement
+  kind: Wait
   case: 351
   explain: otherwise
 
@@ -694,6 +760,7 @@
     ‹2026-12-01T10:02:00Z›).
   remedy: >-
     repair web-‹6c9d7f8b54-x2k1p› on node-spare
+  kind: Other
   case: 351
   explain: otherwise
 
@@ -704,6 +771,7 @@
   remedy: >-
     remove that toleration from Deployment agent, or let it run on another node; if the pod belongs to its node, write a
     rule with action Skip in spec.pods.rules
+  kind: Other
   case: 83
 
 - row: ReturnsToNode/NeverClears/controller
@@ -714,6 +782,7 @@
   remedy: >-
     add or uncordon a node for the controller, or run two replicas on different nodes; to leave the pod where it is,
     write a rule with action Skip in spec.pods.rules
+  kind: Other
   case: 88
   explain: otherwise
 
@@ -725,6 +794,7 @@
   remedy: >-
     remove that toleration from Deployment web; if the pod belongs to its node, write a rule with action Skip in
     spec.pods.rules
+  kind: Other
   case: 111
   explain: otherwise
 
@@ -734,6 +804,7 @@
   remedy: >-
     find out why the controller of finalizer e2e.drainplan.dev/hold does not remove it; if its work is done, remove it
     from metadata.finalizers of pod shop/web-‹6c9d7f8b54-x2k1p›
+  kind: Other
   case: 14
 
 - row: KubeletUnreachable/MayClear
@@ -743,6 +814,7 @@
   remedy: >-
     bring node-a back; or, once the machine is confirmed to be off: kubectl taint node node-a
     node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
+  kind: Other
   case: 84
 
 - row: KubeletUnreachable/WillClear
@@ -753,6 +825,7 @@
     deletes it within 20 s.
   remedy: >-
     nothing to change: wait for the pod garbage collection; if it takes longer, check that kube-controller-manager runs
+  kind: Wait
   case: 84
   explain: unasked
 
@@ -761,6 +834,7 @@
     Terminating, and should be gone by ‹2026-12-01T10:00:00Z› (grace period 5 s).
   remedy: >-
     nothing to change: wait until its containers have ended
+  kind: Wait
   case: 85
 
 - row: TerminatingOverdue/MayClear
@@ -769,6 +843,7 @@
     the kubelet of node-a has not confirmed that its containers have ended.
   remedy: >-
     check the kubelet and the container runtime of node-a: the containers of web-‹6c9d7f8b54-x2k1p› do not end
+  kind: Other
   case: 203
 
 - row: NamespaceTerminating/WillClear
@@ -777,6 +852,7 @@
     pod.
   remedy: >-
     nothing to change: wait until namespace shop is gone
+  kind: Wait
   case: 135
 
 - row: NamespaceTerminating/MayClear
@@ -787,6 +863,7 @@
     ValidatingAdmissionPolicy 'shop' with binding 'shop' denied request: pods are kept here”.
   remedy: >-
     ask the team that runs ValidatingAdmissionPolicy shop to allow the deletion of namespace shop
+  kind: Other
   case: 135
 
 - row: AdmissionDenied/MayClear
@@ -796,6 +873,7 @@
     with binding 'shop' denied request: evictions are frozen here”.
   remedy: >-
     ask the team that runs ValidatingAdmissionPolicy shop to move this pod, or to allow its eviction
+  kind: Other
   case: 134
   explain: verify
 
@@ -806,6 +884,7 @@
     is being migrated by its operator”.
   remedy: >-
     ask the team that runs webhook guard.example.dev to move this pod, or to allow its eviction
+  kind: Other
   case: 134
   explain: verify
 
@@ -816,6 +895,7 @@
     127.0.0.1:‹8443›: connect: connection refused”.
   remedy: >-
     repair the service of webhook guard.example.dev, or set failurePolicy: Ignore in its configuration
+  kind: Other
   case: 134
   explain: verify
 
@@ -824,6 +904,7 @@
     The API server is too busy for the eviction (429): “Too many requests, please try again later.”.
   remedy: >-
     nothing to change: drainplan tries again; if it lasts, check the load of the API server
+  kind: Wait
   case: 137
   explain: otherwise
 
@@ -834,5 +915,6 @@
     'object.metadata.labels['team'] == 'x'' resulted in error: no such key: labels”.
   remedy: >-
     look for this error in the log of the API server
+  kind: Other
   case: 134
   explain: verify

@@ -56,8 +56,9 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
     says(&plan, &[&format!("`kubectl drainplan retry {name}` makes a new plan")]).await?;
     let remedy = &report(&status, &b)?.waiting[0].message;
     ensure!(
-        remedy
-            .ends_with("set spec.pods.emptyDir: Evict; only a new plan or the next run takes the node again"),
+        remedy.ends_with(
+            "set spec.pods.emptyDir: Evict in the plan; only a new plan or the next run takes the node again"
+        ),
         "{remedy}"
     );
     answers(

@@ -5,7 +5,7 @@ use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, anyhow, bail};
+use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use drainplan::api::{NodeStatus, WaitingPod};
 use serde_json::Value;
 use tokio::time::{Instant, sleep};
@@ -38,13 +38,20 @@ impl CaseEnv {
     /// Does the same for a node that has failed, and a row whose remedy is a change of the spec.
     pub fn says_for_next_plan(&self, name: &str, waiting: &WaitingPod) -> Result<()> {
         let row = row(name)?;
-        let change = row.remedy.replace(" in the plan", "");
-        let remedy = format!("{change}; only a new plan or the next run takes the node again");
+        let remedy = format!("{}; only a new plan or the next run takes the node again", row.remedy);
         self.compare(&Row { remedy, ..row }, waiting)
     }
 
     fn compare(&self, row: &Row, waiting: &WaitingPod) -> Result<()> {
         row.compare(&self.of_status(waiting)).map_err(|error| anyhow!("{}: {error}", waiting.pod))?;
+        let has_remedy =
+            waiting.remedy.as_ref().is_some_and(|remedy| waiting.message.ends_with(&format!(". {remedy}")));
+        ensure!(
+            has_remedy && waiting.remedy_kind == Some(row.kind),
+            "{} is of the kind {:?}: {waiting:?}",
+            row.name,
+            row.kind
+        );
         add(&self.compared.status, &row.name);
         Ok(())
     }

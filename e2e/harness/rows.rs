@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use drainplan::api::RemedyKind;
 use serde::Deserialize;
 
 /// The content of the file.
@@ -28,6 +29,8 @@ pub struct Row {
     pub message: String,
     /// One line that says what to change.
     pub remedy: String,
+    /// What the remedy asks for first.
+    pub kind: RemedyKind,
     /// The end-to-end case that shows this message on a real control plane.
     pub case: Option<u16>,
     /// Why only a unit test can show this message.

@@ -99,6 +99,9 @@ pub struct JobStatus {
     /// Why the Job has not succeeded.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub message: String,
+    /// Internal: whether the node has failed because of this Job, so that its message names the Job already.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub reported: bool,
 }
 
 /// Phase of a Job.

@@ -1,7 +1,11 @@
 //! `status.nodeCounts`: the number of nodes in each phase.
 
+use std::fmt;
+
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
+
+use super::words::count;
 
 /// Number of nodes in each phase.
 #[derive(JsonSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -15,6 +19,24 @@ pub struct NodeCounts {
     pub failed: i32,
     pub skipped: i32,
     pub blocked: i32,
+}
+
+/// Writes `2 of 3 nodes done, 1 failed`.
+impl fmt::Display for NodeCounts {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} of {} done", self.done, count(self.total, "node"))?;
+        let others = [
+            (self.draining, "draining"),
+            (self.maintenance, "in maintenance"),
+            (self.failed, "failed"),
+            (self.skipped, "skipped"),
+            (self.blocked, "blocked"),
+        ];
+        others
+            .iter()
+            .filter(|(number, _)| *number > 0)
+            .try_for_each(|(number, state)| write!(f, ", {number} {state}"))
+    }
 }
 
 // Each release has stored one of `maintenance` and `handedOff`, so neither is required. Both are written, for the programs that

@@ -16,6 +16,19 @@ pub enum Outlook {
     NeverClears,
 }
 
+/// What a remedy asks for first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub enum RemedyKind {
+    /// Nothing has to change.
+    Wait,
+    /// A PodDisruptionBudget has to change.
+    EditBudget,
+    /// The spec of the plan has to change.
+    EditPlan,
+    /// Something else has to be checked or repaired.
+    Other,
+}
+
 macro_rules! reasons {
     ($(#[$doc:meta])* $name:ident { $($(#[$variant_doc:meta])* $variant:ident,)* }) => {
         $(#[$doc])*

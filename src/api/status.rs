@@ -9,7 +9,8 @@ use serde::{Deserialize, Deserializer, Serialize};
 use super::deprecated::schema;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintenanceStatus, NodeCounts, NodeNames,
-    NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, WaitingFor, enum_values, lenient, shared,
+    NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind, WaitingFor, enum_values, lenient,
+    shared,
 };
 
 /// Types of conditions.
@@ -474,6 +475,12 @@ pub struct WaitingPod {
     pub outlook: Outlook,
     /// Why the pod waits, with names and numbers, and what to change.
     pub message: String,
+    /// What to change: the end of the message. Absent if the status would be too large.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub remedy: Option<String>,
+    /// What the remedy asks for first.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub remedy_kind: Option<RemedyKind>,
     /// Since when the pod waits for this reason.
     pub since: Time,
 }

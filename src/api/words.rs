@@ -1,6 +1,6 @@
-//! Instants, lists and numbers as all messages write them.
+//! Instants, durations, lists and numbers as all messages write them.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 /// How many names a list has before "and 2 more".
 pub const MAX_NAMES: usize = 3;
@@ -10,17 +10,31 @@ pub fn instant(at: Timestamp) -> String {
     at.strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }
 
-/// Formats a list: `a, b, c and 4 more`.
+/// Formats a duration by its two largest units: `1m 12s`. A negative one is zero, because clocks differ.
+pub fn span(duration: SignedDuration) -> String {
+    let seconds = duration.as_secs().max(0);
+    let ((large, unit), (small, small_unit)) = match seconds {
+        0..60 => return format!("{seconds}s"),
+        60..3600 => ((seconds / 60, 'm'), (seconds % 60, 's')),
+        3600..172_800 => ((seconds / 3600, 'h'), (seconds / 60 % 60, 'm')),
+        _ => ((seconds / 86_400, 'd'), (seconds / 3600 % 24, 'h')),
+    };
+    if small == 0 { format!("{large}{unit}") } else { format!("{large}{unit} {small}{small_unit}") }
+}
+
+/// Formats a list: `a, b and c`, or `a, b, c and 4 more`.
 pub fn list(names: &[impl AsRef<str>]) -> String {
     list_first(names, names.len())
 }
 
 /// Formats a list of `all` names, of which only the first ones are given.
 pub fn list_first(names: &[impl AsRef<str>], all: usize) -> String {
-    let named = names.iter().take(MAX_NAMES).map(AsRef::as_ref).collect::<Vec<_>>().join(", ");
-    match all.saturating_sub(MAX_NAMES) {
-        0 => named,
-        more => format!("{named} and {more} more"),
+    let mut named: Vec<&str> = names.iter().take(MAX_NAMES).map(AsRef::as_ref).collect();
+    let more = format!("{} more", all.saturating_sub(MAX_NAMES));
+    named.extend((all > MAX_NAMES).then_some(&*more));
+    match named.split_last() {
+        Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
+        _ => named.concat(),
     }
 }
 

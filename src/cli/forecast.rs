@@ -136,13 +136,9 @@ pub(super) async fn load(source: &Source) -> anyhow::Result<(Cluster, Vec<DrainP
 
 /// Returns the objects in the text of a file.
 pub(super) fn objects(file: &str, text: &str) -> anyhow::Result<Vec<Manifest>> {
-    let mut notes = Notes::default();
+    let mut notes = Notes { refuses: true, ..Notes::default() };
     let objects = cluster::manifests(file, text, Accept::Valid, &mut notes);
-    ensure!(
-        notes.skipped.is_empty(),
-        "{}",
-        source::skipped(&notes).join("; ").replace(" is skipped: ", " is refused: ")
-    );
+    ensure!(notes.skipped.is_empty(), "{}", source::skipped(&notes).join("; "));
     Ok(objects)
 }
 

@@ -3,14 +3,14 @@
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::table::{Table, instant};
-use super::view::times::length;
+use crate::api::words::span;
 use crate::api::{DrainPlanStatus, LongestWait, NodeStatus, PlanPhase};
 
 /// The most lines of a message.
 const MAX_LINES: usize = 5;
 
 fn between(from: Option<&Time>, to: Option<&Time>) -> String {
-    from.zip(to).map_or_else(|| "-".to_owned(), |(from, to)| length(to.0.duration_since(from.0)))
+    from.zip(to).map_or_else(|| "-".to_owned(), |(from, to)| span(to.0.duration_since(from.0)))
 }
 
 /// Lists the nodes of a run that has ended, in the order of their start.
@@ -20,7 +20,7 @@ pub(super) fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
     let mut table = Table::new(&["NODE", "PHASE", "TOOK", "DRAIN", "PODS", "LONGEST WAIT"], width);
     for node in &nodes {
         let wait = |LongestWait { reason, budget, seconds }: &LongestWait| {
-            let time = length(jiff::SignedDuration::from_secs(*seconds));
+            let time = span(jiff::SignedDuration::from_secs(*seconds));
             [Some(&time), Some(reason), budget.as_ref()]
                 .into_iter()
                 .flatten()

@@ -13,8 +13,8 @@ use super::live::Live;
 use super::output::{Exit, Outcome, say};
 use super::status::missing;
 use super::table::{self, Table};
-use super::view::times::length;
 use crate::api::names::COMMAND_FIELD_MANAGER;
+use crate::api::words::span;
 use crate::api::{DrainPlan, PlanPhase, WaitingFor};
 use crate::controller::transport::connection::url_path::segment;
 
@@ -75,9 +75,7 @@ fn text(report: &PlansReport, width: usize) -> String {
             or_dash(plan.blocked_on.clone()),
             or_dash(plan.expected_end.as_ref().map(|at| table::instant(at.0))),
             or_dash(plan.waiting_for.as_ref().map(|waiting| waiting.reason.clone())),
-            or_dash(plan.created_at.as_ref().map(|at| {
-                length(Timestamp::now().duration_since(at.0)).replace("min", "m").replace(' ', "")
-            })),
+            or_dash(plan.created_at.as_ref().map(|at| span(Timestamp::now().duration_since(at.0)))),
         ]);
     }
     table.render()

@@ -33,8 +33,10 @@ struct Shown<'a> {
     global: &'a Global,
     screen: Option<Screen>,
     plan: Option<DrainPlan>,
-    /// Why the plan may not be up to date.
-    problem: Option<String>,
+    /// Why no controller seems to be running.
+    no_controller: Option<String>,
+    /// Why the watch is interrupted.
+    interruption: Option<String>,
     waits: Waits,
     last_document: String,
 }
@@ -73,8 +75,15 @@ async fn follow(
     let only = watcher::Config::default().fields(&format!("metadata.name={name}"));
     let mut events = std::pin::pin!(watcher(plans, only).default_backoff());
     let screen = Screen::open(global.output);
-    let mut shown =
-        Shown { global, screen, plan: None, problem, waits: Waits::default(), last_document: String::new() };
+    let mut shown = Shown {
+        global,
+        screen,
+        plan: None,
+        no_controller: problem,
+        interruption: None,
+        waits: Waits::default(),
+        last_document: String::new(),
+    };
     if has_ended(first) {
         return shown.end(first);
     }
@@ -126,26 +135,35 @@ impl Shown<'_> {
         self.screen.is_none() && self.global.output == Format::Table
     }
 
-    fn interrupt(&mut self, why: String) {
-        if self.screen.is_none() && self.problem.as_ref() != Some(&why) {
-            warn(&why);
+    /// Returns why the plan may not be up to date.
+    fn problem(&self) -> Option<&str> {
+        self.interruption.as_deref().or(self.no_controller.as_deref())
+    }
+
+    /// Prints a new problem, unless the live view shows it.
+    fn announce(&self, problem: Option<&String>, before: Option<&String>) {
+        if let Some(why) = problem.filter(|_| self.screen.is_none() && problem != before) {
+            warn(why);
         }
-        self.problem = Some(why);
+    }
+
+    fn interrupt(&mut self, why: String) {
+        self.announce(Some(&why), self.interruption.as_ref());
+        self.interruption = Some(why);
     }
 
     /// Takes in why no controller seems to be running, or that one does.
     fn check_controller(&mut self, problem: Option<String>) {
-        match problem {
-            Some(why) => self.interrupt(why),
-            None => drop(self.problem.take_if(|why| why.starts_with("No controller"))),
-        }
+        self.announce(problem.as_ref(), self.no_controller.as_ref());
+        self.no_controller = problem;
     }
 
     fn change(&mut self, plan: DrainPlan) -> anyhow::Result<()> {
         // A later change shows that a controller is running.
-        self.problem.take_if(|_| self.plan.is_some());
+        self.no_controller.take_if(|_| self.plan.is_some());
+        self.interruption = None;
         if self.screen.is_none() && (self.plan.is_none() || !self.is_lines()) {
-            let outcome = status::format(self.global, &plan, self.problem.as_deref())?;
+            let outcome = status::format(self.global, &plan, self.problem())?;
             self.print_document(outcome.text())?;
             // The table has explained these.
             plan.status.iter().for_each(|status| drop(self.waits.explain_new(status, Timestamp::MAX, 0)));
@@ -161,6 +179,7 @@ impl Shown<'_> {
         let (Some(plan), now) = (&self.plan, Timestamp::now()) else { return Ok(()) };
         let none = crate::api::DrainPlanStatus::default();
         let status = plan.status.as_ref().unwrap_or(&none);
+        let problem = self.problem().map(ToOwned::to_owned);
         if let Some(screen) = &mut self.screen {
             let (name, cluster_flags) = (plan.name_any(), &self.global.connection.cluster_flags());
             let unseen = status
@@ -170,7 +189,7 @@ impl Shown<'_> {
             let subject = Subject {
                 plan: Some(&name),
                 status,
-                problem: self.problem.as_deref().or(unseen),
+                problem: problem.as_deref().or(unseen),
                 is_interrupted: false,
                 cluster_flags,
             };

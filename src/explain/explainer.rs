@@ -13,7 +13,7 @@ use super::clock::Clock;
 use super::facts::budget::BudgetDetails;
 use super::facts::unready;
 use super::findings::{self, BudgetProblem};
-use super::judgement::{Judgement, Thresholds, Treatment, Wait};
+use super::judgement::{Explanation, Judgement, Thresholds, Treatment, Wait};
 use super::rules::case::Case;
 use super::snapshot::Snapshot;
 use super::{messages, missing_pods, node_waits, remarks, rules};
@@ -172,12 +172,9 @@ impl<'a> Explainer<'a> {
             refusal,
             blocked_by: blocked_by.map(|budget| self.details(budget)),
         };
-        let wait = rules::explain(&case).map(|(reason, found)| Wait {
-            reason,
-            outlook: found.outlook,
-            budgets: judgement.verdict.budgets.iter().take(MAX_BUDGETS).cloned().collect(),
-            message: messages::shorten(found.message),
-            remedy: found.remedy,
+        let wait = rules::explain(&case).map(|(reason, found)| {
+            let budgets = judgement.verdict.budgets.iter().take(MAX_BUDGETS).cloned().collect();
+            Wait::new(reason, budgets, Explanation { message: messages::shorten(found.message), ..found })
         });
         let anomalies = case.budget().into_iter().flat_map(BudgetDetails::anomalies);
         judgement.anomalies =
@@ -383,6 +380,14 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn problem(&self, pod: &Pod) -> String {
         unready::problem(self.snapshot.cluster, pod)
+    }
+
+    /// Says that a pod is not Ready, and why: `pod shop/web-0 is not Ready (CrashLoopBackOff, 5 restarts)`.
+    #[must_use]
+    pub fn not_ready(&self, pod: &Pod) -> String {
+        let cause = unready::cause(self.snapshot.cluster, pod);
+        let state = cause.map_or_else(|| unready::duration(pod), |cause| format!("not Ready ({cause})"));
+        format!("pod {}/{} is {state}", pod.namespace, pod.name)
     }
 
     /// Whether a pod is young, and nothing is wrong with it or its node.

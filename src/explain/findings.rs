@@ -27,7 +27,7 @@ type Found = Option<(Finding, String, String)>;
 pub fn problems(snapshot: &Snapshot<'_>, details: &BudgetDetails<'_>) -> Vec<BudgetProblem> {
     let (cluster, budget) = (snapshot.cluster, details.budget);
     let found = |finding, explanation: Option<Explanation>| {
-        explanation.map(|Explanation { message, remedy, .. }| (finding, message, remedy))
+        explanation.map(|Explanation { message, remedy, .. }| (finding, message, remedy.text))
     };
     let sync_failed = cannot_be_computed(cluster, details);
     // Without numbers, or without pods, there is no arithmetic.

@@ -4,7 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Outlook, Reason};
+use crate::api::{Outlook, Reason, RemedyKind};
 use crate::budget::Verdict;
 use crate::cluster::{BudgetKey, OwnerRef, Text};
 use crate::memory::Anomaly;
@@ -52,6 +52,20 @@ pub struct Wait {
     pub message: String,
     /// One line: what to change.
     pub remedy: String,
+    pub remedy_kind: RemedyKind,
+    /// Whether a change of the plan is among the ways that the remedy offers.
+    pub offers_plan_edit: bool,
+}
+
+impl Wait {
+    pub(super) fn new(
+        reason: Reason,
+        budgets: Vec<Text>,
+        Explanation { outlook, message, remedy }: Explanation,
+    ) -> Self {
+        let Remedy { text: remedy, kind: remedy_kind, offers_plan_edit } = remedy;
+        Self { reason, outlook, budgets, message, remedy, remedy_kind, offers_plan_edit }
+    }
 }
 
 /// What is known about one pod.
@@ -89,5 +103,40 @@ pub struct Judgement {
 pub struct Explanation {
     pub outlook: Outlook,
     pub message: String,
-    pub remedy: String,
+    pub remedy: Remedy,
+}
+
+/// One line that says what to change, and what kind of change that is.
+#[derive(Clone)]
+pub struct Remedy {
+    pub text: String,
+    pub kind: RemedyKind,
+    pub offers_plan_edit: bool,
+}
+
+impl Remedy {
+    pub fn new(kind: RemedyKind, text: impl Into<String>) -> Self {
+        Self { text: text.into(), kind, offers_plan_edit: kind == RemedyKind::EditPlan }
+    }
+
+    pub fn wait(text: impl Into<String>) -> Self {
+        Self::new(RemedyKind::Wait, text)
+    }
+
+    pub fn edit_budget(text: impl Into<String>) -> Self {
+        Self::new(RemedyKind::EditBudget, text)
+    }
+
+    pub fn edit_plan(text: impl Into<String>) -> Self {
+        Self::new(RemedyKind::EditPlan, text)
+    }
+
+    pub fn other(text: impl Into<String>) -> Self {
+        Self::new(RemedyKind::Other, text)
+    }
+
+    /// Notes that the text also offers a change of the plan.
+    pub fn or_edit_plan(self) -> Self {
+        Self { offers_plan_edit: true, ..self }
+    }
 }

@@ -1,5 +1,6 @@
 //! How messages name things.
 
+use crate::api::words::list_first;
 pub use crate::api::words::{MAX_NAMES, count, instant};
 use crate::budget::Computed;
 use crate::cluster::{Amount, Operator, Pdb, Pod, Requirement, Selector};
@@ -12,14 +13,7 @@ const MAX_QUOTE: usize = 240;
 /// `a, b and c`, or `a, b, c and 2 more`.
 pub fn list<T>(items: &[T], mut name: impl FnMut(&T) -> String) -> String {
     let named: Vec<String> = items.iter().take(MAX_NAMES).map(&mut name).collect();
-    let more = items.len().saturating_sub(MAX_NAMES);
-    if more > 0 {
-        return format!("{} and {more} more", named.join(", "));
-    }
-    match named.split_last() {
-        Some((last, rest)) if !rest.is_empty() => format!("{} and {last}", rest.join(", ")),
-        _ => named.concat(),
-    }
+    list_first(&named, items.len())
 }
 
 /// A text of another program, in quotation marks and on one line.

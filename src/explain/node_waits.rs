@@ -3,10 +3,10 @@
 use jiff::Timestamp;
 
 use super::facts::{owners, unready};
-use super::judgement::Wait;
+use super::judgement::{Explanation, Remedy, Wait};
 use super::messages;
 use super::rules::{self, SKIP};
-use crate::api::{Outlook, Reason};
+use crate::api::{Outlook, Reason, RemedyKind};
 use crate::cluster::{Cluster, Pdb, Pod};
 
 fn wait(
@@ -14,10 +14,10 @@ fn wait(
     pod: &Pod,
     (reason, outlook): (Reason, Outlook),
     message: String,
-    remedy: String,
+    remedy: Remedy,
 ) -> Wait {
     let budgets = cluster.budgets_of(pod).map(|budget| budget.name.clone()).collect();
-    Wait { reason, outlook, budgets, message, remedy }
+    Wait::new(reason, budgets, Explanation { outlook, message, remedy })
 }
 
 /// Pods of a lower order leave the node first. The controller's own pod has no order and goes last.
@@ -34,9 +34,12 @@ pub fn awaits_lower_order(
     let blocked: Vec<&Pod> =
         earlier.iter().filter(|(.., of)| *of == Some(outlook)).map(|(pod, ..)| *pod).collect();
     let remedy = if outlook == Outlook::WillClear {
-        "nothing to change: wait until the earlier pods are gone".to_owned()
+        Remedy::wait("nothing to change: wait until the earlier pods are gone")
     } else {
-        format!("follow the remedy of {}", messages::list(&blocked, |pod| pod.name.to_string()))
+        Remedy::other(format!(
+            "follow the remedy of {}",
+            messages::list(&blocked, |pod| pod.name.to_string())
+        ))
     };
     let (message, otherwise) = match order {
         Some(order) => (
@@ -52,7 +55,8 @@ pub fn awaits_lower_order(
             "",
         ),
     };
-    Some(wait(cluster, pod, (Reason::AwaitingOrder, outlook), message, format!("{remedy}{otherwise}")))
+    let remedy = Remedy { text: remedy.text + otherwise, offers_plan_edit: order.is_some(), ..remedy };
+    Some(wait(cluster, pod, (Reason::AwaitingOrder, outlook), message, remedy))
 }
 
 /// The operators of other pods have not reacted to the drain yet.
@@ -64,7 +68,13 @@ pub fn awaits_operators(cluster: &Cluster, pod: &Pod, silent: &[&Pod]) -> Wait {
     );
     let remedy = "nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned. If an \
                   operator needs the other pods gone first, set spec.pods.whenBlocked: EvictOthers";
-    wait(cluster, pod, (Reason::AwaitingOrder, Outlook::MayClear), message, remedy.to_owned())
+    wait(
+        cluster,
+        pod,
+        (Reason::AwaitingOrder, Outlook::MayClear),
+        message,
+        Remedy::wait(remedy).or_edit_plan(),
+    )
 }
 
 /// Other pods of the node move with an extra replica, and their new pods have no node yet.
@@ -75,14 +85,20 @@ pub fn awaits_surge(cluster: &Cluster, pod: &Pod, moved: &[&Pod]) -> Wait {
          are scheduled."
     );
     let remedy = "nothing to change: if no node has room for the new pods, this node is uncordoned";
-    wait(cluster, pod, (Reason::AwaitingOrder, Outlook::WillClear), message, remedy.to_owned())
+    wait(cluster, pod, (Reason::AwaitingOrder, Outlook::WillClear), message, Remedy::wait(remedy))
 }
 
 /// The pod did not move with an extra replica, and its eviction would leave its Deployment without a pod.
 pub fn stays_single(cluster: &Cluster, pod: &Pod) -> Wait {
     let message = "This is the only pod of its Deployment, so the plan does not evict it (spec.pods.surge: Singletons).";
     let remedy = "remove the cause, or set spec.pods.surge: WhenBlocked, which evicts such pods";
-    wait(cluster, pod, (Reason::AwaitingSurge, Outlook::NeverClears), message.to_owned(), remedy.to_owned())
+    wait(
+        cluster,
+        pod,
+        (Reason::AwaitingSurge, Outlook::NeverClears),
+        message.to_owned(),
+        Remedy::edit_plan(remedy),
+    )
 }
 
 /// The pod is the last Ready one of an admission webhook.
@@ -98,7 +114,7 @@ pub fn serves_webhook(cluster: &Cluster, pod: &Pod, webhook: &str) -> Wait {
         pod,
         (Reason::AwaitingOrder, Outlook::WillClear),
         messages::shorten(message),
-        remedy.to_owned(),
+        Remedy::wait(remedy),
     )
 }
 
@@ -114,7 +130,7 @@ pub fn awaits_webhook(cluster: &Cluster, pod: &Pod, webhook: &str) -> Wait {
         pod,
         (Reason::AwaitingOrder, Outlook::WillClear),
         messages::shorten(message),
-        remedy.to_owned(),
+        Remedy::wait(remedy),
     )
 }
 
@@ -128,7 +144,13 @@ pub fn deletion_forbidden(cluster: &Cluster, pod: &Pod, user: &str) -> Wait {
     );
     let remedy = "install the component manifests/components/delete-pods (Helm: --set components.deletePods=true), or set \
                   spec.onNodeTimeout: Uncordon";
-    wait(cluster, pod, (Reason::Forbidden, Outlook::NeverClears), message, remedy.to_owned())
+    wait(
+        cluster,
+        pod,
+        (Reason::Forbidden, Outlook::NeverClears),
+        message,
+        Remedy::other(remedy).or_edit_plan(),
+    )
 }
 
 /// The pod's operator did not react to the last drain in time, and the node was uncordoned.
@@ -139,7 +161,7 @@ pub fn operator_timed_out(cluster: &Cluster, pod: &Pod, wait: &mut Wait) {
             "{} The operator did not react within spec.timeouts.operator, so the node was uncordoned.",
             wait.message
         ));
-        wait.remedy = remedy;
+        (wait.remedy, wait.remedy_kind, wait.offers_plan_edit) = (remedy, RemedyKind::Other, true);
     }
 }
 
@@ -150,7 +172,7 @@ pub fn awaits_replica(cluster: &Cluster, pod: &Pod, coming: &[(&Pod, Timestamp)]
         messages::list(coming, |(pod, _)| messages::pod(pod)),
     );
     let remedy = "nothing to change: wait until another replica is Ready; if none becomes Ready, the controller evicts itself";
-    wait(cluster, pod, (Reason::AwaitingOrder, Outlook::WillClear), message, remedy.to_owned())
+    wait(cluster, pod, (Reason::AwaitingOrder, Outlook::WillClear), message, Remedy::wait(remedy))
 }
 
 /// The controller's own pod stays, because it would find no other node.
@@ -159,7 +181,13 @@ pub fn controller_stays(cluster: &Cluster, pod: &Pod, outlook: Outlook) -> Wait 
                    uncordoned node admits it. Evicted, it could not start again, and nobody would uncordon this node.";
     let remedy = "add or uncordon a node for the controller, or run two replicas on different nodes; to leave the pod where it \
                   is, write a rule with action Skip in spec.pods.rules";
-    wait(cluster, pod, (Reason::ReturnsToNode, outlook), message.to_owned(), remedy.to_owned())
+    wait(
+        cluster,
+        pod,
+        (Reason::ReturnsToNode, outlook),
+        message.to_owned(),
+        Remedy::other(remedy).or_edit_plan(),
+    )
 }
 
 /// Pods of the same owner have come back to the node since it was cordoned, although they may run elsewhere.
@@ -175,7 +203,7 @@ pub fn comes_back(cluster: &Cluster, pod: &Pod) -> Option<Wait> {
         "Two pods of {owner} have come back to {node} since it was cordoned: {why}. This pod is not evicted, because it would \
          come back too."
     );
-    let remedy = format!("{change}; {SKIP}");
+    let remedy = Remedy::other(format!("{change}; {SKIP}")).or_edit_plan();
     let what = (Reason::ReturnsToNode, Outlook::MayClear);
     Some(wait(cluster, pod, what, messages::shorten(message), remedy))
 }
@@ -186,12 +214,16 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
     let allow = format!("let budget {name} allow {} unavailable pods", pods.len());
     let (outlook, why, remedy) = if tied {
         let why = "can run only on this node, because of their volumes or their node selector";
-        (Outlook::NeverClears, why, format!("{allow}, or move these pods to other nodes"))
+        (
+            Outlook::NeverClears,
+            why,
+            Remedy::edit_budget(format!("{allow}, or move these pods to other nodes")),
+        )
     } else {
         let remedy = format!(
             "add or uncordon a node that fits these pods, or {allow}; if an autoscaler adds a node, the plan succeeds"
         );
-        (Outlook::MayClear, "would find no other node", remedy)
+        (Outlook::MayClear, "would find no other node", Remedy::other(remedy))
     };
     let message = format!(
         "Budget {name} can do without {}, but the replacements of {} {why}: {names}.",
@@ -199,7 +231,7 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
         messages::count(pods.len(), "pod"),
     );
     let (reason, budgets) = (Reason::ReplacementPending, vec![budget.name.clone()]);
-    Wait { reason, outlook, budgets, message: messages::shorten(message), remedy }
+    Wait::new(reason, budgets, Explanation { outlook, message: messages::shorten(message), remedy })
 }
 
 /// The other nodes have too little room, so the pods of a budget go first.
@@ -210,7 +242,13 @@ pub fn awaits_room(cluster: &Cluster, pod: &Pod, budget: &Pdb) -> Wait {
         messages::budget(budget)
     );
     let remedy = "add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers";
-    wait(cluster, pod, (Reason::AwaitingOrder, Outlook::MayClear), message, remedy.to_owned())
+    wait(
+        cluster,
+        pod,
+        (Reason::AwaitingOrder, Outlook::MayClear),
+        message,
+        Remedy::other(remedy).or_edit_plan(),
+    )
 }
 
 /// The node was started while the replacement of another pod of the owner was starting.
@@ -219,13 +257,13 @@ pub fn awaits_replacement(cluster: &Cluster, pod: &Pod, replacement: &Pod, is_st
         (
             Outlook::WillClear,
             messages::pod(replacement),
-            "nothing to change: wait for the replacement".to_owned(),
+            Remedy::wait("nothing to change: wait for the replacement"),
         )
     } else {
         (
             Outlook::MayClear,
             unready::with_problem(cluster, replacement),
-            unready::repair(cluster, &[replacement]),
+            Remedy::other(unready::repair(cluster, &[replacement])),
         )
     };
     let message = format!(

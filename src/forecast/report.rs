@@ -271,8 +271,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
 /// Formats seconds, such as `1h 4m`. Seconds are left out of longer times.
 #[must_use]
 pub fn span(seconds: i64) -> String {
-    let exact = SignedDuration::from_secs(if seconds >= 3600 { seconds / 60 * 60 } else { seconds });
-    format!("{exact:#}")
+    crate::api::words::span(SignedDuration::from_secs(seconds))
 }
 
 fn node(name: String, course: NodeCourse, plan_ends: Option<Timestamp>) -> NodeForecast {

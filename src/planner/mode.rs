@@ -19,8 +19,8 @@ pub struct Mode {
     pub accepts_returned_pods: bool,
     /// A plan annotates the nodes that it leaves cordoned, and warns of such nodes. `kubectl drain` leaves only the cordon.
     pub annotates_cordons: bool,
-    /// A command warns about its flags in its own words.
-    pub warns_about_spec: bool,
+    /// The user of a command has written no plan. So it has no warnings about the spec, and no advice about the next plan.
+    pub mentions_spec: bool,
 }
 
 impl Mode {
@@ -33,7 +33,7 @@ impl Mode {
             gives_up_early: is_command,
             accepts_returned_pods: is_command,
             annotates_cordons: !is_command,
-            warns_about_spec: !is_command,
+            mentions_spec: !is_command,
         }
     }
 }

@@ -6,9 +6,11 @@ use console::{Style, truncate_str};
 use jiff::Timestamp;
 use unicode_width::UnicodeWidthStr as _;
 
-use super::times::{length, relative};
+use super::times::relative;
+use crate::api::words::span;
 use crate::api::{
-    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, condition, visible_line,
+    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, RemedyKind, condition,
+    visible_line,
 };
 use crate::cli::status::{WaitingGroup, bar};
 use crate::cli::table::{instant, lines_of, padded};
@@ -113,13 +115,13 @@ fn headline(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<String> 
     let evicted = status.pod_counts.as_ref().map_or(0, |pods| pods.evicted);
     let ended = status.finished_at.as_ref().or(status.ended_run().map(|run| &run.finished_at));
     let elapsed =
-        status.started_at.as_ref().map(|at| length(ended.map_or(now, |end| end.0).duration_since(at.0)));
+        status.started_at.as_ref().map(|at| span(ended.map_or(now, |end| end.0).duration_since(at.0)));
     let next = match (&status.expected_end, &status.next_window) {
         (_, Some(opens)) if phase == PlanPhase::Scheduled => {
-            Some(format!("next window in {}", length(opens.0.duration_since(now))))
+            Some(format!("next window in {}", span(opens.0.duration_since(now))))
         }
         _ if ended.is_some() || subject.is_interrupted => None,
-        (Some(end), _) if end.0 > now => Some(format!("ends in about {}", length(end.0.duration_since(now)))),
+        (Some(end), _) if end.0 > now => Some(format!("ends in about {}", span(end.0.duration_since(now)))),
         (Some(_), _) => Some("later than expected".to_owned()),
         (None, _) => (phase == PlanPhase::Running).then(|| "end unknown".to_owned()),
     };
@@ -159,14 +161,13 @@ fn nodes(status: &DrainPlanStatus, now: Timestamp, width: usize) -> Vec<String> 
             &colour(worst.unwrap_or(Outlook::WillClear)),
             &bar(if is_empty { (1, 1) } else { (gone, all) }, (width / 6).min(24)),
         );
-        let since = node.started_at.as_ref().map(|at| format!("for {}", length(now.duration_since(at.0))));
+        let since = node.started_at.as_ref().map(|at| format!("for {}", span(now.duration_since(at.0))));
         let doing = match (&node.message, node.reason.is_some() || node.phase == NodePhase::Maintenance) {
             (Some(message), true) => {
                 // The cause comes before the deadline, because a narrow window cuts the line.
-                let cause = message.strip_prefix("in maintenance").and_then(|rest| rest.split_once(": "));
                 let left =
-                    node.deadline.as_ref().map(|at| format!("; {} left", length(at.0.duration_since(now))));
-                relative(cause.map_or(message, |(_, cause)| cause), now) + &left.unwrap_or_default()
+                    node.deadline.as_ref().map(|at| format!("; {} left", span(at.0.duration_since(now))));
+                relative(message, now) + &left.unwrap_or_default()
             }
             _ => node.waiting().next().map(|pod| pod.reason.clone()).unwrap_or_default(),
         };
@@ -218,7 +219,7 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
         // One command repairs all budgets of a namespace. It helps where a change of the budget does.
         let reason = Reason::parse(group.reason);
         let is_repairable = matches!(reason, Some(Reason::BudgetNeverAllows | Reason::BudgetCountsNone))
-            && worst.message.contains(" write ");
+            && worst.remedy_kind.is_none_or(|kind| kind == RemedyKind::EditBudget);
         if is_repairable && with_command.insert(&worst.namespace) {
             let command =
                 format!("kubectl drainplan doctor --fix -n {}{}", worst.namespace, subject.cluster_flags);
@@ -277,7 +278,7 @@ fn of_pods(
         .chain(group.budgets.iter().map(String::as_str))
         .collect::<Vec<_>>()
         .join(" ");
-    let since = length(now.duration_since(group.since()?));
+    let since = span(now.duration_since(group.since()?));
     let head = format!(
         "{} {}",
         paint(&colour(worst.outlook).bold(), &cause),
@@ -286,9 +287,10 @@ fn of_pods(
     if worst.outlook == Outlook::WillClear {
         return Some(Block { head, details: Vec::new(), remedy: Vec::new() });
     }
-    // The remedy is the last sentence of a message.
-    let (why, remedy) = worst.message.rsplit_once(". ").unwrap_or((&worst.message, ""));
-    let details = wrapped(&format!("{}: {why}.", group.names())).into_iter().map(|line| format!("  {line}"));
+    // Without the field `remedy`, as from a controller of an earlier version, the whole message stays together.
+    let remedy = worst.remedy.as_deref().unwrap_or_default();
+    let why = worst.message.strip_suffix(remedy).unwrap_or(&worst.message).trim_end();
+    let details = wrapped(&format!("{}: {why}", group.names())).into_iter().map(|line| format!("  {line}"));
     let marks = std::iter::once("→").chain(std::iter::repeat(" "));
     let remedy: Vec<String> =
         wrapped(remedy).iter().zip(marks).map(|(line, mark)| format!("  {mark} {line}")).collect();
@@ -307,7 +309,8 @@ mod tests {
         let node = |number| {
             let pod = |budget: &str, reason, outlook, message| {
                 json!({"namespace": "shop", "pod": "web\u{1b}[2J", "budgets": [budget],
-                "reason": reason, "outlook": outlook, "since": since, "message": message})
+                "reason": reason, "outlook": outlook, "since": since, "message": message,
+                "remedy": "In the budget write maxUnavailable: 1", "remedyKind": "EditBudget"})
             };
             let never = format!(
                 "It needs 1 pod since {since}{}. In the budget write maxUnavailable: 1",
@@ -334,15 +337,15 @@ mod tests {
     #[test]
     fn shows_headline_nodes_and_blockers() {
         let expected = "\
-Draining · for 1 min 12 s · 2/5 nodes done · 43 pods evicted · ends in about 15 min
+Draining · for 1m 12s · 2/5 nodes done · 43 pods evicted · ends in about 15m
 
-worker-0  ████████████░░░░  6/8 pods  for 40 s         BudgetNeverAllows
+worker-0  ████████████░░░░  6/8 pods  for 40s          BudgetNeverAllows
 
-BudgetNeverAllows shop/db-0 · 1 pod for 40 s · waiting does not help
-  shop/web<U+001B>[2J on worker-0: It needs 1 pod for 40 s.
+BudgetNeverAllows shop/db-0 · 1 pod for 40s · waiting does not help
+  shop/web<U+001B>[2J on worker-0: It needs 1 pod for 40s.
   → In the budget write maxUnavailable: 1
   → kubectl drainplan doctor --fix -n shop --context lab
-BudgetExhausted shop/web · 1 pod for 40 s · waiting helps";
+BudgetExhausted shop/web · 1 pod for 40s · waiting helps";
         assert_eq!(shown(1, (100, 24)).join("\n"), expected);
     }
 

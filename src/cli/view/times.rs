@@ -1,27 +1,13 @@
-//! Times as people say them: "for 40 s", "in 3 min".
+//! Times as people say them: "for 40s", "in 3m".
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
+
+use crate::api::words::span;
 
 /// The length of an instant in a message: `2026-12-05T22:00:00Z`.
 const INSTANT: usize = 20;
 
-/// Formats a duration by its two largest units. A negative one is zero, because clocks differ.
-pub fn length(duration: SignedDuration) -> String {
-    let seconds = duration.as_secs().max(0);
-    let (large, small) = match seconds {
-        0..60 => return format!("{seconds} s"),
-        60..3600 => ((seconds / 60, "min"), (seconds % 60, "s")),
-        3600..172_800 => ((seconds / 3600, "h"), (seconds / 60 % 60, "min")),
-        _ => ((seconds / 86_400, "d"), (seconds / 3600 % 24, "h")),
-    };
-    if small.0 == 0 {
-        format!("{} {}", large.0, large.1)
-    } else {
-        format!("{} {} {} {}", large.0, large.1, small.0, small.1)
-    }
-}
-
-/// Replaces the instants in a message: "since INSTANT" becomes "for 40 s".
+/// Replaces the instants in a message: "since INSTANT" becomes "for 40s".
 pub fn relative(message: &str, now: Timestamp) -> String {
     let (mut text, mut rest) = (String::new(), message);
     while let Some(next) = rest.chars().next() {
@@ -34,9 +20,9 @@ pub fn relative(message: &str, now: Timestamp) -> String {
             rest = rest.get(next.len_utf8()..).unwrap_or_default();
             continue;
         };
-        let distance = length(at.duration_since(now).abs());
+        let distance = span(at.duration_since(now).abs());
         let (word, phrase) = match () {
-            () if text.ends_with("since ") => ("since ", format!("for {}", length(now.duration_since(at)))),
+            () if text.ends_with("since ") => ("since ", format!("for {}", span(now.duration_since(at)))),
             () if text.ends_with("until ") && at > now => ("until ", format!("for another {distance}")),
             () if at > now => ("at ", format!("in {distance}")),
             () => ("at ", format!("{distance} ago")),
@@ -56,11 +42,11 @@ mod tests {
     fn says_times_relative_to_now() {
         let now = "2026-12-05T22:00:00Z".parse().unwrap();
         for (message, expected) in [
-            ("wéb (starting since 2026-12-05T21:59:20Z).", "wéb (starting for 40 s)."),
-            ("since 2026-12-05T22:00:05Z", "for 0 s"),
-            ("in maintenance until 2026-12-05T22:03:05Z: x", "in maintenance for another 3 min 5 s: x"),
-            ("fails at 2026-12-06T00:00:59Z", "fails in 2 h"),
-            ("uncordoned at 2026-12-02T21:00:00Z", "uncordoned 3 d 1 h ago"),
+            ("wéb (starting since 2026-12-05T21:59:20Z).", "wéb (starting for 40s)."),
+            ("since 2026-12-05T22:00:05Z", "for 0s"),
+            ("in maintenance until 2026-12-05T22:03:05Z: x", "in maintenance for another 3m 5s: x"),
+            ("fails at 2026-12-06T00:00:59Z", "fails in 2h"),
+            ("uncordoned at 2026-12-02T21:00:00Z", "uncordoned 3d 1h ago"),
             ("2026-13-05T21:59:20Z 名前", "2026-13-05T21:59:20Z 名前"),
         ] {
             assert_eq!(relative(message, now), expected);

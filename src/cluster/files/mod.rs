@@ -59,6 +59,8 @@ pub struct Notes {
     pub skipped: Vec<String>,
     /// How many more such objects there are.
     pub more_skipped: usize,
+    /// Whether the caller refuses a file with such objects, instead of skipping them.
+    pub refuses: bool,
     /// The DrainPlans, as JSON.
     pub plans: Vec<String>,
 }
@@ -91,7 +93,8 @@ impl Notes {
     }
 
     fn skip_object(&mut self, object: &Object<'_>, flaw: &Flaw) {
-        self.skip(|| format!("{} is skipped: {flaw}", object.describe(&flaw.field)));
+        let verb = if self.refuses { "refused" } else { "skipped" };
+        self.skip(|| format!("{} is {verb}: {flaw}", object.describe(&flaw.field)));
     }
 }
 

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 
 use super::job_state;
 use super::template::{self, Purpose};
-use crate::api::{CheckResult, JobStatus, JobStep, names, syntax};
+use crate::api::{CheckResult, JobPhase, JobStatus, JobStep, names, syntax};
 use crate::controller::process::error_text::with_causes;
 use crate::memory::{CheckAnswer, JobView};
 use crate::planner::{JobAction, JobRequest};
@@ -121,7 +121,7 @@ async fn run(client: &Client, jobs: &Api<Job>, job: &Job) -> Result<JobView, kub
 
 async fn settle(jobs: &Api<Job>, listed: &JobStatus, job: &Job) -> Result<JobView, kube::Error> {
     if job_state::ending(job).is_some() {
-        let is_in_order = job_state::has_succeeded(job) && listed.message.is_empty();
+        let is_in_order = job_state::has_succeeded(job) && listed.phase == JobPhase::Succeeded;
         let seconds = if is_in_order { SUCCEEDED_SECONDS } else { FAILED_SECONDS };
         let change =
             json!({"metadata": {"uid": job.metadata.uid}, "spec": {"ttlSecondsAfterFinished": seconds}});

@@ -16,7 +16,7 @@ use kube::ResourceExt as _;
 use kube::client::Body;
 use serde_json::{Value, json};
 
-use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, Reason, condition, visible_line};
+use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, Reason, visible_line};
 use crate::controller::transport::connection::web::WebClient;
 use crate::planner::{PlanEvent, Severity, Subject};
 
@@ -99,22 +99,20 @@ fn notices(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus, events: &[PlanE
     if new.run_has_ended() && new.node_counts.as_ref().is_none_or(|counts| counts.total == 0) {
         return Vec::new();
     }
-    let ready = new.condition(condition::READY);
     let is_new_run = new.started_at.is_some()
         && old.is_none_or(|old| old.started_at.is_none() || old.current_run() != new.current_run());
-    let start = ready.filter(|_| is_new_run && !new.run_has_ended() && new.phase == Some(PlanPhase::Running));
-    let start = start.map(|ready| {
-        // The rest of the message is the state of this moment.
-        let counts = ready.message.split("; ").next().unwrap_or_default();
-        Notice { verb: "has started", wait: None, sentence: counts.to_owned() }
-    });
+    let start = new
+        .node_counts
+        .as_ref()
+        .filter(|_| is_new_run && !new.run_has_ended() && new.phase == Some(PlanPhase::Running));
+    let start = start.map(|counts| Notice { verb: "has started", wait: None, sentence: counts.to_string() });
     let ranked = events.iter().filter(|event| event.subject == Subject::Plan).filter_map(|event| {
         let (rank, verb, wait) = match event.reason {
             "Completed" => (0, "has completed", None),
             "Failed" => (0, "has failed", None),
             reason if new.stalled_reason() == Some(reason) => (1, "is stalled", Some(reason)),
             _ if event.severity == Severity::Warning && event.action == "Wait" => {
-                (2, "is blocked", Some(cause(new, event)))
+                (2, "is blocked", Some(cause(new, events, event)))
             }
             _ => return None,
         };
@@ -129,9 +127,13 @@ fn notices(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus, events: &[PlanE
 }
 
 /// Returns the reason of a wait. For a blocked node it is that of its worst pod.
-fn cause(status: &DrainPlanStatus, event: &PlanEvent) -> &'static str {
-    let node = status.nodes.iter().find(|node| {
-        event.reason == "NodeBlocked" && event.note.starts_with(&format!("node {}:", node.name))
+fn cause(status: &DrainPlanStatus, events: &[PlanEvent], event: &PlanEvent) -> &'static str {
+    // The node gets the same event as the plan.
+    let node = events.iter().find_map(|twin| match &twin.subject {
+        Subject::Node { name, .. } if twin.reason == "NodeBlocked" && twin.note == event.note => {
+            status.nodes.iter().find(|node| node.name == *name)
+        }
+        _ => None,
     });
     node.and_then(|node| Reason::parse(&node.waiting.first()?.reason)).map_or(event.reason, Reason::as_str)
 }

@@ -72,26 +72,34 @@ pub fn with_problem(cluster: &Cluster, pod: &Pod) -> String {
 
 /// The problem of a pod that is not Ready.
 pub fn problem(cluster: &Cluster, pod: &Pod) -> String {
+    cause(cluster, pod).unwrap_or_else(|| duration(pod))
+}
+
+/// Why a pod is not Ready, if it or its node shows that.
+pub fn cause(cluster: &Cluster, pod: &Pod) -> Option<String> {
     let since = pod.trouble.as_ref().and_then(|trouble| trouble.unready_since);
     if let Some(trouble) = &pod.trouble {
         let restarts = (trouble.restarts > 0).then(|| count(trouble.restarts, "restart"));
         let parts: Vec<String> = trouble.waiting.iter().map(ToString::to_string).chain(restarts).collect();
         if !parts.is_empty() {
             let since = since.map(|since| format!("not Ready since {}", instant(since)));
-            return parts.into_iter().chain(since).collect::<Vec<_>>().join(", ");
+            return Some(parts.into_iter().chain(since).collect::<Vec<_>>().join(", "));
         }
     }
     let node = pod.node.as_ref().and_then(|name| cluster.node(name));
-    match (node, pod.created) {
-        (Some(node), _) if &*node.ready != "True" => "its node is not Ready".to_owned(),
-        (None, _) if pod.node.is_some() && cluster.knows_all_nodes() => {
-            "its node is gone, so pod garbage collection deletes it".to_owned()
-        }
-        (_, created) => match (since, created) {
-            (Some(since), _) => format!("not Ready since {}", instant(since)),
-            (None, Some(created)) => format!("not Ready, created {}", instant(created)),
-            (None, None) => "not Ready".to_owned(),
-        },
+    match node {
+        Some(node) => (!node.is_ready()).then(|| "its node is not Ready".to_owned()),
+        None => (pod.node.is_some() && cluster.knows_all_nodes())
+            .then(|| "its node is gone, so pod garbage collection deletes it".to_owned()),
+    }
+}
+
+/// Since when a pod is not Ready.
+pub fn duration(pod: &Pod) -> String {
+    match (pod.trouble.as_ref().and_then(|trouble| trouble.unready_since), pod.created) {
+        (Some(since), _) => format!("not Ready since {}", instant(since)),
+        (None, Some(created)) => format!("not Ready, created {}", instant(created)),
+        (None, None) => "not Ready".to_owned(),
     }
 }
 

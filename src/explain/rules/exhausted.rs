@@ -11,7 +11,7 @@ use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::facts::budget::{self, BudgetDetails, UnhealthyPods};
 use crate::explain::facts::owners::Owner;
 use crate::explain::facts::{deletions, unready};
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::{Clock, messages};
 
 /// The API server deletes a pod right after it has accepted the eviction. Later the deletion has failed.
@@ -45,7 +45,7 @@ pub fn budget_unhealthy(case: &Case<'_, '_>) -> Option<Explanation> {
         let name = messages::budget(details.budget);
         remedy = format!("{remedy}, or set unhealthyPodEvictionPolicy: AlwaysAllow in budget {name}");
     }
-    Some(Explanation { outlook: Outlook::MayClear, message, remedy })
+    Some(Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) })
 }
 
 /// The budget allows no eviction now, and recovers with time.
@@ -68,7 +68,7 @@ fn exhausted(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Explanation {
     let message = budget_numbers::sentence(case, details) + &being_replaced(case, details);
     if !details.stuck.is_empty() && !details.recovers() {
         let remedy = deletions::remedy(&case.snapshot, &details.stuck);
-        return Explanation { outlook: Outlook::MayClear, message, remedy };
+        return Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) };
     }
     let unsure = perhaps_not_replaced(case.snapshot.cluster, details, &message)
         .or_else(|| scale_unread(details, &message))
@@ -76,7 +76,7 @@ fn exhausted(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Explanation {
     unsure.unwrap_or_else(|| Explanation {
         outlook: Outlook::WillClear,
         message,
-        remedy: wait(case, details),
+        remedy: Remedy::wait(wait(case, details)),
     })
 }
 
@@ -101,7 +101,7 @@ fn perhaps_not_replaced(
             "{message} {owner} has no scale, so perhaps nothing replaces {pods}, and then the budget can never allow an \
              eviction."
         ),
-        remedy: if details.budget.operator.is_some() {
+        remedy: Remedy::other(if details.budget.operator.is_some() {
             format!("check that the operator of {owner} replaces its pods")
         } else {
             format!(
@@ -110,7 +110,7 @@ fn perhaps_not_replaced(
                 others.saturating_sub(1).max(0),
                 messages::field(details.budget)
             )
-        },
+        }),
     })
 }
 
@@ -127,7 +127,7 @@ fn perhaps_not_created(
     Some(Explanation {
         outlook: Outlook::MayClear,
         message: format!("{message} Still in ContainerCreating: {names}."),
-        remedy: unready::read_events(first),
+        remedy: Remedy::other(unready::read_events(first)),
     })
 }
 
@@ -146,12 +146,12 @@ fn scale_unread(details: &BudgetDetails<'_>, message: &str) -> Option<Explanatio
     Some(Explanation {
         outlook: Outlook::MayClear,
         message: format!("{message}{unread} No pod is starting or being replaced that would help."),
-        remedy: format!(
+        remedy: Remedy::other(format!(
             "grant the drainplan controller (for kubectl drainplan explain: your user) the verb get on the scale subresource \
              of {owners}, or with --from add the object and its CustomResourceDefinition: only the scale shows whether budget \
              {} can ever allow an eviction",
             messages::budget(details.budget)
-        ),
+        )),
     })
 }
 
@@ -257,9 +257,9 @@ pub fn budget_refused(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(Explanation {
         outlook: Outlook::MayClear,
         message,
-        remedy:
-            "check that kube-controller-manager runs: its disruption controller corrects the budget's status"
-                .to_owned(),
+        remedy: Remedy::other(
+            "check that kube-controller-manager runs: its disruption controller corrects the budget's status",
+        ),
     })
 }
 
@@ -275,9 +275,9 @@ fn unknown_budget(case: &Case<'_, '_>) -> Option<Explanation> {
             refusal.code,
             messages::quote(&refusal.message)
         ),
-        remedy: format!(
+        remedy: Remedy::other(format!(
             "get the permission to list poddisruptionbudgets and the owners of pods, which shows whether waiting helps; kubectl \
              get pdb --namespace {namespace} lists the budgets"
-        ),
+        )),
     })
 }

@@ -17,7 +17,7 @@ mod sync_failed;
 mod terminating;
 
 use super::facts::{owners, stateful_sets};
-use super::judgement::Explanation;
+use super::judgement::{Explanation, Remedy};
 use crate::api::{Outlook, Reason};
 use crate::budget::Cause;
 use crate::cluster::RestartPolicy;
@@ -119,7 +119,11 @@ fn with_next_blocker(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
     match first(case, |next| next > reason && WRITTEN.contains(&next)) {
         Some((_, next)) if next.outlook != Outlook::WillClear => Explanation {
             outlook: found.outlook.max(next.outlook),
-            remedy: format!("{}; also {}", found.remedy, next.remedy),
+            remedy: Remedy {
+                text: format!("{}; also {}", found.remedy.text, next.remedy.text),
+                offers_plan_edit: found.remedy.offers_plan_edit || next.remedy.offers_plan_edit,
+                ..found.remedy
+            },
             ..found
         },
         _ => found,

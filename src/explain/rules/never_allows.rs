@@ -9,7 +9,7 @@ use crate::budget::{self, Cause};
 use crate::cluster::{Amount, Cluster, Pdb};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::{self, Owner};
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
 
 /// Several budgets select the pod.
@@ -23,9 +23,9 @@ pub fn multiple_budgets(case: &Case<'_, '_>) -> Option<Explanation> {
                 "{} budgets select this pod: {names}. The Eviction API refuses every pod with more than one budget (500).",
                 case.verdict.budgets.len()
             ),
-            remedy: owners::keep_operators_budget(&budgets, "this pod").unwrap_or_else(|| {
+            remedy: Remedy::edit_budget(owners::keep_operators_budget(&budgets, "this pod").unwrap_or_else(|| {
                 format!("keep one of {names}: delete the others, or exclude this pod from their selectors")
-            }),
+            })),
         }
     })
 }
@@ -55,14 +55,14 @@ pub fn overlapping_budgets(cluster: &Cluster, budget: &Pdb) -> Option<Explanatio
                 if others.len() == 1 { "selects" } else { "select" },
                 messages::list(&pods, |pod| pod.name.to_string()),
             ),
-            remedy: if let Some(remedy) = owners::keep_operators_budget(&all, "these pods") {
+            remedy: Remedy::edit_budget(if let Some(remedy) = owners::keep_operators_budget(&all, "these pods") {
                 remedy
             } else if others.len() == 1 {
                 format!("delete one of {} and {names}, or narrow its selector", messages::budget(budget))
             } else {
                 let all = messages::list(&all, |budget| messages::budget(budget));
                 format!("keep one of {all} for these pods: delete the others, or narrow their selectors")
-            },
+            }),
         }
     })
 }
@@ -76,10 +76,10 @@ pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
     let direct = case.pod.owner.as_ref().and_then(|owner| cluster.workload(&owner.uid));
     let above = workload.or(direct).and_then(|workload| workload.owner.as_ref());
     if let Some(owner) = above.filter(|owner| owner.is_custom() && !case.policy.evicts_others()) {
-        found.remedy = format!(
+        found.remedy = Remedy::edit_budget(format!(
             "{}; or, if an operator of {} {} moves its pods when it sees the cordon, set spec.pods.whenBlocked: EvictOthers",
-            found.remedy, owner.kind, owner.name
-        );
+            found.remedy.text, owner.kind, owner.name
+        )).or_edit_plan();
     }
     Some(found)
 }
@@ -87,7 +87,9 @@ pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
 /// Returns why a budget can never allow an eviction.
 pub fn never_allows(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Explanation> {
     let (budget, best_case) = (details.budget, &details.state.best_case);
-    let never = |message, remedy| Some(Explanation { outlook: Outlook::NeverClears, message, remedy });
+    let never = |message, remedy: String| {
+        Some(Explanation { outlook: Outlook::NeverClears, message, remedy: Remedy::edit_budget(remedy) })
+    };
     if best_case.never_allows && best_case.neither_field {
         let name = messages::budget(budget);
         return never(
@@ -194,11 +196,11 @@ fn expects_no_pod(details: &BudgetDetails<'_>) -> Option<Explanation> {
             "{} allows no eviction: it counts the replicas of controllers, and {counted}.",
             name(details)
         ),
-        remedy: format!(
+        remedy: Remedy::edit_budget(format!(
             "in budget {} write minAvailable: {} instead of {}",
             messages::budget(budget),
             alive.saturating_sub(1),
             messages::field(budget)
-        ),
+        )),
     })
 }

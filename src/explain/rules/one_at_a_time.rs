@@ -7,7 +7,7 @@ use crate::api::{Outlook, after};
 use crate::budget::Cause;
 use crate::cluster::{OwnerRef, Pod};
 use crate::explain::facts::owners;
-use crate::explain::judgement::{Explanation, Treatment};
+use crate::explain::judgement::{Explanation, Remedy, Treatment};
 use crate::explain::messages;
 
 /// Another pod of the owner is missing, and still has time to be replaced.
@@ -29,9 +29,9 @@ pub fn awaiting_replacement(case: &Case<'_, '_>) -> Option<Explanation> {
              eviction waits for {awaited}, at most until {} (spec.pods.unbudgetedWait: {wait}).",
             messages::instant(until)
         ),
-        remedy: format!(
+        remedy: Remedy::wait(format!(
             "nothing to change: wait for the replacement; to evict more pods at once, write a budget for the pods of {owner}"
-        ),
+        )),
     })
 }
 

@@ -7,7 +7,7 @@ use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::refusals;
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
 
 /// The budget never allows an eviction, and an operator moves the pod when it sees the drain.
@@ -36,11 +36,11 @@ pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
             "{} allows no eviction{why}. {how} when it sees the cordon or the eviction request.{answer}",
             name(details)
         ),
-        remedy: format!(
+        remedy: Remedy::wait(format!(
             "wait for {}; if the pod stays, {}",
             operator(owner),
             where_to_look(owner, &case.pod.namespace)
-        ),
+        )),
     })
 }
 

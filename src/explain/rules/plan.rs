@@ -8,7 +8,7 @@ use super::case::Case;
 use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, after, names};
 use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
 use crate::explain::clock::Clock;
-use crate::explain::judgement::{Explanation, Treatment};
+use crate::explain::judgement::{Explanation, Remedy, Treatment};
 use crate::explain::messages;
 use crate::explain::snapshot::Snapshot;
 
@@ -144,11 +144,11 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
         message: format!(
             "The annotation {annotation} protects this pod{until}, and the plan honours that (spec.pods.protected: Honor)."
         ),
-        remedy: format!(
+        remedy: Remedy::edit_plan(format!(
             "once eviction is safe, remove the annotation from this pod{}, or set spec.pods.protected: Ignore in the \
              plan, which evicts all protected pods on its nodes",
             if has_template { " (and from the pod template, for new pods)" } else { "" },
-        ),
+        )),
     })
 }
 
@@ -167,19 +167,26 @@ pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
             None => "This pod has no controller that would replace it".to_owned(),
         };
         let (refused, allow) = if case.policy.is_command {
-            ("this drain does not evict such pods without --force", "run the drain again with --force")
+            (
+                "this drain does not evict such pods without --force",
+                Remedy::other("run the drain again with --force"),
+            )
         } else {
             (
                 "the plan does not evict such pods (spec.pods.unmanaged: Refuse)",
-                "set spec.pods.unmanaged: Evict in the plan",
+                Remedy::edit_plan("set spec.pods.unmanaged: Evict in the plan"),
             )
         };
         Explanation {
             outlook: Outlook::NeverClears,
             message: format!("{why}, and {refused}."),
-            remedy: format!(
-                "delete the pod by hand, run it by a Deployment or another controller, or {allow}"
-            ),
+            remedy: Remedy {
+                text: format!(
+                    "delete the pod by hand, run it by a Deployment or another controller, or {}",
+                    allow.text
+                ),
+                ..allow
+            },
         }
     })
 }
@@ -192,18 +199,24 @@ pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
     let (refused, allow) = if case.policy.is_command {
         (
             "this drain does not do that without --delete-emptydir-data",
-            "if all pods on its nodes may lose such data, run the drain again with --delete-emptydir-data",
+            Remedy::other(
+                "if all pods on its nodes may lose such data, run the drain again with --delete-emptydir-data",
+            ),
         )
     } else if case.policy.empty_dir == Some(Eviction::IfMarkedSafe) {
         (
             "no annotation marks that as safe (spec.pods.emptyDir: IfMarkedSafe)",
-            "if the pod may lose this data, list each such volume in its annotation \
+            Remedy::other(
+                "if the pod may lose this data, list each such volume in its annotation \
              cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes, with commas between them",
+            ),
         )
     } else {
         (
             "the plan does not allow that (spec.pods.emptyDir: Refuse)",
-            "if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan",
+            Remedy::edit_plan(
+                "if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan",
+            ),
         )
     };
     waits.then(|| Explanation {
@@ -213,7 +226,7 @@ pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
             if kept.len() == 1 { "volume" } else { "volumes" },
             messages::list(kept, ToString::to_string),
         ),
-        remedy: allow.to_owned(),
+        remedy: allow,
     })
 }
 
@@ -228,10 +241,10 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
             outlook: Outlook::MayClear,
             message: "This pod belongs to a Job of a DrainPlan, and an eviction would fail that Job."
                 .to_owned(),
-            remedy: format!(
+            remedy: Remedy::wait(format!(
                 "nothing to change: wait until the pod has finished; to evict it now, remove its label {}",
                 names::JOB
-            ),
+            )),
         });
     }
     let waits = format!(
@@ -241,17 +254,15 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
         Explanation {
             outlook: Outlook::NeverClears,
             message: format!("{waits}. It never finishes: restartPolicy Always restarts its containers."),
-            remedy: format!(
+            remedy: Remedy::edit_plan(format!(
                 "change the rule in spec.pods.rules, or the label {DRAIN_LABEL}, that matches this pod"
-            ),
+            )),
         }
     } else {
         Explanation {
             outlook: Outlook::MayClear,
             message: format!("{waits}."),
-            remedy:
-                "nothing to change: wait until the pod has finished; to evict it now, change the rule or the label"
-                    .to_owned(),
+            remedy: Remedy::wait("nothing to change: wait until the pod has finished; to evict it now, change the rule or the label").or_edit_plan(),
         }
     })
 }

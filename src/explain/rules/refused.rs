@@ -4,7 +4,7 @@ use super::case::Case;
 use super::surge;
 use crate::api::Outlook;
 use crate::explain::facts::refusals::{Kind, between, guard};
-use crate::explain::judgement::{Explanation, Treatment};
+use crate::explain::judgement::{Explanation, Remedy, Treatment};
 use crate::explain::messages::quote;
 use crate::memory::{Permission, Refusal};
 
@@ -47,7 +47,7 @@ fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
                      every {request} there (403).",
                     pod.namespace
                 ),
-                remedy: format!("grant {whom} the verb {verb} on {resource} (API group \"\")"),
+                remedy: Remedy::other(format!("grant {whom} the verb {verb} on {resource} (API group \"\")")),
             })
         }
         Some(Permission::Granted | Permission::Unanswered) => surge::forbidden(case),
@@ -56,8 +56,9 @@ fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
             Some(Explanation {
                 outlook: Outlook::MayClear,
                 message: format!("The server forbids the eviction (403): {}.", quote(&refusal.message)),
-                remedy: "grant the user in this message the verb create on pods/eviction (API group \"\")"
-                    .to_owned(),
+                remedy: Remedy::other(
+                    "grant the user in this message the verb create on pods/eviction (API group \"\")",
+                ),
             })
         }
     }
@@ -72,7 +73,7 @@ fn read_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
             "The pod must be read before its eviction, but the server forbids that (403): {}.",
             quote(message)
         ),
-        remedy: "grant the user in this message the verb get on pods (API group \"\")".to_owned(),
+        remedy: Remedy::other("grant the user in this message the verb get on pods (API group \"\")"),
     })
 }
 
@@ -82,13 +83,13 @@ pub fn admission_denied(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(Explanation {
         outlook: Outlook::MayClear,
         message: format!("Admission denied the eviction ({}): {}.", refusal.code, quote(&refusal.message)),
-        remedy: match guard(&refusal.message) {
+        remedy: Remedy::other(match guard(&refusal.message) {
             Some(guard) => {
                 format!("ask the team that runs {guard} to move this pod, or to allow its eviction")
             }
             None => "ask the team that runs this webhook or policy to move the pod, or to allow its eviction"
                 .to_owned(),
-        },
+        }),
     })
 }
 
@@ -106,7 +107,7 @@ pub fn admission_unavailable(case: &Case<'_, '_>) -> Option<Explanation> {
             refusal.code,
             quote(&refusal.message)
         ),
-        remedy: format!("repair {service}, or set failurePolicy: Ignore in its configuration"),
+        remedy: Remedy::other(format!("repair {service}, or set failurePolicy: Ignore in its configuration")),
     })
 }
 
@@ -120,8 +121,9 @@ pub fn api_throttled(case: &Case<'_, '_>) -> Option<Explanation> {
             refusal.code,
             quote(&refusal.message)
         ),
-        remedy: "nothing to change: drainplan tries again; if it lasts, check the load of the API server"
-            .to_owned(),
+        remedy: Remedy::wait(
+            "nothing to change: drainplan tries again; if it lasts, check the load of the API server",
+        ),
     })
 }
 
@@ -133,15 +135,16 @@ pub fn server_error(case: &Case<'_, '_>) -> Option<Explanation> {
         return Some(Explanation {
             outlook: Outlook::MayClear,
             message: format!("The server did not answer the eviction request: {quoted}."),
-            remedy: "nothing to change: drainplan tries again; if it lasts, check the API server, its admission webhooks \
-                     and the network"
-                .to_owned(),
+            remedy: Remedy::wait(
+                "nothing to change: drainplan tries again; if it lasts, check the API server, its admission webhooks \
+                     and the network",
+            ),
         });
     }
     let reason = if refusal.reason.is_empty() { String::new() } else { format!(" {}", refusal.reason) };
     Some(Explanation {
         outlook: Outlook::MayClear,
         message: format!("The server refused the eviction ({}{reason}): {quoted}.", refusal.code),
-        remedy: "look for this error in the log of the API server".to_owned(),
+        remedy: Remedy::other("look for this error in the log of the API server"),
     })
 }

@@ -11,7 +11,7 @@ use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::{self, Owner, Shortage};
 use crate::explain::facts::refusals::{between, guard};
 use crate::explain::facts::{deletions, stateful_sets, unready};
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
 
 /// The pod's owner wants fewer pods than it has, and deletes some of them.
@@ -30,23 +30,23 @@ pub fn owner_scaling_down(case: &Case<'_, '_>) -> Option<Explanation> {
                 "{message}, one by one, and waits for {}.",
                 messages::list(&awaited, |pod| with_problem(case, pod))
             ),
-            remedy: help(case, &awaited),
+            remedy: Remedy::other(help(case, &awaited)),
         },
         Some(since) => Explanation {
             outlook: Outlook::MayClear,
             message: format!("{message}, but has deleted none since at least {}.", messages::instant(since)),
-            remedy: format!(
+            remedy: Remedy::other(format!(
                 "check that {} runs",
                 owners::controller_of(cluster, &owner.uid, &format!("{} {}", owner.kind, owner.name))
-            ),
+            )),
         },
         None => Explanation {
             outlook: Outlook::WillClear,
             message: message + ", and deletes the others itself.",
-            remedy: format!(
+            remedy: Remedy::wait(format!(
                 "nothing to change: wait until {} has scaled down",
                 owners::with_parent(cluster, owner)
-            ),
+            )),
         },
     })
 }
@@ -106,7 +106,7 @@ fn creation_fails(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Ex
             budget_numbers::sentence(case, details),
             budget_numbers::also_unready(case, details, missing)
         ),
-        remedy: let_create(&failing, &details.budget.namespace),
+        remedy: Remedy::other(let_create(&failing, &details.budget.namespace)),
     })
 }
 
@@ -163,7 +163,7 @@ fn none_created(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
         (more, help(case, &awaited))
     };
     let message = format!("{} {shortages}.{more}", budget_numbers::sentence(case, details));
-    Some(Explanation { outlook: Outlook::MayClear, message, remedy })
+    Some(Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) })
 }
 
 /// The scheduler finds no node for a new pod.
@@ -183,6 +183,6 @@ pub fn replacement_pending(case: &Case<'_, '_>) -> Option<Explanation> {
             messages::quote_scheduler(why),
             budget_numbers::also_unready(case, details, pending.len()),
         ),
-        remedy: unready::give_a_node(pending),
+        remedy: Remedy::other(unready::give_a_node(pending)),
     })
 }

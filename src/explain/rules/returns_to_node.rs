@@ -4,7 +4,7 @@ use super::case::Case;
 use crate::api::Outlook;
 use crate::cluster::Node;
 use crate::explain::facts::owners;
-use crate::explain::judgement::{Explanation, Treatment};
+use crate::explain::judgement::{Explanation, Remedy, Treatment};
 use crate::explain::messages;
 
 /// The remedy for pods that belong to their node.
@@ -42,9 +42,10 @@ pub fn returns_to_node(case: &Case<'_, '_>) -> Option<Explanation> {
             "This pod tolerates the cordon (node.kubernetes.io/unschedulable), and its node selector, node affinity and \
              tolerations allow no other Ready node{but}. Evicted, it would return to {node}."
         ),
-        remedy: format!(
+        remedy: Remedy::other(format!(
             "{bring}remove that toleration from {}, or let it run on another node; {SKIP}",
             owners::top_name(cluster, owner)
-        ),
+        ))
+        .or_edit_plan(),
     })
 }

@@ -6,7 +6,7 @@ use crate::api::{Outlook, kubectl_object};
 use crate::budget::{self, Cause};
 use crate::cluster::OwnerRef;
 use crate::explain::facts::owners;
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
 
 /// The budget allows an eviction by its own numbers, and none if it counted the owners without pods.
@@ -36,7 +36,7 @@ pub fn budget_shrunk(case: &Case<'_, '_>) -> Option<Explanation> {
             messages::count(corrected.desired, "healthy pod"),
             numbers.current_healthy,
         ),
-        remedy: remedy(&uncounted, &budget.namespace, &names),
+        remedy: Remedy::other(remedy(&uncounted, &budget.namespace, &names)),
     })
 }
 

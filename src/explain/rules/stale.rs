@@ -7,7 +7,7 @@ use crate::api::{Outlook, after, kubectl_object};
 use crate::budget::Numbers;
 use crate::cluster::Pdb;
 use crate::explain::facts::budget::BudgetDetails;
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
 use crate::explain::snapshot::Snapshot;
 
@@ -35,7 +35,7 @@ pub fn unobserved_spec(snapshot: &Snapshot<'_>, budget: &Pdb) -> Option<Explanat
             budget.generation,
             budget.status.observed_generation
         ),
-        remedy: CHECK_CONTROLLER.to_owned(),
+        remedy: Remedy::other(CHECK_CONTROLLER),
     })
 }
 
@@ -52,7 +52,7 @@ fn wrong_status(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
             budget.status.observed_generation
         );
         let remedy = CHECK_CONTROLLER.to_owned();
-        return Some(Explanation { outlook: Outlook::MayClear, message, remedy });
+        return Some(Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) });
     }
     let message = format!(
         "{} has had an outdated status since at least {since}: it reports {}, but should report {}.",
@@ -72,11 +72,11 @@ fn wrong_status(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
         // Any change makes the controller compute the budget. It may have missed a pod that another budget selected, too.
         None => (
             String::new(),
-            format!(
+            Remedy::other(format!(
                 "have it computed again: kubectl annotate {} -n {} checked=yes; if it stays outdated, {CHECK_CONTROLLER}",
                 kubectl_object("pdb", &budget.name),
                 budget.namespace
-            ),
+            )),
         ),
     };
     Some(Explanation { outlook: Outlook::MayClear, message: message + &why, remedy })

@@ -8,7 +8,7 @@ use crate::api::{Outlook, PodPolicy, Reason, Surge, names};
 use crate::budget;
 use crate::cluster::{Cluster, Pod, PodKey, Startup, Text, Workload, WorkloadKind};
 use crate::explain::facts::{owners, unready};
-use crate::explain::judgement::{Explanation, Treatment};
+use crate::explain::judgement::{Explanation, Remedy, Treatment};
 use crate::explain::messages;
 use crate::memory::Permission;
 
@@ -36,8 +36,8 @@ pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
             startup(case.snapshot.cluster, deployment),
         ),
         remedy: slow.map_or_else(
-            || "nothing to change: the plan does this while it drains the node".to_owned(),
-            unready::read_events,
+            || Remedy::wait("nothing to change: the plan does this while it drains the node"),
+            |pod| Remedy::other(unready::read_events(pod)),
         ),
     })
 }
@@ -58,10 +58,11 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
             case.policy.surge.unwrap_or_default(),
             case.pod.namespace
         ),
-        remedy:
+        remedy: Remedy::other(
             "install the component manifests/components/surge (Helm: --set components.surge=true), or set \
-                 spec.pods.surge: Never"
-                .to_owned(),
+                 spec.pods.surge: Never",
+        )
+        .or_edit_plan(),
     })
 }
 

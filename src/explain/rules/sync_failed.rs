@@ -7,7 +7,7 @@ use crate::budget;
 use crate::cluster::{Amount, Cluster, Pdb, Pod, Text};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::Owner;
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
 
 /// Requirements that make a selector leave out the pods of Jobs.
@@ -45,7 +45,7 @@ pub fn cannot_be_computed(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opt
         return Some(Explanation {
             outlook: Outlook::NeverClears,
             message: head,
-            remedy: format!("in budget {budget_name} {correction}"),
+            remedy: Remedy::edit_budget(format!("in budget {budget_name} {correction}")),
         });
     }
     let obstacles = obstacles(cluster, details);
@@ -55,7 +55,9 @@ pub fn cannot_be_computed(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opt
         return Some(Explanation {
             outlook: Outlook::MayClear,
             message: format!("{head} The cause is gone by now."),
-            remedy: format!("annotate budget {budget_name}, so that the disruption controller tries again"),
+            remedy: Remedy::edit_budget(format!(
+                "annotate budget {budget_name}, so that the disruption controller tries again"
+            )),
         });
     }
     let pods: Vec<(&Pod, &Owner<'_>)> = obstacles
@@ -80,7 +82,7 @@ pub fn cannot_be_computed(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opt
     Some(Explanation {
         outlook: if lasting || requires_all { Outlook::NeverClears } else { Outlook::MayClear },
         message: head + &cause + if requires_all { REQUIRES_ALL } else { "" },
-        remedy,
+        remedy: Remedy::edit_budget(remedy),
     })
 }
 

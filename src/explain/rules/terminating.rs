@@ -8,7 +8,7 @@ use crate::budget::Cause;
 use crate::cluster::{Deletion, OUT_OF_SERVICE, Pod};
 use crate::explain::facts::deletions::{self, Unconfirmed};
 use crate::explain::facts::refusals;
-use crate::explain::judgement::Explanation;
+use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
 
 /// The pod garbage collection, as messages name it.
@@ -33,7 +33,7 @@ pub fn namespace_terminating(case: &Case<'_, '_>) -> Option<Explanation> {
         None => Explanation {
             outlook: Outlook::WillClear,
             message: format!("{message} deletes this pod."),
-            remedy: format!("nothing to change: wait until namespace {name} is gone"),
+            remedy: Remedy::wait(format!("nothing to change: wait until namespace {name} is gone")),
         },
         Some(why) => Explanation {
             outlook: Outlook::MayClear,
@@ -41,12 +41,12 @@ pub fn namespace_terminating(case: &Case<'_, '_>) -> Option<Explanation> {
                 "{message}, which deletes its pods, reports a problem: {}.",
                 messages::quote(why)
             ),
-            remedy: match refusals::guard(why) {
+            remedy: Remedy::other(match refusals::guard(why) {
                 Some(guard) => {
                     format!("ask the team that runs {guard} to allow the deletion of namespace {name}")
                 }
                 None => format!("remove what blocks the deletion of namespace {name}"),
-            },
+            }),
         },
     })
 }
@@ -66,7 +66,7 @@ pub fn finalizer_holds(case: &Case<'_, '_>) -> Option<Explanation> {
             messages::instant(deletion.at),
             if pod.finalizers.len() == 1 { "finalizer" } else { "finalizers" },
         ),
-        remedy: deletions::remove_finalizers(pod),
+        remedy: Remedy::other(deletions::remove_finalizers(pod)),
     })
 }
 
@@ -82,7 +82,7 @@ pub fn kubelet_unreachable(case: &Case<'_, '_>) -> Option<Explanation> {
                  that its containers have ended.",
                 node.name
             ),
-            remedy: deletions::bring_back(&[&node.name]),
+            remedy: Remedy::other(deletions::bring_back(&[&node.name])),
         },
         Unconfirmed::OutOfService(node) => garbage_collected(
             pod,
@@ -107,13 +107,13 @@ fn garbage_collected(pod: &Pod, message: String) -> Explanation {
     if pod.finalizers.is_empty() {
         let remedy = "nothing to change: wait for the pod garbage collection; if it takes longer, check that \
                       kube-controller-manager runs";
-        return Explanation { outlook: Outlook::WillClear, message, remedy: remedy.to_owned() };
+        return Explanation { outlook: Outlook::WillClear, message, remedy: Remedy::wait(remedy) };
     }
     let names = messages::list(&pod.finalizers, ToString::to_string);
     Explanation {
         outlook: Outlook::MayClear,
         message: format!("{message} After that its finalizers still keep the object: {names}."),
-        remedy: deletions::remove_finalizers(pod),
+        remedy: Remedy::other(deletions::remove_finalizers(pod)),
     }
 }
 
@@ -127,7 +127,7 @@ pub fn terminating(case: &Case<'_, '_>) -> Option<Explanation> {
             messages::instant(deletion.at),
             deletion.grace_seconds
         ),
-        remedy: "nothing to change: wait until its containers have ended".to_owned(),
+        remedy: Remedy::wait("nothing to change: wait until its containers have ended"),
     })
 }
 
@@ -150,7 +150,11 @@ pub fn terminating_overdue(case: &Case<'_, '_>) -> Option<Explanation> {
             taint_without_effect(case).unwrap_or_default()
         ),
     };
-    Some(Explanation { outlook: Outlook::MayClear, message, remedy: deletions::check_kubelet(pod) })
+    Some(Explanation {
+        outlook: Outlook::MayClear,
+        message,
+        remedy: Remedy::other(deletions::check_kubelet(pod)),
+    })
 }
 
 /// Returns the deletion of a terminating pod, and when the pod is overdue.

@@ -81,7 +81,7 @@ fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<St
         return Some("is not Ready".to_owned());
     }
     if let Some(pod) = static_pods(ctx.cluster, member).find(|pod| !pod.ready) {
-        return Some(format!("has a problem: {}", messages::pod_not_ready(pod, &ctx.explainer.problem(pod))));
+        return Some(format!("has a problem: {}", ctx.explainer.not_ready(pod)));
     }
     // The Node of a new member is Ready before all its static pods exist.
     let started = draft.state.started_at?;

@@ -104,7 +104,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Momen
         };
         let nodes: Vec<&Text> = others.clone().filter(has_pod).collect();
         let unready = pods.unready.iter().find(|pod| !pod.node.as_ref().is_some_and(is_down));
-        let unready = unready.map(|pod| messages::pod_not_ready(pod, &ctx.explainer.problem(pod)));
+        let unready = unready.map(|pod| ctx.explainer.not_ready(pod));
         let message =
             messages::daemon_budget(budget, (left, desired, pods.expected), &nodes, unready.as_deref());
         Some(Hold::new(

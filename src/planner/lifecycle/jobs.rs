@@ -149,6 +149,7 @@ fn entry(
         since,
         deadline: next_second(deadline),
         message: String::new(),
+        reported: false,
     }
 }
 
@@ -249,17 +250,14 @@ fn report_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
     let name = Text::from(node);
     for step in [JobStep::Maintenance, JobStep::AfterReturn] {
         let is_new = find(&draft.written.jobs, node, step).is_none_or(|job| job.phase != JobPhase::Failed);
-        let Some(job) =
-            find(&draft.state.jobs, node, step).filter(|job| is_new && job.phase == JobPhase::Failed)
+        let Some(job) = find(&draft.state.jobs, node, step)
+            .filter(|job| is_new && job.phase == JobPhase::Failed && !job.reported)
         else {
             continue;
         };
         let pending = || NodeState::pending(ctx.cluster.node(node).map_or("", |node| &node.uid));
         let mut state = draft.state.node(&name).map_or_else(pending, Cow::into_owned);
         let before = state.message.take().filter(|_| state.phase == NodePhase::Failed);
-        if before.as_ref().is_some_and(|before| before.contains(&job.name) || before.contains(&job.message)) {
-            continue;
-        }
         let message = messages::job_failed_too(before, job);
         if state.maintenance_failed() {
             draft.state.replace_done(&name, NodeState { message: Some(message), ..state });

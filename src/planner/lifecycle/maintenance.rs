@@ -32,7 +32,7 @@ enum Progress {
     Over(String),
     Waiting(NodeStage, Option<NodeReason>, String),
     /// A Job has failed.
-    Failed(String),
+    Failed(NodeStage, String),
 }
 
 /// Ends the drain of an empty node: the node is done, or its maintenance begins.
@@ -51,11 +51,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     } else {
         work(draft, node, state).map_or_else(|awaited| awaited, |event| (NodeStage::AwaitingReady, event))
     };
-    Next::Maintain(Wait::new(
-        stage,
-        None,
-        messages::in_maintenance(&awaited, draft.maintenance_deadline(state)),
-    ))
+    Next::Maintain(Wait::new(stage, None, awaited))
 }
 
 /// Advances a node in maintenance.
@@ -77,17 +73,13 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     };
     match progress {
         Progress::Over(how) => Next::Done(Some(how)),
-        Progress::Failed(why) => fail_by_job(step, &why),
-        Progress::Waiting(_, _, awaited) if ctx.now >= deadline => {
-            time_out(draft, ctx, node.as_deref(), step, &awaited)
+        Progress::Failed(stage, why) => fail_by_job(step, stage, &why),
+        Progress::Waiting(stage, _, awaited) if ctx.now >= deadline => {
+            time_out(draft, ctx, node.as_deref(), step, stage, &awaited)
         }
         Progress::Waiting(stage, reason, awaited) => {
             ctx.wake(deadline);
-            Next::Stay(Wait::new(
-                stage,
-                reason,
-                messages::in_maintenance(&awaited, draft.maintenance_deadline(&step.state)),
-            ))
+            Next::Stay(Wait::new(stage, reason, awaited))
         }
     }
 }
@@ -98,6 +90,7 @@ fn time_out(
     ctx: &Context<'_>,
     node: Option<&Node>,
     step: &mut Step,
+    stage: NodeStage,
     awaited: &str,
 ) -> Next {
     let timeout = draft.plan.spec.maintenance_timeout();
@@ -108,7 +101,11 @@ fn time_out(
         .iter()
         .any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_rebooted))
     {
-        return fail_by_job(step, &messages::maintenance_timed_out(&timeout, &step.name, false, awaited));
+        return fail_by_job(
+            step,
+            stage,
+            &messages::maintenance_timed_out(&timeout, &step.name, false, awaited),
+        );
     }
     let state = &mut step.state;
     let stays = node.is_some_and(|node| {
@@ -122,7 +119,12 @@ fn time_out(
 }
 
 /// Fails a node because of a Job. If a Job has begun and not succeeded, the node stays cordoned: it may be Ready and still not in order.
-fn fail_by_job(step: &mut Step, why: &str) -> Next {
+fn fail_by_job(step: &mut Step, stage: NodeStage, why: &str) -> Next {
+    let named = [
+        (NodeStage::MaintenanceJob, JobStep::Maintenance),
+        (NodeStage::AfterReturnJob, JobStep::AfterReturn),
+    ];
+    step.jobs.iter_mut().for_each(|job| job.reported = named.contains(&(stage, job.step)));
     let is_open = |job: &JobStatus| job.uid.is_some() && job.phase != JobPhase::Succeeded;
     let stays = step.jobs.iter().any(|job| job.step != JobStep::BeforeDrain && is_open(job));
     step.state.maintenance.left_cordoned = stays;
@@ -232,7 +234,7 @@ fn is_job_to_come(draft: &PlanDraft<'_>, step: &Step) -> bool {
 fn behind(stage: NodeStage, job: Unfinished) -> Progress {
     match job {
         Unfinished::Waiting(why) => Progress::Waiting(stage, Some(NodeReason::AwaitingJob), why),
-        Unfinished::Failed(why) => Progress::Failed(why),
+        Unfinished::Failed(why) => Progress::Failed(stage, why),
     }
 }
 

@@ -239,7 +239,9 @@ fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let holds: Vec<(Text, Hold)> = draft.holds().map(|(name, hold)| (name.clone(), hold.clone())).collect();
     for (name, Hold { reason, message, if_failed, .. }) in holds {
         let Some(node) = ctx.cluster.node(&name) else { continue };
-        let message = if_failed.unwrap_or_else(|| messages::for_next_plan(message));
+        let message = if_failed.unwrap_or_else(|| {
+            if ctx.mode.mentions_spec { messages::for_next_plan(&message) } else { message }
+        });
         transition::apply(
             &mut draft.state,
             &name,

@@ -35,7 +35,7 @@ pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<(WarningReason, Str
 
 /// Keeps the warnings about the spec up to date: they end when it is corrected. `kubectl drainplan drain` has its own words.
 pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if !ctx.mode.warns_about_spec {
+    if !ctx.mode.mentions_spec {
         return;
     }
     let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());

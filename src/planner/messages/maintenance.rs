@@ -1,16 +1,17 @@
 //! Sentences about nodes in maintenance.
 
+use std::borrow::Cow;
+
 use jiff::Timestamp;
 
 use crate::api::words::{count, instant, list};
-use crate::api::{Nodes, PlanDuration, names};
+use crate::api::{NodePhase, NodeStatus, Nodes, PlanDuration, names};
 
-/// The node is empty and the plan waits for its maintenance.
-pub fn in_maintenance(awaited: &str, deadline: Option<Timestamp>) -> String {
-    match deadline {
-        Some(deadline) => format!("in maintenance until {}: {awaited}", instant(deadline)),
-        None => format!("in maintenance: {awaited}"),
-    }
+/// Says what a node in progress does. The message of a node in maintenance has only the cause of its wait.
+pub fn in_progress(node: &NodeStatus) -> Cow<'_, str> {
+    let message = node.message.as_deref().unwrap_or("in progress");
+    let deadline = node.deadline.as_ref().filter(|_| node.phase == NodePhase::Maintenance);
+    deadline.map_or(message.into(), |at| format!("in maintenance until {}: {message}", instant(at.0)).into())
 }
 
 /// Pods have arrived on a node in maintenance.

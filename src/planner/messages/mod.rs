@@ -18,7 +18,9 @@ use std::borrow::Cow;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{LastRun, Nodes, Outlook, PlanDuration, PlanPhase, Reason, WaitingPod, names, visible_line};
+use crate::api::{
+    LastRun, Nodes, Outlook, PlanDuration, PlanPhase, Reason, RemedyKind, WaitingPod, names, visible_line,
+};
 use crate::budget::Numbers;
 use crate::cluster::{Pdb, Pod};
 use crate::explain::Wait;
@@ -486,29 +488,28 @@ pub fn of_pods(pods: &[&WaitingPod], name: impl Fn(&WaitingPod) -> String) -> St
     }
 }
 
-/// Joins the message and the remedy of a pod. Waiting helps no more once the node has ended.
-pub fn pod_message(wait: &Wait, node_has_ended: bool) -> String {
-    let remedy = if node_has_ended && wait.outlook == Outlook::WillClear {
-        "more time may help: write longer timeouts in the next plan".to_owned()
-    } else if node_has_ended {
-        for_next_plan(wait.remedy.clone())
-    } else {
-        wait.remedy.clone()
+/// Returns the remedy of a pod as a sentence. Waiting helps no more once the node has ended.
+pub fn remedy(wait: &Wait, node_has_ended: bool) -> (RemedyKind, String) {
+    let (kind, mut text) = match wait.outlook {
+        Outlook::WillClear if node_has_ended => {
+            (RemedyKind::EditPlan, "more time may help: write longer timeouts in the next plan".to_owned())
+        }
+        _ if node_has_ended && wait.offers_plan_edit => (wait.remedy_kind, for_next_plan(&wait.remedy)),
+        _ => (wait.remedy_kind, wait.remedy.clone()),
     };
-    let message = wait.message.trim_end_matches('.');
-    let mut letters = remedy.chars();
-    match letters.next() {
-        Some(first) => format!("{message}. {}{}", first.to_uppercase(), letters.as_str()),
-        None => message.to_owned(),
-    }
+    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    (kind, text)
 }
 
-/// Adapts a message to a node that has ended. No change of the spec starts it again, and an ended plan refuses each change.
-pub fn for_next_plan(message: String) -> String {
-    if !message.contains("spec.") && !message.contains("the spec of the plan") {
-        return message;
-    }
-    format!("{}; only a new plan or the next run takes the node again", message.replace(" in the plan", ""))
+/// Joins the message and the remedy of a pod.
+pub fn pod_message(wait: &Wait, node_has_ended: bool) -> String {
+    let (message, (_, remedy)) = (wait.message.trim_end_matches('.'), remedy(wait, node_has_ended));
+    if remedy.is_empty() { message.to_owned() } else { format!("{message}. {remedy}") }
+}
+
+/// Adapts advice to a node that has ended. No change of the spec starts it again, and an ended plan refuses each change.
+pub fn for_next_plan(advice: &str) -> String {
+    format!("{advice}; only a new plan or the next run takes the node again")
 }
 
 /// Says how to go on after a plan has failed.

@@ -26,13 +26,6 @@ pub fn node_object_gone() -> String {
     "its Node object was deleted".to_owned()
 }
 
-/// A pod is not Ready.
-pub fn pod_not_ready(pod: &Pod, problem: &str) -> String {
-    let state =
-        if problem.starts_with("not Ready") { problem.to_owned() } else { format!("not Ready ({problem})") };
-    format!("pod {}/{} is {state}", pod.namespace, pod.name)
-}
-
 /// A pod still has the status from before the reboot.
 pub fn pod_not_restarted(pod: &Pod) -> String {
     format!("pod {}/{} has not started again since the reboot", pod.namespace, pod.name)

@@ -143,7 +143,7 @@ fn ready_pods<'a>(ctx: &Context<'a>, node: &Node, state: &NodeState) -> Result<V
     lacking.sort_by_key(|(_, pod)| !pod.is_some_and(|pod| pod.is_failing()));
     let describe = |(key, pod): &(&String, Option<&&Pod>)| match pod {
         Some(pod) if pod.ready => messages::pod_not_restarted(pod),
-        Some(pod) => messages::pod_not_ready(pod, &ctx.explainer.problem(pod)),
+        Some(pod) => ctx.explainer.not_ready(pod),
         None => messages::pod_missing(key),
     };
     if lacking.is_empty() {

@@ -269,22 +269,8 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     Some(NewCondition { type_: condition::PREFLIGHT_PASSED, status, reason, message })
 }
 
-/// Formats the node counts: `2 of 3 nodes done, 1 failed`.
 fn counts(status: &DrainPlanStatus) -> String {
-    let Some(counts) = &status.node_counts else { return String::new() };
-    let mut text = format!("{} of {} done", counts.done, messages::count(counts.total, "node"));
-    for (number, state) in [
-        (counts.draining, "draining"),
-        (counts.maintenance, "in maintenance"),
-        (counts.failed, "failed"),
-        (counts.skipped, "skipped"),
-        (counts.blocked, "blocked"),
-    ] {
-        if number > 0 {
-            text.extend([", ", &number.to_string(), " ", state]);
-        }
-    }
-    text
+    status.node_counts.as_ref().map(ToString::to_string).unwrap_or_default()
 }
 
 /// Says what is in progress, why other nodes are not started, and why the plan has no expected end.

@@ -153,13 +153,18 @@ fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus) -> Vec<PlanEv
             let note = format!("plan {plan} drains node {name} until {deadline}; {message}");
             ((Severity::Normal, "NodeDraining", "Cordon"), note)
         }
-        NodePhase::Maintenance => {
-            ((Severity::Normal, "NodeInMaintenance", "Wait"), format!("node {name} is {message}"))
-        }
-        NodePhase::Done if !message.is_empty() => (
-            (Severity::Normal, "NodeMaintenanceEnded", "Uncordon"),
-            format!("maintenance of node {name} is over: {message}"),
+        NodePhase::Maintenance => (
+            (Severity::Normal, "NodeInMaintenance", "Wait"),
+            format!("node {name} is {}", messages::in_progress(new)),
         ),
+        NodePhase::Done
+            if new.boot_id.is_some() || old.is_some_and(|old| old.phase == NodePhase::Maintenance) =>
+        {
+            (
+                (Severity::Normal, "NodeMaintenanceEnded", "Uncordon"),
+                format!("maintenance of node {name} is over: {message}"),
+            )
+        }
         NodePhase::Done => {
             let pods = messages::count(new.pods_evicted, "pod");
             ((Severity::Normal, "NodeDrained", "Drain"), format!("node {name} is drained: {pods} left it"))

@@ -13,8 +13,8 @@ const MAX_BUDGETS: usize = 400;
 /// The size of a status in bytes. Every write stores the whole object.
 const MAX_BYTES: usize = 512 * 1024;
 /// The bytes of a node and of a pod without their texts.
-const NODE: usize = 400;
-const POD: usize = 200;
+const NODE: usize = 440;
+const POD: usize = 240;
 /// The bytes of a pod that came back: two uids and their keys.
 const RETURNED_POD: usize = 110;
 const UID: usize = 40;
@@ -23,8 +23,8 @@ const UID: usize = 40;
 pub fn apply(status: &mut DrainPlanStatus, listed_done: usize) {
     list_names(status, listed_done);
     status.budgets.truncate(MAX_BUDGETS);
-    // First shorter messages, then fewer pods: a name says more than the rest of a sentence.
-    for (message, pods) in [(512, 20), (256, 20), (256, 5), (128, 1), (0, 0)] {
+    // First the remedies go, which the messages repeat. Then shorter messages, then fewer pods: a name says more than a sentence.
+    for (message, pods) in [(usize::MAX, 20), (512, 20), (256, 20), (256, 5), (128, 1), (0, 0)] {
         if size(status) <= MAX_BYTES {
             return;
         }
@@ -86,8 +86,9 @@ fn shorten(node: &mut NodeStatus, message: usize, pods: usize) {
     node.more_waiting = node.more_waiting.saturating_add(i32::try_from(dropped).unwrap_or(i32::MAX));
     node.waiting.truncate(pods);
     for pod in &mut node.waiting {
-        if pod.message.len() > message {
+        if pod.message.len() > message || pod.remedy.is_some() {
             let pod = Arc::make_mut(pod);
+            pod.remedy = None;
             pod.message = messages::bounded(std::mem::take(&mut pod.message), message);
         }
     }
@@ -120,7 +121,11 @@ fn size(status: &DrainPlanStatus) -> usize {
 fn node_size(node: &NodeStatus) -> usize {
     let pods = node.waiting.iter().map(|pod| {
         let budgets: usize = pod.budgets.iter().map(|budget| budget.len() + 3).sum();
-        POD + pod.namespace.len() + pod.pod.len() + pod.message.len() + budgets
+        POD + pod.namespace.len()
+            + pod.pod.len()
+            + pod.message.len()
+            + pod.remedy.as_ref().map_or(0, String::len)
+            + budgets
     });
     NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()

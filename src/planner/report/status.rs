@@ -422,9 +422,10 @@ fn waiting_pod(
     };
     let is_same = |before: &&Arc<WaitingPod>| {
         let budgets = before.budgets.iter().map(String::as_str).eq(wait.budgets.iter().map(AsRef::as_ref));
-        budgets && before.outlook == wait.outlook && before.message == message
+        budgets && before.outlook == wait.outlook && before.remedy_kind.is_some() && before.message == message
     };
     before.filter(is_same).cloned().unwrap_or_else(|| {
+        let (kind, remedy) = messages::remedy(wait, node_has_ended);
         Arc::new(WaitingPod {
             namespace: judged.pod.namespace.to_string(),
             pod: judged.pod.name.to_string(),
@@ -432,6 +433,8 @@ fn waiting_pod(
             reason: wait.reason.to_string(),
             outlook: wait.outlook,
             message: message.into_owned(),
+            remedy: Some(messages::bounded(remedy, MAX_MESSAGE)).filter(|remedy| !remedy.is_empty()),
+            remedy_kind: Some(kind),
             since: Time(since),
         })
     })

@@ -51,10 +51,7 @@ pub fn warnings(draft: &PlanDraft<'_>) -> String {
 /// Says which nodes are in progress.
 pub fn in_progress(status: &DrainPlanStatus) -> String {
     let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress());
-    group(
-        in_progress.map(|node| (node.name.as_str(), node.message.as_deref().unwrap_or("in progress").into())),
-        0,
-    )
+    group(in_progress.map(|node| (node.name.as_str(), messages::in_progress(node))), 0)
 }
 
 /// Says which nodes have failed, and why.

@@ -66,10 +66,7 @@ fn writes_the_boot_id_before_it_announces_maintenance() {
 #[test]
 fn a_release_must_name_the_plan() {
     let mut world = maintenance(&json!({"waitFor": "Release"}));
-    assert_eq!(
-        message(&world, "a"),
-        "in maintenance until 2027-01-15T08:10:00Z: waits for a release: kubectl annotate node a drainplan.dev/release=p"
-    );
+    assert_eq!(message(&world, "a"), "waits for a release: kubectl annotate node a drainplan.dev/release=p");
     annotate(&mut world, "a", names::RELEASE, "q");
     world.run(None);
     assert!(

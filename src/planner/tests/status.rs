@@ -98,6 +98,8 @@ fn counts_pods_evicted_from_nodes_that_are_no_longer_listed() {
 #[test]
 fn shortens_only_the_report() {
     let pod = |number: usize| crate::api::WaitingPod {
+        remedy: Some("x".repeat(100)),
+        remedy_kind: Some(crate::api::RemedyKind::Other),
         namespace: "n".repeat(63),
         pod: format!("{number}-{}", "p".repeat(200)),
         budgets: vec!["b".repeat(253)],
