@@ -45,7 +45,7 @@ pub use pods::{
     DaemonSetBudgets, Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Protected, Surge,
     Unbudgeted, WhenBlocked,
 };
-pub use reasons::{Finding, NodeReason, Outlook, Reason, RemedyKind, WarningReason};
+pub use reasons::{Finding, NodeReason, Outlook, Reason, RemedyKind, StallReason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenNone};
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{

@@ -258,6 +258,24 @@ impl NodeReason {
 }
 
 reasons! {
+    /// Why a plan can do nothing at all: the reason of its condition `Stalled`, unless it has failed.
+    StallReason {
+        /// The spec makes no sense.
+        InvalidSpec,
+        /// The spec names nodes that do not exist.
+        NodesMissing,
+        /// The plan selects no node.
+        NoNodes,
+        /// The plan selects more nodes than a status can hold.
+        TooManyNodes,
+        /// No node is in progress, and all others have pods that cannot be evicted.
+        AllBlocked,
+        /// A node of the last run is not back from its maintenance.
+        NodeNotBack,
+    }
+}
+
+reasons! {
     /// A risk that a plan takes in order to go on.
     WarningReason {
         /// Workers are upgraded before a control-plane node.

@@ -15,6 +15,7 @@ use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
+use crate::api::StallReason;
 use crate::cluster::Text;
 
 /// More nodes do not fit into a status.
@@ -92,7 +93,7 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.plan.spec.then().is_none() {
         // The schema requires this field, but a plan may be older than the schema.
         let message = "afterDrain.then is missing: write KeepCordoned or Uncordon".to_owned();
-        draft.stalled = Some(Stall::InvalidSpec(message));
+        draft.stall(StallReason::InvalidSpec, message);
     }
     let problem = match Calendar::of(&draft.plan.spec) {
         Ok(calendar) => {
@@ -108,15 +109,14 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         }
         Err(problem) => problem,
     };
-    draft.stalled.get_or_insert(Stall::InvalidSpec(problem));
+    draft.stall(StallReason::InvalidSpec, problem);
 }
 
 /// Finds names in the spec that have never matched a node. A typo must not count as a node that is done.
 ///
 /// A node that existed once and was deleted since is not among them.
 fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    let observed = draft.plan.status.as_ref().and_then(|status| status.observed_generation);
-    let is_new = observed != draft.plan.metadata.generation;
+    let is_new = draft.has_new_spec();
     let selection = ctx.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
     let is_missing = |name: &&Text| {
         ctx.cluster.node(name).is_none()
@@ -148,10 +148,10 @@ fn select_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     draft.remaining = ctx.selections.remaining(draft.plan, &draft.state.unlisted);
     draft.total = draft.state.node_count() + draft.pending_count();
     if draft.total > MAX_NODES {
-        draft.stalled.get_or_insert(Stall::TooManyNodes(messages::too_many_nodes(draft.total, MAX_NODES)));
+        draft.stall(StallReason::TooManyNodes, messages::too_many_nodes(draft.total, MAX_NODES));
     }
     if draft.selection.is_empty() && draft.state.node_count() == 0 && !draft.plan.spec.nodes.may_be_none() {
-        draft.stalled.get_or_insert(Stall::NoNodes(messages::no_nodes(&draft.plan.spec.nodes)));
+        draft.stall(StallReason::NoNodes, messages::no_nodes(&draft.plan.spec.nodes));
     }
 }
 

@@ -14,7 +14,7 @@ use super::request::Request;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
-use crate::api::{CheckStatus, DrainPlan, DrainPlanStatus, PodPolicy, after, condition, except, names};
+use crate::api::{CheckStatus, DrainPlan, DrainPlanStatus, PodPolicy, StallReason, after, except, names};
 use crate::cluster::{Cluster, Text};
 use crate::memory::{Sample, WatchGaps};
 
@@ -99,22 +99,9 @@ pub enum Preflight {
     Reused,
 }
 
-/// Why a plan can do nothing at all.
+/// Why a plan can do nothing at all, and a sentence about that.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Stall {
-    /// The spec makes no sense.
-    InvalidSpec(String),
-    /// The spec names nodes that do not exist.
-    NodesMissing(String),
-    /// The plan selects no node.
-    NoNodes(String),
-    /// The plan selects more nodes than a status can hold.
-    TooManyNodes(String),
-    /// No node is in progress, and all others have pods that cannot be evicted.
-    AllBlocked(String),
-    /// A node of the last run is not back from its maintenance.
-    NodeNotBack(String),
-}
+pub struct Stall(pub StallReason, pub String);
 
 impl Stall {
     /// Returns a stall if the spec names nodes that do not exist.
@@ -127,33 +114,7 @@ impl Stall {
             None => name.clone(),
         };
         let names: Vec<String> = names.iter().enumerate().map(with_suggestion).collect();
-        (!names.is_empty()).then(|| Self::NodesMissing(messages::nodes_missing(&names)))
-    }
-
-    /// The reasons of all variants.
-    pub const REASONS: [&str; 6] =
-        ["InvalidSpec", "NodesMissing", "NoNodes", "TooManyNodes", "AllBlocked", condition::NODE_NOT_BACK];
-
-    pub fn reason(&self) -> &'static str {
-        match self {
-            Self::InvalidSpec(_) => "InvalidSpec",
-            Self::NodesMissing(_) => "NodesMissing",
-            Self::NoNodes(_) => "NoNodes",
-            Self::TooManyNodes(_) => "TooManyNodes",
-            Self::AllBlocked(_) => "AllBlocked",
-            Self::NodeNotBack(_) => condition::NODE_NOT_BACK,
-        }
-    }
-
-    pub fn message(&self) -> &str {
-        match self {
-            Self::InvalidSpec(message)
-            | Self::NodesMissing(message)
-            | Self::NoNodes(message)
-            | Self::TooManyNodes(message)
-            | Self::AllBlocked(message)
-            | Self::NodeNotBack(message) => message,
-        }
+        (!names.is_empty()).then(|| Self(StallReason::NodesMissing, messages::nodes_missing(&names)))
     }
 }
 
@@ -212,6 +173,12 @@ impl<'a> PlanDraft<'a> {
         self.plan.spec.preflight_only && self.state.started_at.is_none() && self.state.finished.is_none()
     }
 
+    /// Whether the spec has changed since the last status.
+    pub fn has_new_spec(&self) -> bool {
+        self.plan.status.as_ref().and_then(|status| status.observed_generation)
+            != self.plan.metadata.generation
+    }
+
     /// Whether a preflight has found that a node could be drained.
     pub fn passes_preflight(&self, node: &Text) -> bool {
         self.is_preflight() && self.pending.get(node).is_some_and(|hold| hold.scope == Scope::Turn)
@@ -258,6 +225,11 @@ impl<'a> PlanDraft<'a> {
         except(self.remaining.by_name.iter(), self.state.nodes.keys())
     }
 
+    /// Whether a node is selected, and was not started.
+    pub fn is_pending(&self, node: &Text) -> bool {
+        self.remaining.contains(node) && !self.state.nodes.contains_key(node)
+    }
+
     /// Returns how many selected nodes were not started.
     pub fn pending_count(&self) -> usize {
         let started = self.state.nodes.keys().filter(|node| self.remaining.contains(node));
@@ -274,6 +246,11 @@ impl<'a> PlanDraft<'a> {
     pub fn distinct_holds(&self) -> impl Iterator<Item = &Hold> {
         let has_others = self.pending_count() > self.pending.len();
         self.pending.values().chain(self.others_pending.iter().filter(move |_| has_others))
+    }
+
+    /// Stalls the plan, unless an earlier step has.
+    pub fn stall(&mut self, reason: StallReason, message: String) {
+        self.stalled.get_or_insert(Stall(reason, message));
     }
 
     /// Whether the plan allows evictions now: it is not suspended or stalled, and no window has ended its drains.

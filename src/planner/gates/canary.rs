@@ -116,11 +116,11 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 
 /// Returns why a canary that is done has not passed.
 fn check(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> Result<(), String> {
+    let until = soaked_at(spec, state);
+    let soaked = || if ctx.is_before(until) { Err(messages::canary_soaks(until)) } else { Ok(()) };
     if !spec.expects_return() {
         // The machine may be off or gone as planned, so only the time counts.
-        let until = soaked_at(spec, state);
-        ctx.wake(until);
-        return if ctx.now >= until { Ok(()) } else { Err(messages::canary_soaks(until)) };
+        return soaked();
     }
     let Some(node) = vanished::follow(spec, ctx, name, state) else {
         if state.maintenance.removal_announced {
@@ -129,14 +129,12 @@ fn check(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &mut NodeS
             return Ok(());
         }
         state.maintenance.well_since = None;
-        return Err(messages::node_object_gone());
+        return Err("its Node object was deleted".to_owned());
     };
     let time = soak(spec, &node, state);
     daemon_pods::check_stable(ctx, &node, state, time).map_err(|problem| problem.describe(time))?;
     // The pods were Ready for some seconds before the node was done.
-    let until = soaked_at(spec, state);
-    ctx.wake(until);
-    if ctx.now >= until { Ok(()) } else { Err(messages::canary_soaks(until)) }
+    soaked()
 }
 
 /// Returns when a canary passes at the earliest.
@@ -155,8 +153,7 @@ fn wait_or_fail(
 ) -> Option<Next> {
     let timeout = draft.plan.spec.maintenance_timeout();
     let deadline = after(soaked_at(&draft.plan.spec, state), timeout.value());
-    ctx.wake(deadline);
-    if ctx.now < deadline {
+    if ctx.is_before(deadline) {
         draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
         return None;
     }

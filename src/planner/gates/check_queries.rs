@@ -6,11 +6,12 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
 use crate::api::{
-    Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, after,
+    Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, StallReason,
+    after,
 };
 use crate::memory::{CheckAnswer, CheckQuery, ObjectsQuery, Sample};
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::request::Request;
 use crate::planner::state::seconds::as_stored;
@@ -26,7 +27,7 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let spec = &draft.plan.spec;
     if let Some(check) = spec.checks.iter().find(|check| check.duration() >= spec.checks_timeout().value()) {
         let message = messages::check_too_long(check, &spec.checks_timeout());
-        draft.stalled.get_or_insert(Stall::InvalidSpec(message));
+        draft.stall(StallReason::InvalidSpec, message);
     }
     let is_working = draft.state.started_at.is_some() && draft.state.finished.is_none();
     let pause = if is_working && !spec.suspend && !draft.is_scheduled() { OFTEN } else { SELDOM };
@@ -46,14 +47,14 @@ pub fn stall(draft: &mut PlanDraft<'_>) {
     let has_more = || draft.state.finished.is_some() || draft.pending_nodes().next().is_some();
     let why = check.or_else(|| draft.hooks.wrong_template.clone().filter(|_| has_more()));
     if let Some(why) = why.filter(|_| draft.state.in_progress().next().is_none()) {
-        draft.stalled.get_or_insert(Stall::InvalidSpec(why));
+        draft.stall(StallReason::InvalidSpec, why);
     }
 }
 
 fn observe_check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, check: &Check, pause: SignedDuration) {
     let Some(query) = query_of(check) else {
         // The schema refuses this, but a plan in a file has not passed the schema.
-        draft.stalled.get_or_insert(Stall::InvalidSpec(messages::check_incomplete(&check.name)));
+        draft.stall(StallReason::InvalidSpec, messages::check_incomplete(&check.name));
         return;
     };
     let from = draft.state.checks_from.as_ref().copied();
@@ -81,7 +82,7 @@ fn observe_template(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, step: JobStep,
         Some(CheckAnswer { message, .. }) => message,
         None => "it has not been read yet",
     };
-    let message = messages::awaiting_template(step, name, why);
+    let message = format!("waits for the template {name} ({step}): {why}");
     draft.hooks.template.get_or_insert(Hold::new(
         NodeReason::AwaitingJob,
         Scope::Plan,

@@ -6,7 +6,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{CheckResult, NodeReason, after};
+use crate::api::{CheckResult, NodeReason, StallReason, after};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
@@ -42,7 +42,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
     let mut latest: Option<(Timestamp, &str)> = None;
     for (check, (_, sample)) in draft.plan.spec.checks.iter().zip(&draft.hooks.checks) {
         let (Some(from), Some(sample)) = (draft.state.checks_from, sample) else {
-            return Some(waiting(messages::checks_after_uncordon()));
+            return Some(waiting("the checks count from the uncordon of the last node".to_owned()));
         };
         let until = after(from.max(sample.since), check.duration());
         if sample.asked_at < until {
@@ -75,7 +75,7 @@ pub fn failing(draft: &PlanDraft<'_>) -> Option<String> {
 /// does the end of a window, which may be shorter than the timeout.
 pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next: bool) {
     let is_paused = draft.plan.spec.suspend
-        || matches!(draft.stalled, Some(Stall::InvalidSpec(_)))
+        || matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)))
         || !(draft.window.is_open() || completes_next);
     let is_busy = draft.state.in_progress().next().is_some();
     let is_check = |hold: &&Hold| hold.reason == NodeReason::AwaitingCheck;
@@ -109,5 +109,8 @@ pub fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
     let deadline = deadline(draft)?;
     ctx.wake(deadline);
     let awaited = draft.hooks.awaited.as_ref().filter(|_| ctx.now >= deadline)?;
-    Some(messages::checks_timed_out(&draft.plan.spec.checks_timeout(), awaited))
+    Some(format!(
+        "the checks did not pass within {} (timeouts.checks): {awaited}",
+        draft.plan.spec.checks_timeout()
+    ))
 }

@@ -4,9 +4,9 @@
 //! the others, so a drain would make that worse.
 
 use super::hold::{Ends, Hold, Scope};
+use crate::api::words::{count, list, plural};
 use crate::api::{DrainPlanSpec, NodePhase, NodeReason};
 use crate::cluster::{Cluster, Node, Text};
-use crate::planner::messages;
 use crate::planner::state::plan_state::PlanState;
 
 /// How many nodes are unhealthy, and how many may be.
@@ -50,7 +50,14 @@ impl NodeHealth {
     pub fn message(&self) -> String {
         let nodes: Vec<String> =
             self.unhealthy.iter().map(|(name, problem)| format!("{name} {problem}")).collect();
-        messages::unhealthy(&nodes, self.all, self.limit)
+        format!(
+            "{} of {} {} unhealthy ({}), and pace.maxUnhealthyNodes allows {}",
+            nodes.len(),
+            count(self.all, "node"),
+            plural(nodes.len(), "is", "are"),
+            list(&nodes),
+            self.limit
+        )
     }
 }
 

@@ -95,7 +95,10 @@ impl Replacements {
 
 fn describe(ctx: &Context<'_>, owner: &MovedOwner, awaited: i32) -> String {
     let lacks = ctx.explainer.lacks(&moved_owners::reference(owner), awaited);
-    messages::awaiting_replacements(&owner.namespace, &lacks)
+    format!(
+        "pods that this plan moved are not back (pace.awaitReplacements), namespace {}: {lacks}",
+        owner.namespace
+    )
 }
 
 /// The pods of an owner. Those that were broken before the run are left out.

@@ -29,9 +29,12 @@ enum Left {
     Hold(Hold),
 }
 
-/// When the drain of a node began, and when it must be over.
+/// What the step of a draining node reads.
 #[derive(Clone, Copy)]
-struct Times {
+struct Drain<'s, 'a> {
+    draft: &'s PlanDraft<'s>,
+    ctx: &'s Context<'a>,
+    node: &'s Node,
     since: Timestamp,
     deadline: Timestamp,
 }
@@ -46,19 +49,19 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     }
     // Absent only if `startedAt` could not be read. Then the time starts now.
     let since = *step.state.started_at.get_or_insert(ctx.now);
-    let times = Times { since, deadline: draft.drain_deadline(&ctx.memory.watch_gaps, since) };
-    ctx.wake(times.deadline);
-    if let Some(next) = prepare(draft, ctx, node, step, times) {
+    let drain =
+        Drain { draft, ctx, node, since, deadline: draft.drain_deadline(&ctx.memory.watch_gaps, since) };
+    ctx.wake(drain.deadline);
+    if let Some(next) = drain.prepare(step) {
         return next;
     }
-    let pods = judge_pods(draft, ctx, node, step, since);
+    let pods = drain.judge_pods(step);
     let next = match Claim::on(node) {
         Some(claim) if claim.uid == draft.uid() => {
-            match claim.renew_at() {
-                Some(at) if ctx.now >= at => claim_node(draft, ctx, node, step, since),
-                at => ctx.wake(at.unwrap_or_default()),
+            if claim.renew_at().is_some_and(|at| !ctx.is_before(at)) {
+                drain.claim_node(step);
             }
-            empty(draft, ctx, node, step, times, &pods)
+            drain.empty(step, &pods)
         }
         // Another plan was faster. This one has not changed the node. But a command takes over the nodes of a killed one.
         Some(_)
@@ -67,152 +70,161 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         {
             Next::Requeue(Requeue::GivenUp)
         }
-        Some(_) | None => cordon(draft, ctx, node, step, times, &pods),
+        Some(_) | None => drain.cordon(step, &pods),
     };
     step.pods = Some(pods);
     next
 }
 
-/// Runs the Job before the cordon. Returns `None` when the drain may begin.
-fn prepare(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-    times: Times,
-) -> Option<Next> {
-    let job = JobStep::BeforeDrain;
-    // It is too late for the Job if another plan has the node, or if this start has cordoned it before the spec got the Job.
-    let is_late =
-        |claim: Claim<'_>| claim.uid != draft.uid() || claim.since.parse().ok() == Some(times.since);
-    if step.job(job).is_none() && (draft.plan.spec.job(job).is_none() || Claim::on(node).is_some_and(is_late))
-    {
-        return None;
-    }
-    let (is_stopped, has_time) = (draft.must_stop_for_window(), ctx.now < times.deadline);
-    let next = match jobs::run(draft, ctx, step, job, times.deadline, !is_stopped && !draft.plan.spec.suspend)
-        .err()?
-    {
-        Unfinished::Waiting(_) if has_time && is_stopped => return Some(Next::Requeue(Requeue::GivenUp)),
-        Unfinished::Waiting(why) if has_time => {
-            Next::Stay(Wait::new(NodeStage::BeforeDrainJob, NodeReason::AwaitingJob, why))
+impl Drain<'_, '_> {
+    /// Runs the Job before the cordon. Returns `None` when the drain may begin.
+    fn prepare(self, step: &mut Step) -> Option<Next> {
+        let Self { draft, ctx, node, since, deadline } = self;
+        let job = JobStep::BeforeDrain;
+        // It is too late for the Job if another plan has the node, or if this start has cordoned it before the spec got the Job.
+        let is_late = |claim: Claim<'_>| claim.uid != draft.uid() || claim.since.parse().ok() == Some(since);
+        if step.job(job).is_none()
+            && (draft.plan.spec.job(job).is_none() || Claim::on(node).is_some_and(is_late))
+        {
+            return None;
         }
-        Unfinished::Waiting(why) | Unfinished::Failed(why) => Next::Fail(NodeReason::JobFailed, why),
-    };
-    // Operators cannot react before the cordon.
-    step.state.awaited_since = None;
-    step.pods = Some(EvictablePods::counted(judge::pods_of(node, ctx, draft).numbers(ctx.memory)));
-    Some(next)
-}
-
-/// Judges the pods of the node, and holds back those that have to wait for others.
-fn judge_pods(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-    since: Timestamp,
-) -> EvictablePods {
-    let state = &mut step.state;
-    let mut pods = judge::pods_of(node, ctx, draft);
-    step.pods_awaiting_status = returning_pods::update(ctx, since, state, &mut pods);
-    step.refilled = returning_pods::refilled(draft, ctx, &node.name, state);
-    step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, &mut pods));
-    surge::hold_back_others(draft, ctx, &mut pods);
-    if !draft.policy.evicts_others() {
-        stranded::hold_back_others(ctx, node, state, &mut pods);
+        let (is_stopped, has_time) = (draft.must_stop_for_window(), ctx.now < deadline);
+        let next = match jobs::run(draft, ctx, step, job, deadline, !is_stopped && !draft.plan.spec.suspend)
+            .err()?
+        {
+            Unfinished::Waiting(_) if has_time && is_stopped => return Some(Next::Requeue(Requeue::GivenUp)),
+            Unfinished::Waiting(why) if has_time => {
+                Next::Stay(Wait::new(NodeStage::BeforeDrainJob, NodeReason::AwaitingJob, why))
+            }
+            Unfinished::Waiting(why) | Unfinished::Failed(why) => Next::Fail(NodeReason::JobFailed, why),
+        };
+        // Operators cannot react before the cordon.
+        step.state.awaited_since = None;
+        step.pods = Some(EvictablePods::counted(judge::pods_of(node, ctx, draft).numbers(ctx.memory)));
+        Some(next)
     }
-    replacements::hold_back_pods(draft, ctx, since, &mut pods);
-    pods.pods.iter().filter_map(|judged| judged.judgement.changes_at).for_each(|at| ctx.wake(at));
-    state.evicted = state.evicted.saturating_add(ctx.memory.evictions.count_unreported(&node.name));
-    pods
-}
 
-/// Advances a node that does not have the plan's claim yet.
-fn cordon(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-    times: Times,
-    pods: &EvictablePods,
-) -> Next {
-    let refused = ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
-    if ctx.now >= times.deadline {
-        return Next::Fail(
-            NodeReason::TimedOut,
-            refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend)),
-        );
-    }
-    if draft.must_stop_for_window() {
-        return Next::Requeue(Requeue::GivenUp);
-    }
-    step.draining = Some(DrainingNode { node: node.name.clone(), since: times.since, is_prepared: false });
-    claim_node(draft, ctx, node, step, times.since);
-    Next::Stay(Wait::new(
-        NodeStage::Cordoning,
-        refused.is_some().then_some(NodeReason::CordonRefused),
-        refused,
-    ))
-}
-
-/// Claims and cordons a node, or renews the claim.
-fn claim_node(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, step: &mut Step, since: Timestamp) {
-    let renewed = ctx.mode.claims_expire.then_some(ctx.now);
-    let claim = Claim::value(draft.name(), draft.uid(), draft.state.run, since, renewed);
-    step.patch(draft, node, NodeChange::Claim { claim });
-}
-
-/// Advances a node that has the plan's claim.
-fn empty(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-    times: Times,
-    pods: &EvictablePods,
-) -> Next {
-    if !node.unschedulable {
-        return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name));
-    }
-    let Some(left) = left(draft, ctx, node, &mut step.state, times, pods) else {
-        step.warning = accepted_returns::warning(draft, ctx, &node.name);
-        return maintenance::begin(draft, ctx, node, &mut step.state);
-    };
-    let next = if ctx.now >= times.deadline {
-        Some(at_deadline(draft, ctx, node, step, &left, pods))
-    } else {
-        give_up(draft, ctx, node, &step.state, times, pods)
-    };
-    let next = next.unwrap_or_else(|| Next::Stay(left.wait()));
-    if let (Left::Pods, Next::Stay(wait)) = (left, &next) {
-        if pods.pods.is_empty() {
-            step.requests.push(Request::ListPods { node: node.name.clone(), since: times.since });
-        } else if wait.stage == NodeStage::Evicting && draft.allows_evictions() {
-            step.draining =
-                Some(DrainingNode { node: node.name.clone(), since: times.since, is_prepared: true });
+    /// Judges the pods of the node, and holds back those that have to wait for others.
+    fn judge_pods(self, step: &mut Step) -> EvictablePods {
+        let Self { draft, ctx, node, since, .. } = self;
+        let state = &mut step.state;
+        let mut pods = judge::pods_of(node, ctx, draft);
+        step.pods_awaiting_status = returning_pods::update(ctx, since, state, &mut pods);
+        step.refilled = returning_pods::refilled(draft, ctx, &node.name, state);
+        step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, &mut pods));
+        surge::hold_back_others(draft, ctx, &mut pods);
+        if !draft.policy.evicts_others() {
+            stranded::hold_back_others(ctx, node, state, &mut pods);
         }
+        replacements::hold_back_pods(draft, ctx, since, &mut pods);
+        pods.pods.iter().filter_map(|judged| judged.judgement.changes_at).for_each(|at| ctx.wake(at));
+        state.evicted = state.evicted.saturating_add(ctx.memory.evictions.count_unreported(&node.name));
+        pods
     }
-    next
-}
 
-/// Returns what the node still waits for.
-fn left(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    state: &mut NodeState,
-    times: Times,
-    pods: &EvictablePods,
-) -> Option<Left> {
-    if !pods.pods.is_empty() || !ctx.memory.evictions.is_empty_confirmed(&node.name, times.since) {
-        return Some(Left::Pods);
+    /// Advances a node that does not have the plan's claim yet.
+    fn cordon(self, step: &mut Step, pods: &EvictablePods) -> Next {
+        let Self { draft, ctx, node, since, deadline } = self;
+        let refused =
+            ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
+        if ctx.now >= deadline {
+            return Next::Fail(
+                NodeReason::TimedOut,
+                refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend)),
+            );
+        }
+        if draft.must_stop_for_window() {
+            return Next::Requeue(Requeue::GivenUp);
+        }
+        step.draining = Some(DrainingNode { node: node.name.clone(), since, is_prepared: false });
+        self.claim_node(step);
+        Next::Stay(Wait::new(
+            NodeStage::Cordoning,
+            refused.is_some().then_some(NodeReason::CordonRefused),
+            refused,
+        ))
     }
-    let volumes = volumes::attached(&draft.plan.spec, ctx.cluster, &node.name).map(Left::Volumes);
-    let returns = returning_pods::awaited(ctx, state, times.deadline).map(Left::Returns);
-    let hold =
-        || draft.plan.spec.has_maintenance().then(|| gates::hold(draft, ctx, node, Moment::Maintenance))?;
-    volumes.or(returns).or_else(|| hold().map(Left::Hold))
+
+    /// Claims and cordons a node, or renews the claim.
+    fn claim_node(self, step: &mut Step) {
+        let Self { draft, ctx, node, since, .. } = self;
+        let renewed = ctx.mode.claims_expire.then_some(ctx.now);
+        let claim = Claim::value(draft.name(), draft.uid(), draft.state.run, since, renewed);
+        step.patch(draft, node, NodeChange::Claim { claim });
+    }
+
+    /// Advances a node that has the plan's claim.
+    fn empty(self, step: &mut Step, pods: &EvictablePods) -> Next {
+        let Self { draft, ctx, node, since, deadline } = self;
+        if !node.unschedulable {
+            return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name));
+        }
+        let Some(left) = self.left(&mut step.state, pods) else {
+            step.warning = accepted_returns::warning(draft, ctx, &node.name);
+            return maintenance::begin(draft, ctx, node, &mut step.state);
+        };
+        let next = if ctx.now >= deadline {
+            Some(self.at_deadline(step, &left, pods))
+        } else {
+            self.give_up(&step.state, pods)
+        };
+        let next = next.unwrap_or_else(|| Next::Stay(left.wait()));
+        if let (Left::Pods, Next::Stay(wait)) = (left, &next) {
+            if pods.pods.is_empty() {
+                step.requests.push(Request::ListPods { node: node.name.clone(), since });
+            } else if wait.stage == NodeStage::Evicting && draft.allows_evictions() {
+                step.draining = Some(DrainingNode { node: node.name.clone(), since, is_prepared: true });
+            }
+        }
+        next
+    }
+
+    /// Returns what the node still waits for.
+    fn left(self, state: &mut NodeState, pods: &EvictablePods) -> Option<Left> {
+        let Self { draft, ctx, node, since, deadline } = self;
+        if !pods.pods.is_empty() || !ctx.memory.evictions.is_empty_confirmed(&node.name, since) {
+            return Some(Left::Pods);
+        }
+        let volumes = volumes::attached(&draft.plan.spec, ctx.cluster, &node.name).map(Left::Volumes);
+        let returns = returning_pods::awaited(ctx, state, deadline).map(Left::Returns);
+        let hold = || {
+            draft.plan.spec.has_maintenance().then(|| gates::hold(draft, ctx, node, Moment::Maintenance))?
+        };
+        volumes.or(returns).or_else(|| hold().map(Left::Hold))
+    }
+
+    /// Deletes the pods that are left at the deadline, if the plan says so. Otherwise the node fails.
+    fn at_deadline(self, step: &mut Step, left: &Left, pods: &EvictablePods) -> Next {
+        let Self { draft, ctx, node, .. } = self;
+        if !matches!(left, Left::Hold(_))
+            && let Some(deletions) = deletions::step(draft, ctx, node, &mut step.state, pods)
+        {
+            step.requests.extend(deletions);
+            let message = format!(
+                "not empty after {} (timeouts.node), so the plan deletes the pods that are left (onNodeTimeout: DeletePods)",
+                draft.plan.spec.node_timeout()
+            );
+            return Next::Stay(Wait::new(NodeStage::Deleting, NodeReason::DeletingPods, message));
+        }
+        let message = match left {
+            Left::Volumes(why) | Left::Hold(Hold { message: why, .. }) => why.clone(),
+            Left::Pods | Left::Returns(_) => pods.timed_out(draft.plan.spec.suspend),
+        };
+        Next::Fail(NodeReason::TimedOut, message)
+    }
+
+    /// Returns how the drain ends before its deadline, if it does.
+    fn give_up(self, state: &NodeState, pods: &EvictablePods) -> Option<Next> {
+        let Self { draft, ctx, node, since, .. } = self;
+        if let Some(why) = command_end::reason(ctx, since, pods) {
+            return Some(Next::Fail(NodeReason::Blocked, why));
+        }
+        if !draft.allows_evictions() {
+            return draft.must_stop_for_window().then_some(Next::Requeue(Requeue::GivenUp));
+        }
+        let silent = operators::give_up(draft, ctx, node, state, pods).map(Requeue::SilentOperator);
+        silent.or_else(|| surge::give_up(draft, state, pods).then_some(Requeue::GivenUp)).map(Next::Requeue)
+    }
 }
 
 impl Left {
@@ -228,46 +240,4 @@ impl Left {
             }
         }
     }
-}
-
-/// Deletes the pods that are left at the deadline, if the plan says so. Otherwise the node fails.
-fn at_deadline(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-    left: &Left,
-    pods: &EvictablePods,
-) -> Next {
-    if !matches!(left, Left::Hold(_))
-        && let Some(deletions) = deletions::step(draft, ctx, node, &mut step.state, pods)
-    {
-        step.requests.extend(deletions);
-        let message = messages::deleting_pods(&draft.plan.spec.node_timeout());
-        return Next::Stay(Wait::new(NodeStage::Deleting, NodeReason::DeletingPods, message));
-    }
-    let message = match left {
-        Left::Volumes(why) | Left::Hold(Hold { message: why, .. }) => why.clone(),
-        Left::Pods | Left::Returns(_) => pods.timed_out(draft.plan.spec.suspend),
-    };
-    Next::Fail(NodeReason::TimedOut, message)
-}
-
-/// Returns how the drain ends before its deadline, if it does.
-fn give_up(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    state: &NodeState,
-    times: Times,
-    pods: &EvictablePods,
-) -> Option<Next> {
-    if let Some(why) = command_end::reason(ctx, times.since, pods) {
-        return Some(Next::Fail(NodeReason::Blocked, why));
-    }
-    if !draft.allows_evictions() {
-        return draft.must_stop_for_window().then_some(Next::Requeue(Requeue::GivenUp));
-    }
-    let silent = operators::give_up(draft, ctx, node, state, pods).map(Requeue::SilentOperator);
-    silent.or_else(|| surge::give_up(draft, state, pods).then_some(Requeue::GivenUp)).map(Next::Requeue)
 }

@@ -282,7 +282,7 @@ pub fn left_behind(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
     let jobs = || draft.state.jobs.iter().filter(|job| left.contains(&job.node));
     Some(match jobs().find(|job| !job.phase.has_ended()) {
         Some(job) => format!("node {}: {}", job.node, describe(job, ctx)),
-        None => messages::awaiting_job_removal(&jobs().next()?.node),
+        None => format!("waits until the Jobs of node {} are cleaned up", jobs().next()?.node),
     })
 }
 

@@ -35,6 +35,15 @@ enum Progress {
     Failed(NodeStage, String),
 }
 
+/// What the step of a node in maintenance reads.
+#[derive(Clone, Copy)]
+struct Maintenance<'s, 'a> {
+    draft: &'s PlanDraft<'s>,
+    ctx: &'s Context<'a>,
+    node: &'s Node,
+    deadline: Timestamp,
+}
+
 /// Ends the drain of an empty node: the node is done, or its maintenance begins.
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) -> Next {
     let spec = &draft.plan.spec;
@@ -63,7 +72,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     let node = vanished::follow(spec, ctx, &step.name, &mut step.state);
     let progress = match &node {
         Some(node) if is_given_up(draft, node, step) => return Next::Requeue(Requeue::GivenUp),
-        Some(node) => advance(draft, ctx, node, step, deadline),
+        Some(node) => Maintenance { draft, ctx, node, deadline }.advance(step),
         None if let Some(end) = vanished::end(draft, ctx, &step.name, &mut step.state) => return end,
         None => Progress::Waiting(
             NodeStage::AwaitingRegistration,
@@ -147,80 +156,158 @@ fn is_given_up(draft: &PlanDraft<'_>, node: &Node, step: &Step) -> bool {
     !is_selected || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid())
 }
 
-/// Finds the stage of a node: load balancers, Job, the awaited work, the return, the last Job. Patches the node if it goes on waiting.
-fn advance(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-    deadline: Timestamp,
-) -> Progress {
-    if is_job_to_come(draft, step) {
-        // A reboot or an upgrade before the Job is not the one that the plan waits for.
-        (step.state.boot_id, step.state.kubelet_version) = (None, None);
+impl Maintenance<'_, '_> {
+    /// Finds the stage of a node: load balancers, Job, the awaited work, the return, the last Job. Patches the node if it goes on waiting.
+    fn advance(self, step: &mut Step) -> Progress {
+        let Self { draft, ctx, node, deadline } = self;
+        if is_job_to_come(draft, step) {
+            // A reboot or an upgrade before the Job is not the one that the plan waits for.
+            (step.state.boot_id, step.state.kubelet_version) = (None, None);
+        }
+        remember(&mut step.state, node);
+        let arrived = if step.state.maintenance.uncordoned_early { None } else { self.arrived_pods(step) };
+        let work = work(draft, node, &step.state);
+        let leaving = if work.is_err() { self.leaving_load_balancers(&mut step.state) } else { None };
+        let job = self.maintenance_job(step, leaving.is_none() && arrived.is_none()).err();
+        // The label calls other programs. They must not interrupt the Job, nor repeat what the Job or a machine that has registered again has done.
+        let has_job = step.job(JobStep::Maintenance).is_some();
+        let is_needed = if work.is_ok() {
+            !has_job && !step.state.maintenance.registered_again
+        } else {
+            !has_job || job.is_none()
+        };
+        let calls_others = draft.plan.spec.wait_for() != WaitFor::Nothing && is_needed && leaving.is_none();
+        let progress = match job {
+            Some(unfinished) => behind(NodeStage::MaintenanceJob, unfinished),
+            None => self.await_return(&mut step.state, work),
+        };
+        let progress = self.after_return(step, leaving.unwrap_or(progress));
+        let Progress::Waiting(stage, reason, awaited) = progress else { return progress };
+        let is_untouched = arrived.is_none() && step.job(JobStep::AfterReturn).is_none();
+        let may_label = calls_others && (is_untouched || node_patch::has_drained_label(node));
+        if let Some(change) = next_change(draft, node, &step.state, may_label).filter(|_| ctx.now < deadline)
+        {
+            step.patch(draft, node, change);
+        }
+        let says_more = stage == NodeStage::AwaitingNodePods
+            || (!node.unschedulable && reason == Some(NodeReason::AwaitingJob));
+        let Some(pods) = arrived.filter(|_| !says_more) else {
+            return Progress::Waiting(stage, reason, awaited);
+        };
+        let has_begun = node_patch::has_drained_label(node) || (has_job && !is_job_to_come(draft, step));
+        Progress::Waiting(
+            stage,
+            Some(NodeReason::PodsArrived),
+            messages::pods_arrived(&pods, has_begun, &awaited),
+        )
     }
-    remember(&mut step.state, node);
-    let arrived =
-        if step.state.maintenance.uncordoned_early { None } else { arrived_pods(draft, ctx, node, step) };
-    let work = work(draft, node, &step.state);
-    let leaving =
-        if work.is_err() { leaving_load_balancers(draft, ctx, node, &mut step.state) } else { None };
-    let job = maintenance_job(draft, ctx, node, step, deadline, leaving.is_none() && arrived.is_none()).err();
-    // The label calls other programs. They must not interrupt the Job, nor repeat what the Job or a machine that has registered again has done.
-    let has_job = step.job(JobStep::Maintenance).is_some();
-    let is_needed = if work.is_ok() {
-        !has_job && !step.state.maintenance.registered_again
-    } else {
-        !has_job || job.is_none()
-    };
-    let calls_others = draft.plan.spec.wait_for() != WaitFor::Nothing && is_needed && leaving.is_none();
-    let progress = match job {
-        Some(unfinished) => behind(NodeStage::MaintenanceJob, unfinished),
-        None => await_return(draft, ctx, node, &mut step.state, work),
-    };
-    let progress = after_return(draft, ctx, step, deadline, leaving.unwrap_or(progress));
-    let Progress::Waiting(stage, reason, awaited) = progress else { return progress };
-    let is_untouched = arrived.is_none() && step.job(JobStep::AfterReturn).is_none();
-    let may_label = calls_others && (is_untouched || node_patch::has_drained_label(node));
-    if let Some(change) = next_change(draft, node, &step.state, may_label).filter(|_| ctx.now < deadline) {
-        step.patch(draft, node, change);
-    }
-    let says_more = stage == NodeStage::AwaitingNodePods
-        || (!node.unschedulable && reason == Some(NodeReason::AwaitingJob));
-    let Some(pods) = arrived.filter(|_| !says_more) else { return Progress::Waiting(stage, reason, awaited) };
-    let has_begun = node_patch::has_drained_label(node) || (has_job && !is_job_to_come(draft, step));
-    Progress::Waiting(
-        stage,
-        Some(NodeReason::PodsArrived),
-        messages::pods_arrived(&pods, has_begun, &awaited),
-    )
-}
 
-/// Runs the Job that does the maintenance. It starts when the node is empty and has its marks.
-fn maintenance_job(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-    deadline: Timestamp,
-    is_free: bool,
-) -> Result<(), Unfinished> {
-    let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
-    let hold = is_job_to_come(draft, step).then(|| gates::hold(draft, ctx, node, Moment::Job)).flatten();
-    let may_start = is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend && hold.is_none();
-    let result = jobs::run(draft, ctx, step, JobStep::Maintenance, deadline, may_start);
-    let phase = step.job(JobStep::Maintenance).map(|job| job.phase);
-    if phase == Some(JobPhase::Interrupted) && step.state.has_rebooted(node) {
-        return Ok(());
+    /// Runs the Job that does the maintenance. It starts when the node is empty and has its marks.
+    fn maintenance_job(self, step: &mut Step, is_free: bool) -> Result<(), Unfinished> {
+        let Self { draft, ctx, node, deadline } = self;
+        let is_marked = Claim::on(node).is_some() && marks::missing(&draft.plan.spec, node).is_empty();
+        let hold = is_job_to_come(draft, step).then(|| gates::hold(draft, ctx, node, Moment::Job)).flatten();
+        let may_start =
+            is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend && hold.is_none();
+        let result = jobs::run(draft, ctx, step, JobStep::Maintenance, deadline, may_start);
+        let phase = step.job(JobStep::Maintenance).map(|job| job.phase);
+        if phase == Some(JobPhase::Interrupted) && step.state.has_rebooted(node) {
+            return Ok(());
+        }
+        let Err(Unfinished::Waiting(why)) = result else { return result };
+        Err(Unfinished::Waiting(if !node.unschedulable {
+            format!(
+                "somebody has uncordoned the node, so pods may arrive (kubectl cordon {}); {why}",
+                node.name
+            )
+        } else if phase == Some(JobPhase::Pending) && draft.plan.spec.suspend {
+            format!("{why}: the plan is suspended")
+        } else {
+            hold.map(|hold| format!("{why}: {}", hold.message)).unwrap_or(why)
+        }))
     }
-    let Err(Unfinished::Waiting(why)) = result else { return result };
-    Err(Unfinished::Waiting(if !node.unschedulable {
-        messages::uncordoned_for_job(&node.name, &why)
-    } else if phase == Some(JobPhase::Pending) && draft.plan.spec.suspend {
-        format!("{why}: the plan is suspended")
-    } else {
-        hold.map(|hold| format!("{why}: {}", hold.message)).unwrap_or(why)
-    }))
+
+    /// Waits for the work on a node, and then until the node is back.
+    fn await_return(self, state: &mut NodeState, work: Work) -> Progress {
+        let Self { draft, node, .. } = self;
+        let (stage, awaited) = match work {
+            Ok(event) if !draft.plan.spec.expects_return() => return Progress::Over(event),
+            Ok(event) if node.is_ready() => return self.await_pods(state, &event),
+            Ok(event) => (NodeStage::AwaitingReady, messages::not_ready(&event, &node.ready)),
+            Err(awaited) if node.is_ready() => awaited,
+            Err((stage, awaited)) => {
+                (stage, format!("{}, and {awaited}", messages::node_not_ready(&node.ready)))
+            }
+        };
+        (state.maintenance.ready_since, state.maintenance.well_since) = (None, None);
+        Progress::Waiting(stage, None, awaited)
+    }
+
+    /// Runs the last Job when the node is back. Its failure also counts if the node has become unhealthy again.
+    fn after_return(self, step: &mut Step, progress: Progress) -> Progress {
+        let Self { draft, ctx, deadline, .. } = self;
+        let is_back = matches!(progress, Progress::Over(_));
+        let is_due = is_back || step.job(JobStep::AfterReturn).is_some();
+        let unfinished = is_due
+            .then(|| jobs::run(draft, ctx, step, JobStep::AfterReturn, deadline, is_back).err())
+            .flatten();
+        let unfinished = unfinished.filter(|job| is_back || matches!(job, Unfinished::Failed(_)));
+        unfinished.map_or(progress, |job| behind(NodeStage::AfterReturnJob, job))
+    }
+
+    /// Counts the pods that a drain would remove from the node now. Returns their names, if there are any.
+    fn arrived_pods(self, step: &mut Step) -> Option<Vec<String>> {
+        let Self { draft, ctx, node, .. } = self;
+        let mut pods = judge::pods_of(node, ctx, draft);
+        pods.pods.retain(|judged| !step.jobs.iter().any(|job| jobs::owns(job, &judged.pod)));
+        let names = pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name));
+        let names: Vec<String> = names.collect();
+        // The plan does not evict them, so none of them waits.
+        step.pods = Some(EvictablePods::counted(pods.numbers(ctx.memory)));
+        (!names.is_empty()).then_some(names)
+    }
+
+    /// Returns the wait for load balancers to drop the node. It counts from when the node has the label for that.
+    fn leaving_load_balancers(self, state: &mut NodeState) -> Option<Progress> {
+        let Self { draft, ctx, node, .. } = self;
+        let time = draft.plan.spec.leave_load_balancers().filter(|_| !node_patch::has_drained_label(node))?;
+        if marks::missing(&draft.plan.spec, node).is_empty() {
+            state.maintenance.excluded_since.get_or_insert_with(|| next_second(ctx.now));
+        }
+        let since = state.maintenance.excluded_since.as_ref();
+        let until = since.map(|since| after(since.0, time));
+        let waiting = || {
+            Progress::Waiting(
+                NodeStage::LeavingLoadBalancers,
+                Some(NodeReason::LeavingLoadBalancers),
+                messages::leaving_load_balancers(until),
+            )
+        };
+        until.is_none_or(|until| ctx.is_before(until)).then(waiting)
+    }
+
+    /// Waits for the pods of a node that is Ready after its maintenance.
+    fn await_pods(self, state: &mut NodeState, event: &str) -> Progress {
+        let Self { draft, ctx, node, .. } = self;
+        let spec = &draft.plan.spec;
+        state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now));
+        if !spec.awaits_node_pods() {
+            // The field may have been switched off to get past a pod.
+            state.maintenance.node_pods.clear();
+        }
+        let time = daemon_pods::settling(node, state);
+        let Err(problem) = daemon_pods::check_stable(ctx, node, state, time) else {
+            let ready = if spec.wait_for() == WaitFor::Release { "" } else { ", and the node is Ready" };
+            return Progress::Over(format!("{event}{ready}"));
+        };
+        let may_uncordon = spec.then() == Some(Then::Uncordon) && !node.is_cordoned_by_others();
+        if may_uncordon && matches!(problem, NotHealthy::NotReady(_)) && !state.maintenance.uncordoned_early {
+            state.maintenance.uncordoned_early = is_needed_by_evicted_pods(draft, ctx, node);
+        }
+        let message =
+            messages::awaiting_node_pods(event, &problem.describe(time), state.maintenance.uncordoned_early);
+        Progress::Waiting(NodeStage::AwaitingNodePods, Some(NodeReason::AwaitingNodePods), message)
+    }
 }
 
 /// Whether the plan has a Job for the maintenance that has not started.
@@ -236,57 +323,6 @@ fn behind(stage: NodeStage, job: Unfinished) -> Progress {
         Unfinished::Waiting(why) => Progress::Waiting(stage, Some(NodeReason::AwaitingJob), why),
         Unfinished::Failed(why) => Progress::Failed(stage, why),
     }
-}
-
-/// Waits for the work on a node, and then until the node is back.
-fn await_return(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    state: &mut NodeState,
-    work: Work,
-) -> Progress {
-    let (stage, awaited) = match work {
-        Ok(event) if !draft.plan.spec.expects_return() => return Progress::Over(event),
-        Ok(event) if node.is_ready() => return await_pods(draft, ctx, node, state, &event),
-        Ok(event) => (NodeStage::AwaitingReady, messages::not_ready(&event, &node.ready)),
-        Err(awaited) if node.is_ready() => awaited,
-        Err((stage, awaited)) => (stage, format!("{}, and {awaited}", messages::node_not_ready(&node.ready))),
-    };
-    (state.maintenance.ready_since, state.maintenance.well_since) = (None, None);
-    Progress::Waiting(stage, None, awaited)
-}
-
-/// Runs the last Job when the node is back. Its failure also counts if the node has become unhealthy again.
-fn after_return(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    step: &mut Step,
-    deadline: Timestamp,
-    progress: Progress,
-) -> Progress {
-    let is_back = matches!(progress, Progress::Over(_));
-    let is_due = is_back || step.job(JobStep::AfterReturn).is_some();
-    let unfinished =
-        is_due.then(|| jobs::run(draft, ctx, step, JobStep::AfterReturn, deadline, is_back).err()).flatten();
-    let unfinished = unfinished.filter(|job| is_back || matches!(job, Unfinished::Failed(_)));
-    unfinished.map_or(progress, |job| behind(NodeStage::AfterReturnJob, job))
-}
-
-/// Counts the pods that a drain would remove from the node now. Returns their names, if there are any.
-fn arrived_pods(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    step: &mut Step,
-) -> Option<Vec<String>> {
-    let mut pods = judge::pods_of(node, ctx, draft);
-    pods.pods.retain(|judged| !step.jobs.iter().any(|job| jobs::owns(job, &judged.pod)));
-    let names = pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name));
-    let names: Vec<String> = names.collect();
-    // The plan does not evict them, so none of them waits.
-    step.pods = Some(EvictablePods::counted(pods.numbers(ctx.memory)));
-    (!names.is_empty()).then_some(names)
 }
 
 /// Stores the boot ID and the kubelet version, unless they are stored.
@@ -320,62 +356,6 @@ fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Work {
         )),
         WaitFor::Upgrade => Err((NodeStage::AwaitingUpgrade, messages::not_upgraded(&node.kubelet_version))),
     }
-}
-
-/// Returns the wait for load balancers to drop the node. It counts from when the node has the label for that.
-fn leaving_load_balancers(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    state: &mut NodeState,
-) -> Option<Progress> {
-    let time = draft.plan.spec.leave_load_balancers().filter(|_| !node_patch::has_drained_label(node))?;
-    if marks::missing(&draft.plan.spec, node).is_empty() {
-        state.maintenance.excluded_since.get_or_insert_with(|| next_second(ctx.now));
-    }
-    let since = state.maintenance.excluded_since.as_ref();
-    let until = since.map(|since| after(since.0, time));
-    ctx.wake(until.unwrap_or_default());
-    let waiting = || {
-        Progress::Waiting(
-            NodeStage::LeavingLoadBalancers,
-            Some(NodeReason::LeavingLoadBalancers),
-            messages::leaving_load_balancers(until),
-        )
-    };
-    until.is_none_or(|until| ctx.now < until).then(waiting)
-}
-
-/// Waits for the pods of a node that is Ready after its maintenance.
-fn await_pods(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    state: &mut NodeState,
-    event: &str,
-) -> Progress {
-    let spec = &draft.plan.spec;
-    state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now));
-    if !spec.awaits_node_pods() {
-        // The field may have been switched off to get past a pod.
-        state.maintenance.node_pods.clear();
-    }
-    let time = daemon_pods::settling(node, state);
-    let Err(problem) = daemon_pods::check_stable(ctx, node, state, time) else {
-        let is_released = spec.wait_for() == WaitFor::Release;
-        return Progress::Over(if is_released {
-            event.to_owned()
-        } else {
-            format!("{event}, and the node is Ready")
-        });
-    };
-    let may_uncordon = spec.then() == Some(Then::Uncordon) && !node.is_cordoned_by_others();
-    if may_uncordon && matches!(problem, NotHealthy::NotReady(_)) && !state.maintenance.uncordoned_early {
-        state.maintenance.uncordoned_early = is_needed_by_evicted_pods(draft, ctx, node);
-    }
-    let message =
-        messages::awaiting_node_pods(event, &problem.describe(time), state.maintenance.uncordoned_early);
-    Progress::Waiting(NodeStage::AwaitingNodePods, Some(NodeReason::AwaitingNodePods), message)
 }
 
 /// Whether the replacement of an evicted pod finds no other node than this one. The node's own pods may need it, as they need DNS.

@@ -1,9 +1,9 @@
 //! Nodes whose maintenance has failed. A repeating plan starts no run while one of them is not back: it might break the next node too.
 
-use crate::api::NodeReason;
+use crate::api::{NodeReason, StallReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::draft::PlanDraft;
 use crate::planner::gates::canary;
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
@@ -25,7 +25,7 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         draft.state.nodes.insert(name, state);
     }
     if !not_back.is_empty() {
-        draft.stalled.get_or_insert(Stall::NodeNotBack(messages::not_back(&not_back)));
+        draft.stall(StallReason::NodeNotBack, messages::not_back(&not_back));
     }
 }
 

@@ -5,7 +5,7 @@
 
 use super::jobs;
 use super::transition::{self, Next, Requeue};
-use crate::api::{NodePhase, NodeReason, PlanPhase, after};
+use crate::api::{NodePhase, NodeReason, PlanPhase, StallReason, after};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::gates::checks;
@@ -47,8 +47,7 @@ pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<EarlyEnd> {
     let timeout = draft.plan.spec.timeouts.as_ref()?.plan.clone()?;
     let deadline = after(draft.state.started_at?, timeout.value());
-    ctx.wake(deadline);
-    (ctx.now >= deadline).then(|| EarlyEnd {
+    (!ctx.is_before(deadline)).then(|| EarlyEnd {
         message: format!("the plan took longer than {timeout} (timeouts.plan)"),
         fails: Some(NodeReason::TimedOut),
     })
@@ -60,7 +59,7 @@ fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let message = match state.reason.as_deref().and_then(NodeReason::parse) {
         Some(NodeReason::CanaryFailed) => messages::canary_ends_plan(name),
         Some(NodeReason::MaintenanceJobFailed) => messages::job_ends_plan(name),
-        _ => messages::maintenance_ends_plan(name),
+        _ => format!("node {name} did not return from maintenance, so the plan starts no more nodes"),
     };
     Some(EarlyEnd { message, fails: None })
 }
@@ -89,7 +88,7 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     if draft.state.node_count() == 0 && !has_pending && !draft.plan.spec.nodes.may_be_none() {
         // The last node is no longer selected.
-        draft.stalled.get_or_insert(Stall::NoNodes(messages::no_nodes(&draft.plan.spec.nodes)));
+        draft.stall(StallReason::NoNodes, messages::no_nodes(&draft.plan.spec.nodes));
     }
     if !has_pending {
         draft.hooks.last_job = jobs::left_behind(draft, ctx);

@@ -6,10 +6,11 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::transition::{self, Next};
 use super::warnings;
-use crate::api::{CanaryPhase, JobStep, NodeStage, after};
+use crate::api::words::{count, instant, plural};
+use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
-use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::draft::PlanDraft;
 use crate::planner::gates::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::gates::round::Round;
 use crate::planner::gates::{self, canary, control_plane, slots, window};
@@ -198,10 +199,11 @@ fn choose(
 
 /// Returns the pending nodes that have the pending taint.
 fn tainted_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Node>> {
-    let is_pending = |node: &&Arc<Node>| {
-        draft.remaining.contains(&node.name) && !draft.state.nodes.contains_key(&node.name)
-    };
-    ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node)).filter(is_pending).cloned().collect()
+    ctx.cluster
+        .marked_nodes()
+        .filter(|node| has_pending_taint(node) && draft.is_pending(&node.name))
+        .cloned()
+        .collect()
 }
 
 /// Whether the plan can take a node at all. Keeps its hold, and its judged pods for the later steps.
@@ -229,8 +231,15 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
     if !ctx.is_before(until) || best == Ends::Never {
         fail_pending(draft, ctx);
     } else if best == Ends::ByChange {
-        let message = messages::all_blocked(draft.holds().count(), until, &summary::pending(draft));
-        draft.stalled = Some(Stall::AllBlocked(message));
+        let message = format!(
+            "no node can be started; {} {} at {} unless {} blockers are removed; {}",
+            count(draft.holds().count(), "node"),
+            plural(draft.holds().count(), "fails", "fail"),
+            instant(until),
+            plural(draft.holds().count(), "its", "their"),
+            summary::pending(draft)
+        );
+        draft.stall(StallReason::AllBlocked, message);
     }
 }
 

@@ -10,7 +10,6 @@ use crate::api::{DrainPlanSpec, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::selection::selects;
 
@@ -51,7 +50,7 @@ pub fn end(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut No
         state.maintenance.replaced_by = Some(new.name.to_string());
         format!(", and the new node {} is Ready in its place", new.name)
     };
-    Some(Next::Skip(messages::deleted_in_maintenance(name, &how)))
+    Some(Next::Skip(format!("node {name} was deleted during maintenance{how}")))
 }
 
 /// Returns a Ready node that has joined since the node was empty, and has not taken the place of another one.

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::maintenance::stays_cordoned;
 use crate::api::words::{instant, list};
-use crate::api::{Check, CheckResult, CheckStatus, JobPhase, JobStatus, JobStep, PlanDuration};
+use crate::api::{Check, CheckResult, CheckStatus, JobPhase, JobStatus, PlanDuration};
 
 // --- checks ---
 
@@ -46,27 +46,12 @@ pub fn checks_failing(first: &CheckStatus, others: &[&CheckStatus]) -> String {
     format!("check {} {verb}{since}{others}: {}", first.name, first.message)
 }
 
-/// The time of the checks has not begun.
-pub fn checks_after_uncordon() -> String {
-    "the checks count from the uncordon of the last node".to_owned()
-}
-
 /// A check passes, but not for long enough.
 pub fn check_must_last(name: &str, until: Timestamp) -> String {
     format!("check {name} passes, and must go on passing until {}", instant(until))
 }
 
-/// The plan has waited too long.
-pub fn checks_timed_out(timeout: &PlanDuration, awaited: &str) -> String {
-    format!("the checks did not pass within {timeout} (timeouts.checks): {awaited}")
-}
-
 // --- Jobs ---
-
-/// Nobody knows whether a template can be used.
-pub fn awaiting_template(step: JobStep, name: &str, why: &str) -> String {
-    format!("waits for the template {name} ({step}): {why}")
-}
 
 fn the_job(job: &JobStatus) -> String {
     format!("Job {} ({})", job.name, job.step)
@@ -113,19 +98,9 @@ pub fn job_failed_too(before: Option<String>, job: &JobStatus) -> String {
     before.map_or_else(|| job.message.clone(), |before| format!("{before}. Then {}", job.message))
 }
 
-/// The Jobs of a node have ended.
-pub fn awaiting_job_removal(node: &str) -> String {
-    format!("waits until the Jobs of node {node} are cleaned up")
-}
-
 /// A failed Job ends the plan.
 pub fn job_ends_plan(node: &str) -> String {
     format!("a Job for node {node} failed, so the plan starts no more nodes")
-}
-
-/// Somebody has uncordoned a node that is meant for a Job.
-pub fn uncordoned_for_job(node: &str, awaited: &str) -> String {
-    format!("somebody has uncordoned the node, so pods may arrive (kubectl cordon {node}); {awaited}")
 }
 
 /// A plan takes a node that an earlier one has left cordoned.

@@ -61,11 +61,6 @@ pub fn awaiting_return(nodes: &Nodes) -> String {
     format!("the Node object was deleted; waits until a node of this name is back{other}")
 }
 
-/// The Node object is gone for good. `how` continues the sentence.
-pub fn deleted_in_maintenance(node: &str, how: &str) -> String {
-    format!("node {node} was deleted during maintenance{how}")
-}
-
 /// The node is not Ready before its turn.
 pub fn dead_before_its_turn(ready: &str) -> String {
     format!(

@@ -21,7 +21,6 @@ use jiff::{SignedDuration, Timestamp};
 use crate::api::{
     LastRun, Nodes, Outlook, PlanDuration, PlanPhase, Reason, RemedyKind, WaitingPod, names, visible_line,
 };
-use crate::budget::Numbers;
 use crate::cluster::{Pdb, Pod};
 use crate::explain::Wait;
 use crate::memory::ExpectedCourse;
@@ -120,25 +119,9 @@ pub fn canary_ends_plan(node: &str) -> String {
     format!("the canary {node} did not stay well, so the plan starts no more nodes")
 }
 
-/// Only blocked nodes are left. `which` lists them.
-pub fn all_blocked(nodes: usize, until: Timestamp, which: &str) -> String {
-    format!(
-        "no node can be started; {} {} at {} unless {} blockers are removed; {which}",
-        count(nodes, "node"),
-        plural(nodes, "fails", "fail"),
-        instant(until),
-        plural(nodes, "its", "their")
-    )
-}
-
 /// The plan has been idling for some time.
 pub fn idles(until: Timestamp, why: &str) -> String {
     format!("no node can be started, and the pending nodes fail at {} (timeouts.idle): {why}", instant(until))
-}
-
-/// The plan ends because a node did not return from maintenance.
-pub fn maintenance_ends_plan(node: &str) -> String {
-    format!("node {node} did not return from maintenance, so the plan starts no more nodes")
 }
 
 // --- nodes that are not started ---
@@ -188,11 +171,6 @@ pub fn awaiting_soak(node: Option<&str>, since: Timestamp, until: Timestamp) -> 
     format!("{what} was done at {}; the next node starts at {} (pace.soak)", instant(since), instant(until))
 }
 
-/// An owner has fewer Ready pods than before the plan moved them.
-pub fn awaiting_replacements(namespace: &str, lacks: &str) -> String {
-    format!("pods that this plan moved are not back (pace.awaitReplacements), namespace {namespace}: {lacks}")
-}
-
 /// Adds why these replacements hold back all nodes, also in the fastest order.
 pub fn unusual_start(awaiting: &str) -> String {
     format!("{awaiting}; a replacement that is overdue or in trouble holds back all nodes")
@@ -214,17 +192,6 @@ pub fn protected_too_long(message: &str, timeout: &PlanDuration) -> String {
 /// The status cannot hold more owners of moved pods.
 pub fn too_many_moved(owners: usize) -> String {
     format!("pods of {} are being moved, and the status has no space for more", count(owners, "owner"))
-}
-
-/// Too many nodes are unhealthy.
-pub fn unhealthy(nodes: &[String], all: usize, limit: usize) -> String {
-    format!(
-        "{} of {} {} unhealthy ({}), and pace.maxUnhealthyNodes allows {limit}",
-        nodes.len(),
-        count(all, "node"),
-        plural(nodes.len(), "is", "are"),
-        list(nodes)
-    )
 }
 
 /// Too many nodes are cordoned for plans.
@@ -259,14 +226,6 @@ pub fn operator_timed_out(
     format!(
         "uncordoned at {}: an operator did not move its pod within {timeout:#} (timeouts.operator). {again}; {pod}",
         instant(at)
-    )
-}
-
-/// A node is not started, because the operator of one of its pods has not moved a pod from another node.
-pub fn operator_is_busy(pod: &str, other_node: &str) -> String {
-    format!(
-        "an operator has not moved its pod from node {other_node} in time, and is probably the one that has to move a pod here. \
-         This node is started when that pod has moved, or with spec.pods.whenBlocked: EvictOthers; {pod}"
     )
 }
 
@@ -430,27 +389,6 @@ pub fn not_deleted_at_deadline(message: &str, namespace: &str) -> String {
         "{message} At the deadline of the node the plan does not delete this pod (spec.onNodeTimeout: DeletePods), because \
          namespace {namespace} has no label {label}=true. To allow it: kubectl label namespace {namespace} {label}=true.",
         label = names::ALLOW_DELETE
-    )
-}
-
-/// The pods that are left are being deleted.
-pub fn deleting_pods(timeout: &PlanDuration) -> String {
-    format!(
-        "not empty after {timeout} (timeouts.node), so the plan deletes the pods that are left (onNodeTimeout: DeletePods)"
-    )
-}
-
-/// A pod was deleted although a budget did not allow its eviction.
-pub fn budget_overridden(plan: &str, node: &str, pod: &Pod, budget: &Pdb, numbers: &Numbers) -> String {
-    format!(
-        "plan {plan} has deleted pod {}/{} at the deadline of node {node}, although budget {} allowed no eviction: expected {}, healthy \
-         {}, desired {}",
-        pod.namespace,
-        pod.name,
-        budget.name,
-        numbers.expected_pods,
-        numbers.current_healthy,
-        numbers.desired_healthy
     )
 }
 

@@ -21,11 +21,6 @@ pub fn node_not_ready(ready: &str) -> String {
     format!("the node is not Ready (condition Ready is {ready})")
 }
 
-/// The node has no object.
-pub fn node_object_gone() -> String {
-    "its Node object was deleted".to_owned()
-}
-
 /// A pod still has the status from before the reboot.
 pub fn pod_not_restarted(pod: &Pod) -> String {
     format!("pod {}/{} has not started again since the reboot", pod.namespace, pod.name)

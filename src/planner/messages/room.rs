@@ -36,11 +36,6 @@ pub fn unknown_room(pod: &Pod, what: Unmodelled) -> String {
     format!("pod {}/{} {needs}, so it is not known where it fits", pod.namespace, pod.name)
 }
 
-/// A node with such a pod waits for a node in progress.
-pub fn awaiting_node_back(unknown: &str, away: &str) -> String {
-    format!("not before {away} is back (pace.awaitCapacity): {unknown}")
-}
-
 /// A node waits for such a pod of another node.
 pub fn awaiting_binding(unknown: &str) -> String {
     format!("not before a replacement has a node (pace.awaitCapacity): {unknown}")

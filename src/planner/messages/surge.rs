@@ -35,11 +35,6 @@ pub fn surge_ended(plan: &str, surge: &SurgedDeployment, why: &str) -> String {
     )
 }
 
-/// The node of the pod was uncordoned before the pod had moved.
-pub fn surge_given_up(node: &str) -> String {
-    format!("node {node} is no longer drained, so the pod stays there")
-}
-
 /// Somebody else has changed the scale meanwhile.
 pub fn scaled_by_others(autoscaler: Option<&str>, deployment: &str, replicas: i32) -> String {
     let who = autoscaler.map_or_else(

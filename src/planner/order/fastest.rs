@@ -204,8 +204,7 @@ impl<'a> Ranking<'a> {
     }
 
     fn left(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, group: DisruptionGroup<'a>) -> u32 {
-        let is_pending =
-            |node: &&Text| draft.remaining.contains(node) && !draft.state.nodes.contains_key(*node);
+        let is_pending = |node: &&Text| draft.is_pending(node);
         let count = || group.pods(ctx).iter().filter_map(|pod| pod.node.as_ref()).filter(is_pending).count();
         *self.left.entry(group.key()).or_insert_with(|| number(count()))
     }

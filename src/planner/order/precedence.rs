@@ -39,10 +39,9 @@ impl Precedence {
 
     /// Returns the pending nodes by class, if there are several classes.
     pub fn other_order(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Vec<Text>> {
-        let is_pending =
-            |node: &Text| draft.remaining.contains(node) && !draft.state.nodes.contains_key(node);
         let mut members = ctx.cluster.control_plane_nodes().map(|member| &member.name);
-        let has_first = members.any(|name| control_plane::goes_first(draft, ctx, name) && is_pending(name));
+        let has_first =
+            members.any(|name| control_plane::goes_first(draft, ctx, name) && draft.is_pending(name));
         if self.domain.is_none() && draft.state.yielded.is_empty() && !has_first && !self.chooses_canary {
             return None;
         }

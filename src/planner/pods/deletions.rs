@@ -148,7 +148,18 @@ fn overridden_budgets(
     let budgets = ctx.cluster.budgets_of(pod).filter(|_| code != 201);
     let events = budgets.flat_map(|budget| {
         let numbers = ctx.explainer.budget_state(budget).computed.numbers;
-        let note = messages::budget_overridden(draft.name(), &node.name, pod, budget, &numbers);
+        let note = format!(
+            "plan {} has deleted pod {}/{} at the deadline of node {}, although budget {} allowed no eviction: expected {}, healthy \
+             {}, desired {}",
+            draft.name(),
+            pod.namespace,
+            pod.name,
+            node.name,
+            budget.name,
+            numbers.expected_pods,
+            numbers.current_healthy,
+            numbers.desired_healthy
+        );
         let of_budget =
             Subject::Budget { namespace: budget.namespace.to_string(), name: budget.name.to_string() };
         let (severity, reason, action) = (Severity::Warning, "BudgetOverridden", "Delete");

@@ -101,9 +101,7 @@ pub fn is_available(ctx: &Context<'_>, pod: &Pod, owner: &str) -> bool {
 
 /// Asks for a decision when the next replacement becomes available. No object changes then.
 pub fn wake_when_available(draft: &PlanDraft<'_>, ctx: &Context<'_>) {
-    if let Some(at) = draft.state.moved.keys().flat_map(|uid| becoming_available(ctx, uid)).min() {
-        ctx.wake(at);
-    }
+    ctx.wake(draft.state.moved.keys().flat_map(|uid| becoming_available(ctx, uid)).min().unwrap_or_default());
 }
 
 /// Whether the status already has all it needs for the eviction of a pod.

@@ -120,8 +120,7 @@ pub fn retry(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     for at in draft.state.unanswered.iter().filter_map(|released| retry_at(&draft.plan.spec, released)) {
         ctx.wake(at);
     }
-    let observed = draft.plan.status.as_ref().and_then(|status| status.observed_generation);
-    if observed != draft.plan.metadata.generation {
+    if draft.has_new_spec() {
         for node in &mut draft.state.unanswered {
             (node.pods, node.times) = (Vec::new(), 0);
         }
@@ -183,7 +182,11 @@ fn busy_elsewhere(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods
                     .is_some_and(|wait| wait.reason == Reason::AwaitingOperator)
         };
         let node = nodes.clone().find(|node| cluster.pods_on(node).any(is_ahead))?;
-        Some(messages::operator_is_busy(&judged.describe(false), node))
+        Some(format!(
+            "an operator has not moved its pod from node {node} in time, and is probably the one that has to move a pod here. \
+             This node is started when that pod has moved, or with spec.pods.whenBlocked: EvictOthers; {}",
+            judged.describe(false)
+        ))
     })
 }
 

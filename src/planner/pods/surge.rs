@@ -99,16 +99,13 @@ pub fn is_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 
 /// Advances the moves of the plan, and begins new ones on the nodes that are being drained.
 pub fn update(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    let observed = draft.plan.status.as_ref().and_then(|status| status.observed_generation);
-    let has_changed = observed != draft.plan.metadata.generation;
+    let has_changed = draft.has_new_spec();
     let mut surges = std::mem::take(&mut draft.state.surges);
     surges.retain_mut(|surge| {
         if surge.failure.is_none() {
             return advance(draft, ctx, surge);
         }
-        if let Some(at) = retry_at(ctx.cluster, surge) {
-            ctx.wake(at);
-        }
+        ctx.wake(retry_at(ctx.cluster, surge).unwrap_or_default());
         // The failure outlasts its pod. Otherwise each new pod of the Deployment would get new attempts, without end.
         let Some(deployment) = ctx.cluster.workload(&surge.uid) else { return false };
         surge.scaled &= is_unrecorded(deployment, surge);
@@ -163,9 +160,7 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeplo
     // Others may still be on the same node: they move later.
     let others = moved_owners::available(ctx, &surge.uid)
         - i32::from(moved_owners::is_available(ctx, pod, &surge.uid));
-    if let Some(at) = moved_owners::becoming_available(ctx, &surge.uid).min() {
-        ctx.wake(at);
-    }
+    ctx.wake(moved_owners::becoming_available(ctx, &surge.uid).min().unwrap_or_default());
     if others >= surge.replicas {
         count_move(draft, surge);
         return false;
@@ -174,8 +169,7 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeplo
         // A cluster autoscaler may add a node meanwhile.
         let patience = draft.plan.spec.node_timeout().value() / 5;
         let until = after(surge.since.0, patience);
-        ctx.wake(until);
-        if ctx.now >= until {
+        if !ctx.is_before(until) {
             fail(surge, why, ctx.now);
         }
     }

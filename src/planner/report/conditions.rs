@@ -9,7 +9,7 @@ use crate::api::{
 };
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
-use crate::planner::draft::{PlanDraft, Preflight};
+use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::Scope;
 use crate::planner::messages;
@@ -88,7 +88,7 @@ fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&Expe
     }
     let (reason, message) = match (status.phase, &draft.stalled) {
         (Some(PlanPhase::Suspended), _) => ("Suspended", format!("suspended; {}", counts(status))),
-        (_, Some(stall)) => (stall.reason(), stall.message().to_owned()),
+        (_, Some(Stall(reason, message))) => (reason.as_str(), message.clone()),
         _ if draft.is_preflight() => ("PreflightOnly", summary::preflight(draft)),
         (Some(PlanPhase::Scheduled), None) => ("AwaitingWindow", progress(draft, status, expected)),
         _ => (activity(draft, status), progress(draft, status, expected)),
@@ -166,7 +166,7 @@ fn activity(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> &'static str {
 fn stalled(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewCondition> {
     let (reason, message) = match (result(draft, status), &draft.stalled) {
         (Some((false, message)), _) => ("Failed", message),
-        (None, Some(stall)) => (stall.reason(), stall.message().to_owned()),
+        (None, Some(Stall(reason, message))) => (reason.as_str(), message.clone()),
         (Some((true, _)), _) | (None, None) => return None,
     };
     Some(NewCondition { type_: condition::STALLED, status: true, reason, message })

@@ -7,10 +7,9 @@ use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
     CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
-    Reason, SurgedDeployment, WaitingPod, WarningReason, condition,
+    Reason, StallReason, SurgedDeployment, WaitingPod, WarningReason, condition,
 };
 use crate::cluster::Node;
-use crate::planner::draft::Stall;
 use crate::planner::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
 
@@ -99,8 +98,7 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     }
     let stalled = |status: &DrainPlanStatus| {
         let stalled = status.condition(condition::STALLED)?;
-        let reason = Stall::REASONS.iter().find(|reason| **reason == stalled.reason)?;
-        Some((*reason, stalled.message.clone()))
+        Some((StallReason::parse(&stalled.reason)?.as_str(), stalled.message.clone()))
     };
     if let Some((reason, message)) = stalled(new)
         && stalled(old).is_none_or(|(before, _)| before != reason)
@@ -216,7 +214,7 @@ fn of_surges(plan: &str, old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Pl
         surge.failure.is_none() && !is_listed && !is_kept && !new.more_done.has(&surge.node)
     };
     let given_up = old.surges.iter().filter(is_given_up).map(|surge| {
-        let why = messages::surge_given_up(&surge.node);
+        let why = format!("node {} is no longer drained, so the pod stays there", surge.node);
         (Severity::Warning, "PodNotMoved", messages::surge_ended(plan, surge, &why), surge)
     });
     let is_new = |surge: &&SurgedDeployment| {

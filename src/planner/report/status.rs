@@ -14,7 +14,7 @@ use super::counts::{self, number};
 use super::{conditions, history, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase,
-    WaitingFor, WaitingPod, condition, names,
+    StallReason, WaitingFor, WaitingPod, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -106,7 +106,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     let may_end = draft.state.finished.is_none() && !draft.plan.spec.suspend && !draft.is_preflight();
     // Nobody knows when a check will pass again.
     let is_checked = draft.hooks.awaited.is_none() || checks::failing(draft).is_none();
-    let may_end = may_end && is_checked && !matches!(draft.stalled, Some(Stall::InvalidSpec(_)));
+    let may_end = may_end && is_checked && !matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
     // An earlier run may have left its own forecast.
     let is_of_this_run =
         |course: &&ExpectedCourse| course.ends_at.is_none_or(|end| Some(end) >= draft.state.started_at);
@@ -164,8 +164,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
 fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
     draft.pending_nodes().next().filter(|_| draft.state.finished.is_none())?;
     let (reason, message, ends) = match &draft.stalled {
-        Some(stall) if !matches!(stall, Stall::AllBlocked(_)) => {
-            (stall.reason(), stall.message().to_owned(), None)
+        Some(Stall(reason, message)) if *reason != StallReason::AllBlocked => {
+            (reason.as_str(), message.clone(), None)
         }
         _ if draft.is_preflight() => {
             ("PreflightOnly", "the plan only checks its nodes (spec.preflightOnly)".to_owned(), None)
@@ -239,10 +239,11 @@ fn suspended_at(draft: &PlanDraft<'_>, old: &DrainPlanStatus, now: Timestamp) ->
 pub(super) fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
     match (draft.state.finished.filter(|_| !draft.repeats()), &draft.stalled) {
         (Some((_, phase)), _) => phase,
-        (None, Some(Stall::InvalidSpec(_) | Stall::NodesMissing(_) | Stall::TooManyNodes(_))) => {
-            PlanPhase::Invalid
-        }
-        (None, Some(Stall::NoNodes(_))) => PlanPhase::NoNodes,
+        (
+            None,
+            Some(Stall(StallReason::InvalidSpec | StallReason::NodesMissing | StallReason::TooManyNodes, _)),
+        ) => PlanPhase::Invalid,
+        (None, Some(Stall(StallReason::NoNodes, _))) => PlanPhase::NoNodes,
         _ if draft.is_preflight() && draft.preflight == Preflight::Complete => PlanPhase::Checked,
         _ if draft.is_preflight() => PlanPhase::Pending,
         _ if draft.plan.spec.suspend => PlanPhase::Suspended,

@@ -14,7 +14,7 @@ use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::decision::Decision;
 use crate::planner::input::{Plans, UnreadablePlan};
-use crate::planner::request::Request;
+use crate::planner::request::{NodeChange, Request};
 
 /// How long the release of a node may take, with retries.
 const RELEASE_TIME: SignedDuration = SignedDuration::from_mins(1);
@@ -81,10 +81,8 @@ pub fn find_holders(
         let has_marks = node_patch::has_drained_label(node) || node.annotations.contains_key(names::MARKS);
         has_marks && !ctx.holders.contains_key(&node.name)
     };
-    let stale = ctx.cluster.marked_nodes().filter(is_stale);
-    cleanup.extend(
-        stale.filter(|node| Claim::on(node).is_none()).map(|node| node_patch::drop_stale_label(node)),
-    );
+    let stale = ctx.cluster.marked_nodes().filter(is_stale).filter(|node| Claim::on(node).is_none());
+    cleanup.extend(stale.map(|node| node_patch::patch(node, NodeChange::DropStaleLabel)));
     if !ctx.mode.knows_all_plans {
         // A command changes only its own nodes: somebody may be working on the others.
         return Vec::new();
@@ -132,8 +130,7 @@ fn find_overdue_releases(ctx: &mut Context<'_>, KnownPlan { plan, state }: &Know
     };
     let due: Vec<_> = ctx.claimed.get(uid).into_iter().flatten().filter_map(due).collect();
     for (node, at) in due {
-        ctx.wake(at);
-        if ctx.now >= at {
+        if !ctx.is_before(at) {
             ctx.overdue_releases.insert(node);
         }
     }

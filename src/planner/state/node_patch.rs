@@ -72,15 +72,11 @@ pub fn patch(node: &Node, change: NodeChange) -> Request {
         }
         NodeChange::UncordonEarly => {
             remove_label(&mut ops, node);
-            if node.unschedulable && !node.is_cordoned_by_others() {
-                ops.push(json!({"op": "remove", "path": "/spec/unschedulable"}));
-            }
+            remove_own_cordon(&mut ops, node);
         }
         NodeChange::Uncordon => {
             remove_claim(&mut ops, node);
-            if node.unschedulable && !node.is_cordoned_by_others() {
-                ops.push(json!({"op": "remove", "path": "/spec/unschedulable"}));
-            }
+            remove_own_cordon(&mut ops, node);
         }
         NodeChange::KeepCordoned { plan } => {
             remove_claim(&mut ops, node);
@@ -114,11 +110,6 @@ pub fn patch(node: &Node, change: NodeChange) -> Request {
 pub fn drop_stale_annotation(node: &Node) -> Option<Request> {
     let stale = !node.unschedulable && is_left_cordoned(node);
     stale.then(|| patch(node, NodeChange::DropStaleAnnotation))
-}
-
-/// Removes the label and the marks of a maintenance from a node that no plan holds.
-pub fn drop_stale_label(node: &Node) -> Request {
-    patch(node, NodeChange::DropStaleLabel)
 }
 
 /// Whether an annotation says that a plan has left the node cordoned.
@@ -195,6 +186,12 @@ fn claim_node(ops: &mut Vec<Value>, node: &Node, claim: &str) {
 fn cordon(ops: &mut Vec<Value>, node: &Node) {
     if !node.unschedulable {
         ops.push(json!({"op": "add", "path": "/spec/unschedulable", "value": true}));
+    }
+}
+
+fn remove_own_cordon(ops: &mut Vec<Value>, node: &Node) {
+    if node.unschedulable && !node.is_cordoned_by_others() {
+        ops.push(json!({"op": "remove", "path": "/spec/unschedulable"}));
     }
 }
 
