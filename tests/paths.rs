@@ -1,4 +1,4 @@
-//! The public paths under `controller` and `memory` stay valid when their files move. This test passes if it compiles.
+//! Public paths stay valid when their files move or their types get other names. This test passes if it compiles.
 
 #![allow(unused_imports, reason = "the imports are the test")]
 
@@ -11,8 +11,9 @@ use drainplan::controller::permissions::check;
 use drainplan::controller::protobuf::watcher;
 use drainplan::controller::reboot_agent::{RebootAgent, run as run_agent};
 use drainplan::controller::scales::read;
-use drainplan::controller::{Options, OwnPod, run};
+use drainplan::controller::{Options, OutsideOptions, OwnPod, evaluator, run};
 use drainplan::memory::{
-    Anomaly, Evictions, ExpectedCourse, FirstSeen, InFlight, Memory, Permission, Permissions, Refusal, Right,
-    Terminations, UnreportedEviction, WatchGaps,
+    Anomaly, Evictions, ExpectedCourse, FirstSeen, InFlight, Memory, ObjectsProbe, Permission, Permissions,
+    Probe, Probes, Refusal, Right, Sample, Terminations, UnreportedEviction, Verdict, WatchGaps,
 };
+use drainplan::planner::is_announced;

@@ -7,11 +7,12 @@ use std::collections::BTreeSet;
 use std::fmt::Write as _;
 use std::path::Path;
 
-use drainplan::api::{NodeReason, Outlook, Reason};
+use drainplan::api::{NodePhase, NodeReason, NodeStage, Outlook, Reason};
 use harness::rows;
 use rows::{EXAMPLE, Explain, Row, Said};
 
 const PAGE: &str = include_str!("../docs/reasons.md");
+const LIFE: &str = include_str!("../docs/node-life.md");
 const CASES: &str = include_str!("../e2e/cases/README.md");
 /// The generated part of the page is between these headings.
 const MADE: (&str, &str) = ("## What it looks like\n", "\n## What a node's start waits for\n");
@@ -38,9 +39,35 @@ fn the_page_lists_the_reasons_of_pods() {
 fn the_page_lists_the_reasons_of_nodes() {
     let mut known: Vec<&str> = NodeReason::ALL.iter().map(|reason| reason.as_str()).collect();
     let mut written: Vec<String> = listed("| reason of a node ").iter().map(|cells| name(cells)).collect();
+    let gates = listed("| gate ");
+    written.extend(gates.iter().flat_map(|cells| cells[1].split('`').skip(1).step_by(2)).map(str::to_owned));
     known.sort_unstable();
     written.sort_unstable();
+    written.dedup();
     assert_eq!(written, known);
+}
+
+#[test]
+fn the_diagram_shows_all_transitions_of_a_node() {
+    let diagram = LIFE.split("```text\n").nth(1).unwrap().lines().take_while(|line| *line != "```");
+    let (mut from, mut drawn) = ("", BTreeSet::new());
+    for (left, right) in diagram.filter_map(|line| line.split_once('▶')) {
+        from = left.split(' ').next().filter(|word| !word.is_empty()).unwrap_or(from);
+        drawn.insert(format!("{from} {}", right.split_whitespace().next().unwrap()));
+    }
+    let (mut allowed, mut reached) = (BTreeSet::new(), vec![NodePhase::Pending]);
+    while let Some(from) = reached.pop() {
+        reached.extend(from.successors().iter().filter(|to| allowed.insert(format!("{from:?} {to:?}"))));
+    }
+    assert_eq!(drawn, allowed);
+}
+
+#[test]
+fn the_manual_lists_the_stages_of_a_node() {
+    let rows =
+        LIFE.split("\n| stage | ").nth(1).unwrap().lines().skip(2).take_while(|line| line.starts_with('|'));
+    let listed: Vec<&str> = rows.filter_map(|row| row.split('`').nth(1)).collect();
+    assert_eq!(listed, NodeStage::ALL.iter().map(|stage| stage.as_str()).collect::<Vec<_>>());
 }
 
 /// The table and the rows have the same outlooks for each reason.

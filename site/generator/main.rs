@@ -36,6 +36,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/blocked-pods.md", "Blocked pods"),
             ("docs/careful-evictions.md", "Careful evictions"),
             ("docs/pod-gc.md", "Pods stuck in Terminating"),
+            ("docs/node-life.md", "The life of a node"),
             ("docs/reasons.md", "All reasons"),
         ],
     ),

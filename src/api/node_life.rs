@@ -12,7 +12,7 @@ use super::reasons::reasons;
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct WaitingFor {
-    /// The cause, as one word, such as AwaitingSoak. docs/node-life.md lists all causes.
+    /// The cause, as one word, such as AwaitingSoak. docs/reasons.md lists all causes.
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub reason: String,
     /// The cause, as a sentence.

@@ -48,3 +48,15 @@ pub fn count(number: impl TryInto<i64>, noun: &str) -> String {
 pub fn plural(number: usize, one: &'static str, many: &'static str) -> &'static str {
     if number == 1 { one } else { many }
 }
+
+/// Shortens a text to `limit` bytes. It ends behind a word if that leaves more than half of the text: half a name would mislead.
+pub fn shorten(text: String, limit: usize) -> String {
+    const MARK: &str = " …";
+    if text.len() <= limit {
+        return text;
+    }
+    let Some(end) = limit.checked_sub(MARK.len()) else { return String::new() };
+    let kept = text.get(..text.floor_char_boundary(end)).unwrap_or_default();
+    let words = kept.rfind(char::is_whitespace).and_then(|at| kept.get(..at));
+    format!("{}{MARK}", words.filter(|words| words.len() > kept.len() / 2).unwrap_or(kept))
+}

@@ -1,13 +1,13 @@
 //! How messages name things.
 
-use crate::api::words::list_first;
+use crate::api::words::{self, list_first};
 pub use crate::api::words::{MAX_NAMES, count, instant};
 use crate::budget::Computed;
 use crate::cluster::{Amount, Operator, Pdb, Pod, Requirement, Selector};
 
-/// The longest message, in characters.
+/// The longest message, in bytes.
 const MAX_MESSAGE: usize = 600;
-/// The longest quotation, in characters.
+/// The longest quotation, in bytes.
 const MAX_QUOTE: usize = 240;
 
 /// `a, b and c`, or `a, b, c and 2 more`.
@@ -19,7 +19,7 @@ pub fn list<T>(items: &[T], mut name: impl FnMut(&T) -> String) -> String {
 /// A text of another program, in quotation marks and on one line.
 pub fn quote(text: &str) -> String {
     let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    format!("“{}”", cut(&line, MAX_QUOTE))
+    format!("“{}”", words::shorten(line, MAX_QUOTE))
 }
 
 /// The scheduler's message about a pod, without the part about preemption.
@@ -29,19 +29,7 @@ pub fn quote_scheduler(text: &str) -> String {
 
 /// A message that is short enough for a status.
 pub fn shorten(message: String) -> String {
-    if message.chars().count() <= MAX_MESSAGE { message } else { cut(&message, MAX_MESSAGE) }
-}
-
-/// Cuts a text after a whole word, or anywhere in a single long word.
-fn cut(text: &str, longest: usize) -> String {
-    if text.chars().count() <= longest {
-        return text.to_owned();
-    }
-    let kept: String = text.chars().take(longest.saturating_sub(1)).collect();
-    match kept.rfind(char::is_whitespace).and_then(|at| kept.get(..at)) {
-        Some(words) if words.len() > kept.len() / 2 => format!("{} …", words.trim_end()),
-        _ => format!("{kept}…"),
-    }
+    words::shorten(message, MAX_MESSAGE)
 }
 
 /// A pod and its node: `web-0 on node-a`.
@@ -108,5 +96,5 @@ pub fn selector(selector: &Selector) -> String {
         }
     };
     let all: Vec<String> = selector.requirements.iter().map(requirement).collect();
-    if all.is_empty() { "everything".to_owned() } else { cut(&all.join(","), MAX_QUOTE) }
+    if all.is_empty() { "everything".to_owned() } else { words::shorten(all.join(","), MAX_QUOTE) }
 }

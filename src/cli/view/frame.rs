@@ -349,6 +349,66 @@ BudgetExhausted shop/web · 1 pod for 40s · waiting helps";
         assert_eq!(shown(1, (100, 24)).join("\n"), expected);
     }
 
+    fn lines_of_status(status: serde_json::Value) -> Vec<String> {
+        let status = serde_json::from_value(status).unwrap();
+        let subject = Subject {
+            plan: Some("p"),
+            status: &status,
+            problem: None,
+            is_interrupted: false,
+            cluster_flags: "",
+        };
+        let lines = frame(&subject, "2026-12-05T22:00:00Z".parse().unwrap(), (160, 50));
+        lines.iter().map(|line| console::strip_ansi_codes(line).trim().to_owned()).collect()
+    }
+
+    /// A controller of an earlier version writes only the message.
+    #[test]
+    fn points_at_the_whole_remedy_of_each_real_message() {
+        let rows = harness::rows::all().unwrap();
+        for (row, has_fields) in rows
+            .values()
+            .filter(|row| row.outlook() != "WillClear")
+            .flat_map(|row| [(row, true), (row, false)])
+        {
+            let mut pod = json!({"namespace": "shop", "pod": "web", "reason": row.reason(), "outlook": row.outlook(),
+                "message": format!("{} {}", row.message, row.remedy), "since": "2026-12-05T21:59:20Z"});
+            if has_fields {
+                (pod["remedy"], pod["remedyKind"]) = (json!(row.remedy), json!(row.kind));
+            }
+            let node =
+                json!({"name": "a", "phase": "Draining", "podsLeft": 1, "podsEvicted": 0, "waiting": [pod]});
+            let text = lines_of_status(json!({"phase": "Running", "nodes": [node]})).join(" ");
+            let remedy = relative(&row.remedy, "2026-12-05T22:00:00Z".parse().unwrap());
+            assert_eq!(text.matches(&remedy).count(), 1, "{text}");
+            assert_eq!(text.contains(&format!("→ {remedy}")), has_fields, "{text}");
+            assert_eq!(
+                text.contains("doctor --fix"),
+                ["BudgetNeverAllows", "BudgetCountsNone"].contains(&row.reason()),
+                "{text}"
+            );
+        }
+    }
+
+    #[test]
+    fn shows_the_stage_and_what_the_next_node_waits_for() {
+        let node = json!({"name": "a", "phase": "Maintenance", "stage": "AwaitingReboot", "message": "waits for a reboot",
+            "deadline": "2026-12-05T22:10:00Z", "podsLeft": 0, "podsEvicted": 0});
+        let waiting = |reason| json!({"reason": reason, "message": "b is not Ready", "failsAt": "2026-12-05T22:05:00Z"});
+        let lines = lines_of_status(
+            json!({"phase": "Running", "nodes": [node], "waitingFor": waiting("AwaitingSlot")}),
+        );
+        assert!(
+            lines.last().unwrap().ends_with("AwaitingReboot: waits for a reboot; 10m left"),
+            "{lines:#?}"
+        );
+        let lines = lines_of_status(json!({"phase": "Running", "waitingFor": waiting("AwaitingHealth")}));
+        assert_eq!(
+            lines[2..],
+            ["The next node waits: AwaitingHealth", "b is not Ready; the pending nodes fail in 5m"]
+        );
+    }
+
     #[test]
     fn fits_any_window_and_keeps_the_worst_remedy() {
         for nodes in [0, 1, 7, 60] {

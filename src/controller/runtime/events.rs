@@ -23,6 +23,7 @@ use tokio::time::timeout;
 use tracing::warn;
 
 use crate::api::visible_line;
+use crate::api::words::shorten;
 use crate::controller::process::metrics::{EventResult, Metrics};
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::rate_limit::RateLimit;
@@ -83,7 +84,7 @@ impl Publisher {
     #[must_use]
     pub fn new(client: Client, instance: &str, rate_limit: RateLimit, metrics: Metrics) -> (Self, Worker) {
         let (sender, queue) = mpsc::channel(QUEUE);
-        let instance = Arc::from(cut(instance, INSTANCE_LIMIT));
+        let instance = Arc::from(shorten(instance.to_owned(), INSTANCE_LIMIT));
         let worker =
             Worker { queue, sender: Sender { client, instance, metrics: metrics.clone(), rate_limit } };
         (Self { queue: sender, metrics }, worker)
@@ -201,7 +202,7 @@ fn event((regarding, event): &Queued, namespace: &str, instance: &str, now: Time
         type_: Some(event_type(event.severity).to_owned()),
         reason: Some(event.reason.to_owned()),
         action: Some(event.action.to_owned()),
-        note: Some(cut(&visible_line(&event.note), NOTE_LIMIT)),
+        note: Some(shorten(visible_line(&event.note).into_owned(), NOTE_LIMIT)),
         ..Event::default()
     }
 }
@@ -217,16 +218,6 @@ const fn event_type(severity: Severity) -> &'static str {
 fn generate_name(name: &str) -> String {
     let start = name.get(..name.floor_char_boundary(PREFIX_LIMIT)).unwrap_or_default();
     format!("{}-", start.trim_end_matches(['.', '-']))
-}
-
-/// Shortens a text to `limit` bytes, between two characters, with `…` at the end.
-fn cut(text: &str, limit: usize) -> String {
-    const MORE: &str = "…";
-    if text.len() <= limit {
-        return text.to_owned();
-    }
-    let end = text.floor_char_boundary(limit.saturating_sub(MORE.len()));
-    format!("{}{MORE}", text.get(..end).unwrap_or_default())
 }
 
 fn log_line((regarding, event): &Queued) -> String {
@@ -382,9 +373,9 @@ mod tests {
     #[test]
     fn cuts_a_long_note_between_characters() {
         let note = "é".repeat(600);
-        let short = cut(&note, NOTE_LIMIT);
+        let short = shorten(note.clone(), NOTE_LIMIT);
         assert!(short.len() <= NOTE_LIMIT && short.ends_with("é…"), "{}", short.len());
-        assert_eq!(cut("short", NOTE_LIMIT), "short");
-        assert_eq!(cut(&"x".repeat(NOTE_LIMIT), NOTE_LIMIT).len(), NOTE_LIMIT);
+        assert_eq!(shorten("short".to_owned(), NOTE_LIMIT), "short");
+        assert_eq!(shorten("x".repeat(NOTE_LIMIT), NOTE_LIMIT).len().to_string(), NOTE_LIMIT);
     }
 }

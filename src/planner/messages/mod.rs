@@ -458,27 +458,10 @@ pub fn retry(plan: &str, has_unstarted: bool) -> String {
     )
 }
 
-/// Shortens a text to `limit` bytes, behind a word if that leaves more than half of the text.
-///
-/// Every message of a status passes through here. Control characters in foreign texts are escaped.
+/// Shortens a text to `limit` bytes. Every message of a status passes through here, so control characters in foreign texts are escaped.
 pub fn bounded(text: String, limit: usize) -> String {
-    const MARK: &str = " …";
-    let text = match visible_line(&text) {
-        Cow::Borrowed(_) => text,
-        Cow::Owned(written_out) => written_out,
-    };
-    if text.len() <= limit {
-        return text;
+    match visible_line(&text) {
+        Cow::Borrowed(_) => shorten(text, limit),
+        Cow::Owned(escaped) => shorten(escaped, limit),
     }
-    if limit < MARK.len() {
-        return String::new();
-    }
-    let mut end = limit - MARK.len();
-    while !text.is_char_boundary(end) {
-        end -= 1;
-    }
-    let kept = text.get(..end).unwrap_or_default();
-    // Half a name would mislead.
-    let words = kept.rfind(char::is_whitespace).and_then(|at| kept.get(..at));
-    format!("{}{MARK}", words.filter(|words| words.len() > kept.len() / 2).unwrap_or(kept))
 }

@@ -4,7 +4,6 @@
 
 mod canary;
 mod capacity;
-mod caution;
 mod checks;
 mod claims;
 mod command;
@@ -40,8 +39,10 @@ mod rules;
 mod status;
 mod surge;
 mod table;
+mod unmodelled_pods;
 mod vanished;
 mod volumes;
+mod waiting_for;
 mod webhooks;
 mod windows;
 

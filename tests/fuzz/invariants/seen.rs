@@ -7,6 +7,8 @@ use drainplan::planner::SurgeChange;
 use drainplan::simulate::TraceEvent;
 use jiff::Timestamp;
 
+use super::statuses::transitions;
+
 #[derive(Default)]
 pub struct Seen {
     pub counts: BTreeMap<String, u64>,
@@ -47,6 +49,10 @@ impl Seen {
         for what in new.difference(&old) {
             self.one(what.clone());
         }
+        let same_run = before.filter(|before| before.run == status.run);
+        for (_, from, to) in same_run.into_iter().flat_map(|before| transitions(before, status)) {
+            self.one(format!("transition: {from:?} to {to:?}"));
+        }
         if status.finished_at.is_some() && before.is_none_or(|before| before.finished_at.is_none()) {
             let name = plan.metadata.name.clone().unwrap_or_default();
             self.finished.insert(name, now);
@@ -63,11 +69,13 @@ fn told(status: Option<&DrainPlanStatus>) -> BTreeSet<String> {
         status.surges.iter().filter(|surge| surge.failure.is_some()).map(|_| "pod not moved".to_owned()),
     );
     told.extend(status.phase.map(|phase| format!("plan {phase:?}")));
+    told.extend(status.waiting_for.iter().map(|waiting| format!("next node waits: {}", waiting.reason)));
     for node in &status.nodes {
         let reason = node.reason.as_deref().unwrap_or("");
         if node.phase != NodePhase::Draining {
             told.insert(format!("node {:?} {reason}", node.phase));
         }
+        told.extend(node.stage.iter().map(|stage| format!("stage: {stage}")));
         told.extend(node.waiting.iter().map(|pod| format!("pod waits: {}", pod.reason)));
     }
     told

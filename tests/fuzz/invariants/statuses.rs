@@ -1,6 +1,6 @@
 //! Invariant 1, and other rules for statuses: a finished plan stays finished, and a Done node was empty.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, PodAction, PodRule};
 use drainplan::cluster::{Pod, Text};
@@ -15,6 +15,9 @@ const FINAL: &str = "a finished plan stays finished";
 const EMPTY: &str = "a node is Done, or in maintenance, only when it is empty";
 const NEXT: &str = "a run starts when a window opens after the previous run";
 const LOOKS: &str = "2 a preflight starts no node";
+const LIFE: &str = "a node changes its phase only as the table of transitions allows";
+const EXPLAINED: &str =
+    "a node in progress has a stage, and a plan with pending nodes says what they wait for";
 const COMPLETED: &str = "a plan is Completed only when no node is left or has failed";
 
 #[derive(Default)]
@@ -51,6 +54,13 @@ impl Statuses {
             format!("{name} has {now} nodes in progress, and {limit} may be: {:?}", status.nodes)
         })?;
         self.starts(plan, status, name)?;
+        let waits =
+            !status.run_has_ended() && status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
+        let has_stages = status.nodes.iter().all(|node| node.stage.is_some() == in_progress(node.phase));
+        let is_explained = has_stages && status.waiting_for.is_some() == waits;
+        hold(EXPLAINED, is_explained || plan.metadata.deletion_timestamp.is_some(), || {
+            format!("{name}: {status:?}")
+        })?;
         let looks = plan.spec.preflight_only && before.is_none_or(|before| before.started_at.is_none());
         hold(LOOKS, !looks || status.started_at.is_none(), || format!("{name} was started"))?;
         hold(COMPLETED, !completes(before, status) || all_well(status), || {
@@ -59,6 +69,11 @@ impl Statuses {
         if let Some(before) = before {
             if before.run.unwrap_or(1) == status.run.unwrap_or(1) {
                 still_ended(before, status, name)?;
+                for (node, from, to) in transitions(before, status) {
+                    hold(LIFE, from.successors().contains(&to), || {
+                        format!("{name}: {node} was {from:?} and is {to:?}")
+                    })?;
+                }
             } else {
                 hold(NEXT, begins_anew(plan, before, status), || {
                     format!(
@@ -145,6 +160,21 @@ fn phases(status: &DrainPlanStatus) -> BTreeMap<&str, NodePhase> {
     ];
     let named = more.into_iter().flat_map(|(names, phase)| names.iter().map(move |name| (&**name, phase)));
     named.chain(status.nodes.iter().map(|node| (node.name.as_str(), node.phase))).collect()
+}
+
+/// Returns the nodes whose phase differs. A node that a status does not name is Pending.
+pub fn transitions<'s>(
+    before: &'s DrainPlanStatus,
+    after: &'s DrainPlanStatus,
+) -> Vec<(&'s str, NodePhase, NodePhase)> {
+    let (old, new) = (phases(before), phases(after));
+    let names: BTreeSet<&str> = old.keys().chain(new.keys()).copied().collect();
+    let phase = |phases: &BTreeMap<&str, NodePhase>, name| phases.get(name).copied().unwrap_or_default();
+    names
+        .into_iter()
+        .map(|name| (name, phase(&old, name), phase(&new, name)))
+        .filter(|(_, from, to)| from != to)
+        .collect()
 }
 
 fn still_ended(before: &DrainPlanStatus, after: &DrainPlanStatus, name: &str) -> Verdict {

@@ -7,9 +7,9 @@ use cel::common::traits::{Adder, Comparer, Subtractor, Zeroer};
 use cel::common::types::{CelInt, CelString, DURATION_TYPE, STRING_TYPE, TIMESTAMP_TYPE, Type};
 use cel::common::value::{CowVal, StaticVal, Val};
 use cel::{DeclarationError, Env, ExecutionError};
-use jiff::SignedDuration;
 
 use super::functions::no_overload;
+use crate::cluster::go_duration;
 
 const SECOND: i128 = 1_000_000_000;
 /// The years 1 to 9999, as in CEL.
@@ -56,11 +56,8 @@ fn timestamp(text: &str) -> Option<Time> {
     Some(Time::Timestamp(time.as_nanosecond()))
 }
 
-/// Reads a duration of Go. jiff alone also takes words, spaces and ISO 8601.
 fn duration(text: &str) -> Option<Time> {
-    let is_valid = text.chars().all(|each| each.is_ascii_digit() || "+-.nuµmsh".contains(each));
-    let text = if text == "0" { "0s" } else { text };
-    Some(Time::Duration(text.parse::<SignedDuration>().ok().filter(|_| is_valid)?.as_nanos()))
+    go_duration::parse(text).map(|duration| Time::Duration(duration.as_nanos()))
 }
 
 /// Returns the number of whole units.
