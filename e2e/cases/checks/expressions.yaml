@@ -150,6 +150,7 @@ invalid:
 - ["size(object.spec.ports)", "must be true or false"]
 # Texts that cannot be read.
 - ["true || duration('1d') > duration('1h')", "a duration looks like"]
+- ["duration('1s1h') == duration('3601s') && duration('.5h') == duration('30m')", true]
 - ["duration('1h30') >= duration('1h')", "a duration looks like"]
 - ["duration('1 hour') >= duration('1h')", "a duration looks like"]
 - ["duration('3000000h') >= duration('1h')", "a duration looks like"]

@@ -373,9 +373,9 @@ mod tests {
     #[test]
     fn cuts_a_long_note_between_characters() {
         let note = "é".repeat(600);
-        let short = shorten(note.clone(), NOTE_LIMIT);
-        assert!(short.len() <= NOTE_LIMIT && short.ends_with("é…"), "{}", short.len());
+        let short = shorten(note, NOTE_LIMIT);
+        assert!(short.len() <= NOTE_LIMIT && short.ends_with("é …"), "{}", short.len());
         assert_eq!(shorten("short".to_owned(), NOTE_LIMIT), "short");
-        assert_eq!(shorten("x".repeat(NOTE_LIMIT), NOTE_LIMIT).len().to_string(), NOTE_LIMIT);
+        assert_eq!(shorten("x".repeat(NOTE_LIMIT), NOTE_LIMIT).len(), NOTE_LIMIT);
     }
 }
