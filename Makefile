@@ -129,7 +129,7 @@ disk-space: # Checks for enough free disk space: 8 GB to build (3 GB to build ag
 	@hack/disk-space $(if $(wildcard $(DEBUG)),3,8) $(DEBUG)
 	@hack/disk-space 2 $(or $(TMPDIR),/tmp)
 
-testbed: # Downloads or builds the control plane, once: a minute or 10 to 15. [TESTBED_BIN=directory of ready binaries]
+testbed: # Downloads or builds the control plane, once: a minute or about 20. [TESTBED_BIN=directory of ready binaries]
 	@$(STAGE) "control plane" e2e/testbed build
 
 prometheus: # Gets Prometheus for case 363, once, unless it is installed: from conda-forge, or built by Go.

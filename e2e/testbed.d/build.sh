@@ -120,7 +120,7 @@ build() {
             missing=()
             break
         fi
-        [[ $name != kube-apiserver ]] || say "compiling Kubernetes takes 10 to 15 minutes on two cores. An interrupted build continues"
+        [[ $name != kube-apiserver ]] || say "compiling Kubernetes takes about 15 minutes on two cores. An interrupted build continues"
         build_one "$name" "$dir" "$number/${#missing[@]}"
     done
     exec {lock}>&-
