@@ -74,11 +74,11 @@ async fn metrics_follow_a_blocked_drain(env: CaseEnv) -> Result<()> {
     ensure!(value(&after, &of_nodes("Draining")) == Some(0.0), "still in progress: {after}");
     let own = format!("drainplan_pods_waiting{{plan=\"{}\"", plan.name);
     ensure!(!after.contains(&own), "pods still wait: {after}");
-    // Other cases change these counters too.
+    // Other cases change these counters too. They count answers of the API server, which may come after the watch has shown the change.
     for (series, more) in [(accepted, 3.0), (drained, 1.0)] {
-        let (was, is) = (value(&before, series), value(&after, series));
-        let (was, is) = (was.context(series)?, is.context(series)?);
-        ensure!(is >= was + more, "{series} was {was} and is {is}");
+        let least = value(&before, series).context(series)? + more;
+        let counted = |text: &str| value(text, series).is_some_and(|is| is >= least);
+        scrape(&env, &format!("at least {least} for {series}"), counted).await?;
     }
 
     plan.delete().await?;
