@@ -27,6 +27,7 @@ pending taint: 60
 zones: 62
 deadlocks: 65
 waiting for replacements: 112
+what the next node waits for: 400
 exclusions: 70
 repeated runs: 100
 preflight: 101

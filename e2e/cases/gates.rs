@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition};
-use harness::{CaseEnv, Request, Template, allowed, node_of, nodes, uid};
+use harness::{CaseEnv, Check, Request, Template, allowed, node_of, nodes, uid};
 use k8s_openapi::api::apps::v1::ReplicaSet;
 use k8s_openapi::api::core::v1::{Node, ResourceQuota};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
@@ -20,6 +20,7 @@ pub fn cases() -> Vec<Case> {
         shared!(112, waits_for_replacements_before_the_next_node),
         shared!(113, waits_between_nodes),
         alone!(114, unhealthy_nodes_stop_a_plan),
+        shared!(400, says_what_the_next_node_waits_for),
     ]
 }
 
@@ -206,5 +207,50 @@ async fn unhealthy_nodes_stop_a_plan(env: CaseEnv) -> Result<()> {
     set_disk_pressure(&env, &full, false).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(report(&status, &a)?.phase == NodePhase::Done, "{status:?}");
+    Ok(())
+}
+
+async fn says_what_the_next_node_waits_for(env: CaseEnv) -> Result<()> {
+    let [blocked] = &env.nodes(["c"], 110).await?;
+    env.namespace.budget("db", &["db"], json!({"maxUnavailable": 0})).await?;
+    env.namespace.deployment("db", 1, &Template::new().only_on(&[blocked])).await?;
+    env.namespace.all_ready("db", 1).await?;
+    let [a, b] = &env.nodes(["a", "b"], 110).await?;
+    let mut spec = over(&[a.clone(), b.clone(), blocked.clone()], "15m", "Uncordon");
+    spec["pace"] = json!({"soak": "1h"});
+    spec["afterDrain"]["waitFor"] = json!("Release");
+    let plan = env.plan("plan", spec).await?;
+    let (name, testbed) = (env.named("plan"), &env.installation.testbed);
+    let waits_for = |reason: &'static str| {
+        plan.until(reason, TIMEOUT, move |status| match &status.waiting_for {
+            Some(waiting) if waiting.reason == reason => Check::Found(status.clone()),
+            other => Check::NotYet(format!("{other:?}")),
+        })
+    };
+    let release = async |node: &str| {
+        let stage = plan.starts_maintenance(node, TIMEOUT).await?.stage;
+        ensure!(stage.as_deref() == Some("AwaitingRelease"), "{node} is in the stage {stage:?}");
+        testbed.kubectl(&["annotate", "node", node, &format!("drainplan.dev/release={name}")]).await
+    };
+    waits_for("AwaitingSlot").await?;
+    release(a).await?;
+
+    let status = waits_for("AwaitingSoak").await?;
+    let until = at(status.waiting_for.as_ref().and_then(|waiting| waiting.until.as_ref()))?;
+    ensure!(
+        until.duration_since(at(report(&status, a)?.finished_at.as_ref())?).as_hours() == 1,
+        "{status:?}"
+    );
+    let table = testbed.kubectl(&["get", "drainplan", &name]).await?;
+    ensure!(table.contains("NEXT NODE") && table.contains("AwaitingSoak"), "{table}");
+    plan.change(json!({"pace": {"soak": null}})).await?;
+    release(b).await?;
+
+    plan.times_out_after("idle", waits_for("Blocked")).await?;
+    let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+    ensure!(
+        status.waiting_for.is_none() && report(&status, blocked)?.phase == NodePhase::Failed,
+        "{status:?}"
+    );
     Ok(())
 }

@@ -112,11 +112,8 @@ async fn next_run_waits_for_a_node_that_is_not_back(env: CaseEnv) -> Result<()> 
             && (status.run, status.stalled_reason()) == (Some(1), Some("NodeNotBack"))
     };
     plan.shows("that it waits in the next window", TIMEOUT, waits_in_the_next_window).await?;
-    let metrics = env.installation.controller.get("/metrics").await?;
-    ensure!(
-        metrics.contains(&format!("drainplan_node_not_back{{plan=\"{}\"}} 1", plan.name)),
-        "no metric in {metrics}"
-    );
+    let metric = format!("drainplan_node_not_back{{plan=\"{}\"}} 1", plan.name);
+    env.installation.controller.says("/metrics", &metric, TIMEOUT).await?;
     ensure_order(&plan, &all, &[&[a]])?;
 
     env.set_cordon(a, false).await?;
@@ -230,7 +227,7 @@ async fn others_wait_until_the_canary_has_stayed_well(env: CaseEnv) -> Result<()
     let plan = env.plan("plan", maintaining(&all, "Release", &json!({"pace": pace}))).await?;
     env.node_in_maintenance(a).await?;
     env.annotate_node(a, names::RELEASE, Some(&plan.name)).await?;
-    says(&plan, &[&format!("{b}, {c}: waits for the canary"), "must stay Ready for 1h"]).await?;
+    says(&plan, &[&format!("{b} and {c}: waits for the canary"), "must stay Ready for 1h"]).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
     says(&plan, &["waits for the canary", &format!("{pod} is not Ready")]).await?;
     apply_change(&plan, json!({"pace": {"canary": {"soak": "3s"}}})).await?;

@@ -76,6 +76,7 @@ passes:
 - timestamp(object.status.started) + duration('1h') == timestamp('2026-02-01T00:00:00+01:00')
 - duration('1h') + timestamp(object.status.started) - duration('60m') == timestamp(object.status.started)
 - duration(object.spec.timeout) == duration('1.5h') && duration('1h') - duration('2h') == duration('-1h') && duration('0') < duration('1ns')
+- duration('1s1h') == duration('3601s') && duration('.5h') == duration('30m')
 - duration(object.spec.timeout).getHours() == 1 && duration('-90s').getMinutes() == -1 && duration('1m1500ms').getSeconds() == 61
 - int(timestamp('1970-01-01T00:01:00Z')) == 60 && int(timestamp('1969-12-31T23:59:59.5Z')) == -1
 
@@ -150,7 +151,6 @@ invalid:
 - ["size(object.spec.ports)", "must be true or false"]
 # Texts that cannot be read.
 - ["true || duration('1d') > duration('1h')", "a duration looks like"]
-- ["duration('1s1h') == duration('3601s') && duration('.5h') == duration('30m')", true]
 - ["duration('1h30') >= duration('1h')", "a duration looks like"]
 - ["duration('1 hour') >= duration('1h')", "a duration looks like"]
 - ["duration('3000000h') >= duration('1h')", "a duration looks like"]

@@ -34,7 +34,7 @@ fn shows_a_running_plan() {
                 "lastTransitionTime": "2026-12-05T22:00:00Z"}],
             "nodes": [
                 {"name": "b", "phase": "Draining", "deadline": "2026-12-05T22:15:00Z", "podsLeft": 5, "podsEvicted": 5,
-                    "waiting": pods, "moreWaiting": 2},
+                    "stage": "Evicting", "waiting": pods, "moreWaiting": 2},
                 {"name": "c", "phase": "Pending", "reason": "Blocked", "message": "not touched", "podsLeft": 1,
                     "podsEvicted": 0, "waiting": [waiting("db-0", "BudgetNeverAllows", "NeverClears")]},
                 {"name": "a", "phase": "Done", "podsLeft": 0, "podsEvicted": 7},
@@ -49,9 +49,9 @@ kernel is Running since 2026-12-05T22:00:00Z
     1 of 4 nodes done
     The controller has not processed the last change of the spec yet.
 
-NODE   PHASE      REASON    PODS GONE                       DEADLINE
-b      Draining   -         ████████████░░░░░░░░░░░░ 5/10   2026-12-05T22:15:00Z
-c      Pending    Blocked   0/1                             -
+NODE   PHASE      REASON    PODS GONE                       DEADLINE               STAGE
+b      Draining   -         ████████████░░░░░░░░░░░░ 5/10   2026-12-05T22:15:00Z   Evicting
+c      Pending    Blocked   0/1                             -                      -
 
 WAITING   REASON              BUDGET     OUTLOOK       SINCE
 1 pod     BudgetNeverAllows   shop/web   NeverClears   2026-12-05T22:01:00Z

@@ -66,7 +66,7 @@ fn starts_as_many_nodes_as_the_others_can_take_in() {
         assert_eq!(in_progress(&world), ["a", "b"]);
     }
     assert_eq!(world.evicted.len(), 4, "their replacements do not exist yet, and still count");
-    assert!(ready_message(&world).contains("c, d: no room until"), "{}", ready_message(&world));
+    assert!(ready_message(&world).contains("c and d: no room until"), "{}", ready_message(&world));
     assert!(world.status("p").warnings.is_empty() && world.status("p").idle_since.is_none());
 
     world.set_node("new", |node| node.allocatable = cpus(4));

@@ -71,9 +71,10 @@ fn a_controller_waits_for_a_command_until_its_claim_has_ended() {
     world.step();
     let held = world.node_status("kernel", "a").message.clone();
     assert_eq!(held.as_deref(), Some("held by `kubectl drainplan drain` of alice@host"));
+    world.wait(30);
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(180)));
     assert!(world.cordoned("a"));
-    world.wait(180);
+    world.wait(150);
     world.step();
     assert!(!world.cordoned("a") && world.marks("a").is_empty());
 }

@@ -106,7 +106,7 @@ fn an_upgrade_takes_the_control_plane_first_with_a_canary_of_its_own() {
     members(&mut world, &["x", "y"], "control-plane");
     world.run(None);
     assert_eq!(world.in_progress(), ["x"]);
-    world.assert_says("a, b, c: control-plane node x is upgraded first");
+    world.assert_says("a, b and c: control-plane node x is upgraded first");
     maintain_member(&mut world, "x");
     assert!(world.in_progress().is_empty());
     world.after(60);

@@ -17,9 +17,10 @@ fn a_blocked_node_is_not_cordoned_and_fails_when_the_plan_has_been_idle() {
     let node = world.node_status("p", "a");
     assert_eq!((node.phase, node.reason.as_deref()), (NodePhase::Pending, Some("Blocked")));
     assert_eq!(node.waiting[0].reason, "BudgetNeverAllows");
+    world.wait(30);
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(60)));
     assert!(world.status("p").conditions.iter().any(|c| c.type_ == "Stalled" && c.reason == "AllBlocked"));
-    world.wait(60);
+    world.wait(30);
     world.run(None);
     assert_eq!((world.phase("p"), world.changes.len()), (PlanPhase::Failed, 0));
     let node = world.node_status("p", "a");

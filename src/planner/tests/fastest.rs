@@ -91,7 +91,11 @@ fn a_starting_replacement_holds_back_only_the_nodes_of_its_owner() {
     world.run(Some("spare"));
     assert_eq!(world.evicted, ["web-0", "other-0"]);
     assert!(in_progress(&world).is_empty() && world.status("p").idle_since.is_none());
-    assert!(ready_message(&world).contains("b, c: pods that this plan moved"), "{}", ready_message(&world));
+    assert!(
+        ready_message(&world).contains("b and c: pods that this plan moved"),
+        "{}",
+        ready_message(&world)
+    );
 }
 
 #[test]

@@ -30,8 +30,7 @@ fn starts_no_node_while_too_many_are_unhealthy() {
     assert_eq!(world.node_status("p", "n00").phase, NodePhase::Draining);
     let (status, reason, message) = condition(&world, "p", "NodesHealthy").unwrap();
     assert_eq!((status, reason), ("True", "FewUnhealthy"));
-    let told =
-        "2 of 12 nodes are unhealthy (n09 not Ready, n10 DiskPressure), and pace.maxUnhealthyNodes allows 2";
+    let told = "2 of 12 nodes are unhealthy (n09 not Ready and n10 DiskPressure), and pace.maxUnhealthyNodes allows 2";
     assert_eq!(message, told);
 
     world = world.plan("q", &over(&["n01"], &json!({})));
@@ -90,7 +89,7 @@ fn soak_delays_the_next_node() {
     assert_eq!(world.node_status("p", "n00").phase, NodePhase::Done);
     assert_eq!(world.status("p").idle_since, None, "a pause is no standstill");
     let (.., message) = condition(&world, "p", "Ready").unwrap();
-    let told = "n01, n02: node n00 was done at 2027-01-15T08:00:00Z; the next node starts at 2027-01-15T08:01:30Z (pace.soak)";
+    let told = "n01 and n02: node n00 was done at 2027-01-15T08:00:00Z; the next node starts at 2027-01-15T08:01:30Z (pace.soak)";
     assert!(message.contains(told), "{message}");
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(90)));
     world.wait(89);

@@ -107,7 +107,7 @@ fn without_permission_every_node_is_blocked() {
         assert_eq!(node.waiting[0].reason, "Forbidden");
     }
     let stalled = world.status("p").conditions.iter().find(|c| c.type_ == "Stalled").unwrap();
-    assert!(stalled.message.ends_with("a, b: Blocked (Forbidden)"), "{}", stalled.message);
+    assert!(stalled.message.ends_with("a and b: Blocked (Forbidden)"), "{}", stalled.message);
     assert_eq!(world.status("p").blocked_on.as_deref(), Some("Forbidden"));
     // It is asked for again and again.
     assert_eq!(world.decide().permissions, [(Right::Evict, None), (Right::Evict, Some("shop".into()))]);

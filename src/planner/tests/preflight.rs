@@ -34,7 +34,7 @@ fn preflight_checks_all_nodes_and_changes_nothing() {
         (passed.as_str(), message.as_str()),
         (
             "False",
-            "preflight: 1 of 3 nodes can be drained, with 3 evictions; b, c: Blocked (BudgetNeverAllows of shop/db)"
+            "preflight: 1 of 3 nodes can be drained, with 3 evictions; b and c: Blocked (BudgetNeverAllows of shop/db)"
         )
     );
     assert_eq!(condition(&world, "Ready").unwrap(), ("False".to_owned(), message));
@@ -268,6 +268,7 @@ fn a_protection_that_outlasts_the_deadline_blocks_the_node() {
     // The node starts when the protection ends within its time.
     let mut world = world(900, &plan);
     assert!(!world.cordoned("a") && world.status("p").blocked_on.as_deref() == Some("Protected"));
+    world.wait(30);
     world.now = world.decide().wake_at.unwrap();
     world.run(Some("b"));
     assert!(world.cordoned("a") && world.evicted.is_empty());

@@ -70,7 +70,10 @@ fn other_nodes_wait_only_until_the_replacement_is_bound() {
     let mut world = gpus(&["a"]).plan("p", &spec(&["a", "b", "c"], true));
     evict_first(&mut world);
     assert_eq!(in_progress(&world), ["a"], "b or c may have the free GPU");
-    assert_says(&world, "b, c: not before a replacement has a node (pace.awaitCapacity): pod shop/new uses");
+    assert_says(
+        &world,
+        "b and c: not before a replacement has a node (pace.awaitCapacity): pod shop/new uses",
+    );
     bind(&mut world, "d");
     assert_eq!(in_progress(&world), ["a", "b", "c"]);
 }

@@ -129,7 +129,7 @@ fn a_node_passes_its_stages() {
     let mut world = fleet(&["a"], "Reboot", &json!({})).node("spare").service("web", &["a"], None);
     world.step();
     assert_eq!(stage(&world, "a"), Some("Cordoning"));
-    world.run(None);
+    world.step();
     assert_eq!(stage(&world, "a"), Some("Evicting"));
     world.run(Some("spare"));
     assert_eq!(stage(&world, "a"), Some("AwaitingReboot"));

@@ -170,6 +170,7 @@ fn a_blocked_plan_ends_in_a_window_as_long_as_the_timeout() {
         .plan("p", &over(&["a"], &json!({"windows": night(), "timeouts": {"node": "10m"}})));
     world.wait(301);
     rest(&mut world);
+    world.wait(30);
     let wake = world.decide().wake_at.unwrap();
     assert!(at(301 + 540) < wake && wake < at(900), "{wake} is before the window's end");
     world.now = wake;
