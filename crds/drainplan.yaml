@@ -32,6 +32,10 @@ spec:
       jsonPath: .status.expectedEnd
       name: ETA
       type: string
+    - description: Why the next node does not start
+      jsonPath: .status.waitingFor.reason
+      name: Next Node
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: Age
       type: date
@@ -886,6 +890,19 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
+                  idle:
+                    description: |-
+                      How long the plan may idle, with no node in progress and none that can be started, before its pending nodes fail. Default: the
+                      value of timeouts.node.
+                    maxLength: 20
+                    type: string
+                    x-kubernetes-validations:
+                    - message: >-
+                        must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                        1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                    - message: must be a duration above zero, such as 15m
+                      rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   maintenance:
                     description: |-
                       Time from when a node is empty until its maintenance must have ended, as afterDrain.waitFor defines it. Default:
@@ -900,9 +917,7 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   node:
-                    description: |-
-                      Time from a node's start until the node must be empty. Also how long a plan may idle, with no node in progress and
-                      none that can be started, before its remaining nodes fail. Default: 15m.
+                    description: "Time from a node's start until the node must be empty. Default: 15m."
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1158,9 +1173,7 @@ spec:
             description: What the controller has done, and what it waits for.
             properties:
               awaitedChecksSeconds:
-                description: >-
-                  Seconds that the plan has waited for its checks before a pause, such as the end
-                  of a window. They count for timeouts.checks.
+                description: "Internal: seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks."
                 format: int32
                 type: integer
               awaitingChecksSince:
@@ -1285,7 +1298,7 @@ spec:
                   type: object
                 type: array
               checksFrom:
-                description: "From when on the results of checks count: the uncordon of the last node."
+                description: "Internal: from when on the results of checks count: the uncordon of the last node."
                 format: date-time
                 type: string
               conditions:
@@ -1340,9 +1353,7 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               controlPlaneMembers:
-                description: >-
-                  Number of control-plane nodes when the run started. No member is started while
-                  there are fewer.
+                description: "Internal: number of control-plane nodes when the run started. No member is started while there are fewer."
                 format: int32
                 type: integer
               earlierRuns:
@@ -1475,7 +1486,7 @@ spec:
                 format: date-time
                 type: string
               jobAttempts:
-                description: Number of starts of nodes that have had Jobs, in all runs.
+                description: "Internal: number of starts of nodes that have had Jobs, in all runs."
                 format: int32
                 type: integer
               jobs:
@@ -1486,9 +1497,7 @@ spec:
                     is finished with the node.
                   properties:
                     attempt:
-                      description: >-
-                        Number of the start of a node that the Job belongs to. All starts of a plan are
-                        counted.
+                      description: "Internal: number of the start of a node that the Job belongs to. All starts of a plan are counted."
                       format: int32
                       type: integer
                     deadline:
@@ -1526,6 +1535,9 @@ spec:
                       - Failed
                       - Cancelled
                       type: string
+                    reported:
+                      description: "Internal: whether the node has failed because of this Job, so that its message names the Job already."
+                      type: boolean
                     since:
                       description: Since when the Job is in this phase.
                       format: date-time
@@ -1552,7 +1564,7 @@ spec:
                         has this field.
                       type: string
                     undoneBy:
-                      description: "With beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec."
+                      description: "Internal: with beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec."
                       type: string
                   required:
                   - attempt
@@ -1700,9 +1712,7 @@ spec:
                   type: string
                 type: array
               moved:
-                description: >-
-                  Owners of the pods that this plan evicts, until as many of their pods are
-                  available as were Ready before.
+                description: "Internal: owners of the pods that this plan evicts, until as many of their pods are available as were Ready before."
                 items:
                   description: >-
                     An owner of pods that the plan evicts. The status lists it before any of its
@@ -1811,19 +1821,17 @@ spec:
                   properties:
                     awaitingOperators:
                       description: |-
-                        UIDs of pods that an operator has to move and has not reacted to yet, at most 20. The other pods are not evicted
+                        Internal: UIDs of pods that an operator has to move and has not reacted to yet, at most 20. The other pods are not evicted
                         meanwhile.
                       items:
                         type: string
                       type: array
                     awaitingOperatorsSince:
-                      description: Since when only these operators are awaited. timeouts.operator counts from then.
+                      description: "Internal: since when only these operators are awaited. timeouts.operator counts from then."
                       format: date-time
                       type: string
                     awaitingRoom:
-                      description: >-
-                        PodDisruptionBudgets whose pods leave this node first, because the other nodes
-                        have too little room. At most 10, such as shop/db.
+                      description: "Internal: PodDisruptionBudgets whose pods leave this node first, because the other nodes have too little room. At most 10, such as shop/db."
                       items:
                         type: string
                       type: array
@@ -1858,9 +1866,7 @@ spec:
                       format: date-time
                       type: string
                     emptySince:
-                      description: >-
-                        Since when the node has no pods, and waits until such replacements are on other
-                        nodes.
+                      description: "Internal: since when the node has no pods, and waits until such replacements are on other nodes."
                       format: date-time
                       type: string
                     finishedAt:
@@ -1891,13 +1897,11 @@ spec:
                       description: The course of the maintenance.
                       properties:
                         checksum:
-                          description: Checksum of these pods at that time. It changes with each restart.
+                          description: "Internal: checksum of these pods at that time. It changes with each restart."
                           format: int64
                           type: integer
                         excludedSince:
-                          description: >-
-                            Since when the node is excluded from load balancers
-                            (afterDrain.leaveLoadBalancers).
+                          description: "Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers)."
                           format: date-time
                           type: string
                         leftCordoned:
@@ -1909,7 +1913,7 @@ spec:
                           additionalProperties:
                             type: string
                           description: |-
-                            DaemonSet pods and static pods that were Ready when the maintenance began. The key is NAMESPACE/daemonset/NAME or
+                            Internal: DaemonSet pods and static pods that were Ready when the maintenance began. The key is NAMESPACE/daemonset/NAME or
                             NAMESPACE/pod/NAME. The value identifies the containers that ran then.
                           type: object
                         readySince:
@@ -1917,12 +1921,10 @@ spec:
                           format: date-time
                           type: string
                         registeredAgain:
-                          description: >-
-                            Whether the Node object was deleted, and the machine has registered again under
-                            the same name.
+                          description: "Internal: whether the Node object was deleted, and the machine has registered again under the same name."
                           type: boolean
                         removalAnnounced:
-                          description: Whether an autoscaler has announced the removal of the node by a taint.
+                          description: "Internal: whether an autoscaler has announced the removal of the node by a taint."
                           type: boolean
                         replacedBy:
                           description: Name of the new node that took the place of this deleted one.
@@ -1933,7 +1935,7 @@ spec:
                             pods find no other node.
                           type: boolean
                         wellSince:
-                          description: Since when the node and these pods are Ready without a restart.
+                          description: "Internal: since when the node and these pods are Ready without a restart."
                           format: date-time
                           type: string
                       type: object
@@ -1993,9 +1995,7 @@ spec:
                       format: date-time
                       type: string
                     returned:
-                      description: >-
-                        Pods that were created again on this node although it was cordoned, at most two
-                        of an owner.
+                      description: "Internal: pods that were created again on this node although it was cordoned, at most two of an owner."
                       items:
                         description: A pod on a node that is being drained, and its controller.
                         properties:
@@ -2010,20 +2010,22 @@ spec:
                         - pod
                         type: object
                       type: array
+                    stage:
+                      description: >-
+                        The step that a node in progress has reached, such as Evicting or
+                        AwaitingReboot. docs/node-life.md lists all stages.
+                      pattern: ^[A-Z][A-Za-z]{0,63}$
+                      type: string
                     startedAt:
                       description: When the node was started.
                       format: date-time
                       type: string
                     timesUnanswered:
-                      description: >-
-                        How often the node was uncordoned before, because an operator did not move its
-                        pod.
+                      description: "Internal: how often the node was uncordoned before, because an operator did not move its pod."
                       format: int32
                       type: integer
                     tolerating:
-                      description: >-
-                        Pods of this node that tolerate the cordon, at most 20 and mostly one of an
-                        owner. Their replacements may come back.
+                      description: "Internal: pods of this node that tolerate the cordon, at most 20 and mostly one of an owner. Their replacements may come back."
                       items:
                         description: A pod on a node that is being drained, and its controller.
                         properties:
@@ -2078,6 +2080,24 @@ spec:
                           reason:
                             description: Why the pod waits, as one word. docs/reasons.md lists all reasons.
                             pattern: ^[A-Z][A-Za-z]{0,63}$
+                            type: string
+                          remedy:
+                            description: "What to change: the end of the message. Absent if the status would be too large."
+                            type: string
+                          remedyKind:
+                            description: |-
+                              What the remedy asks for first.
+
+                              Possible enum values:
+                               - `Wait`: Nothing has to change.
+                               - `EditBudget`: A PodDisruptionBudget has to change.
+                               - `EditPlan`: The spec of the plan has to change.
+                               - `Other`: Something else has to be checked or repaired.
+                            enum:
+                            - Wait
+                            - EditBudget
+                            - EditPlan
+                            - Other
                             type: string
                           since:
                             description: Since when the pod waits for this reason.
@@ -2151,9 +2171,7 @@ spec:
                 - waiting
                 type: object
               preflightAt:
-                description: >-
-                  When all nodes were last checked. Only with preflightOnly and more than 50
-                  nodes.
+                description: "Internal: when all nodes were last checked. Only with preflightOnly and more than 50 nodes."
                 format: date-time
                 type: string
               progress:
@@ -2234,7 +2252,7 @@ spec:
                 type: string
               unanswered:
                 description: |-
-                  Nodes that were uncordoned because an operator did not move its pod. They are started again when the pod, its
+                  Internal: nodes that were uncordoned because an operator did not move its pod. They are started again when the pod, its
                   budget or the spec has changed.
                 items:
                   description: A node that was uncordoned because an operator did not move its pod.
@@ -2275,6 +2293,30 @@ spec:
                   - uid
                   type: object
                 type: array
+              waitingFor:
+                description: Why the next pending node does not start. Absent when no node is pending.
+                properties:
+                  failsAt:
+                    description: >-
+                      When the pending nodes fail if none can start until then (timeouts.idle).
+                      Present when the plan has idled for 30 s.
+                    format: date-time
+                    type: string
+                  message:
+                    description: The cause, as a sentence.
+                    type: string
+                  reason:
+                    description: The cause, as one word, such as AwaitingSoak. docs/reasons.md lists all causes.
+                    pattern: ^[A-Z][A-Za-z]{0,63}$
+                    type: string
+                  until:
+                    description: When the wait ends if nothing goes wrong. Absent if that is not known.
+                    format: date-time
+                    type: string
+                required:
+                - message
+                - reason
+                type: object
               warnings:
                 description: Risks that the run has taken, or that a preflight foresees; at most 10.
                 items:
@@ -2292,9 +2334,7 @@ spec:
                   type: object
                 type: array
               yielded:
-                description: >-
-                  Nodes that were uncordoned to resolve a deadlock with another node. They are
-                  started again after all others.
+                description: "Internal: nodes that were uncordoned to resolve a deadlock with another node. They are started again after all others."
                 items:
                   description: >-
                     A node that was uncordoned to resolve a deadlock with an older node, and is
@@ -2338,7 +2378,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "the plan has ended and its spec cannot change: delete the plan and create a new one"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitNodePods) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods) && self.spec.afterDrain.awaitNodePods == oldSelf.spec.afterDrain.awaitNodePods : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods))) && (has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.afterDrain) && has(self.spec.afterDrain.leaveLoadBalancers) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers) && self.spec.afterDrain.leaveLoadBalancers == oldSelf.spec.afterDrain.leaveLoadBalancers : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers))) && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.checks) ? has(oldSelf.spec.checks) && self.spec.checks == oldSelf.spec.checks : !(has(oldSelf.spec.checks))) && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.jobs) ? has(oldSelf.spec.jobs) && self.spec.jobs == oldSelf.spec.jobs : !(has(oldSelf.spec.jobs))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.checks) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks) && self.spec.timeouts.checks == oldSelf.spec.timeouts.checks : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitNodePods) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods) && self.spec.afterDrain.awaitNodePods == oldSelf.spec.afterDrain.awaitNodePods : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods))) && (has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.afterDrain) && has(self.spec.afterDrain.leaveLoadBalancers) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers) && self.spec.afterDrain.leaveLoadBalancers == oldSelf.spec.afterDrain.leaveLoadBalancers : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers))) && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.checks) ? has(oldSelf.spec.checks) && self.spec.checks == oldSelf.spec.checks : !(has(oldSelf.spec.checks))) && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.jobs) ? has(oldSelf.spec.jobs) && self.spec.jobs == oldSelf.spec.jobs : !(has(oldSelf.spec.jobs))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.checks) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks) && self.spec.timeouts.checks == oldSelf.spec.timeouts.checks : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks))) && (has(self.spec.timeouts) && has(self.spec.timeouts.idle) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.idle) && self.spec.timeouts.idle == oldSelf.spec.timeouts.idle : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.idle))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
         - message: "the plan has started, so preflightOnly is too late: to pause the plan, set suspend: true"
           rule: "!has(self.spec.preflightOnly) || !self.spec.preflightOnly || (has(oldSelf.spec.preflightOnly) && oldSelf.spec.preflightOnly) || !has(oldSelf.status) || !has(oldSelf.status.startedAt)"
     served: true

@@ -162,6 +162,7 @@ mod comparing {
             budgets: vec!["web".to_owned()],
             message: message.to_owned(),
             remedy: "wait for ‹7d4f8-x2k1p›".to_owned(),
+            kind: drainplan::api::RemedyKind::Wait,
             case: Some(1),
             unit: None,
             explain: Explain::Same,
