@@ -247,13 +247,20 @@ impl NodeReason {
         matches!(self, Self::MaintenanceTimedOut | Self::MaintenanceJobFailed | Self::CanaryFailed)
     }
 
-    /// Whether a preflight fails if a node has this reason.
+    /// Whether a preflight fails if a node has this reason. All reasons are named, so that the compiler asks about a new one.
     #[must_use]
+    #[allow(clippy::enum_glob_use, reason = "the arms name all reasons")]
     pub fn fails_preflight(self) -> bool {
-        matches!(
-            self,
-            Self::Blocked | Self::ControlPlaneAtRisk | Self::NodeNotReady | Self::AwaitingDaemonSet
-        )
+        use NodeReason::*;
+        match self {
+            Blocked | ControlPlaneAtRisk | NodeNotReady | AwaitingDaemonSet => true,
+            PreflightOnly | AwaitingWindow | WindowTooShort | AwaitingHealth | AwaitingReplacements
+            | AwaitingCapacity | AwaitingSoak | AwaitingCheck | AwaitingJob | AwaitingCanary
+            | AwaitingControlPlane | ClaimedByOther | AwaitingSlot | AwaitingDomain | CordonRefused
+            | VolumesAttached | PodsMayReturn | PodsArrived | LeavingLoadBalancers | AwaitingNodePods
+            | DeletingPods | NodeGone | UncordonedByHand | TimedOut | MaintenanceTimedOut | JobFailed
+            | MaintenanceJobFailed | CanaryFailed | PlanEnded => false,
+        }
     }
 }
 
