@@ -68,5 +68,5 @@ fn problem(node: &Node) -> String {
         _ => Some("not Ready"),
     };
     let parts: Vec<&str> = ready.into_iter().chain(node.pressure.iter().map(AsRef::as_ref)).collect();
-    parts.join(", ")
+    parts.join("/")
 }

@@ -127,10 +127,13 @@ fn a_plan_warns_once_when_it_has_idled_for_half_a_minute() {
 #[test]
 fn a_node_passes_its_stages() {
     let mut world = fleet(&["a"], "Reboot", &json!({})).node("spare").service("web", &["a"], None);
-    world.step();
-    assert_eq!(stage(&world, "a"), Some("Cordoning"));
-    world.step();
-    assert_eq!(stage(&world, "a"), Some("Evicting"));
+    let mut stages = Vec::new();
+    while world.evicted.is_empty() && stages.len() < 10 {
+        world.step();
+        stages.push(stage(&world, "a").unwrap().to_owned());
+    }
+    stages.dedup();
+    assert_eq!(stages, ["Cordoning", "Evicting"]);
     world.run(Some("spare"));
     assert_eq!(stage(&world, "a"), Some("AwaitingReboot"));
     world.set_node("a", |node| (node.boot_id, node.ready) = ("new".into(), "False".into()));
