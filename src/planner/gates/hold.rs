@@ -26,7 +26,7 @@ pub enum Scope {
     Turn,
     /// The node itself cannot be taken. The status lists it, and the plan goes on with the others.
     Unavailable,
-    /// The node waits for other nodes. Later nodes may pass it.
+    /// Only this node waits, for example for other nodes. Later nodes may pass it.
     Node,
     /// The plan waits for room or for pods. Another node may fit, but not one that has to come later, such as one of the next zone.
     NodeAndLater,
