@@ -21,6 +21,8 @@ use crate::planner::state::node_patch::{self, has_draining_taint, has_pending_ta
 const FIRST_NODES: usize = 5;
 /// How long evictions wait for that after the start of their node.
 const MAX_WAIT: SignedDuration = SignedDuration::from_secs(2);
+/// How long they wait if a cordoned node lacks its taints. Without them a pod that tolerates the cordon returns, and is evicted for nothing.
+const MAX_WAIT_CORDONED: SignedDuration = SignedDuration::from_secs(10);
 /// How much longer they wait at most, if many cordoned nodes need taints.
 const MAX_PATCHING: SignedDuration = SignedDuration::from_secs(30);
 
@@ -138,13 +140,12 @@ fn patched_node(request: &Request) -> Option<&Text> {
 /// Holds back the evictions of a plan until the next nodes have the taint: the pods might land there, and would be moved twice.
 pub fn hold_back_evictions(ctx: &Context<'_>, draft: &mut PlanDraft<'_>, avoided: &[&Node]) {
     let lacks_taint = |name: &Text| ctx.cluster.node(name).is_some_and(|node| !has_pending_taint(node));
-    if !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint)
-        && avoided.iter().all(|node| has_both_taints(node))
-    {
+    let are_avoided = avoided.iter().all(|node| has_both_taints(node));
+    if are_avoided && !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint) {
         return;
     }
     let patching = SignedDuration::from_secs(i64::try_from(avoided.len() / FIRST_NODES).unwrap_or(0));
-    let wait = MAX_WAIT + patching.min(MAX_PATCHING);
+    let wait = if are_avoided { MAX_WAIT } else { MAX_WAIT_CORDONED } + patching.min(MAX_PATCHING);
     for node in &mut draft.draining {
         let until = after(node.since, wait);
         if until > ctx.now {

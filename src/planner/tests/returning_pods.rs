@@ -38,6 +38,17 @@ fn state(world: &World) -> (NodePhase, Option<&str>, i32) {
 }
 
 #[test]
+fn the_eviction_waits_ten_seconds_for_the_taints_of_its_node() {
+    let mut world = world(START - SignedDuration::from_hours(1));
+    assert!((0..10).any(|_| !world.step().is_empty() && taints(&world, "a").len() == 2));
+    world.set_node("a", |node| node.taints.clear());
+    world.wait(9);
+    assert!(evictions(&world.decide().plans[0].requests).is_empty());
+    world.wait(1);
+    assert_eq!(evictions(&world.decide().plans[0].requests), ["db-0"]);
+}
+
+#[test]
 fn the_node_has_more_taints_than_the_next_ones_before_the_eviction() {
     let mut world = world(START - SignedDuration::from_hours(1));
     let is_evicted = (0..10).any(|_| {
