@@ -1157,6 +1157,8 @@ spec:
                 (has(self.afterDrain.waitFor) && self.afterDrain.waitFor != 'Nothing'))
             - message: "a window is shorter than timeouts.node, so no node would ever be started: set a longer window, a shorter timeouts.node, or onWindowEnd: Finish"
               rule: "!has(self.windows) || (has(self.onWindowEnd) && self.onWindowEnd == 'Finish') || self.windows.all(w, !w.duration.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(w.duration) >= (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.node) : duration('15m')))"
+            - message: "a window is shorter than timeouts.idle, which counts anew in each window: set a longer window, or a shorter timeouts.idle"
+              rule: "!has(self.windows) || !has(self.timeouts) || !has(self.timeouts.idle) || !self.timeouts.idle.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || self.windows.all(w, !w.duration.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(w.duration) >= duration(self.timeouts.idle))"
             - message: "afterDrain.leaveLoadBalancers is a part of timeouts.maintenance: set a longer timeouts.maintenance"
               rule: "!has(self.afterDrain) || !has(self.afterDrain.leaveLoadBalancers) || !self.afterDrain.leaveLoadBalancers.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.afterDrain.leaveLoadBalancers) < (has(self.timeouts) && has(self.timeouts.maintenance) && self.timeouts.maintenance.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.maintenance) : has(self.timeouts) && has(self.timeouts.handOff) && self.timeouts.handOff.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.handOff) : duration('1h'))"
             - message: "repeat: EachWindow needs windows"
@@ -1473,7 +1475,7 @@ spec:
                 type: array
               expectedEnd:
                 description: |-
-                  When the plan will end if nothing changes. A simulation on a copy of the cluster says so, about once a minute; absent in clusters
+                  When the plan will end if nothing changes. A simulation on a copy of the cluster says so, and is repeated while the plan runs; absent in clusters
                   with more than 30,000 pods. `kubectl drainplan forecast` says more.
                 format: date-time
                 type: string
@@ -1712,7 +1714,9 @@ spec:
                   type: string
                 type: array
               moved:
-                description: "Internal: owners of the pods that this plan evicts, until as many of their pods are available as were Ready before."
+                description: >-
+                  Owners of the pods that this plan evicts, until as many of their pods are
+                  available as were Ready before.
                 items:
                   description: >-
                     An owner of pods that the plan evicts. The status lists it before any of its

@@ -344,6 +344,10 @@ fn wrong_windows() -> Vec<Wrong> {
             json!({"timeouts": {"node": "2h"}, "windows": [{"schedule": "0 22 * * *", "duration": "1h"}]}),
             SHORT,
         ),
+        wrong(
+            json!({"timeouts": {"idle": "2h"}, "windows": [{"schedule": "0 22 * * *", "duration": "1h"}]}),
+            "a window is shorter than timeouts.idle, which counts anew in each window: set a longer window, or a shorter timeouts.idle",
+        ),
         wrong(json!({"onWindowEnd": "Stop"}), r#"supported values: "Uncordon", "Finish""#),
         wrong(json!({"repeat": "Daily"}), r#"supported values: "Once", "EachWindow""#),
         wrong(json!({"repeat": "EachWindow"}), "repeat: EachWindow needs windows"),

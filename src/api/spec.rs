@@ -52,6 +52,10 @@ use super::{
         (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \
         ? duration(self.timeouts.node) : duration('15m')))")
     .message("a window is shorter than timeouts.node, so no node would ever be started: set a longer window, a shorter timeouts.node, or onWindowEnd: Finish"))]
+#[x_kube(validation = Rule::new("!has(self.windows) || !has(self.timeouts) || !has(self.timeouts.idle) || \
+        !self.timeouts.idle.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || self.windows.all(w, \
+        !w.duration.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(w.duration) >= duration(self.timeouts.idle))")
+    .message("a window is shorter than timeouts.idle, which counts anew in each window: set a longer window, or a shorter timeouts.idle"))]
 #[x_kube(validation = Rule::new("!has(self.afterDrain) || !has(self.afterDrain.leaveLoadBalancers) || \
         !self.afterDrain.leaveLoadBalancers.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.afterDrain.leaveLoadBalancers) < \
         (has(self.timeouts) && has(self.timeouts.maintenance) && self.timeouts.maintenance.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \

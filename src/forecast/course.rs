@@ -133,6 +133,7 @@ pub fn run_within(
     let mut stalled_since = plan.status.as_ref().is_some_and(cannot_start).then_some(question.now);
     let canary_soak = plan.spec.canary().map(Canary::soak).unwrap_or_default();
     let stuck_after = STUCK.saturating_add(plan.spec.soak()).saturating_add(canary_soak);
+    let stuck_after = stuck_after.saturating_add(plan.spec.idle_timeout().value());
     let stuck_after =
         stuck_after.saturating_add(plan.spec.checks.iter().map(Check::duration).max().unwrap_or_default());
     let earlier_run = plan.status.as_ref().and_then(DrainPlanStatus::ended_run).map(|last| last.run);

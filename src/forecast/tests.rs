@@ -444,6 +444,15 @@ fn the_end_stays_about_the_same_in_each_part_of_a_maintenance() {
 }
 
 #[test]
+fn a_plan_that_idles_for_two_days_ends() {
+    let objects =
+        Objects::nodes(&["a", "b"]).service("db", &["a"], 10).budget("db", &json!({"minAvailable": 1}));
+    let mut spec = over(&["a"]);
+    spec["timeouts"] = json!({"idle": "48h"});
+    assert_eq!(forecast(&objects.ask(&spec)).unwrap().seconds.map(|seconds| seconds / 3600), Some(48));
+}
+
+#[test]
 fn nodes_that_the_plan_never_starts_are_blocked() {
     let mut question = reboots(&json!({"canary": {"soak": "1h"}}), 1);
     question.plans[0].spec.timeouts = serde_json::from_value(json!({"plan": "30m"})).unwrap();

@@ -49,6 +49,11 @@ pub fn manifest(name: &str, spec: &Value) -> anyhow::Result<Value> {
         "a window is shorter than timeouts.node ({}), so no node would ever be started: set a longer window, or a shorter timeouts.node",
         read.node_timeout()
     );
+    let idle = read.timeouts.as_ref().and_then(|timeouts| timeouts.idle.as_ref());
+    anyhow::ensure!(
+        idle.is_none_or(|idle| read.windows.iter().all(|window| window.duration.value() >= idle.value())),
+        "a window is shorter than timeouts.idle, which counts anew in each window: set a longer window, or a shorter timeouts.idle"
+    );
     Ok(plan)
 }
 

@@ -275,6 +275,10 @@ mod tests {
                 "--nodes|a|--then|Uncordon|--window|0 0 * * *|--window-duration|5m",
                 "shorter than timeouts.node (15m)",
             ),
+            (
+                "--nodes|a|--then|Uncordon|--window|0 0 * * *|--window-duration|6h|--set|timeouts.idle=8h",
+                "shorter than timeouts.idle",
+            ),
             ("--nodes|a|--then|Uncordon|--repeat", "--window"),
         ] {
             let error = spec(flags).unwrap_err();

@@ -6,7 +6,6 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::transition::{self, Next};
 use super::warnings;
-use crate::api::words::{count, instant, plural};
 use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
@@ -227,18 +226,13 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
     let since = *draft.state.idle_since.insert(before.unwrap_or(ctx.now));
     let timeout = draft.plan.spec.idle_timeout().value().saturating_add(ctx.memory.watch_gaps.since(since));
     let until = draft.window.idle_until(since, timeout);
-    draft.fails_at = (!ctx.is_before(after(since, SHORT_IDLING))).then_some(until);
+    let fails_at = Some(until).filter(|at| draft.window.changes().all(|closes| *at < closes));
+    draft.fails_at = fails_at.filter(|_| !ctx.is_before(after(since, SHORT_IDLING)));
     if !ctx.is_before(until) || best == Ends::Never {
         fail_pending(draft, ctx);
     } else if best == Ends::ByChange {
-        let message = format!(
-            "no node can be started; {} {} at {} unless {} blockers are removed; {}",
-            count(draft.holds().count(), "node"),
-            plural(draft.holds().count(), "fails", "fail"),
-            instant(until),
-            plural(draft.holds().count(), "its", "their"),
-            summary::pending(draft)
-        );
+        let fate = messages::blocked_nodes_fail(draft.holds().count(), fails_at);
+        let message = format!("no node can be started; {fate}; {}", summary::pending(draft));
         draft.stall(StallReason::AllBlocked, message);
     }
 }

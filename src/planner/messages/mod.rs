@@ -124,6 +124,13 @@ pub fn idles(until: Timestamp, why: &str) -> String {
     format!("no node can be started, and the pending nodes fail at {} (timeouts.idle): {why}", instant(until))
 }
 
+/// Says what becomes of the blocked nodes of an idle plan.
+pub fn blocked_nodes_fail(nodes: usize, at: Option<Timestamp>) -> String {
+    let Some(at) = at else { return "the window closes before timeouts.idle has passed".to_owned() };
+    let (fail, their) = (plural(nodes, "fails", "fail"), plural(nodes, "its", "their"));
+    format!("{} {fail} at {} unless {their} blockers are removed", count(nodes, "node"), instant(at))
+}
+
 // --- nodes that are not started ---
 
 /// The API server has not answered all questions about the pods of the next node.

@@ -180,6 +180,21 @@ fn a_blocked_plan_ends_in_a_window_as_long_as_the_timeout() {
 }
 
 #[test]
+fn a_plan_announces_no_failure_after_the_end_of_its_window() {
+    let mut world = World::new()
+        .node("a")
+        .service("web", &["a", "b"], Some(("minAvailable", 2)))
+        .plan("p", &over(&["a"], &json!({"windows": night(), "timeouts": {"node": "1m", "idle": "10m"}})));
+    world.wait(600);
+    rest(&mut world);
+    world.wait(60);
+    rest(&mut world);
+    let status = world.status("p");
+    assert!(status.idle_since.is_some() && status.waiting_for.as_ref().unwrap().fails_at.is_none());
+    assert!(status.condition("Stalled").unwrap().message.contains("the window closes before timeouts.idle"));
+}
+
+#[test]
 fn invalid_windows_stall_the_plan() {
     let windows = json!([{"schedule": "0 8 30 2 *", "duration": "1h", "timeZone": "Europe/Berlin"}]);
     let mut world = slow(&json!({"windows": windows}));
