@@ -66,8 +66,16 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
     let message = waits.then(|| messages::awaiting_canary(&observed, draft.canary.as_deref()))?;
     // A worker is the canary if no member of the control plane could be started. The other workers then do not wait for the members.
     let delays_workers = observed.iter().any(|name| ctx.cluster.is_control_plane(name));
+    let spec = &draft.plan.spec;
     let soaked = |(_, state): (_, &NodeState)| {
-        state.finished_at.map_or(Timestamp::MAX, |_| soaked_at(&draft.plan.spec, state))
+        // The soak begins again whenever the node is well again.
+        let well = state.maintenance.well_since.as_ref().map(|since| since.0);
+        let since = if spec.expects_return() {
+            well.zip(state.finished_at).map(|(a, b)| a.max(b))
+        } else {
+            state.finished_at
+        };
+        since.zip(spec.canary()).map_or(Timestamp::MAX, |(since, canary)| after(since, canary.soak()))
     };
     let ends = match in_phase(draft, CanaryPhase::Observed).map(soaked).max() {
         Some(at) if ctx.now < at && at < Timestamp::MAX && are_started(draft, ctx) => Ends::At(at),

@@ -52,6 +52,20 @@ fn names_the_end_of_a_canary_and_of_an_exclusion() {
 }
 
 #[test]
+fn a_broken_canary_has_no_end_until_it_is_well_again() {
+    let mut world = fleet(&["a", "b"], "Reboot", &json!({"pace": {"canary": {"soak": "10m"}}}));
+    world.run(None);
+    world.maintain("a");
+    world.set_node("a", |node| node.ready = "False".into());
+    world.after(60);
+    assert_eq!(waiting_for(&world), Some(("AwaitingCanary", None)));
+    world.set_node("a", |node| node.ready = "True".into());
+    world.run(None);
+    let left = waiting_for(&world).unwrap().1.unwrap() - world.now.duration_since(START).as_secs();
+    assert!((600..=601).contains(&left), "{left}");
+}
+
+#[test]
 fn a_plan_that_may_start_nothing_says_so() {
     for (changes, reason) in [
         (json!({"suspend": true}), "Suspended"),
