@@ -21,7 +21,7 @@
   remedy: >-
     once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or set
     spec.pods.protected: Ignore in the plan, which evicts all protected pods on its nodes
-  kind: EditPlan
+  kind: Other
   case: 68
 
 - row: Protected/MayClear
@@ -32,7 +32,7 @@
   remedy: >-
     once eviction is safe, remove the annotation from this pod, or set spec.pods.protected: Ignore in the plan, which
     evicts all protected pods on its nodes
-  kind: EditPlan
+  kind: Other
   case: 130
 
 - row: Protected/WillClear
@@ -43,7 +43,7 @@
   remedy: >-
     once eviction is safe, remove the annotation from this pod (and from the pod template, for new pods), or set
     spec.pods.protected: Ignore in the plan, which evicts all protected pods on its nodes
-  kind: EditPlan
+  kind: Wait
   case: 130
 
 - row: Unmanaged/NeverClears
@@ -52,7 +52,7 @@
     Refuse).
   remedy: >-
     delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
-  kind: EditPlan
+  kind: Other
   case: 13
 
 - row: Unmanaged/MayClear
@@ -62,7 +62,7 @@
     Refuse). It may finish by itself.
   remedy: >-
     delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
-  kind: EditPlan
+  kind: Other
   case: 130
 
 - row: LocalData/NeverClears
@@ -261,7 +261,7 @@
     an extra replica (spec.pods.surge) failed at ‹2026-12-01T10:00:00Z›: somebody else has scaled Deployment solo to 1
     replica, and the plan does not change that. The next try is at ‹2026-12-01T10:05:00Z›.
   remedy: "remove the cause, or set spec.pods.surge: WhenBlocked, which evicts such pods"
-  kind: EditPlan
+  kind: Other
   case: 330
   explain: otherwise
 

@@ -97,7 +97,7 @@ pub fn stays_single(cluster: &Cluster, pod: &Pod) -> Wait {
         pod,
         (Reason::AwaitingSurge, Outlook::NeverClears),
         message.to_owned(),
-        Remedy::edit_plan(remedy),
+        Remedy::other(remedy).or_edit_plan(),
     )
 }
 

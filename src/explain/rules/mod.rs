@@ -122,7 +122,7 @@ fn with_next_blocker(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
             remedy: Remedy {
                 text: format!("{}; also {}", found.remedy.text, next.remedy.text),
                 offers_plan_edit: found.remedy.offers_plan_edit || next.remedy.offers_plan_edit,
-                ..found.remedy
+                kind: if found.outlook == Outlook::WillClear { next.remedy.kind } else { found.remedy.kind },
             },
             ..found
         },

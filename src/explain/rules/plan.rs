@@ -5,7 +5,9 @@
 use jiff::SignedDuration;
 
 use super::case::Case;
-use crate::api::{Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, after, names};
+use crate::api::{
+    Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, RemedyKind, after, names,
+};
 use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Remedy, Treatment};
@@ -139,16 +141,17 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
         }
         None => (Outlook::NeverClears, String::new()),
     };
+    let kind = if outlook == Outlook::WillClear { RemedyKind::Wait } else { RemedyKind::Other };
     Some(Explanation {
         outlook,
         message: format!(
             "The annotation {annotation} protects this pod{until}, and the plan honours that (spec.pods.protected: Honor)."
         ),
-        remedy: Remedy::edit_plan(format!(
+        remedy: Remedy::new(kind, format!(
             "once eviction is safe, remove the annotation from this pod{}, or set spec.pods.protected: Ignore in the \
              plan, which evicts all protected pods on its nodes",
             if has_template { " (and from the pod template, for new pods)" } else { "" },
-        )),
+        )).or_edit_plan(),
     })
 }
 
@@ -185,6 +188,7 @@ pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
                     "delete the pod by hand, run it by a Deployment or another controller, or {}",
                     allow.text
                 ),
+                kind: RemedyKind::Other,
                 ..allow
             },
         }

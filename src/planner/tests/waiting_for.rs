@@ -173,7 +173,7 @@ fn a_waiting_pod_has_its_remedy_apart() {
     world.run(None);
     let pods = &world.status("p").nodes[0].waiting;
     let kinds: Vec<_> = pods.iter().map(|pod| (&*pod.pod, pod.remedy_kind)).collect();
-    assert_eq!(kinds, [("bare", Some(RemedyKind::EditPlan)), ("db-0", Some(RemedyKind::EditBudget))]);
+    assert_eq!(kinds, [("bare", Some(RemedyKind::Other)), ("db-0", Some(RemedyKind::EditBudget))]);
     assert!(pods[1].remedy.as_ref().unwrap().starts_with("In budget "));
     assert!(pods.iter().all(|pod| pod.message.ends_with(&format!(". {}", pod.remedy.as_ref().unwrap()))));
 }
