@@ -10,7 +10,7 @@ use super::history;
 use super::output::{Exit, Outcome};
 use super::table::{self, Table, instant};
 use crate::api::{
-    DrainPlan, DrainPlanStatus, NodePhase, NodeReason, NodeStatus, PlanPhase, WaitingPod, condition,
+    DrainPlan, DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, WaitingPod, condition,
 };
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
@@ -245,15 +245,17 @@ impl<'s> WaitingGroup<'s> {
     /// Returns the waiting pods of a status by group. The worst groups come first.
     pub(super) fn all(status: &'s DrainPlanStatus) -> Vec<Self> {
         type Pods<'s> = Vec<(&'s WaitingPod, &'s str)>;
-        let mut groups: BTreeMap<(&str, Vec<String>), Pods<'_>> = BTreeMap::new();
+        let mut groups: BTreeMap<(&str, Vec<String>, Option<Outlook>), Pods<'_>> = BTreeMap::new();
         for node in &status.nodes {
             for pod in &node.waiting {
                 let budgets =
                     pod.budgets.iter().map(|budget| format!("{}/{budget}", pod.namespace)).collect();
-                groups.entry((&pod.reason, budgets)).or_default().push((pod, &node.name));
+                // A budget is one cause. Without one, pods with another outlook wait for something else.
+                let outlook = pod.budgets.is_empty().then_some(pod.outlook);
+                groups.entry((&pod.reason, budgets, outlook)).or_default().push((pod, &node.name));
             }
         }
-        let group = |((reason, budgets), pods)| Self { reason, budgets, pods };
+        let group = |((reason, budgets, _), pods)| Self { reason, budgets, pods };
         let mut groups: Vec<Self> = groups.into_iter().map(group).collect();
         groups
             .sort_by_key(|group| std::cmp::Reverse((group.worst().map(|pod| pod.outlook), group.pods.len())));

@@ -9,8 +9,8 @@ use unicode_width::UnicodeWidthStr as _;
 use super::times::relative;
 use crate::api::words::span;
 use crate::api::{
-    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, RemedyKind, condition,
-    visible_line,
+    DrainPlanStatus, NodePhase, NodeReason, NodeStage, NodeStatus, Outlook, PlanPhase, Reason, RemedyKind,
+    condition, visible_line,
 };
 use crate::cli::status::{WaitingGroup, bar};
 use crate::cli::table::{instant, lines_of, padded};
@@ -241,6 +241,12 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
         let head = format!("{} {verb}: {}", node.name, node.reason.as_deref().unwrap_or_default());
         blocks.push(note(style, &head, node.message.as_deref().unwrap_or_default()));
     }
+    // The line of the node would cut the command.
+    let awaits_release =
+        |node: &&NodeStatus| node.stage.as_deref() == Some(NodeStage::AwaitingRelease.as_str());
+    for node in status.nodes.iter().filter(awaits_release) {
+        blocks.extend(node.message.as_ref().map(|text| note(Style::new().yellow(), &node.name, text)));
+    }
     blocks.extend(next);
     blocks
 }
@@ -254,13 +260,9 @@ fn next_node(status: &DrainPlanStatus, is_idle: bool) -> Option<(String, String)
         .iter()
         .any(|node| node.phase == NodePhase::Pending && node.reason.as_ref() == Some(&waiting.reason));
     let is_shown = is(NodeReason::Blocked) || (!is_idle && (is_listed || is(NodeReason::AwaitingSlot)));
-    let fails = waiting.fails_at.as_ref().map(|at| format!("; the pending nodes fail at {}", instant(at.0)));
-    (!is_shown).then(|| {
-        (
-            format!("The next node waits: {}", waiting.reason),
-            waiting.message.clone() + &fails.unwrap_or_default(),
-        )
-    })
+    let fails = waiting.fails_at.as_ref().map(|at| format!("the pending nodes fail at {}", instant(at.0)));
+    let parts: Vec<String> = (!is_shown).then(|| waiting.message.clone()).into_iter().chain(fails).collect();
+    (!parts.is_empty()).then(|| (format!("The next node waits: {}", waiting.reason), parts.join("; ")))
 }
 
 fn of_pods(
@@ -395,9 +397,8 @@ BudgetExhausted shop/web · 1 pod for 40s · waiting helps";
         let node = json!({"name": "a", "phase": "Maintenance", "stage": "AwaitingReboot", "message": "waits for a reboot",
             "deadline": "2026-12-05T22:10:00Z", "podsLeft": 0, "podsEvicted": 0});
         let waiting = |reason| json!({"reason": reason, "message": "b is not Ready", "failsAt": "2026-12-05T22:05:00Z"});
-        let lines = lines_of_status(
-            json!({"phase": "Running", "nodes": [node], "waitingFor": waiting("AwaitingSlot")}),
-        );
+        let slot = json!({"reason": "AwaitingSlot", "message": "waits for its turn"});
+        let lines = lines_of_status(json!({"phase": "Running", "nodes": [node], "waitingFor": slot}));
         assert!(
             lines.last().unwrap().ends_with("AwaitingReboot: waits for a reboot; 10m left"),
             "{lines:#?}"
@@ -407,6 +408,17 @@ BudgetExhausted shop/web · 1 pod for 40s · waiting helps";
             lines[2..],
             ["The next node waits: AwaitingHealth", "b is not Ready; the pending nodes fail in 5m"]
         );
+        let lines = lines_of_status(json!({"phase": "Running", "waitingFor": waiting("Blocked")}));
+        assert_eq!(lines[2..], ["The next node waits: Blocked", "the pending nodes fail in 5m"]);
+    }
+
+    #[test]
+    fn shows_the_whole_command_that_releases_a_node() {
+        let message =
+            format!("waits for a release: kubectl annotate node a drainplan.dev/release={}", "p".repeat(63));
+        let node = json!({"name": "a", "phase": "Maintenance", "stage": "AwaitingRelease", "message": message,
+            "podsLeft": 0, "podsEvicted": 0});
+        assert_eq!(lines_of_status(json!({"phase": "Running", "nodes": [node]})).last(), Some(&message));
     }
 
     #[test]
