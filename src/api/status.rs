@@ -74,7 +74,7 @@ pub struct DrainPlanStatus {
     /// Names in spec.nodes.names without a node. The plan waits until they are corrected or such nodes exist.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing_nodes: Vec<String>,
-    /// When the plan will end if nothing changes. A simulation on a copy of the cluster says so, about once a minute; absent in clusters
+    /// When the plan will end if nothing changes. A simulation on a copy of the cluster says so, and is repeated while the plan runs; absent in clusters
     /// with more than 30,000 pods. `kubectl drainplan forecast` says more.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub expected_end: Option<Time>,
@@ -149,7 +149,7 @@ pub struct DrainPlanStatus {
     /// failed attempt.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub surges: Vec<SurgedDeployment>,
-    /// Internal: owners of the pods that this plan evicts, until as many of their pods are available as were Ready before.
+    /// Owners of the pods that this plan evicts, until as many of their pods are available as were Ready before.
     #[serde(with = "shared", default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<MovedOwner>")]
     pub moved: Vec<Arc<MovedOwner>>,
