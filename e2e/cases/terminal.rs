@@ -162,7 +162,7 @@ async fn status_has_a_live_view_or_lines(env: CaseEnv) -> Result<()> {
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(terminal.ends().await? == Some(0) && !terminal.has_colours, "{}", terminal.rows().join("\n"));
     terminal
-        .shows(&["is Completed, from", "LONGEST WAIT", &format!(" s BudgetNeverAllows {}/", env.name)])
+        .shows(&["is Completed, from", "LONGEST WAIT", &format!("s BudgetNeverAllows {}/", env.name)])
         .await?;
 
     let lines = text(&ended(lines).await?);
