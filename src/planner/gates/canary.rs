@@ -66,22 +66,22 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
     let message = waits.then(|| messages::awaiting_canary(&observed, draft.canary.as_deref()))?;
     // A worker is the canary if no member of the control plane could be started. The other workers then do not wait for the members.
     let delays_workers = observed.iter().any(|name| ctx.cluster.is_control_plane(name));
-    let spec = &draft.plan.spec;
-    let soaked = |(_, state): (_, &NodeState)| {
-        // The soak begins again whenever the node is well again.
-        let well = state.maintenance.well_since.as_ref().map(|since| since.0);
-        let since = if spec.expects_return() {
-            well.zip(state.finished_at).map(|(a, b)| a.max(b))
-        } else {
-            state.finished_at
-        };
-        since.zip(spec.canary()).map_or(Timestamp::MAX, |(since, canary)| after(since, canary.soak()))
-    };
-    let ends = match in_phase(draft, CanaryPhase::Observed).map(soaked).max() {
+    let passes_at = |(name, state)| passes_at(&draft.plan.spec, ctx, name, state).unwrap_or(Timestamp::MAX);
+    let ends = match in_phase(draft, CanaryPhase::Observed).map(passes_at).max() {
         Some(at) if ctx.now < at && at < Timestamp::MAX && are_started(draft, ctx) => Ends::At(at),
         _ => Ends::by_itself_if(are_started(draft, ctx)),
     };
     Some(Hold { delays_workers, ..Hold::new(NodeReason::AwaitingCanary, Scope::Plan, ends, message) })
+}
+
+/// Returns when a canary passes if it stays well; `None` while it is in progress or not well.
+fn passes_at(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &NodeState) -> Option<Timestamp> {
+    let earliest = state.finished_at.map(|_| soaked_at(spec, state))?;
+    if !spec.expects_return() {
+        return Some(earliest);
+    }
+    let well_since = state.maintenance.well_since.as_ref()?.0;
+    Some(earliest.max(after(well_since, soak(spec, ctx.cluster.node(name)?, state))))
 }
 
 /// Returns how long a canary must stay well.

@@ -83,3 +83,16 @@ fn a_node_with_a_broken_pod_is_no_canary_while_there_are_others() {
     world.crash("agent-a");
     assert_eq!(world.in_progress(), ["b"]);
 }
+
+#[test]
+fn a_short_soak_ends_no_sooner_than_the_pods_have_settled() {
+    let mut world = fleet(&["a", "b"], "Reboot", &json!({"pace": {"canary": {"soak": "3s"}}}));
+    world.run(None);
+    world.maintain("a");
+    world.restart("agent-a");
+    let until = world.status("p").waiting_for.as_ref().unwrap().until.as_ref().unwrap().0;
+    world.after(world.now.duration_until(until).as_secs() - 1);
+    assert!(world.in_progress().is_empty());
+    world.after(1);
+    assert_eq!(world.in_progress(), ["b"]);
+}
