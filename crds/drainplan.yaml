@@ -63,13 +63,19 @@ spec:
                   awaitNodePods:
                     description: |-
                       After a reboot, an upgrade or a release, wait until the DaemonSet pods and static pods that were Ready before are Ready
-                      again. Default: true.
+                      again, and until the node has its extended resources again, such as nvidia.com/gpu. Default: true.
                     type: boolean
                   awaitVolumesDetached:
                     description: |-
                       Wait until the node's volumes are detached before it counts as empty. Volumes of pods that stay on the node are
                       ignored. Default: true.
                     type: boolean
+                  kubeletVersion:
+                    description: |-
+                      With waitFor: Upgrade, the version that each kubelet must have, such as v1.35.2. Without a suffix such as +k3s1 it matches any
+                      suffix. A node that has this version, or a newer one, is done without a drain. No default.
+                    maxLength: 63
+                    type: string
                   leaveLoadBalancers:
                     description: |-
                       Take the empty node out of external load balancers, and begin its maintenance after this time. The node has the label
@@ -103,7 +109,7 @@ spec:
                        - `Nothing`: No maintenance; a node is done when it is empty.
                        - `Release`: Wait until somebody annotates the node with drainplan.dev/release=PLAN.
                        - `Reboot`: Wait until the node has a new boot ID and is Ready.
-                       - `Upgrade`: Wait until the kubelet has a new version and the node is Ready.
+                       - `Upgrade`: Wait until the kubelet has afterDrain.kubeletVersion, or without that field any other version, and the node is Ready.
                        - `Deletion`: Wait until the Node object is deleted.
                     enum:
                     - Nothing
@@ -116,6 +122,10 @@ spec:
                 x-kubernetes-validations:
                 - message: "afterDrain.leaveLoadBalancers applies before a maintenance: set afterDrain.waitFor"
                   rule: "!has(self.leaveLoadBalancers) || (has(self.waitFor) && self.waitFor != 'Nothing')"
+                - message: "afterDrain.kubeletVersion is the end of an upgrade: set afterDrain.waitFor: Upgrade"
+                  rule: "!has(self.kubeletVersion) || (has(self.waitFor) && self.waitFor == 'Upgrade')"
+                - message: "afterDrain.kubeletVersion must be a whole version: write it like v1.35.2 or v1.35.2+k3s1"
+                  rule: "!has(self.kubeletVersion) || self.kubeletVersion.matches('^v?[0-9]{1,9}[.][0-9]{1,9}[.][0-9]{1,9}([-+][-+.0-9A-Za-z]+)?$')"
               checks:
                 description: "Conditions on objects and on Prometheus that must hold before each node, and after the last one. Default: none."
                 items:
@@ -437,6 +447,17 @@ spec:
                       rule: >-
                         (has(self.matchLabels) && size(self.matchLabels) > 0) ||
                         (has(self.matchExpressions) && size(self.matchExpressions) > 0)
+                  whenCordoned:
+                    description: |-
+                      What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain.
+
+                      Possible enum values:
+                       - `Drain`: Take it like the other nodes. It stays cordoned afterwards. A plan with maintenance warns.
+                       - `Skip`: Leave it alone. It is Skipped if it is still cordoned when all other nodes have ended.
+                    enum:
+                    - Drain
+                    - Skip
+                    type: string
                   whenNone:
                     description: |-
                       What to do if the selector matches no node. Default: Stall.
@@ -641,11 +662,26 @@ spec:
                              - `Evict`: Evict them.
                              - `Skip`: Ignore them. They stay on the node, and the node counts as empty without them.
                              - `AwaitCompletion`: Wait until they have finished, instead of evicting them.
+                             - `AwaitOperator`: If their PodDisruptionBudget never allows an eviction, cordon the node and wait until their operator has moved them, for timeouts.operator at most. Otherwise evict them.
                           enum:
                           - Evict
                           - Skip
                           - AwaitCompletion
+                          - AwaitOperator
                           type: string
+                        atMost:
+                          description: |-
+                            With AwaitCompletion, how long to wait from the start of the node. Then the pods are evicted, as their PodDisruptionBudgets
+                            allow. It must be shorter than timeouts.node. No default.
+                          maxLength: 20
+                          type: string
+                          x-kubernetes-validations:
+                          - message: >-
+                              must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or
+                              1h30m
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                          - message: must be a duration above zero, such as 15m
+                            rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                         namespaceSelector:
                           description: "Labels of the pods' namespaces. Default: all namespaces."
                           properties:
@@ -785,6 +821,9 @@ spec:
                       required:
                       - action
                       type: object
+                      x-kubernetes-validations:
+                      - message: "atMost limits the wait for a pod to finish: set action: AwaitCompletion"
+                        rule: "!has(self.atMost) || self.action == 'AwaitCompletion'"
                     maxItems: 50
                     type: array
                   surge:
@@ -1161,6 +1200,8 @@ spec:
               rule: "!has(self.windows) || !has(self.timeouts) || !has(self.timeouts.idle) || !self.timeouts.idle.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || self.windows.all(w, !w.duration.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(w.duration) >= duration(self.timeouts.idle))"
             - message: "afterDrain.leaveLoadBalancers is a part of timeouts.maintenance: set a longer timeouts.maintenance"
               rule: "!has(self.afterDrain) || !has(self.afterDrain.leaveLoadBalancers) || !self.afterDrain.leaveLoadBalancers.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self.afterDrain.leaveLoadBalancers) < (has(self.timeouts) && has(self.timeouts.maintenance) && self.timeouts.maintenance.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.maintenance) : has(self.timeouts) && has(self.timeouts.handOff) && self.timeouts.handOff.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.handOff) : duration('1h'))"
+            - message: "atMost of a rule is a part of timeouts.node, and the eviction follows it: set a longer timeouts.node"
+              rule: "!has(self.pods) || !has(self.pods.rules) || self.pods.rules.all(r, !has(r.atMost) || !r.atMost.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(r.atMost) < (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') ? duration(self.timeouts.node) : duration('15m')))"
             - message: "repeat: EachWindow needs windows"
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)"
             - message: "repeat: EachWindow drains the same nodes in each run: set afterDrain.then: Uncordon"
@@ -1182,6 +1223,12 @@ spec:
                 description: >-
                   Since when only checks keep the plan from going on. timeouts.checks counts from
                   then.
+                format: date-time
+                type: string
+              awaitingTurnSince:
+                description: |-
+                  Internal: since when only checks, or plans that share one, keep the plan from going on. Of plans that share a check, the one that
+                  has waited longest goes first.
                 format: date-time
                 type: string
               blockedOn:
@@ -1502,6 +1549,9 @@ spec:
                       description: "Internal: number of the start of a node that the Job belongs to. All starts of a plan are counted."
                       format: int32
                       type: integer
+                    complete:
+                      description: "Whether the Job has succeeded with the termination message \"complete\": its update needs no reboot and no upgrade."
+                      type: boolean
                     deadline:
                       description: When the Job must have ended. After that it is deleted.
                       format: date-time
@@ -1526,7 +1576,7 @@ spec:
                          - `Pending`: The Job has not been started.
                          - `Running`: The Job has been started.
                          - `Succeeded`: The Job has succeeded.
-                         - `Interrupted`: A signal or a shutdown ended the Job. That counts as a success if the node reboots.
+                         - `Interrupted`: A signal or a shutdown ended the Job. That counts as a success if the awaited reboot or upgrade follows.
                          - `Failed`: The Job has failed, was deleted, or had not ended at its deadline.
                          - `Cancelled`: The plan gave up the node before the Job was started.
                       enum:
@@ -1691,6 +1741,34 @@ spec:
                 - phase
                 - run
                 type: object
+              lostCanaries:
+                description: >-
+                  Names of the canaries that were deleted before they had passed. After three of
+                  them no node is started.
+                items:
+                  type: string
+                type: array
+              maintained:
+                description: "Internal: up to 100 nodes that a repeating plan has maintained within the last 24 hours."
+                items:
+                  description: A node that a repeating plan has maintained within the last 24 hours.
+                  properties:
+                    at:
+                      description: When its last maintenance began.
+                      format: date-time
+                      type: string
+                    before:
+                      description: When the maintenance before that one began.
+                      format: date-time
+                      type: string
+                    name:
+                      description: Name of the node.
+                      type: string
+                  required:
+                  - at
+                  - name
+                  type: object
+                type: array
               missingNodes:
                 description: >-
                   Names in spec.nodes.names without a node. The plan waits until they are
@@ -1734,11 +1812,18 @@ spec:
                         scale of the owners.
                       format: int32
                       type: integer
+                    controlled:
+                      description: "Internal: whether the owner is a StatefulSet that has a controller. That controller may delete it and create it again."
+                      type: boolean
                     evicted:
                       default: 0
                       description: Number of its pods that the plan has evicted.
                       format: int32
                       type: integer
+                    goneSince:
+                      description: "Internal: since when the owner is deleted. The plan waits for another one with its name."
+                      format: date-time
+                      type: string
                     kind:
                       description: "Kind of the owner: a Deployment rather than its ReplicaSets."
                       type: string
@@ -1904,6 +1989,12 @@ spec:
                           description: "Internal: checksum of these pods at that time. It changes with each restart."
                           format: int64
                           type: integer
+                        devices:
+                          additionalProperties:
+                            format: int64
+                            type: integer
+                          description: "Internal: the extended resources that were allocatable when the maintenance began, such as nvidia.com/gpu, with their amounts."
+                          type: object
                         excludedSince:
                           description: "Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers)."
                           format: date-time
@@ -1961,9 +2052,9 @@ spec:
                          - `Pending`: The node has not been started.
                          - `Draining`: The node is cordoned and its pods are being evicted.
                          - `Maintenance`: The node is empty, and the plan waits for its maintenance.
-                         - `Done`: The node was drained and, if the plan waits for it, maintained.
+                         - `Done`: The node was drained and, if the plan waits for it, maintained. Or it had afterDrain.kubeletVersion already.
                          - `Failed`: The node was not drained, or its maintenance did not end in time. The reason says why.
-                         - `Skipped`: The node was deleted before it was done.
+                         - `Skipped`: The node was deleted before it was done, or somebody else has cordoned it (nodes.whenCordoned: Skip).
                          - `HandedOff`: Deprecated name of Maintenance.
                       enum:
                       - Pending
@@ -2382,7 +2473,7 @@ spec:
         type: object
         x-kubernetes-validations:
         - message: "the plan has ended and its spec cannot change: delete the plan and create a new one"
-          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitNodePods) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods) && self.spec.afterDrain.awaitNodePods == oldSelf.spec.afterDrain.awaitNodePods : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods))) && (has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.afterDrain) && has(self.spec.afterDrain.leaveLoadBalancers) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers) && self.spec.afterDrain.leaveLoadBalancers == oldSelf.spec.afterDrain.leaveLoadBalancers : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers))) && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.checks) ? has(oldSelf.spec.checks) && self.spec.checks == oldSelf.spec.checks : !(has(oldSelf.spec.checks))) && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.jobs) ? has(oldSelf.spec.jobs) && self.spec.jobs == oldSelf.spec.jobs : !(has(oldSelf.spec.jobs))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.checks) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks) && self.spec.timeouts.checks == oldSelf.spec.timeouts.checks : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks))) && (has(self.spec.timeouts) && has(self.spec.timeouts.idle) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.idle) && self.spec.timeouts.idle == oldSelf.spec.timeouts.idle : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.idle))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
+          rule: "!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ((has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitNodePods) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods) && self.spec.afterDrain.awaitNodePods == oldSelf.spec.afterDrain.awaitNodePods : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitNodePods))) && (has(self.spec.handOff) && has(self.spec.handOff.awaitVolumesDetached) ? (self.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(self.spec.afterDrain) && has(self.spec.afterDrain.awaitVolumesDetached) ? (self.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.awaitVolumesDetached) ? (oldSelf.spec.handOff.awaitVolumesDetached ? 'true' : 'false') : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.awaitVolumesDetached) ? (oldSelf.spec.afterDrain.awaitVolumesDetached ? 'true' : 'false') : '') && (has(self.spec.afterDrain) && has(self.spec.afterDrain.kubeletVersion) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.kubeletVersion) && self.spec.afterDrain.kubeletVersion == oldSelf.spec.afterDrain.kubeletVersion : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.kubeletVersion))) && (has(self.spec.afterDrain) && has(self.spec.afterDrain.leaveLoadBalancers) ? has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers) && self.spec.afterDrain.leaveLoadBalancers == oldSelf.spec.afterDrain.leaveLoadBalancers : !(has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.leaveLoadBalancers))) && (has(self.spec.handOff) && has(self.spec.handOff.then) ? (self.spec.handOff.then) : has(self.spec.afterDrain) && has(self.spec.afterDrain.then) ? (self.spec.afterDrain.then) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.then) ? (oldSelf.spec.handOff.then) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.then) ? (oldSelf.spec.afterDrain.then) : '') && (has(self.spec.handOff) && has(self.spec.handOff.until) ? (self.spec.handOff.until == 'Deleted' ? 'Deletion' : self.spec.handOff.until == 'Upgraded' ? 'Upgrade' : self.spec.handOff.until == 'Rebooted' ? 'Reboot' : self.spec.handOff.until == 'Released' ? 'Release' : self.spec.handOff.until == 'Drained' ? 'Nothing' : self.spec.handOff.until) : has(self.spec.afterDrain) && has(self.spec.afterDrain.waitFor) ? (self.spec.afterDrain.waitFor) : '') == (has(oldSelf.spec.handOff) && has(oldSelf.spec.handOff.until) ? (oldSelf.spec.handOff.until == 'Deleted' ? 'Deletion' : oldSelf.spec.handOff.until == 'Upgraded' ? 'Upgrade' : oldSelf.spec.handOff.until == 'Rebooted' ? 'Reboot' : oldSelf.spec.handOff.until == 'Released' ? 'Release' : oldSelf.spec.handOff.until == 'Drained' ? 'Nothing' : oldSelf.spec.handOff.until) : has(oldSelf.spec.afterDrain) && has(oldSelf.spec.afterDrain.waitFor) ? (oldSelf.spec.afterDrain.waitFor) : '') && (has(self.spec.checks) ? has(oldSelf.spec.checks) && self.spec.checks == oldSelf.spec.checks : !(has(oldSelf.spec.checks))) && (has(self.spec.exclusions) ? has(oldSelf.spec.exclusions) && self.spec.exclusions == oldSelf.spec.exclusions : !(has(oldSelf.spec.exclusions))) && (has(self.spec.jobs) ? has(oldSelf.spec.jobs) && self.spec.jobs == oldSelf.spec.jobs : !(has(oldSelf.spec.jobs))) && (has(self.spec.maxFailedNodes) ? has(oldSelf.spec.maxFailedNodes) && self.spec.maxFailedNodes == oldSelf.spec.maxFailedNodes : !(has(oldSelf.spec.maxFailedNodes))) && (has(self.spec.nodes) ? has(oldSelf.spec.nodes) && self.spec.nodes == oldSelf.spec.nodes : !(has(oldSelf.spec.nodes))) && (has(self.spec.onNodeTimeout) ? (self.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : self.spec.onNodeTimeout == 'Return' ? 'Uncordon' : self.spec.onNodeTimeout) : '') == (has(oldSelf.spec.onNodeTimeout) ? (oldSelf.spec.onNodeTimeout == 'Keep' ? 'KeepCordoned' : oldSelf.spec.onNodeTimeout == 'Return' ? 'Uncordon' : oldSelf.spec.onNodeTimeout) : '') && (has(self.spec.onWindowEnd) ? (self.spec.onWindowEnd == 'Return' ? 'Uncordon' : self.spec.onWindowEnd) : '') == (has(oldSelf.spec.onWindowEnd) ? (oldSelf.spec.onWindowEnd == 'Return' ? 'Uncordon' : oldSelf.spec.onWindowEnd) : '') && (has(self.spec.pace) ? has(oldSelf.spec.pace) && self.spec.pace == oldSelf.spec.pace : !(has(oldSelf.spec.pace))) && (has(self.spec.pods) ? has(oldSelf.spec.pods) && self.spec.pods == oldSelf.spec.pods : !(has(oldSelf.spec.pods))) && (has(self.spec.preflightOnly) ? has(oldSelf.spec.preflightOnly) && self.spec.preflightOnly == oldSelf.spec.preflightOnly : !(has(oldSelf.spec.preflightOnly))) && (has(self.spec.repeat) ? has(oldSelf.spec.repeat) && self.spec.repeat == oldSelf.spec.repeat : !(has(oldSelf.spec.repeat))) && (has(self.spec.suspend) ? has(oldSelf.spec.suspend) && self.spec.suspend == oldSelf.spec.suspend : !(has(oldSelf.spec.suspend))) && (has(self.spec.timeouts) && has(self.spec.timeouts.checks) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks) && self.spec.timeouts.checks == oldSelf.spec.timeouts.checks : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.checks))) && (has(self.spec.timeouts) && has(self.spec.timeouts.idle) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.idle) && self.spec.timeouts.idle == oldSelf.spec.timeouts.idle : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.idle))) && (has(self.spec.timeouts) && has(self.spec.timeouts.handOff) ? (self.spec.timeouts.handOff) : has(self.spec.timeouts) && has(self.spec.timeouts.maintenance) ? (self.spec.timeouts.maintenance) : '') == (has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.handOff) ? (oldSelf.spec.timeouts.handOff) : has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.maintenance) ? (oldSelf.spec.timeouts.maintenance) : '') && (has(self.spec.timeouts) && has(self.spec.timeouts.node) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node) && self.spec.timeouts.node == oldSelf.spec.timeouts.node : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.node))) && (has(self.spec.timeouts) && has(self.spec.timeouts.operator) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator) && self.spec.timeouts.operator == oldSelf.spec.timeouts.operator : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.operator))) && (has(self.spec.timeouts) && has(self.spec.timeouts.plan) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan) && self.spec.timeouts.plan == oldSelf.spec.timeouts.plan : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.plan))) && (has(self.spec.timeouts) && has(self.spec.timeouts.termination) ? has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination) && self.spec.timeouts.termination == oldSelf.spec.timeouts.termination : !(has(oldSelf.spec.timeouts) && has(oldSelf.spec.timeouts.termination))) && (has(self.spec.windows) ? has(oldSelf.spec.windows) && self.spec.windows == oldSelf.spec.windows : !(has(oldSelf.spec.windows))))"
         - message: "the plan has started, so preflightOnly is too late: to pause the plan, set suspend: true"
           rule: "!has(self.spec.preflightOnly) || !self.spec.preflightOnly || (has(oldSelf.spec.preflightOnly) && oldSelf.spec.preflightOnly) || !has(oldSelf.status) || !has(oldSelf.status.startedAt)"
     served: true

@@ -111,7 +111,8 @@
     The plan does not evict this pod, but waits until it finishes (spec.pods.rules, or the label
     cluster.x-k8s.io/drain). It never finishes: restartPolicy Always restarts its containers.
   remedy: >-
-    change the rule in spec.pods.rules, or the label cluster.x-k8s.io/drain, that matches this pod
+    change the rule in spec.pods.rules, or the label cluster.x-k8s.io/drain, that matches this pod; if its controller
+    deletes it after the cordon, give the rule a limit such as atMost: 10m
   kind: EditPlan
   case: 131
 

@@ -17,6 +17,7 @@ fn in_effect(spec: &Value) -> String {
         &spec.suspend,
         &spec.preflight_only,
         &spec.finishes_after_window(),
+        &spec.nodes.skips_cordoned(),
         &spec.repeats(),
         &spec.max_concurrent_nodes(1000),
         &spec.awaits_replacements(),

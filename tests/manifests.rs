@@ -205,7 +205,7 @@ fn documents(folder: &str) -> Vec<(String, Value)> {
 
 #[test]
 fn samples_use_only_existing_fields() {
-    let samples = documents("samples");
+    let samples = [documents("samples"), documents("samples/jobs")].concat();
     let plans: Vec<_> = samples.iter().filter(|(_, written)| written["kind"] == "DrainPlan").collect();
     for (file, written) in &plans {
         let plan: DrainPlan = serde_json::from_value(written.clone()).unwrap();

@@ -3,8 +3,8 @@
 use jiff::SignedDuration;
 
 use super::{
-    Canary, DrainPlanSpec, DurationOrZero, JobStep, NodeOrder, OnNodeTimeout, OnWindowEnd, PlanDuration,
-    PodPolicy, Repeat, Then, WaitFor,
+    Canary, DrainPlanSpec, DurationOrZero, JobStep, KubeletVersion, NodeOrder, OnNodeTimeout, OnWindowEnd,
+    PlanDuration, PodPolicy, Repeat, Then, WaitFor,
 };
 
 impl DrainPlanSpec {
@@ -137,6 +137,19 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn wait_for(&self) -> WaitFor {
         self.after_drain.as_ref().and_then(|after_drain| after_drain.wait_for).unwrap_or_default()
+    }
+
+    /// Returns the version that an upgrade ends at.
+    #[must_use]
+    pub fn target_version(&self) -> Option<KubeletVersion<'_>> {
+        let written = self.after_drain.as_ref()?.kubelet_version.as_deref()?;
+        KubeletVersion::parse(written).filter(|_| self.wait_for() == WaitFor::Upgrade)
+    }
+
+    /// Whether the plan waits for a reboot or an upgrade. Both end the programs on the node, and so may end the Job that causes them.
+    #[must_use]
+    pub fn awaits_restart(&self) -> bool {
+        matches!(self.wait_for(), WaitFor::Reboot | WaitFor::Upgrade)
     }
 
     /// Returns the name of the template for a Job.

@@ -99,6 +99,9 @@ pub struct JobStatus {
     /// Why the Job has not succeeded.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub message: String,
+    /// Whether the Job has succeeded with the termination message "complete": its update needs no reboot and no upgrade.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub complete: bool,
     /// Internal: whether the node has failed because of this Job, so that its message names the Job already.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub reported: bool,
@@ -113,7 +116,7 @@ pub enum JobPhase {
     Running,
     /// The Job has succeeded.
     Succeeded,
-    /// A signal or a shutdown ended the Job. That counts as a success if the node reboots.
+    /// A signal or a shutdown ended the Job. That counts as a success if the awaited reboot or upgrade follows.
     Interrupted,
     /// The Job has failed, was deleted, or had not ended at its deadline.
     Failed,

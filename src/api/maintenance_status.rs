@@ -19,6 +19,9 @@ pub struct MaintenanceStatus {
     /// NAMESPACE/pod/NAME. The value identifies the containers that ran then.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub node_pods: BTreeMap<String, String>,
+    /// Internal: the extended resources that were allocatable when the maintenance began, such as nvidia.com/gpu, with their amounts.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub devices: BTreeMap<String, i64>,
     /// Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers).
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub excluded_since: Option<Time>,
@@ -46,6 +49,19 @@ pub struct MaintenanceStatus {
     /// Whether the node was left cordoned because it was not back. If it is schedulable now, somebody has uncordoned it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_cordoned: bool,
+}
+
+/// A node that a repeating plan has maintained within the last 24 hours.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct MaintainedNode {
+    /// Name of the node.
+    pub name: String,
+    /// When its last maintenance began.
+    pub at: Time,
+    /// When the maintenance before that one began.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub before: Option<Time>,
 }
 
 /// Whether a canary has stayed well for long enough.

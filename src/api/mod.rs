@@ -25,6 +25,7 @@ mod shared;
 mod spec;
 mod status;
 pub mod syntax;
+mod version;
 mod visible;
 mod window;
 pub(crate) mod words;
@@ -36,7 +37,7 @@ pub use duration::{DurationOrZero, PlanDuration};
 pub use history::{LastRun, LongestWait, PlanPhase};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
-pub use maintenance_status::{CanaryPhase, MaintenanceStatus, PlanWarning};
+pub use maintenance_status::{CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning};
 pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
 pub use node_names::{NodeNames, except};
@@ -46,12 +47,13 @@ pub use pods::{
     Unbudgeted, WhenBlocked,
 };
 pub use reasons::{Finding, NodeReason, Outlook, Reason, RemedyKind, StallReason, WarningReason};
-pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenNone};
+pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenCordoned, WhenNone};
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
     BudgetNumbers, BudgetStatus, DrainPlanStatus, MovedOwner, NodeStatus, PodCounts, ReturnedPod,
     SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
 };
+pub use version::KubeletVersion;
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};
 pub use window::{Exclusion, OnWindowEnd, Repeat, Window};
 
@@ -86,7 +88,7 @@ pub mod names {
     pub const LEFT_CORDONED: &str = "drainplan.dev/left-cordoned";
     /// Annotation that ends the maintenance of a node; the value is the plan's name.
     pub const RELEASE: &str = "drainplan.dev/release";
-    /// Annotation on a node in maintenance: the keys of the next four marks that the plan has set, with commas between them.
+    /// Annotation on a node in maintenance, and on a canary: the keys of the next four marks that the plan has set, with commas between them.
     pub const MARKS: &str = "drainplan.dev/marks";
     /// Annotation that keeps cluster-autoscaler from removing a node.
     pub const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -124,6 +126,8 @@ pub mod names {
     pub const JOB_STARTED: &str = "drainplan.dev/started";
     /// Annotation on a Job whose containers the controller has seen running. It outlasts the pod, which goes with a deleted Node.
     pub const JOB_RAN: &str = "drainplan.dev/ran";
+    /// Termination message of a Job whose update needs no reboot and no upgrade.
+    pub const JOB_COMPLETE: &str = "complete";
     /// Prefix of all these names.
     pub const PREFIX: &str = "drainplan.dev/";
 }

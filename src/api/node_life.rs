@@ -38,11 +38,11 @@ pub enum NodePhase {
     /// The node is empty, and the plan waits for its maintenance.
     #[serde(alias = "HandedOff")]
     Maintenance,
-    /// The node was drained and, if the plan waits for it, maintained.
+    /// The node was drained and, if the plan waits for it, maintained. Or it had afterDrain.kubeletVersion already.
     Done,
     /// The node was not drained, or its maintenance did not end in time. The reason says why.
     Failed,
-    /// The node was deleted before it was done.
+    /// The node was deleted before it was done, or somebody else has cordoned it (nodes.whenCordoned: Skip).
     Skipped,
 }
 
@@ -51,7 +51,7 @@ impl NodePhase {
     #[must_use]
     pub fn successors(self) -> &'static [Self] {
         match self {
-            Self::Pending => &[Self::Draining, Self::Failed, Self::Skipped],
+            Self::Pending => &[Self::Draining, Self::Done, Self::Failed, Self::Skipped],
             Self::Draining => &[Self::Pending, Self::Maintenance, Self::Done, Self::Failed, Self::Skipped],
             Self::Maintenance => &[Self::Pending, Self::Done, Self::Failed, Self::Skipped],
             // A canary breaks, a pod moves to the drained node, or a Job fails that has outlasted its node.
@@ -106,7 +106,7 @@ reasons! {
         AwaitingRegistration,
         /// The work is done, and the node is not Ready.
         AwaitingReady,
-        /// The node is Ready, and its DaemonSet pods or static pods are not.
+        /// The node is Ready, and its DaemonSet pods, static pods or devices are not.
         AwaitingNodePods,
         /// The Job `jobs.afterReturn` runs.
         AfterReturnJob,

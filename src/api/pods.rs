@@ -140,6 +140,8 @@ pub enum Unbudgeted {
 /// What to do with the pods that match.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
+#[x_kube(validation = Rule::new("!has(self.atMost) || self.action == 'AwaitCompletion'")
+    .message("atMost limits the wait for a pod to finish: set action: AwaitCompletion"))]
 pub struct PodRule {
     /// Labels of the pods' namespaces. Default: all namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -153,6 +155,10 @@ pub struct PodRule {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = -1000, max = 1000))]
     pub order: Option<i32>,
+    /// With AwaitCompletion, how long to wait from the start of the node. Then the pods are evicted, as their PodDisruptionBudgets
+    /// allow. It must be shorter than timeouts.node. No default.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub at_most: Option<PlanDuration>,
 }
 
 /// What to do with pods that match a rule.
@@ -165,6 +171,17 @@ pub enum PodAction {
     Skip,
     /// Wait until they have finished, instead of evicting them.
     AwaitCompletion,
+    /// If their PodDisruptionBudget never allows an eviction, cordon the node and wait until their operator has moved them, for
+    /// timeouts.operator at most. Otherwise evict them.
+    AwaitOperator,
+}
+
+impl PodRule {
+    /// Returns how long the rule waits for its pods to finish, if it has a limit.
+    #[must_use]
+    pub fn completion_limit(&self) -> Option<&PlanDuration> {
+        self.at_most.as_ref().filter(|_| self.action == PodAction::AwaitCompletion)
+    }
 }
 
 /// A label selector; an empty one matches everything.

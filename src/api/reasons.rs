@@ -187,6 +187,8 @@ reasons! {
         AwaitingSoak,
         /// A check does not pass, or has not passed for long enough.
         AwaitingCheck,
+        /// Another plan with the same check has a node in progress, or has waited longer.
+        AwaitingOtherPlan,
         /// A Job for this node or for an earlier one has not ended.
         AwaitingJob,
         /// The canaries have not stayed well for pace.canary.soak yet.
@@ -197,10 +199,12 @@ reasons! {
         AwaitingDaemonSet,
         /// The node is not Ready, so nobody can reboot or upgrade it.
         NodeNotReady,
-        /// A pod on the node can never be evicted, or its operator did not move it in time.
+        /// A pod on the node can never be evicted, its operator did not move it in time, or a Job of the plan cannot run there.
         Blocked,
         /// Another plan works on the node, or another tool is removing it.
         ClaimedByOther,
+        /// Somebody else has cordoned the node, and nodes.whenCordoned is Skip.
+        CordonedByOther,
         /// As many nodes are in progress as the plan, or the controller, allows.
         AwaitingSlot,
         /// Nodes with another value of pace.topologyKey are finished first.
@@ -217,10 +221,12 @@ reasons! {
         PodsArrived,
         /// The empty node waits until load balancers have dropped it.
         LeavingLoadBalancers,
-        /// The node is Ready after its maintenance, and its DaemonSet pods or static pods are not.
+        /// The node is Ready after its maintenance, and its DaemonSet pods, static pods or devices are not.
         AwaitingNodePods,
         /// The node has reached its deadline, and the pods that are left are being deleted.
         DeletingPods,
+        /// The kubelet had afterDrain.kubeletVersion already, or a newer version.
+        UpToDate,
         /// The node was deleted.
         NodeGone,
         /// Somebody uncordoned the node while it was being drained.
@@ -247,19 +253,26 @@ impl NodeReason {
         matches!(self, Self::MaintenanceTimedOut | Self::MaintenanceJobFailed | Self::CanaryFailed)
     }
 
+    /// Whether the plan leaves a node with this reason alone, as its spec says.
+    #[must_use]
+    pub fn needs_no_drain(self) -> bool {
+        matches!(self, Self::UpToDate | Self::CordonedByOther)
+    }
+
     /// Whether a preflight fails if a node has this reason. All reasons are named, so that the compiler asks about a new one.
     #[must_use]
     #[allow(clippy::enum_glob_use, reason = "the arms name all reasons")]
     pub fn fails_preflight(self) -> bool {
         use NodeReason::*;
         match self {
-            Blocked | ControlPlaneAtRisk | NodeNotReady | AwaitingDaemonSet => true,
+            Blocked | ControlPlaneAtRisk | NodeNotReady | AwaitingDaemonSet | AwaitingControlPlane => true,
             PreflightOnly | AwaitingWindow | WindowTooShort | AwaitingHealth | AwaitingReplacements
             | AwaitingCapacity | AwaitingSoak | AwaitingCheck | AwaitingJob | AwaitingCanary
-            | AwaitingControlPlane | ClaimedByOther | AwaitingSlot | AwaitingDomain | CordonRefused
-            | VolumesAttached | PodsMayReturn | PodsArrived | LeavingLoadBalancers | AwaitingNodePods
-            | DeletingPods | NodeGone | UncordonedByHand | TimedOut | MaintenanceTimedOut | JobFailed
-            | MaintenanceJobFailed | CanaryFailed | PlanEnded => false,
+            | AwaitingOtherPlan | CordonedByOther | UpToDate | ClaimedByOther | AwaitingSlot
+            | AwaitingDomain | CordonRefused | VolumesAttached | PodsMayReturn | PodsArrived
+            | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone | UncordonedByHand
+            | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed | CanaryFailed
+            | PlanEnded => false,
         }
     }
 }
@@ -305,6 +318,20 @@ reasons! {
         ScheduleMatchesEitherDay,
         /// `pace.maxConcurrentNodes` is more than a plan can have in progress.
         ConcurrencyLimited,
+        /// The nodes of an upgrade have different versions, and the plan has no `afterDrain.kubeletVersion`.
+        VersionsDiffer,
+        /// Nodes have a newer version than `afterDrain.kubeletVersion`.
+        NewerVersion,
+        /// Nodes that match the selector have joined since the start of the run.
+        NodesAddedLater,
+        /// The plan maintains a node for the third time within 24 hours.
+        MaintainedAgain,
+        /// A template reaches its host, and does not say whether its Job runs on the drained node.
+        JobRunsElsewhere,
+        /// The plan maintains a node that somebody else has cordoned.
+        CordonedByOther,
+        /// A canary was deleted before it had passed.
+        CanaryLost,
     }
 }
 

@@ -29,6 +29,9 @@ pub struct Nodes {
     /// What to do if the selector matches no node. Default: Stall.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_none: Option<WhenNone>,
+    /// What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub when_cordoned: Option<WhenCordoned>,
 }
 
 impl Nodes {
@@ -37,6 +40,21 @@ impl Nodes {
     pub fn may_be_none(&self) -> bool {
         self.when_none == Some(WhenNone::Complete)
     }
+
+    /// Whether the plan leaves nodes alone that somebody else has cordoned.
+    #[must_use]
+    pub fn skips_cordoned(&self) -> bool {
+        self.when_cordoned == Some(WhenCordoned::Skip)
+    }
+}
+
+/// What to do with a node that somebody else has cordoned.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub enum WhenCordoned {
+    /// Take it like the other nodes. It stays cordoned afterwards. A plan with maintenance warns.
+    Drain,
+    /// Leave it alone. It is Skipped if it is still cordoned when all other nodes have ended.
+    Skip,
 }
 
 /// What to do if a selector matches no node.

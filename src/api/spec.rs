@@ -63,6 +63,11 @@ use super::{
         has(self.timeouts) && has(self.timeouts.handOff) && self.timeouts.handOff.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \
         ? duration(self.timeouts.handOff) : duration('1h'))")
     .message("afterDrain.leaveLoadBalancers is a part of timeouts.maintenance: set a longer timeouts.maintenance"))]
+#[x_kube(validation = Rule::new("!has(self.pods) || !has(self.pods.rules) || self.pods.rules.all(r, !has(r.atMost) || \
+        !r.atMost.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(r.atMost) < \
+        (has(self.timeouts) && has(self.timeouts.node) && self.timeouts.node.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') \
+        ? duration(self.timeouts.node) : duration('15m')))")
+    .message("atMost of a rule is a part of timeouts.node, and the eviction follows it: set a longer timeouts.node"))]
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || (has(self.windows) && size(self.windows) > 0)")
     .message("repeat: EachWindow needs windows"))]
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || \

@@ -8,9 +8,9 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
 use super::{
-    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintenanceStatus, NodeCounts, NodeNames,
-    NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind, WaitingFor, enum_values, lenient,
-    shared,
+    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, NodeCounts,
+    NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind, WaitingFor, enum_values,
+    lenient, shared,
 };
 
 /// Types of conditions.
@@ -109,6 +109,16 @@ pub struct DrainPlanStatus {
     /// Internal: seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub awaited_checks_seconds: i32,
+    /// Internal: since when only checks, or plans that share one, keep the plan from going on. Of plans that share a check, the one that
+    /// has waited longest goes first.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub awaiting_turn_since: Option<Time>,
+    /// Names of the canaries that were deleted before they had passed. After three of them no node is started.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub lost_canaries: Vec<String>,
+    /// Internal: up to 100 nodes that a repeating plan has maintained within the last 24 hours.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub maintained: Vec<MaintainedNode>,
     /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub jobs: Vec<JobStatus>,
@@ -320,6 +330,12 @@ impl NodeStatus {
         self.waiting.iter().map(AsRef::as_ref)
     }
 
+    /// Whether the node needs no upgrade, so that the plan has not touched it.
+    #[must_use]
+    pub fn is_up_to_date(&self) -> bool {
+        self.reason.as_deref() == Some(NodeReason::UpToDate.as_str())
+    }
+
     /// Returns how many pods are gone, and of how many. A terminating pod counts as evicted but still exists.
     #[must_use]
     pub fn pods_gone(&self) -> (i32, i32) {
@@ -455,6 +471,12 @@ pub struct MovedOwner {
     /// Number of pods that this budget expected before, if it is computed from the scale of the owners.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub budget_expected: Option<i32>,
+    /// Internal: whether the owner is a StatefulSet that has a controller. That controller may delete it and create it again.
+    #[serde(default, skip_serializing_if = "is_false")]
+    pub controlled: bool,
+    /// Internal: since when the owner is deleted. The plan waits for another one with its name.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub gone_since: Option<Time>,
 }
 
 /// A pod that cannot be evicted now, and why.

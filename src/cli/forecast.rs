@@ -180,7 +180,11 @@ pub(super) fn text(forecast: &Forecast, width: usize) -> String {
             time(node.starts_at),
             time(node.ends_at),
             takes.map_or_else(|| "-".to_owned(), |(start, end)| span(end.duration_since(start).as_secs())),
-            if node.blocked { "blocked".to_owned() } else { waits(node) },
+            match &node.reason {
+                _ if node.blocked => "blocked".to_owned(),
+                Some(reason) => format!("no drain ({reason})"),
+                None => waits(node),
+            },
         ]);
         if let Some(message) = node.message.as_ref().filter(|_| node.blocked) {
             nodes.shortened("  ", message, 4, "-o json has all of it");

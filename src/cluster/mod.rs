@@ -56,5 +56,5 @@ pub use pod::{
 pub use resources::{Resources, quantity};
 pub use startup::Startup;
 pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};
-pub use wire::{Kind, Watched, WireObject, go_duration, kinds};
+pub use wire::{Kind, Watched, WireObject, go_duration, kinds, placement_of};
 pub use workload::{DaemonSet, Job, Ordinals, Scale, Surge, Workload, WorkloadKind};

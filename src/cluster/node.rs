@@ -77,6 +77,22 @@ impl Node {
     pub fn is_cordoned_by_others(&self) -> bool {
         self.unschedulable && (self.cordon.applied || self.annotations.contains_key(names::WAS_CORDONED))
     }
+    /// Whether a person, another program or a plan that keeps it out of service has cordoned it, while no plan has claimed it. The
+    /// cordon after a failed maintenance does not count: it waits for the next attempt.
+    #[must_use]
+    pub fn is_out_of_use(&self) -> bool {
+        let has = |name| self.annotations.contains_key(name);
+        let is_foreign = !self.cordon.ours || self.cordon.applied || has(names::KEPT_CORDONED);
+        self.unschedulable && is_foreign && !has(names::CLAIM) && !has(names::LEFT_CORDONED)
+    }
+    /// Returns its extended resources, such as `nvidia.com/gpu`, with their amounts (`core/v1/helper: IsExtendedResourceName`).
+    pub fn extended_resources(&self) -> impl Iterator<Item = (&Text, i64)> {
+        let is_extended = |name: &str| name.contains('/') && !name.contains("kubernetes.io/");
+        self.allocatable
+            .iter()
+            .filter(move |(name, _)| is_extended(name))
+            .map(|(name, amount)| (name, amount / 1000))
+    }
     /// Returns how many of its taints have the effect `PreferNoSchedule`.
     #[must_use]
     pub fn avoiding_taints(&self) -> usize {

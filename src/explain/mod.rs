@@ -24,6 +24,7 @@ pub use explainer::{Explainer, FollowUp};
 pub use facts::refusals::{is_denied, reason_of_answer};
 pub use findings::BudgetProblem;
 pub use judgement::{Judgement, Thresholds, Treatment, Wait};
+pub use rules::has_operator_rule;
 
 /// What no object of a cluster shows before a drain. Each answer that says "fine" names it.
 pub const NOT_FORESEEN: &str = "whether admission allows the evictions, evicted pods end, and their replacements are created and become Ready";

@@ -15,6 +15,7 @@ use crate::api::{
     PlanPhase, PlanWarning, Reason, WaitFor, condition,
 };
 use crate::cluster::{Cluster, Text};
+use crate::explain::has_operator_rule;
 use crate::planner::{Settings, selects};
 use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, World};
 
@@ -203,6 +204,12 @@ fn world(question: &Question, cluster: Cluster) -> World {
             plan.spec.preflight_only = false;
         }
         replace_jobs(&mut plan);
+        let policy = plan.spec.pod_policy();
+        world.add_operators(|cluster, pod| {
+            let is_operated =
+                has_operator_rule(cluster, pod, &policy) && cluster.budgets_of(pod).next().is_some();
+            is_operated.then(|| learner.times(pod).operator)
+        });
         world.add_plan(plan);
     }
     world.add_process();

@@ -153,7 +153,7 @@ pub struct NodeForecast {
     pub ends_at: Option<Timestamp>,
     /// The plan ends before the node is drained.
     pub blocked: bool,
-    /// Why the node is blocked, as one word and as a sentence.
+    /// Why the node is blocked or is left out, as one word and as a sentence.
     pub reason: Option<String>,
     pub message: Option<String>,
     pub waits: Vec<Wait>,
@@ -276,7 +276,7 @@ pub fn span(seconds: i64) -> String {
 
 fn node(name: String, course: NodeCourse, plan_ends: Option<Timestamp>) -> NodeForecast {
     let blocked = course.phase != Some(NodePhase::Done) && course.phase != Some(NodePhase::Skipped);
-    let why = |text: Option<String>| text.filter(|_| blocked);
+    let why = |text: Option<String>| text.filter(|_| blocked || course.started_at.is_none());
     NodeForecast {
         name,
         starts_at: course.started_at,

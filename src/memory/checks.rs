@@ -6,6 +6,7 @@ use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{CheckResult, after};
+use crate::cluster::Placement;
 
 /// A question that no watch answers. Plans that ask the same share the answer.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
@@ -36,12 +37,27 @@ pub struct CheckAnswer {
     pub result: CheckResult,
     /// One sentence.
     pub message: String,
+    /// What a usable template says about its Job.
+    pub template: Option<Arc<Template>>,
+}
+
+/// Where the Job of a template runs.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub struct Template {
+    /// Whether the Job runs on the drained node, if the template has the annotation for that.
+    pub on_node: Option<bool>,
+    /// The first field by which the pod reaches its host, such as `hostPID`.
+    pub host_access: Option<&'static str>,
+    /// The node selector and the node affinity of the pod.
+    pub placement: Option<Arc<Placement>>,
+    /// The field `os.name` of the pod.
+    pub os: Option<String>,
 }
 
 impl CheckAnswer {
     /// Creates an answer.
     pub fn new(result: CheckResult, message: impl Into<String>) -> Self {
-        Self { result, message: message.into() }
+        Self { result, message: message.into(), template: None }
     }
 }
 

@@ -10,10 +10,14 @@ pub enum JobView {
     Created {
         namespace: String,
         uid: String,
+        /// Whether its pod is bound to the drained node.
+        is_on_node: bool,
     },
     /// The Job has not ended. The text says why its pod does not run.
     Running(Option<String>),
     Succeeded,
+    /// It has succeeded with the termination message `complete`.
+    Complete,
     /// `how` has the exit code. `is_cut_off`: a signal or a shutdown has ended the pod, not its program.
     Failed {
         how: String,

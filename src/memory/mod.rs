@@ -15,7 +15,7 @@ pub use anomalies::{Anomaly, FirstSeen};
 pub use checks::{
     CheckAnswer as Verdict, CheckAnswers as Probes, CheckQuery as Probe, ObjectsQuery as ObjectsProbe,
 };
-pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample};
+pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample, Template};
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Terminations};
 pub use jobs::{JobView, JobViews};

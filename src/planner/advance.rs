@@ -8,14 +8,14 @@ use super::gates::health::NodeHealth;
 use super::gates::{canary, check_queries, checks, control_plane, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
-    in_progress, job_requests, jobs, not_back, plan_end, preflight, release, start, warnings,
+    in_progress, job_requests, jobs, not_back, plan_end, preflight, release, start, versions, warnings,
 };
 use super::messages;
 use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
-use crate::api::StallReason;
+use crate::api::{AfterDrain, NodeReason, StallReason};
 use crate::cluster::Text;
 
 /// More nodes do not fit into a status.
@@ -26,6 +26,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
     let mut draft = PlanDraft::of(known);
     jobs::observe(&mut draft, ctx);
     if draft.is_being_deleted() {
+        in_progress::step_nodes(&mut draft, ctx);
         jobs::follow_up(&mut draft, ctx);
     } else if !draft.has_ended() {
         check_spec(&mut draft, ctx);
@@ -54,12 +55,14 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         preflight::check_nodes(draft, ctx);
         return;
     }
-    if draft.stalled.is_none()
+    if draft.state.started_at.is_none()
+        && draft.stalled.is_none()
         && !draft.plan.spec.suspend
         && draft.window.is_open()
         && !draft.hooks.lacks_answers
     {
-        draft.state.started_at.get_or_insert(ctx.now);
+        draft.state.started_at = Some(ctx.now);
+        versions::warn(draft, ctx);
     }
     if draft.state.started_at.is_none() {
         let unanswered = || checks::failing(draft).map(checks::waiting);
@@ -72,6 +75,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 
     control_plane::remember(draft, ctx);
     skip_deleted_nodes(draft, ctx);
+    versions::finish_up_to_date(draft, ctx);
     operators::retry(draft, ctx);
     moved_owners::count_evictions(draft, ctx);
     in_progress::step_nodes(draft, ctx);
@@ -86,6 +90,9 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         start::start_nodes(draft, ctx);
     }
     plan_end::end(draft, ctx);
+    if draft.state.finished.is_some() {
+        warnings::check_later_nodes(draft, ctx);
+    }
 }
 
 /// Stalls the plan if its spec makes no sense, and reads its windows.
@@ -94,6 +101,9 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         // The schema requires this field, but a plan may be older than the schema.
         let message = "afterDrain.then is missing: write KeepCordoned or Uncordon".to_owned();
         draft.stall(StallReason::InvalidSpec, message);
+    }
+    if let Some(problem) = draft.plan.spec.after_drain.as_ref().and_then(AfterDrain::version_problem) {
+        draft.stall(StallReason::InvalidSpec, problem.to_owned());
     }
     let problem = match Calendar::of(&draft.plan.spec) {
         Ok(calendar) => {
@@ -138,8 +148,10 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let holds_nodes = ctx.claimed.contains_key(draft.uid());
     if draft.is_next_run_due() && !holds_nodes && draft.stalled.is_none() {
         let number = draft.state.run.checked_add(1).unwrap_or(1);
-        let PlanState { last, missing, moved, job_attempts, .. } = std::mem::take(&mut draft.state);
-        draft.state = PlanState { run: number, last, missing, moved, job_attempts, ..PlanState::default() };
+        let PlanState { last, missing, moved, job_attempts, maintained, .. } =
+            std::mem::take(&mut draft.state);
+        draft.state =
+            PlanState { run: number, last, missing, moved, job_attempts, maintained, ..PlanState::default() };
     }
 }
 
@@ -161,7 +173,10 @@ fn skip_deleted_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let existed = |name: &&Text| !missing.contains(&***name);
     for name in Arc::clone(&draft.selection).missing.iter().filter(existed) {
         if draft.state.node(name).is_none() {
-            let next = Next::Skip(format!("there is no node {name} that existed when the plan started"));
+            let next = Next::Skip(
+                NodeReason::NodeGone,
+                format!("there is no node {name} that existed when the plan started"),
+            );
             transition::apply(&mut draft.state, name, NodeState::default(), next, ctx.now);
         }
     }

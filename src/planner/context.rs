@@ -85,7 +85,12 @@ pub struct PastDrain {
     pub at: Timestamp,
 }
 
-impl Context<'_> {
+impl<'a> Context<'a> {
+    /// Returns all plans but the one with this uid.
+    pub fn others<'u>(&self, uid: &'u str) -> impl Iterator<Item = &'a KnownPlan> + use<'a, 'u> {
+        self.plans.iter().filter(move |known| known.plan.metadata.uid.as_deref() != Some(uid))
+    }
+
     /// Returns how many nodes may be cordoned for plans.
     pub fn max_cordoned(&self) -> usize {
         let all = self.cluster.node_count();

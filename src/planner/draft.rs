@@ -14,9 +14,11 @@ use super::request::Request;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
-use crate::api::{CheckStatus, DrainPlan, DrainPlanStatus, PodPolicy, StallReason, after, except, names};
+use crate::api::{
+    CheckStatus, DrainPlan, DrainPlanStatus, JobStep, PodPolicy, StallReason, after, except, names,
+};
 use crate::cluster::{Cluster, Text};
-use crate::memory::{Sample, WatchGaps};
+use crate::memory::{Sample, Template, WatchGaps};
 
 /// The decision for one plan while it is being made. The steps in [`super::advance`] fill it in, in their order.
 pub struct PlanDraft<'a> {
@@ -67,6 +69,8 @@ pub struct HookResults {
     pub checks: Vec<(CheckStatus, Option<Sample>)>,
     /// Whether a check or a template has had no answer yet.
     pub lacks_answers: bool,
+    /// What the usable templates say about their Jobs.
+    pub templates: Vec<(JobStep, Arc<Template>)>,
     /// Why a template is not known to be usable.
     pub template: Option<Hold>,
     /// What a person has to correct in a template.

@@ -106,6 +106,12 @@ pub struct JobRequest {
     /// The Job as the written status has it.
     pub job: JobStatus,
     pub action: JobAction,
+    /// The name of the Job that undoes this one.
+    pub undo: Option<String>,
+    /// The version that the plan upgrades to.
+    pub kubelet_version: Option<String>,
+    /// The nodes that plans work on, if the request may start the Job.
+    pub avoided: Vec<Text>,
 }
 
 /// What to do with a Job.
@@ -206,7 +212,7 @@ pub enum NodeChange {
     RemovePendingTaint,
     /// Remove the annotation of an earlier plan: somebody has uncordoned the node since.
     DropStaleAnnotation,
-    /// Remove the label and the marks of a node that is not in maintenance.
+    /// Remove the label and the marks of a node that is not in maintenance, and is no canary.
     DropStaleLabel,
 }
 

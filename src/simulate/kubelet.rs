@@ -8,6 +8,7 @@ use jiff::Timestamp;
 use super::components::{Kubelet, PodState, PodStep, WorkStep};
 use super::setup::Delay;
 use super::state::{Event, WorldState};
+use crate::api::{NodePhase, NodeStatus};
 use crate::cluster::{Node, Pod, PodKey, PodPhase, Running, Taint, Text};
 
 /// The taint of a node whose kubelet does not report.
@@ -35,10 +36,12 @@ pub(super) fn comes_back(world: &mut WorldState, node: &Node, upgraded: bool, we
     world.boots += 1;
     let boot = format!("boot-{}", world.boots + 1);
     let at_once = well == Delay::After(Duration::ZERO);
+    let version =
+        upgraded.then(|| target_version(world, &node.name).unwrap_or_else(|| format!("v1.38.0-{boot}")));
     revive_as(world, &node.name, |node| {
         node.boot_id = boot.as_str().into();
-        if upgraded {
-            node.kubelet_version = format!("v1.38.0-{boot}").into();
+        if let Some(version) = version {
+            node.kubelet_version = version.into();
         }
         if !at_once {
             node.ready = "False".into();
@@ -51,6 +54,14 @@ pub(super) fn comes_back(world: &mut WorldState, node: &Node, upgraded: bool, we
     for pod in pods.iter().filter(|pod| pod.phase == PodPhase::Running) {
         restart_pod(world, pod);
     }
+}
+
+/// Returns the version that the plan of a node in maintenance upgrades to.
+fn target_version(world: &WorldState, node: &str) -> Option<String> {
+    let is_ours = |of: &NodeStatus| of.name == node && of.phase == NodePhase::Maintenance;
+    let mut plans = world.store.plans();
+    let plan = plans.find(|plan| plan.status.iter().flat_map(|status| &status.nodes).any(is_ours))?;
+    plan.spec.target_version().map(|version| version.to_string())
 }
 
 /// Gives new containers to a pod that has stayed on its node during a reboot.

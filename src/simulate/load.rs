@@ -68,6 +68,18 @@ impl World {
         Self { state: world }
     }
 
+    /// Gives an operator to each workload for whose pods `takes` returns a time, although no owner of a budget shows one.
+    pub fn add_operators(&mut self, takes: impl Fn(&Cluster, &Pod) -> Option<Duration>) {
+        let WorldState { store, owners, operators, .. } = &mut self.state;
+        for (key, owner) in owners {
+            let Some(takes) = owner.model.as_ref().and_then(|pod| takes(store.cluster(), pod)) else {
+                continue;
+            };
+            owner.setup.operator = Some(asked_operator(takes));
+            operators.entry(key.clone()).or_default();
+        }
+    }
+
     /// Adds a plan as it is, with its status. Maintenance that is in progress goes on, if it was set before.
     pub fn add_plan(&mut self, plan: DrainPlan) {
         let nodes = plan.status.iter().flat_map(|status| &status.nodes);
@@ -77,6 +89,10 @@ impl World {
         self.state.store.put_plan(plan);
         super::world::react(&mut self.state);
     }
+}
+
+fn asked_operator(takes: Duration) -> OperatorSetup {
+    OperatorSetup { moves: MoveStrategy::WhenAsked, takes: Delay::After(takes) }
 }
 
 fn template(pod: &Pod, times: PodTimes) -> Template {
@@ -127,8 +143,7 @@ fn add_owner(
         kind,
         replicas,
         template: Template::clone(template),
-        operator: is_operated
-            .then_some(OperatorSetup { moves: MoveStrategy::WhenAsked, takes: Delay::After(operator_takes) }),
+        operator: is_operated.then(|| asked_operator(operator_takes)),
         ..WorkloadSetup::deployment("", "", 0)
     };
     let key = reference.uid.to_string();

@@ -23,6 +23,7 @@ use super::surges;
 pub fn scenario(seed: u64) -> Scenario {
     let mut scenario = without_checks_and_jobs(seed);
     hooks::add(&mut Chance::new(seed ^ 0x0b5e), &mut scenario);
+    super::results::add(&mut Chance::new(seed ^ 0x7e50), &mut scenario);
     scenario
 }
 

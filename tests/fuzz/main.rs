@@ -24,6 +24,7 @@ mod overnight;
 #[cfg(feature = "planted")]
 mod planted;
 mod quiet;
+mod results;
 mod run;
 mod scenario;
 mod shrink;

@@ -67,12 +67,17 @@ const ERRORS: &[(Planted, &str)] = &[
     (Planted::MarksLeft, "the marks for autoscalers are left on a node"),
     (Planted::GapIgnored, "decisions go on after a watch has failed"),
     (Planted::SecondMemberTaken, "one of two etcd members goes down without consent"),
+    (Planted::OrderedRebootForgotten, "a deleted plan uncordons a node whose reboot its Job has ordered"),
+    (Planted::TurnsIgnored, "plans that share a check do not wait for each other"),
+    (Planted::CanaryMarksLeft, "a canary keeps the marks for autoscalers for ever"),
 ];
 
 /// Errors that violate several invariants, and the beginning of the one that they have to prove.
 const PROOFS: &[(Planted, &str)] = &[
     (Planted::VanishedIsFree, "10 no more machines are out of service"),
     (Planted::NodePodsIgnored, "11 a bad update"),
+    (Planted::OrderedRebootForgotten, "15 no pod can be scheduled"),
+    (Planted::TurnsIgnored, "16 plans that share a check"),
 ];
 
 /// Errors in messages about waiting pods.

@@ -128,6 +128,9 @@ fn hours(chance: &mut Chance, spec: &mut Value) {
             json!({"schedule": "* * * * *", "duration": format!("{}s", chance.number(IN_WINDOW, 55))});
         spec["windows"] = json!([window]);
         spec["timeouts"]["node"] = json!(format!("{}s", chance.number(5, IN_WINDOW)));
+        if spec["timeouts"].get("idle").is_some() {
+            spec["timeouts"]["idle"] = json!(format!("{}s", chance.number(2, IN_WINDOW)));
+        }
     }
     if chance.percent(50) {
         let after = |seconds| START + SignedDuration::from_secs(i64::try_from(seconds).unwrap_or(0));

@@ -20,6 +20,10 @@ kind: ConfigMap
 metadata:
   name: ceph-noout
   namespace: drainplan-jobs
+  # A plan that is removed from git still unsets the flag, and needs this script for that. So Flux and Argo CD must not prune it.
+  annotations:
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
 data:
   noout: |
     # Usage: noout set|unset
@@ -67,6 +71,7 @@ spec:
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false
+          nodeSelector: {kubernetes.io/os: linux}
           containers:
           - name: ceph
             image: quay.io/ceph/ceph:v19
@@ -100,6 +105,7 @@ spec:
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false
+          nodeSelector: {kubernetes.io/os: linux}
           containers:
           - name: ceph
             image: quay.io/ceph/ceph:v19

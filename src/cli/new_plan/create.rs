@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::flags::Create;
 use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::api::{DrainPlan, Window};
+use crate::api::{AfterDrain, DrainPlan, PodRule, Window};
 use crate::cli::args::Global;
 use crate::cli::controller_lease;
 use crate::cli::drain::flags::DryRun;
@@ -43,6 +43,18 @@ pub fn manifest(name: &str, spec: &Value) -> anyhow::Result<Value> {
     let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": name}, "spec": spec});
     let read = only_plan("the command line", &plan.to_string())?.spec;
     Calendar::of(&read).map_err(anyhow::Error::msg)?;
+    if let Some(problem) = read.after_drain.as_ref().and_then(AfterDrain::version_problem) {
+        anyhow::bail!(problem);
+    }
+    let rules = read.pod_policy().rules;
+    anyhow::ensure!(
+        rules
+            .iter()
+            .filter_map(PodRule::completion_limit)
+            .all(|limit| limit.value() < read.node_timeout().value()),
+        "atMost of a rule is a part of timeouts.node ({}), and the eviction follows it: set a longer timeouts.node",
+        read.node_timeout()
+    );
     let is_short = |window: &Window| window.duration.value() < read.node_timeout().value();
     anyhow::ensure!(
         read.finishes_after_window() || !read.windows.iter().any(is_short),

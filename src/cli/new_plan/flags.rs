@@ -60,6 +60,9 @@ pub struct SpecFlags {
     /// The maintenance to wait for on each empty node [default: Nothing].
     #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
     wait_for: Option<WaitFor>,
+    /// Upgrade each kubelet to this version, such as v1.35.2, and leave out the nodes that have it. Implies --wait-for Upgrade.
+    #[arg(long, value_name = "VERSION")]
+    kubelet_version: Option<String>,
     /// What to do with each node at the end [default: Uncordon; create needs this flag or --wait-for].
     #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
     then: Option<Then>,
@@ -171,8 +174,10 @@ impl SpecFlags {
             json_patch::merge(&mut window, &json!({"timeZone": self.time_zone}));
             json!([window])
         });
+        let wait_for = self.wait_for.or(self.kubelet_version.as_ref().map(|_| WaitFor::Upgrade));
         let fields = [
-            ("afterDrain.waitFor", self.wait_for.map(|what| name(&what))),
+            ("afterDrain.waitFor", wait_for.map(|what| name(&what))),
+            ("afterDrain.kubeletVersion", self.kubelet_version.as_ref().map(|version| json!(version))),
             ("afterDrain.then", self.then.map(|what| name(&what))),
             ("pace.maxConcurrentNodes", self.concurrency.as_ref().map(|limit| json!(limit))),
             ("pace.order", if_set(self.fastest, json!("Fastest"))),
@@ -254,6 +259,10 @@ mod tests {
         });
         assert_eq!(spec(flags), Ok(expected));
         assert_eq!(
+            spec("--nodes|a|--kubelet-version|1.35.2").unwrap()["afterDrain"],
+            json!({"waitFor": "Upgrade", "kubeletVersion": "1.35.2"})
+        );
+        assert_eq!(
             spec("--nodes|a,b|--then|KeepCordoned"),
             Ok(json!({"nodes": {"names": ["a", "b"]}, "afterDrain": {"then": "KeepCordoned"}}))
         );
@@ -280,6 +289,12 @@ mod tests {
                 "shorter than timeouts.idle",
             ),
             ("--nodes|a|--then|Uncordon|--repeat", "--window"),
+            ("--nodes|a|--kubelet-version|1.35", "must be a whole version"),
+            ("--nodes|a|--kubelet-version|1.35.2|--wait-for|Reboot", "set afterDrain.waitFor: Upgrade"),
+            (
+                "--nodes|a|--then|Uncordon|--set|pods.rules=[{action: AwaitCompletion, atMost: 4h}]",
+                "atMost of a rule is a part of timeouts.node (15m)",
+            ),
         ] {
             let error = spec(flags).unwrap_err();
             assert!(error.contains(expected), "{flags}: {error}");

@@ -46,7 +46,10 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         &mut spec,
         &json!({"nodes": null, "repeat": null, "suspend": null, "preflightOnly": null}),
     );
-    json_patch::merge(&mut spec, &json!({"nodes": {"names": names}}));
+    json_patch::merge(
+        &mut spec,
+        &json!({"nodes": {"names": names, "whenCordoned": plan.spec.nodes.when_cordoned}}),
+    );
     arguments.set.iter().try_for_each(|field| field.apply(&mut spec))?;
     let names: Vec<String> = spec
         .pointer("/nodes/names")

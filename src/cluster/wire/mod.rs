@@ -26,6 +26,6 @@ mod watched;
 mod workload;
 
 pub(super) use meta::uid_or_name;
-pub use object::WireObject;
+pub use object::{WireObject, placement_of};
 pub(crate) use selector::{label_problem, selector_of};
 pub use watched::{Kind, Watched, kinds};

@@ -13,7 +13,7 @@ use super::pod::WirePod;
 use super::volumes::{WirePersistentVolume, WireVolumeAttachment};
 use super::workload::{WireDaemonSet, WireJob, WireWorkload};
 use crate::cluster::interner::Interner;
-use crate::cluster::{Object, ObjectKind, Pod, WorkloadKind};
+use crate::cluster::{Object, ObjectKind, Placement, Pod, WorkloadKind};
 
 /// An object that was decoded, or the reason why it cannot be.
 #[derive(Debug, Clone)]
@@ -135,6 +135,12 @@ impl WireObject {
             Content::Bad(_, why) => return Err(why),
         })
     }
+}
+
+/// Returns where a pod may run, from its JSON. The pod need not exist.
+#[must_use]
+pub fn placement_of(pod: &str) -> Option<Arc<Placement>> {
+    serde_json::from_str::<WirePod>(pod).ok()?.into_pod(&mut Interner::default(), None).placement
 }
 
 impl Content {

@@ -18,10 +18,12 @@ pub fn has_succeeded(job: &Job) -> bool {
     ending(job).is_some_and(|ending| ending.type_ == "Complete")
 }
 
-/// Judges a Job that has been started and has not succeeded.
+/// Judges a Job that has been started.
 pub fn view(job: &Job, pod: Option<&Pod>) -> JobView {
     match ending(job) {
         None => JobView::Running(problem(job, pod)),
+        Some(_) if has_succeeded(job) && pod.is_some_and(says_complete) => JobView::Complete,
+        Some(_) if has_succeeded(job) => JobView::Succeeded,
         Some(ending) if ending.reason.as_deref() == Some("DeadlineExceeded") => JobView::Failed {
             how: "it ran longer than its activeDeadlineSeconds".to_owned(),
             is_cut_off: false,
@@ -32,6 +34,16 @@ pub fn view(job: &Job, pod: Option<&Pod>) -> JobView {
             None => JobView::Failed { how: "its pod is gone".to_owned(), is_cut_off: has_run(job) },
         },
     }
+}
+
+/// Whether a container has ended with the termination message `complete`.
+fn says_complete(pod: &Pod) -> bool {
+    let ended = pod
+        .status
+        .iter()
+        .flat_map(containers)
+        .filter_map(|container| container.state.as_ref()?.terminated.as_ref());
+    ended.filter_map(|ended| ended.message.as_deref()).any(|message| message.trim() == names::JOB_COMPLETE)
 }
 
 /// Whether the controller has seen that the containers of the Job have started.
@@ -218,6 +230,20 @@ mod tests {
                 JobView::Failed { how, is_cut_off }
             );
         }
+    }
+
+    #[test]
+    fn the_message_complete_counts_only_after_a_success() {
+        let ended = |code, message| {
+            let state = json!({"terminated": {"exitCode": code, "message": message, "startedAt": "2027-01-15T08:00:00Z"}});
+            Some(json!({"containerStatuses": container(&state)}))
+        };
+        let succeeded = json!([{"type": "Complete", "status": "True"}]);
+        assert_eq!(seen(&succeeded, ended(0, "complete\n")), JobView::Complete);
+        assert_eq!(seen(&succeeded, ended(0, "not complete")), JobView::Succeeded);
+        assert_eq!(seen(&succeeded, None), JobView::Succeeded);
+        let failed = json!([{"type": "Failed", "status": "True"}]);
+        assert!(matches!(seen(&failed, ended(1, "complete")), JobView::Failed { .. }));
     }
 
     #[test]

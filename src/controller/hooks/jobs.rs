@@ -1,5 +1,7 @@
 //! The requests for Jobs. Each may be repeated, or arrive late, without a second run of the Job.
 
+use std::sync::Arc;
+
 use k8s_openapi::api::batch::v1::{CronJob, Job};
 use k8s_openapi::api::core::v1::Pod;
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams, Preconditions};
@@ -10,7 +12,7 @@ use super::job_state;
 use super::template::{self, Purpose};
 use crate::api::{CheckResult, JobPhase, JobStatus, JobStep, names, syntax};
 use crate::controller::process::error_text::with_causes;
-use crate::memory::{CheckAnswer, JobView};
+use crate::memory::{CheckAnswer, JobView, Template};
 use crate::planner::{JobAction, JobRequest};
 
 /// How long a Job and its logs stay after it has succeeded, and after it has failed.
@@ -22,10 +24,13 @@ const NO_NAMESPACE: &str =
 /// Finds out whether a Job can be made from a template. The API server checks the Job, and stores nothing.
 pub async fn try_template(client: &Client, namespace: Option<&str>, name: &str) -> CheckAnswer {
     let Some(namespace) = namespace else { return CheckAnswer::new(CheckResult::Invalid, NO_NAMESPACE) };
-    let purpose =
-        Purpose { name: "drainplan-dry-run", plan: "dry-run", node: "dry-run", step: JobStep::Maintenance };
+    let (plan, node, step) = ("dry-run", "dry-run", JobStep::Maintenance);
+    let purpose = Purpose { name: "drainplan-dry-run", plan, node, step, kubelet_version: None };
     match create(client, namespace, name, &purpose, true).await {
-        Ok(_) => CheckAnswer::new(CheckResult::Passing, "the template can be used"),
+        Ok((_, template)) => CheckAnswer {
+            template: Some(Arc::new(template)),
+            ..CheckAnswer::new(CheckResult::Passing, "the template can be used")
+        },
         Err(verdict) => verdict,
     }
 }
@@ -36,7 +41,7 @@ pub async fn carry_out(
     namespace: Option<&str>,
     request: &JobRequest,
 ) -> Result<JobView, kube::Error> {
-    let JobRequest { plan, job, action } = request;
+    let JobRequest { job, action, .. } = request;
     // A Job that exists is followed to its end, even if the flag has changed.
     let namespace =
         Some(job.namespace.as_str()).filter(|namespace| syntax::is_dns_label(namespace)).or(namespace);
@@ -49,20 +54,52 @@ pub async fn carry_out(
         jobs.get_opt(&job.name).await?.filter(|found| job.uid.is_none() || found.metadata.uid == job.uid);
     match (action, found) {
         (JobAction::Create, Some(found)) => Ok(created(&found)),
-        (JobAction::Create, None) => {
-            let purpose = Purpose { name: &job.name, plan, node: &job.node, step: job.step };
-            let result = create(client, namespace, &job.template, &purpose, false).await;
-            Ok(result.map_or_else(|verdict| JobView::Unknown(verdict.message), |job| created(&job)))
-        }
-        (JobAction::Run, Some(found)) => run(client, &jobs, &found).await,
+        (JobAction::Create, None) => create_with_undo(client, &jobs, namespace, request).await,
+        (JobAction::Run, Some(found)) => run(client, &jobs, &found, request).await,
         (JobAction::Run, None) => Ok(JobView::Deleted),
-        (JobAction::Settle, Some(found)) => settle(&jobs, job, &found).await,
-        (JobAction::Settle, None) => Ok(JobView::Settled),
+        (JobAction::Settle, found) => {
+            // A Job that was never started needs no undo.
+            let unneeded = request.undo.as_ref().filter(|_| job.uid.is_none());
+            if let Some(undo) = unneeded
+                && let Some(undo) = jobs.get_opt(undo).await?
+            {
+                delete(&jobs, &undo).await?;
+            }
+            let Some(found) = found else { return Ok(JobView::Settled) };
+            settle(&jobs, job, &found).await
+        }
     }
 }
 
 fn created(job: &Job) -> JobView {
-    JobView::Created { namespace: job.namespace().unwrap_or_default(), uid: job.uid().unwrap_or_default() }
+    let pod = job.spec.as_ref().and_then(|spec| spec.template.spec.as_ref());
+    JobView::Created {
+        namespace: job.namespace().unwrap_or_default(),
+        uid: job.uid().unwrap_or_default(),
+        is_on_node: pod.is_some_and(|pod| pod.node_name.is_some()),
+    }
+}
+
+/// Creates a Job, and before it the Job that undoes it: GitOps tools delete a plan together with its templates.
+async fn create_with_undo(
+    client: &Client,
+    jobs: &Api<Job>,
+    namespace: &str,
+    request: &JobRequest,
+) -> Result<JobView, kube::Error> {
+    let JobRequest { plan, job, undo, kubelet_version, .. } = request;
+    let kubelet_version = kubelet_version.as_deref();
+    let purpose = Purpose { name: &job.name, plan, node: &job.node, step: job.step, kubelet_version };
+    if let Some((name, template)) = undo.as_ref().zip(job.undone_by.as_ref())
+        && jobs.get_opt(name).await?.is_none()
+    {
+        let purpose = Purpose { name, step: JobStep::AfterReturn, ..purpose };
+        if let Err(refusal) = create(client, namespace, template, &purpose, false).await {
+            return Ok(JobView::Unknown(refusal.message));
+        }
+    }
+    let result = create(client, namespace, &job.template, &purpose, false).await;
+    Ok(result.map_or_else(|refusal| JobView::Unknown(refusal.message), |(job, _)| created(&job)))
 }
 
 async fn create(
@@ -71,7 +108,7 @@ async fn create(
     template: &str,
     purpose: &Purpose<'_>,
     dry_run: bool,
-) -> Result<Job, CheckAnswer> {
+) -> Result<(Job, Template), CheckAnswer> {
     let invalid =
         |why: &str| CheckAnswer::new(CheckResult::Invalid, format!("CronJob {namespace}/{template} {why}"));
     let refused = |error: kube::Error, what: &str| match &error {
@@ -88,15 +125,22 @@ async fn create(
         refused(error, "cannot be read (does --jobs-namespace name the namespace of the component?)")
     })?;
     let found = found.ok_or_else(|| invalid("does not exist: create it, or correct the name"))?;
+    let described = template::describe(&found).map_err(|why| invalid(&why))?;
     let job = template::job(found, purpose).map_err(|why| invalid(&why))?;
     let params = PostParams { dry_run, field_manager: Some(names::FIELD_MANAGER.to_owned()) };
     let result = Api::<Job>::namespaced(client.clone(), namespace).create(&params, &job).await;
-    result.map_err(|error| refused(error, "gives a Job that the API server refuses"))
+    Ok((result.map_err(|error| refused(error, "gives a Job that the API server refuses"))?, described))
 }
 
 /// Starts a Job once, and reads its state. A Job that somebody suspends later is not started again: it would get a new pod.
-async fn run(client: &Client, jobs: &Api<Job>, job: &Job) -> Result<JobView, kube::Error> {
-    if job_state::has_succeeded(job) {
+async fn run(
+    client: &Client,
+    jobs: &Api<Job>,
+    job: &Job,
+    request: &JobRequest,
+) -> Result<JobView, kube::Error> {
+    let step = request.job.step;
+    if job_state::has_succeeded(job) && step != JobStep::Maintenance {
         return Ok(JobView::Succeeded);
     }
     if job_state::ending(job).is_none() && job.metadata.deletion_timestamp.is_some() {
@@ -104,7 +148,13 @@ async fn run(client: &Client, jobs: &Api<Job>, job: &Job) -> Result<JobView, kub
     }
     if job_state::ending(job).is_none() && !job.annotations().contains_key(names::JOB_STARTED) {
         let metadata = json!({"uid": job.metadata.uid, "annotations": {names::JOB_STARTED: "true"}});
-        patch(jobs, job, &json!({"metadata": metadata, "spec": {"suspend": false}})).await?;
+        // The affinity can change until the first start, and only now the nodes in progress are known.
+        let is_new = job.status.as_ref().is_none_or(|status| status.start_time.is_none());
+        let spec = match template::affinity(job, step, &request.avoided).filter(|_| is_new) {
+            Some(affinity) => json!({"suspend": false, "template": {"spec": {"affinity": affinity}}}),
+            None => json!({"suspend": false}),
+        };
+        patch(jobs, job, &json!({"metadata": metadata, "spec": spec})).await?;
         return Ok(JobView::Running(None));
     }
     let pods: Api<Pod> = Api::namespaced(client.clone(), &job.namespace().unwrap_or_default());
@@ -128,12 +178,17 @@ async fn settle(jobs: &Api<Job>, listed: &JobStatus, job: &Job) -> Result<JobVie
         patch(jobs, job, &change).await?;
         return Ok(JobView::Settled);
     }
+    delete(jobs, job).await?;
+    Ok(if listed.uid.is_some() { JobView::Stopping } else { JobView::Settled })
+}
+
+/// Deletes a Job in the foreground, so that it is gone only with its pod.
+async fn delete(jobs: &Api<Job>, job: &Job) -> Result<(), kube::Error> {
     if job.metadata.deletion_timestamp.is_none() {
-        // In the foreground, so that the Job is gone only with its pod.
         let preconditions = Some(Preconditions { uid: job.uid(), resource_version: None });
         jobs.delete(&job.name_any(), &DeleteParams { preconditions, ..DeleteParams::foreground() }).await?;
     }
-    Ok(if listed.uid.is_some() { JobView::Stopping } else { JobView::Settled })
+    Ok(())
 }
 
 /// The API server refuses a patch with another UID.

@@ -25,6 +25,8 @@ const MAX_BYTES: usize = 1 << 20;
 const TENANT: &str = "x-scope-orgid";
 /// How a hint about the query begins. Prometheus 3 sends hints as `infos`; Thanos sends them as `warnings`.
 const HINT: &str = "PromQL info:";
+/// How the names of the alerts in `manifests/monitoring` begin.
+const OWN_ALERTS: &str = "Drainplan";
 
 /// The way to Prometheus, or to a server with the same API.
 pub struct Prometheus {
@@ -131,7 +133,7 @@ impl Prometheus {
     /// Sends a query.
     pub async fn check(&self, query: &str) -> CheckAnswer {
         match tokio::time::timeout(TIMEOUT, self.send(query)).await {
-            Ok(Ok((code, body))) => judge(code, body.as_deref()),
+            Ok(Ok((code, body))) => judge(query, code, body.as_deref()),
             Ok(Err(error)) => CheckAnswer::new(
                 CheckResult::Error,
                 format!("cannot ask the Prometheus of --prometheus-url: {}", sentence(&error)),
@@ -161,7 +163,7 @@ impl Prometheus {
 }
 
 /// Judges a response. Only an empty and complete result passes. `body` is `None` if it is too large.
-fn judge(code: StatusCode, body: Option<&[u8]>) -> CheckAnswer {
+fn judge(query: &str, code: StatusCode, body: Option<&[u8]>) -> CheckAnswer {
     let error = |why: String| CheckAnswer::new(CheckResult::Error, visible_line(&why));
     if [StatusCode::UNAUTHORIZED, StatusCode::FORBIDDEN].contains(&code) {
         return CheckAnswer::new(
@@ -202,15 +204,28 @@ fn judge(code: StatusCode, body: Option<&[u8]>) -> CheckAnswer {
             "the query returns a single value, which is never empty: write a filter such as up == 0",
         );
     }
-    let Ok(series) = serde_json::from_value::<Vec<Series>>(data.result) else { return foreign() };
+    let Ok(mut series) = serde_json::from_value::<Vec<Series>>(data.result) else { return foreign() };
+    let has_any = !series.is_empty();
+    series.retain(|series| !is_own_alert(query, series));
     match response.warnings.iter().flatten().find(|warning| !warning.starts_with(HINT)) {
         _ if !series.is_empty() => CheckAnswer::new(CheckResult::Failing, visible_line(&returned(&series))),
         _ if response.is_partial => error(
             "the result is empty, but incomplete: the server marks it as partial (isPartial)".to_owned(),
         ),
         Some(warning) => error(format!("the result is empty, but may be incomplete: {warning}")),
+        None if has_any => {
+            CheckAnswer::new(CheckResult::Passing, "the query returns only alerts of drainplan")
+        }
         None => CheckAnswer::new(CheckResult::Passing, "the query returns nothing"),
     }
+}
+
+/// Whether a series is an alert of drainplan that the query does not name, by its name or by a pattern such as `Drainplan.*`. The alert
+/// about a failed node would otherwise hold the retry of that node.
+fn is_own_alert(query: &str, series: &Series) -> bool {
+    let has_pattern = query.split(OWN_ALERTS).skip(1).any(|rest| !rest.starts_with(char::is_alphanumeric));
+    let name = series.metric.get("alertname").filter(|name| name.starts_with(OWN_ALERTS));
+    name.is_some_and(|name| !query.contains(name) && !has_pattern)
 }
 
 /// Describes series by the names of their alerts or metrics.
@@ -373,8 +388,30 @@ mod tests {
             (400, refusal("bad_data"), Invalid, "1:3: why"),
             (503, refusal("timeout"), Error, "1:3: why"),
         ] {
-            let verdict = judge(StatusCode::from_u16(code).unwrap(), Some(body.as_bytes()));
+            let verdict = judge("up", StatusCode::from_u16(code).unwrap(), Some(body.as_bytes()));
             assert!(verdict.result == result && verdict.message.contains(part), "{body}: {verdict:?}");
+        }
+    }
+
+    #[test]
+    fn own_alerts_fail_only_a_query_that_names_them() {
+        for (query, alerts, result) in [
+            ("ALERTS", vec!["DrainplanNodesFailed"], CheckResult::Passing),
+            ("ALERTS", vec!["DrainplanNodesFailed", "CephDown"], CheckResult::Failing),
+            (r#"ALERTS{alertname!="DrainplanNoLeader"}"#, vec!["DrainplanNodesFailed"], CheckResult::Passing),
+            (
+                r#"ALERTS{alertname="DrainplanNodesFailed"}"#,
+                vec!["DrainplanNodesFailed"],
+                CheckResult::Failing,
+            ),
+            (r#"ALERTS{alertname=~"Drainplan.*"}"#, vec!["DrainplanNodesFailed"], CheckResult::Failing),
+        ] {
+            let series: Vec<_> =
+                alerts.iter().map(|name| serde_json::json!({"metric": {"alertname": name}})).collect();
+            let body =
+                serde_json::json!({"status": "success", "data": {"resultType": "vector", "result": series}});
+            let answer = judge(query, StatusCode::OK, Some(body.to_string().as_bytes()));
+            assert_eq!(answer.result, result, "{query} {alerts:?}");
         }
     }
 }

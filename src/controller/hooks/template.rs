@@ -3,11 +3,16 @@
 use std::collections::BTreeMap;
 
 use k8s_openapi::api::batch::v1::{CronJob, Job, JobSpec};
-use k8s_openapi::api::core::v1::{EnvVar, PodSpec, Toleration};
-use kube::ResourceExt as _;
+use k8s_openapi::api::core::v1::{
+    Affinity, EnvVar, NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, PodSpec,
+    PreferredSchedulingTerm, Toleration,
+};
 use kube::core::ObjectMeta;
+use serde_json::json;
 
 use crate::api::{JobStep, names};
+use crate::cluster::{Text, placement_of};
+use crate::memory::Template;
 
 /// What a Job is for.
 pub struct Purpose<'a> {
@@ -15,20 +20,77 @@ pub struct Purpose<'a> {
     pub plan: &'a str,
     pub node: &'a str,
     pub step: JobStep,
+    /// The version that the plan upgrades to.
+    pub kubelet_version: Option<&'a str>,
+}
+
+/// Returns what a template says about where its Job runs.
+pub fn describe(template: &CronJob) -> Result<Template, String> {
+    let job = template.spec.job_template.spec.as_ref();
+    let pod = job.and_then(|job| job.template.spec.as_ref());
+    Ok(Template {
+        on_node: on_node(template)?,
+        host_access: pod.and_then(host_access),
+        placement: placement_of(&json!({"metadata": {}, "spec": pod}).to_string()),
+        os: pod.and_then(|pod| Some(pod.os.as_ref()?.name.clone())),
+    })
+}
+
+/// Reads the annotation from the CronJob, or else from its job template, or else from its pod template.
+fn on_node(template: &CronJob) -> Result<Option<bool>, String> {
+    let job = &template.spec.job_template;
+    let of_pod = job.spec.as_ref().and_then(|job| job.template.metadata.as_ref());
+    let mut places = [Some(&template.metadata), job.metadata.as_ref(), of_pod].into_iter().flatten();
+    let value = places.find_map(|metadata| metadata.annotations.as_ref()?.get(names::ON_NODE));
+    let wrong = |_| format!("has the annotation {}, which must be \"true\" or \"false\"", names::ON_NODE);
+    value.map(|value| value.parse().map_err(wrong)).transpose()
+}
+
+/// Returns the first field by which a pod can change the machine that it runs on.
+fn host_access(pod: &PodSpec) -> Option<&'static str> {
+    let containers = pod.containers.iter().chain(pod.init_containers.iter().flatten());
+    let mut contexts = containers.filter_map(|container| container.security_context.as_ref());
+    let fields = [
+        ("hostPID", pod.host_pid == Some(true)),
+        ("hostPath", pod.volumes.iter().flatten().any(|volume| volume.host_path.is_some())),
+        ("privileged", contexts.any(|context| context.privileged == Some(true))),
+    ];
+    fields.into_iter().find(|(_, is_set)| *is_set).map(|(field, _)| field)
+}
+
+/// Returns the affinity with which the pod of a Job stays away from some nodes; `None` if the pod is bound to a node.
+///
+/// A cordon does not stop a pod that tolerates it. The Job for a maintenance would then end with the reboot that it orders, so it must
+/// avoid these nodes. The other Jobs only prefer that, because a cluster may have no other node.
+pub fn affinity(job: &Job, step: JobStep, avoided: &[Text]) -> Option<Affinity> {
+    let pod = job.spec.as_ref()?.template.spec.as_ref();
+    let pod = pod.filter(|pod| pod.node_name.is_none() && !avoided.is_empty())?;
+    // A requirement on a field has exactly one value.
+    let names = avoided.iter().map(|name| NodeSelectorRequirement {
+        key: "metadata.name".to_owned(),
+        operator: "NotIn".to_owned(),
+        values: Some(vec![name.to_string()]),
+    });
+    let others = NodeSelectorTerm { match_expressions: None, match_fields: Some(names.clone().collect()) };
+    let mut affinity = pod.affinity.clone().unwrap_or_default();
+    let nodes = affinity.node_affinity.get_or_insert_default();
+    if step != JobStep::Maintenance {
+        let preferred = nodes.preferred_during_scheduling_ignored_during_execution.get_or_insert_default();
+        preferred.push(PreferredSchedulingTerm { weight: 100, preference: others });
+    } else if let Some(required) = &mut nodes.required_during_scheduling_ignored_during_execution {
+        for term in &mut required.node_selector_terms {
+            term.match_fields.get_or_insert_default().extend(names.clone());
+        }
+    } else {
+        nodes.required_during_scheduling_ignored_during_execution =
+            Some(NodeSelector { node_selector_terms: vec![others] });
+    }
+    Some(affinity)
 }
 
 /// Returns a suspended Job. It has no owner: the CronJob would delete it before its result is read, and so would a deleted plan.
 pub fn job(template: CronJob, purpose: &Purpose<'_>) -> Result<Job, String> {
-    let is_on_node = match template.annotations().get(names::ON_NODE).map(String::as_str) {
-        Some("true") => true,
-        Some("false") | None => false,
-        Some(_) => {
-            return Err(format!(
-                "has the annotation {}, which must be \"true\" or \"false\"",
-                names::ON_NODE
-            ));
-        }
-    };
+    let is_on_node = on_node(&template)? == Some(true);
     let template = template.spec;
     if template.suspend != Some(true) {
         return Err(
@@ -70,7 +132,8 @@ pub fn job(template: CronJob, purpose: &Purpose<'_>) -> Result<Job, String> {
 
 fn prepare_pod(pod: &mut PodSpec, purpose: &Purpose<'_>, is_on_node: bool) {
     pod.restart_policy = Some("Never".to_owned());
-    let ours = [("NODE_NAME", purpose.node), ("PLAN_NAME", purpose.plan)];
+    let mut ours = vec![("NODE_NAME", purpose.node), ("PLAN_NAME", purpose.plan)];
+    ours.extend(purpose.kubelet_version.map(|version| ("KUBELET_VERSION", version)));
     for container in pod.containers.iter_mut().chain(pod.init_containers.iter_mut().flatten()) {
         let theirs = container.env.take().into_iter().flatten();
         let theirs = theirs.filter(|variable| ours.iter().all(|(name, _)| variable.name != *name));
@@ -80,7 +143,7 @@ fn prepare_pod(pod: &mut PodSpec, purpose: &Purpose<'_>, is_on_node: bool) {
             value_from: None,
         };
         // A variable can refer only to earlier ones.
-        container.env = Some(ours.into_iter().map(variable).chain(theirs).collect());
+        container.env = Some(ours.iter().copied().map(variable).chain(theirs).collect());
     }
     if is_on_node {
         pod.node_name = Some(purpose.node.to_owned());
@@ -102,7 +165,8 @@ mod tests {
             "activeDeadlineSeconds": 60, "podFailurePolicy": {"rules": [{"action": "Ignore"}]}, "template": {"spec": pod}});
         let template = json!({"metadata": {"name": "t", "annotations": annotations}, "spec": {"schedule": "@yearly",
             "suspend": suspend, "jobTemplate": {"metadata": {"labels": {"team": "a"}}, "spec": spec}}});
-        let purpose = Purpose { name: "j", plan: "p", node: "n", step: JobStep::Maintenance };
+        let purpose =
+            Purpose { name: "j", plan: "p", node: "n", step: JobStep::Maintenance, kubelet_version: None };
         job(serde_json::from_value(template).unwrap(), &purpose).map(|job| json!(job))
     }
 
@@ -126,5 +190,67 @@ mod tests {
         assert_eq!((pod.get("nodeName"), pod.get("tolerations")), (None, None));
         assert!(made(&json!({names::ON_NODE: "yes"}), true).unwrap_err().contains("must be \"true\""));
         assert!(made(&json!({}), false).unwrap_err().contains("is not suspended"));
+    }
+
+    fn cron_job(job_template: &Value) -> CronJob {
+        let spec = json!({"schedule": "@yearly", "suspend": true, "jobTemplate": job_template});
+        serde_json::from_value(json!({"metadata": {}, "spec": spec})).unwrap()
+    }
+
+    #[test]
+    fn the_annotation_also_counts_on_the_job_template_and_the_pod_template() {
+        let metadata = json!({"annotations": {names::ON_NODE: "true"}});
+        let pod = json!({"containers": [{"name": "c"}]});
+        for template in [
+            json!({"metadata": metadata, "spec": {"template": {"spec": pod}}}),
+            json!({"spec": {"template": {"metadata": metadata, "spec": pod}}}),
+        ] {
+            let kubelet_version = Some("v1.35.2");
+            let purpose =
+                Purpose { name: "j", plan: "p", node: "n", step: JobStep::Maintenance, kubelet_version };
+            let job = job(cron_job(&template), &purpose).unwrap();
+            assert_eq!(affinity(&job, JobStep::Maintenance, &["n".into()]), None);
+            let pod = &json!(job)["spec"]["template"]["spec"];
+            assert_eq!(pod["nodeName"], "n");
+            assert_eq!(
+                pod["containers"][0]["env"][2],
+                json!({"name": "KUBELET_VERSION", "value": "v1.35.2"})
+            );
+        }
+    }
+
+    #[test]
+    fn finds_what_reaches_the_host() {
+        for (pod, field) in [
+            (json!({"containers": [], "hostPID": true}), Some("hostPID")),
+            (
+                json!({"containers": [], "volumes": [{"name": "v", "hostPath": {"path": "/"}}]}),
+                Some("hostPath"),
+            ),
+            (
+                json!({"containers": [{"name": "c", "securityContext": {"privileged": true}}]}),
+                Some("privileged"),
+            ),
+            (json!({"containers": [{"name": "c"}], "hostNetwork": true}), None),
+        ] {
+            let template = describe(&cron_job(&json!({"spec": {"template": {"spec": pod}}}))).unwrap();
+            assert_eq!((template.on_node, template.host_access), (None, field));
+        }
+    }
+
+    #[test]
+    fn each_term_of_a_required_affinity_avoids_the_nodes() {
+        let term = |zone| json!({"matchExpressions": [{"key": "zone", "operator": "In", "values": [zone]}]});
+        let required = json!({"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term("a"), term("b")]}});
+        let pod = json!({"containers": [], "affinity": {"nodeAffinity": required}});
+        let job: Job = serde_json::from_value(json!({"spec": {"template": {"spec": pod}}})).unwrap();
+        let placement = |step| {
+            let affinity = affinity(&job, step, &["n1".into(), "n2".into()]);
+            placement_of(&json!({"metadata": {}, "spec": {"affinity": affinity}}).to_string()).unwrap()
+        };
+        let excepted =
+            |step| placement(step).terms.iter().map(|term| term.except.join(",")).collect::<Vec<_>>();
+        assert_eq!(excepted(JobStep::Maintenance), ["n1,n2", "n1,n2"]);
+        assert_eq!(excepted(JobStep::AfterReturn), ["", ""]);
     }
 }

@@ -18,13 +18,13 @@ mod terminating;
 
 use super::facts::{owners, stateful_sets};
 use super::judgement::{Explanation, Remedy};
-use crate::api::{Outlook, Reason};
+use crate::api::{Outlook, PodAction, Reason};
 use crate::budget::Cause;
 use crate::cluster::RestartPolicy;
 use case::Case;
 pub use never_allows::{counts_no_pod, never_allows, overlapping_budgets};
 pub use operators::after_timeout;
-pub use plan::{DRAIN_LABEL, action, is_of_custom_daemon_set, treatment};
+pub use plan::{DRAIN_LABEL, action, has_operator_rule, is_of_custom_daemon_set, treatment};
 pub use returns_to_node::SKIP;
 pub use stale::unobserved_spec;
 pub use surge::{is_moved as is_moved_by_surge, unmoved_singleton};
@@ -110,6 +110,7 @@ fn first(case: &Case<'_, '_>, among: impl Fn(Reason) -> bool) -> Option<(Reason,
 fn with_next_blocker(case: &Case<'_, '_>, reason: Reason, found: Explanation) -> Explanation {
     let refused = match reason {
         Reason::Protected | Reason::Unmanaged | Reason::LocalData => true,
+        Reason::AwaitingCompletion if found.outlook == Outlook::WillClear => return after_limit(case, found),
         Reason::AwaitingCompletion => found.outlook == Outlook::NeverClears,
         _ => false,
     };
@@ -125,6 +126,21 @@ fn with_next_blocker(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
                 kind: if found.outlook == Outlook::WillClear { next.remedy.kind } else { found.remedy.kind },
             },
             ..found
+        },
+        _ => found,
+    }
+}
+
+/// Adds what would hold the eviction that follows `atMost`. Until then the pod may leave by itself.
+fn after_limit(case: &Case<'_, '_>, found: Explanation) -> Explanation {
+    let action = PodAction::Evict;
+    let treatment = treatment(case.snapshot.cluster, case.pod, case.policy, action, case.snapshot.clock);
+    let evicted = Case { action, treatment, blocked_by: case.blocked_by.clone(), ..*case };
+    match first(&evicted, |_| true) {
+        Some((_, next)) if next.outlook != Outlook::WillClear => Explanation {
+            outlook: Outlook::MayClear,
+            message: format!("{} That eviction would have to wait: {}", found.message, next.message),
+            remedy: next.remedy,
         },
         _ => found,
     }

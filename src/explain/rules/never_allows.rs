@@ -1,12 +1,13 @@
 //! Budgets that never allow an eviction because of what is written in them, or because several select one pod.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use super::budget_numbers::name;
 use super::case::Case;
 use crate::api::Outlook;
 use crate::budget::{self, Cause};
-use crate::cluster::{Amount, Cluster, Pdb};
+use crate::cluster::{Amount, Cluster, Pdb, Workload, WorkloadKind};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::{self, Owner};
 use crate::explain::judgement::{Explanation, Remedy};
@@ -70,15 +71,24 @@ pub fn overlapping_budgets(cluster: &Cluster, budget: &Pdb) -> Option<Explanatio
 /// The budget requires all pods that it can have.
 pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
     let cluster = case.snapshot.cluster;
-    let mut found = never_allows(cluster, case.budget()?)?;
-    // Nothing says that the budget is an operator's, but one runs the workload.
+    let details = case.budget()?;
+    let mut found = never_allows(cluster, details)?;
+    // Nothing says that the budget is an operator's. But one runs the workload, or gives its pods the label that the budget selects.
     let workload = cluster.workload_of(case.pod).and_then(|owner| cluster.workload(&owner.uid));
     let direct = case.pod.owner.as_ref().and_then(|owner| cluster.workload(&owner.uid));
-    let above = workload.or(direct).and_then(|workload| workload.owner.as_ref());
-    if let Some(owner) = above.filter(|owner| owner.is_custom() && !case.policy.evicts_others()) {
+    let above =
+        workload.or(direct).and_then(|workload| workload.owner.as_ref()).filter(|owner| owner.is_custom());
+    let has_role = |set: &&Arc<Workload>| {
+        set.kind == WorkloadKind::StatefulSet && !details.budget.selects(&set.template_labels)
+    };
+    let operated = above.map(|owner| format!("{} {}", owner.kind, owner.name));
+    let operated =
+        operated.or_else(|| direct.filter(has_role).map(|set| format!("StatefulSet {}", set.name)));
+    if let Some(operated) = operated.filter(|_| !case.policy.evicts_others() && !case.policy.is_command) {
         found.remedy = Remedy::edit_budget(format!(
-            "{}; or, if an operator of {} {} moves its pods when it sees the cordon, set spec.pods.whenBlocked: EvictOthers",
-            found.remedy.text, owner.kind, owner.name
+            "{}; or, if an operator of {operated} moves its pods when it sees the cordon, add a rule with the action AwaitOperator \
+             to spec.pods.rules",
+            found.remedy.text
         )).or_edit_plan();
     }
     Some(found)

@@ -2,7 +2,7 @@
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::{Outlook, kubectl_object};
+use crate::api::{Outlook, PodAction, kubectl_object};
 use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::budget::BudgetDetails;
@@ -12,20 +12,24 @@ use crate::explain::messages;
 
 /// The budget never allows an eviction, and an operator moves the pod when it sees the drain.
 pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
-    let details = case.budget_by_numbers().filter(|details| never_allows(details))?;
+    let has_rule = case.action == PodAction::AwaitOperator;
+    let details = case.budget_by_numbers().filter(|details| never_allows(details, has_rule))?;
     let budget = details.budget;
-    let owner = budget::operator(case.snapshot.cluster, budget, case.pod)?;
+    let owner = budget::operator(case.snapshot.cluster, budget, case.pod);
+    if owner.is_none() && !has_rule {
+        return None;
+    }
     let sync_error = budget.status.sync_failed.as_deref().or(details.state.computed.sync_error.as_deref());
     let why = sync_error.map_or_else(String::new, |why| {
         format!(", because the disruption controller cannot compute it: {}", messages::quote(why))
     });
-    let how = if budget.operator.is_some() || owner.is_custom() {
-        format!("{} probably moves this pod itself", capitalized(&operator(owner)))
-    } else {
-        format!(
+    let how = match owner {
+        Some(owner) if budget.operator.is_none() && !owner.is_custom() => format!(
             "It selects a role among the pods of {} {}, and an operator probably gives that role to another pod",
             owner.kind, owner.name
-        )
+        ),
+        Some(_) => format!("{} probably moves this pod itself", capitalized(&operator(owner))),
+        None => "A rule of the plan (AwaitOperator) says that an operator moves this pod".to_owned(),
     };
     let denied = case.refusal.filter(|refusal| refusals::is_denied(refusal));
     let answer = denied
@@ -46,7 +50,7 @@ pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
 
 /// The remedy after an operator has not reacted in time.
 pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<String> {
-    let owner = budget::operator(cluster, cluster.budgets_of(pod).next()?, pod)?;
+    let owner = budget::operator(cluster, cluster.budgets_of(pod).next()?, pod);
     Some(format!(
         "find out why {} did not react: {}; once it is repaired, or if it needs more time, raise spec.timeouts.operator to try \
          this node again at once",
@@ -55,8 +59,9 @@ pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<String> {
     ))
 }
 
-/// `the operator of Cluster db`.
-fn operator(owner: &OwnerRef) -> String {
+/// `the operator of Cluster db`. No owner is known if only a rule of the plan tells of the operator.
+fn operator(owner: Option<&OwnerRef>) -> String {
+    let Some(owner) = owner else { return "the operator of this pod".to_owned() };
     if owner.is_custom() {
         format!("the operator of {} {}", owner.kind, owner.name)
     } else {
@@ -70,12 +75,12 @@ fn capitalized(text: &str) -> String {
 }
 
 /// Whether time does not make the budget allow an eviction. A budget that nobody owns and that cannot be computed is a
-/// mistake of people, so this says no.
-fn never_allows(details: &BudgetDetails<'_>) -> bool {
+/// mistake of people, so this says no, unless a rule tells of an operator.
+fn never_allows(details: &BudgetDetails<'_>, has_rule: bool) -> bool {
     let (budget, state) = (details.budget, &details.state);
     let not_computed = budget.status.sync_failed.is_some() || state.computed.sync_error.is_some();
     let unknown = !state.best_case.unread_scales.is_empty() && !details.allows_after_replacements();
-    if budget.operator.is_some() {
+    if budget.operator.is_some() || has_rule {
         state.best_case.never_allows || not_computed || unknown
     } else {
         state.best_case.never_allows && !not_computed
@@ -83,10 +88,10 @@ fn never_allows(details: &BudgetDetails<'_>) -> bool {
 }
 
 /// The command that shows a custom resource, also where other groups have the same kind; or the operator's log.
-fn where_to_look(owner: &OwnerRef, namespace: &str) -> String {
-    if !owner.is_custom() {
+fn where_to_look(owner: Option<&OwnerRef>, namespace: &str) -> String {
+    let Some(owner) = owner.filter(|owner| owner.is_custom()) else {
         return "look at the log of that operator".to_owned();
-    }
+    };
     let (group, _) = owner.api_version.split_once('/').unwrap_or_default();
     let object = kubectl_object(&format!("{}.{group}", owner.kind.to_lowercase()), &owner.name);
     format!("run kubectl describe {object} -n {namespace}")

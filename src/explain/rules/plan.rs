@@ -6,7 +6,7 @@ use jiff::SignedDuration;
 
 use super::case::Case;
 use crate::api::{
-    Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodSelector, RemedyKind, after, names,
+    Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, RemedyKind, after, names,
 };
 use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
 use crate::explain::clock::Clock;
@@ -24,13 +24,7 @@ pub fn action(snapshot: Snapshot<'_>, pod: &Pod, policy: &PodPolicy) -> (PodActi
         // An eviction would fail the Job of a plan, and the logs of a finished one are still needed.
         return (if pod.finished() { PodAction::Skip } else { PodAction::AwaitCompletion }, 0);
     }
-    let none = Labels::default();
-    let namespace = cluster.namespace(&pod.namespace).map_or(&none, |namespace| &namespace.labels);
-    let rule = policy.rules.iter().find(|rule| {
-        rule.namespace_selector.as_ref().is_none_or(|selector| matches(selector, namespace))
-            && rule.pod_selector.as_ref().is_none_or(|selector| matches(selector, &pod.labels))
-    });
-    if let Some(rule) = rule {
+    if let Some(rule) = rule(cluster, pod, policy) {
         return (rule.action, rule.order.unwrap_or(0));
     }
     let action = match pod.labels.get(DRAIN_LABEL).map(AsRef::as_ref) {
@@ -41,6 +35,22 @@ pub fn action(snapshot: Snapshot<'_>, pod: &Pod, policy: &PodPolicy) -> (PodActi
         _ => PodAction::Evict,
     };
     (action, 0)
+}
+
+/// Whether a rule says that an operator moves a pod.
+#[must_use]
+pub fn has_operator_rule(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> bool {
+    rule(cluster, pod, policy).is_some_and(|rule| rule.action == PodAction::AwaitOperator)
+}
+
+/// Returns the first rule that matches a pod.
+fn rule<'p>(cluster: &Cluster, pod: &Pod, policy: &'p PodPolicy) -> Option<&'p PodRule> {
+    let none = Labels::default();
+    let namespace = cluster.namespace(&pod.namespace).map_or(&none, |namespace| &namespace.labels);
+    policy.rules.iter().find(|rule| {
+        rule.namespace_selector.as_ref().is_none_or(|selector| matches(selector, namespace))
+            && rule.pod_selector.as_ref().is_none_or(|selector| matches(selector, &pod.labels))
+    })
 }
 
 /// Whether a pod belongs to a Job of a plan. No rule overrides that, so it depends on the namespace, in which no tenant can write.
@@ -159,7 +169,7 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
 pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
     let waits = case.treatment == Treatment::Refuse
-        && case.action == PodAction::Evict
+        && case.action != PodAction::AwaitCompletion
         && !case.policy.evicts_unmanaged()
         && controller(case.snapshot.cluster, pod).is_none();
     waits.then(|| {
@@ -199,7 +209,8 @@ pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
 pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
     let kept = kept_empty_dirs(pod, case.policy);
-    let waits = case.treatment == Treatment::Refuse && case.action == PodAction::Evict && !kept.is_empty();
+    let waits =
+        case.treatment == Treatment::Refuse && case.action != PodAction::AwaitCompletion && !kept.is_empty();
     let (refused, allow) = if case.policy.is_command {
         (
             "this drain does not do that without --delete-emptydir-data",
@@ -251,6 +262,20 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
             )),
         });
     }
+    let rule = rule(case.snapshot.cluster, pod, case.policy);
+    if let Some(limit) = rule.and_then(PodRule::completion_limit) {
+        return Some(Explanation {
+            outlook: Outlook::WillClear,
+            message: format!(
+                "The plan waits until this pod has finished or is deleted, and evicts it {limit} after the start of its node \
+                 (atMost in spec.pods.rules)."
+            ),
+            remedy: Remedy::wait(
+                "nothing to change: wait for the pod; to evict it sooner, lower atMost of the rule",
+            )
+            .or_edit_plan(),
+        });
+    }
     let waits = format!(
         "The plan does not evict this pod, but waits until it finishes (spec.pods.rules, or the label {DRAIN_LABEL})"
     );
@@ -258,9 +283,16 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
         Explanation {
             outlook: Outlook::NeverClears,
             message: format!("{waits}. It never finishes: restartPolicy Always restarts its containers."),
-            remedy: Remedy::edit_plan(format!(
-                "change the rule in spec.pods.rules, or the label {DRAIN_LABEL}, that matches this pod"
-            )),
+            remedy: Remedy::edit_plan(if case.policy.is_command {
+                format!(
+                    "change the rule in spec.pods.rules, or the label {DRAIN_LABEL}, that matches this pod"
+                )
+            } else {
+                format!(
+                    "change the rule in spec.pods.rules, or the label {DRAIN_LABEL}, that matches this pod; if its controller \
+                     deletes it after the cordon, give the rule a limit such as atMost: 10m"
+                )
+            }),
         }
     } else {
         Explanation {

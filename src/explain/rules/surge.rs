@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::case::Case;
 use super::never_allows::{multiple_budgets, never_allows};
-use crate::api::{Outlook, PodPolicy, Reason, Surge, names};
+use crate::api::{Outlook, PodAction, PodPolicy, Reason, Surge, names};
 use crate::budget;
 use crate::cluster::{Cluster, Pod, PodKey, Startup, Text, Workload, WorkloadKind};
 use crate::explain::facts::{owners, unready};
@@ -122,7 +122,7 @@ fn blocker(case: &Case<'_, '_>) -> Option<String> {
     let details = case.budget()?;
     let (cluster, budget) = (case.snapshot.cluster, details.budget);
     // An operator that owns the budget or the pod moves the pod itself.
-    if budget::operator(cluster, budget, pod).is_some() {
+    if budget::operator(cluster, budget, pod).is_some() || case.action == PodAction::AwaitOperator {
         return None;
     }
     never_allows(cluster, details)?;

@@ -6,20 +6,22 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::control_plane;
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodeReason, after};
+use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodePhase, NodeReason, WarningReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::transition::{self, Next};
 use crate::planner::lifecycle::vanished;
 use crate::planner::messages;
-use crate::planner::pods::daemon_pods;
+use crate::planner::pods::daemon_pods::{self, NotHealthy};
 use crate::planner::request::NodeChange;
 use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
 
 /// How long the cordon of a failed canary is tried.
 const CORDON_TIME: SignedDuration = SignedDuration::from_secs(30);
+/// After so many canaries that were deleted, the plan tries no other. It would update all nodes as canaries, and observe none.
+const MAX_LOST: usize = 3;
 
 /// Returns the canaries in a phase. Another node takes the place of one that was not drained.
 fn in_phase<'r>(
@@ -60,6 +62,15 @@ pub fn is_doubtful(ctx: &Context<'_>, node: &str) -> bool {
 /// Holds a node until the canaries have passed.
 pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     draft.plan.spec.canary()?;
+    if draft.state.lost_canaries.len() >= MAX_LOST && in_phase(draft, CanaryPhase::Observed).next().is_none()
+    {
+        let message = messages::canaries_lost(&draft.state.lost_canaries);
+        let if_failed = Some(messages::no_canary_passed(&draft.state.lost_canaries));
+        return Some(Hold {
+            if_failed,
+            ..Hold::new(NodeReason::AwaitingCanary, Scope::Plan, Ends::ByChange, message)
+        });
+    }
     let observed: Vec<&Text> = in_phase(draft, CanaryPhase::Observed).map(|(name, _)| name).collect();
     let joins = || !are_started(draft, ctx) && !control_plane::goes_first(draft, ctx, &node.name);
     let waits = !observed.is_empty() && !joins();
@@ -95,6 +106,9 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.plan.spec.canary().is_none() {
         return;
     }
+    if draft.has_new_spec() {
+        draft.state.lost_canaries.clear();
+    }
     let observed = in_phase(draft, CanaryPhase::Observed);
     let observed: Vec<(Text, NodeState)> =
         observed.map(|(name, state)| (name.clone(), state.clone())).collect();
@@ -111,15 +125,40 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
                 continue;
             }
         }
+        if state.canary.is_none() {
+            lose(draft, &name);
+        }
         draft.state.nodes.insert(name, state);
     }
+    lose_skipped(draft);
     if all_pass && are_started(draft, ctx) {
+        draft.state.lost_canaries.clear();
         let is_observed =
             |state: &&mut NodeState| state.canary == Some(CanaryPhase::Observed) && state.was_done();
         for state in draft.state.nodes.values_mut().filter(is_observed) {
             state.canary = Some(CanaryPhase::Passed);
         }
     }
+}
+
+/// Finds the canaries that were deleted during a maintenance from which they should have returned.
+fn lose_skipped(draft: &mut PlanDraft<'_>) {
+    let expects_return = draft.plan.spec.expects_return();
+    let nodes = draft.state.nodes.iter_mut();
+    let skipped = nodes.filter(|(_, state)| {
+        expects_return && state.phase == NodePhase::Skipped && state.drained_at.is_some()
+    });
+    let lost: Vec<Text> =
+        skipped.filter_map(|(name, state)| state.canary.take().map(|_| name.clone())).collect();
+    for name in lost {
+        lose(draft, &name);
+    }
+}
+
+/// Records a canary that was deleted before it had passed.
+fn lose(draft: &mut PlanDraft<'_>, name: &str) {
+    draft.state.lost_canaries.push(name.to_owned());
+    draft.state.warn(WarningReason::CanaryLost, messages::canary_lost(name));
 }
 
 /// Returns why a canary that is done has not passed.
@@ -140,7 +179,12 @@ fn check(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &mut NodeS
         return Err("its Node object was deleted".to_owned());
     };
     let time = soak(spec, &node, state);
-    daemon_pods::check_stable(ctx, &node, state, time).map_err(|problem| problem.describe(time))?;
+    daemon_pods::check_stable(ctx, &node, state, time).map_err(|mut problem| {
+        if let NotHealthy::Settling { until: well_at, .. } = &mut problem {
+            *well_at = until.max(*well_at);
+        }
+        problem.describe(time)
+    })?;
     // The pods were Ready for some seconds before the node was done.
     soaked()
 }

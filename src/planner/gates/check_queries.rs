@@ -74,8 +74,11 @@ fn observe_template(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, step: JobStep,
         ctx.memory.probes.get(&query).is_some_and(|last| last.verdict.result == CheckResult::Passing);
     let sample = ask(draft, ctx, query, if is_usable { SELDOM } else { OFTEN }, |_| None);
     let why = match sample.as_ref().map(|sample| &sample.verdict) {
-        Some(CheckAnswer { result: CheckResult::Passing, .. }) => return,
-        Some(CheckAnswer { result: CheckResult::Invalid, message }) => {
+        Some(CheckAnswer { result: CheckResult::Passing, template, .. }) => {
+            draft.hooks.templates.extend(template.clone().map(|template| (step, template)));
+            return;
+        }
+        Some(CheckAnswer { result: CheckResult::Invalid, message, .. }) => {
             draft.hooks.wrong_template.get_or_insert_with(|| format!("{step}: {message}"));
             message
         }

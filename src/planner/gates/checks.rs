@@ -6,6 +6,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
+use super::{shared_checks, window};
 use crate::api::{CheckResult, NodeReason, StallReason, after};
 use crate::cluster::Text;
 use crate::planner::context::Context;
@@ -13,7 +14,8 @@ use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::messages;
 use crate::planner::state::seconds::next_second;
 
-/// Records from when on results count: from the moment at which the plan has released all nodes that it is finished with.
+/// Records from when on results count: from the moment at which the plan has released all nodes that it is finished with, and the
+/// plans that share a check have released all of theirs.
 pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.plan.spec.checks.is_empty() {
         draft.state.checks_from = None;
@@ -21,7 +23,9 @@ pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     let is_over = |node: &Text| draft.state.nodes.get(node).is_none_or(|state| !state.is_in_progress());
     let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
-    if claimed.chain(draft.written.in_progress().map(|(node, _)| node)).any(is_over) {
+    if claimed.chain(draft.written.in_progress().map(|(node, _)| node)).any(is_over)
+        || shared_checks::is_other_busy(draft, ctx)
+    {
         draft.state.checks_from = None;
         return;
     }
@@ -31,7 +35,9 @@ pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let earlier = last_run.or(draft.plan.metadata.creation_timestamp.as_ref()).filter(|_| is_first);
     let from =
         earlier.map_or_else(|| next_second(ctx.now).0, |earlier| earlier.0.min(next_second(ctx.now).0));
-    draft.state.checks_from.get_or_insert(from);
+    let from = draft.state.checks_from.unwrap_or(from);
+    draft.state.checks_from =
+        Some(shared_checks::last_return(draft, ctx).map_or(from, |other| other.max(from)));
 }
 
 /// Holds all nodes until the checks have passed. A check that does not pass is reported before one that needs more time.
@@ -72,17 +78,31 @@ pub fn failing(draft: &PlanDraft<'_>) -> Option<String> {
 /// Records whether only the checks keep the plan from going on, and since when.
 ///
 /// A check that passes for a moment does not start the time again. Otherwise a flapping one could hold the plan for ever. Neither
-/// does the end of a window, which may be shorter than the timeout.
+/// does the end of a window, which may be shorter than the timeout. The turn of another plan starts it again, as a node of this one does.
 pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next: bool) {
     let is_paused = draft.plan.spec.suspend
         || matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)))
         || !(draft.window.is_open() || completes_next);
     let is_busy = draft.state.in_progress().next().is_some();
-    let is_check = |hold: &&Hold| hold.reason == NodeReason::AwaitingCheck;
-    let of_nodes = || draft.pending.values().chain(&draft.others_pending).find(is_check).cloned();
-    let why = if completes_next { hold(draft, ctx) } else { of_nodes().filter(|_| !is_busy) };
+    let with = |reason| draft.distinct_holds().find(|hold| hold.reason == reason).cloned();
+    let (other_plan, check) = if completes_next {
+        let check = hold(draft, ctx);
+        let is_other_busy = check.is_some() && shared_checks::is_other_busy(draft, ctx);
+        (is_other_busy.then(|| shared_checks::hold(draft, ctx)).flatten(), check)
+    } else {
+        (with(NodeReason::AwaitingOtherPlan), with(NodeReason::AwaitingCheck))
+    };
+    let may_go_on = !is_paused && (completes_next || window::hold(draft, ctx).is_none());
+    shared_checks::record_turn(
+        draft,
+        ctx,
+        may_go_on && (other_plan.is_some() || check.is_some()),
+        completes_next,
+    );
+    let waits_for_other = other_plan.is_some();
+    let why = if completes_next { other_plan.or(check) } else { check.filter(|_| !is_busy) };
     draft.hooks.awaited = why.map(|hold| hold.message);
-    if is_busy || draft.plan.spec.checks.is_empty() {
+    if is_busy || waits_for_other || draft.plan.spec.checks.is_empty() {
         (draft.state.awaiting_checks_since, draft.state.awaited_checks_seconds) = (None, 0);
     } else if is_paused {
         let waited = draft

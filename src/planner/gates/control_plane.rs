@@ -9,6 +9,7 @@ use crate::api::{NodePhase, NodeReason, WaitFor, WarningReason};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
+use crate::planner::lifecycle::versions;
 use crate::planner::messages;
 
 /// So many healthy members keep a quorum, whatever happens to the others.
@@ -135,7 +136,7 @@ pub fn hold_worker(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, member
     Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
 }
 
-fn is_recovering(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+pub fn is_recovering(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     recovered_at(draft, ctx).is_some_and(|at| ctx.is_before(at))
 }
 
@@ -143,7 +144,7 @@ fn is_recovering(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 fn recovered_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestamp> {
     let members = ctx.cluster.control_plane_nodes().filter(|member| goes_first(draft, ctx, &member.name));
     let states = members.filter_map(|member| draft.state.nodes.get(&member.name));
-    let done = states.filter(|state| state.phase == NodePhase::Done).filter_map(|state| state.finished_at);
+    let done = states.filter(|state| state.was_done()).filter_map(|state| state.finished_at);
     done.max()?.checked_add(RECOVERY).ok()
 }
 
@@ -153,7 +154,9 @@ pub fn warn_of_skew(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, worker: &str) 
         return;
     }
     let is_behind = |name: &&Text| {
-        let is_waiting = draft.selection.contains(name) && !draft.passes_preflight(name);
+        let is_needed =
+            ctx.cluster.node(name).is_some_and(|member| !versions::is_up_to_date(&draft.plan.spec, member));
+        let is_waiting = draft.selection.contains(name) && !draft.passes_preflight(name) && is_needed;
         draft
             .state
             .node(name)

@@ -15,10 +15,12 @@ pub mod health;
 pub mod hold;
 pub mod replacements;
 pub mod round;
+pub mod shared_checks;
 pub mod slots;
 mod soak;
-mod unavailable;
+pub mod unavailable;
 mod unmodelled_pods;
+mod version_skew;
 pub mod window;
 
 use super::context::Context;
@@ -62,10 +64,14 @@ struct Case<'c, 'a> {
 #[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
 pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("claim", &[Preflight, Choice], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node))),
+    Gate("foreign cordon", &[Choice], EachNode(|c| unavailable::cordoned(c.draft, c.node))),
     Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),
+    Gate("Job placement", &[Preflight, Choice], EachNode(|c| unavailable::not_admitted(c.draft, c.node))),
     Gate("blocked pods", &[Preflight, Choice], EachNode(|c| blocked_pods::hold(c.draft, c.ctx, c.node, &mut c.pods))),
     Gate("control plane", &[Preflight, Queue, Start, Maintenance, Job], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
     Gate("upgrade order", &[Queue, Start], EachNode(|c| control_plane::hold_worker(c.draft, c.ctx, c.node, c.round.member.as_ref()?))),
+    Gate("other upgrades", &[Queue, Start], EachNode(|c| version_skew::behind_other_plan(c.draft, c.ctx, c.node))),
+    Gate("version skew", &[Preflight, Queue, Start], EachNode(|c| version_skew::too_new(c.draft, c.ctx, c.node))),
     Gate("deadlock", &[Queue, Start], EachNode(|c| slots::after_deadlock(c.draft, c.ctx, c.node))),
     Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
@@ -78,6 +84,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("stranded pods", &[Preflight], EachNode(|c| blocked_pods::without_room(c.draft, c.ctx, c.node, c.pods.as_mut()?))),
     Gate("Jobs", &[Start], Once(earlier_jobs::hold)),
     Gate("soak", &[Start], Once(soak::hold)),
+    Gate("shared checks", &[Start], Once(shared_checks::hold)),
     Gate("checks", &[Start], Once(checks::hold)),
     Gate("window", &[Queue, Start], EachNode(|c| window::hold(c.draft, c.ctx))),
     Gate("capacity", &[Start], EachNode(|c| c.round.capacity(c.draft, c.ctx, c.node))),

@@ -47,6 +47,9 @@ impl Replacements {
         }
         let mut is_too_new = false;
         for (owner, awaited) in short_owners(draft, ctx) {
+            if owner.gone_since.is_some() {
+                return Self { all: Some(describe(ctx, owner, awaited)), ..Self::default() };
+            }
             let pods = draft.plan.spec.is_fastest().then(|| Pods::of(draft, ctx, owner));
             let Some(pods) = pods.filter(|pods| pods.start_as_usual(ctx, awaited)) else {
                 let why = describe(ctx, owner, awaited);
@@ -82,7 +85,7 @@ impl Replacements {
     /// Returns a hold that ends when replacements are available. Their time counts only after the last node in progress has ended.
     pub fn waiting(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, message: String) -> Hold {
         let will_have = |(owner, awaited): (&Arc<MovedOwner>, i32)| {
-            ctx.explainer.will_have(&moved_owners::reference(owner), awaited)
+            owner.gone_since.is_some() || ctx.explainer.will_have(&moved_owners::reference(owner), awaited)
         };
         let are_starting = || {
             draft.state.in_progress().next().is_some()
@@ -94,7 +97,10 @@ impl Replacements {
 }
 
 fn describe(ctx: &Context<'_>, owner: &MovedOwner, awaited: i32) -> String {
-    let lacks = ctx.explainer.lacks(&moved_owners::reference(owner), awaited);
+    let lacks = match owner.gone_since {
+        Some(_) => format!("{} {} was deleted, and may be created again", owner.kind, owner.name),
+        None => ctx.explainer.lacks(&moved_owners::reference(owner), awaited),
+    };
     format!(
         "pods that this plan moved are not back (pace.awaitReplacements), namespace {}: {lacks}",
         owner.namespace
@@ -206,7 +212,9 @@ fn short_owners<'r>(
     let cordoned = cordoned_for(draft, ctx);
     let owners = draft.state.moved.values();
     let short = owners.filter_map(|owner| Some((owner, moved_owners::awaited_pods(ctx, owner)?)));
-    short.filter(move |(owner, awaited)| !waits_for_this_plan(ctx, &cordoned, owner, *awaited))
+    short.filter(move |(owner, awaited)| {
+        owner.gone_since.is_some() || !waits_for_this_plan(ctx, &cordoned, owner, *awaited)
+    })
 }
 
 /// Returns the nodes that are cordoned for the plan: those in progress, and those that it left cordoned.

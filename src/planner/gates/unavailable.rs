@@ -1,7 +1,7 @@
-//! Nodes that a plan cannot take: somebody else works on them, or their machine is dead.
+//! Nodes that a plan cannot take: somebody else works on them, their machine is dead, or its Jobs cannot run there.
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{NodeReason, WaitFor};
+use crate::api::NodeReason;
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -23,10 +23,33 @@ pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
     Some(Hold::new(NodeReason::ClaimedByOther, Scope::Unavailable, ends, message))
 }
 
+/// Holds a node that somebody else has cordoned, if the plan leaves such nodes alone. It is skipped when no other node is left.
+pub fn cordoned(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
+    let message =
+        (draft.plan.spec.nodes.skips_cordoned() && node.is_out_of_use()).then(messages::cordoned_by_other)?;
+    Some(Hold::new(NodeReason::CordonedByOther, Scope::Unavailable, Ends::Never, message))
+}
+
+/// Holds a node on which a Job of the plan would have to run, and cannot. No scheduler sees such a pod, and the kubelet would reject it
+/// only after the drain.
+pub fn not_admitted(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
+    let mut on_node = draft.hooks.templates.iter().filter(|(_, template)| template.on_node == Some(true));
+    let message = on_node.find_map(|(step, template)| {
+        let os = template.os.as_deref().zip(node.labels.get("kubernetes.io/os"));
+        let field = match template.placement.as_deref() {
+            _ if os.is_some_and(|(wanted, os)| *wanted != **os) => "os",
+            Some(placement) if !placement.labels.matches(&node.labels) => "nodeSelector",
+            Some(placement) if !placement.selects(node) => "node affinity",
+            _ => return None,
+        };
+        Some(messages::job_not_admitted(draft.plan.spec.job(*step)?, *step, field))
+    })?;
+    Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
+}
+
 /// Holds a node that is not Ready, because nobody can reboot or upgrade it.
 pub fn not_ready(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
-    let is_dead =
-        !node.is_ready() && matches!(draft.plan.spec.wait_for(), WaitFor::Reboot | WaitFor::Upgrade);
+    let is_dead = !node.is_ready() && draft.plan.spec.awaits_restart();
     let message = is_dead.then(|| messages::dead_before_its_turn(&node.ready))?;
     let hold = Hold::new(NodeReason::NodeNotReady, Scope::Unavailable, Ends::Never, message);
     Some(Hold { if_failed: Some(messages::still_dead(&node.ready)), ..hold })

@@ -42,7 +42,10 @@ struct Drain<'s, 'a> {
 /// Advances a draining node.
 pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     let Some(node) = ctx.cluster.node(&step.name).filter(|node| *node.uid == *step.state.uid) else {
-        return Next::Skip(messages::node_deleted(&step.name, ctx.cluster.pods_on(&step.name).count()));
+        return Next::Skip(
+            NodeReason::NodeGone,
+            messages::node_deleted(&step.name, ctx.cluster.pods_on(&step.name).count()),
+        );
     };
     if !draft.selection.contains(&node.name) {
         return Next::Requeue(Requeue::GivenUp);
@@ -133,7 +136,7 @@ impl Drain<'_, '_> {
                 refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend)),
             );
         }
-        if draft.must_stop_for_window() {
+        if draft.must_stop_for_window() || gates::unavailable::cordoned(draft, node).is_some() {
             return Next::Requeue(Requeue::GivenUp);
         }
         step.draining = Some(DrainingNode { node: node.name.clone(), since, is_prepared: false });

@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::step::Step;
 use super::transition::{self, Next};
-use super::{drain, maintenance};
+use super::{drain, maintenance, repeated};
 use crate::api::{NodePhase, NodeReason};
 use crate::cluster::Text;
 use crate::planner::context::Context;
@@ -13,8 +13,11 @@ use crate::planner::pods::returning_pods::Refilled;
 use crate::planner::state::plan_state::NodeState;
 
 /// Advances the nodes in progress, in the order of the plan. Nodes that are no longer selected come last.
+///
+/// A deleted plan goes on only with the nodes whose maintenance outlives it.
 pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let mut names: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
+    names.retain(|name| !draft.is_being_deleted() || draft.state.outlives_plan(&draft.plan.spec, name));
     names.sort_by_key(|name| (!draft.selection.contains(name), draft.selection.position(name)));
     for name in names {
         let Some(state) = draft.state.nodes.remove(&name) else { continue };
@@ -25,7 +28,10 @@ pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         } else {
             drain::step(draft, ctx, &mut step)
         };
-        ctx.in_maintenance.extend(matches!(next, Next::Maintain(_)).then(|| step.name.clone()));
+        if matches!(next, Next::Maintain(_)) {
+            ctx.in_maintenance.insert(step.name.clone());
+            repeated::record(draft, &step.name, ctx.now);
+        }
         finish(draft, ctx.now, step, next);
     }
 }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use jiff::SignedDuration;
 
+use super::jobs;
 use crate::api::{JobPhase, JobStatus, after};
 use crate::memory::JobView;
 use crate::planner::context::Context;
@@ -33,7 +34,16 @@ pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         let due = last.map_or(ctx.now, |at| after(at, pause.max(shared_pause)));
         ctx.wake(due);
         if due <= ctx.now {
-            let request = JobRequest { plan: draft.name().to_owned(), job: job.clone(), action };
+            let may_start = action == JobAction::Run
+                && !matches!(ctx.memory.jobs.get(&job.name), Some(JobView::Running(_)));
+            let request = JobRequest {
+                plan: draft.name().to_owned(),
+                job: job.clone(),
+                action,
+                undo: jobs::undo_name(draft.uid(), job),
+                kubelet_version: draft.plan.spec.target_version().map(|version| version.to_string()),
+                avoided: if may_start { ctx.holders.keys().cloned().collect() } else { Vec::new() },
+            };
             draft.requests.push(Request::Job(Box::new(request)));
         }
     }

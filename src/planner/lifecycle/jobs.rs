@@ -7,7 +7,8 @@
 //! 3. The status has its result. Then the Job gets a time to live, or is deleted if it still runs.
 //!
 //! The entries outlast their node: a Job may still run, and `afterReturn` has to undo `beforeDrain`. A node is not started while it
-//! has entries, so they always belong to its last start.
+//! has entries, so they always belong to its last start. The Job that undoes a `beforeDrain` is created before that one, without an
+//! entry: its template may be gone when it is due.
 
 use std::borrow::Cow;
 use std::collections::BTreeSet;
@@ -16,7 +17,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::step::Step;
 use super::transition::{self, Next};
-use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, WaitFor, after};
+use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, after};
 use crate::cluster::{Pod, Text};
 use crate::memory::JobView;
 use crate::planner::context::Context;
@@ -49,14 +50,16 @@ pub fn owns(job: &JobStatus, pod: &Pod) -> bool {
 
 /// Records the results of the Jobs that have ended.
 pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let awaits_reboot = draft.plan.spec.wait_for() == WaitFor::Reboot;
+    let spec = &draft.plan.spec;
     for job in draft.state.jobs.iter_mut().filter(|job| job.phase == JobPhase::Running) {
-        let may_be_cut_off =
-            (awaits_reboot && job.step == JobStep::Maintenance) || ctx.cluster.node(&job.node).is_none();
-        let (phase, message) = match ctx.memory.jobs.get(&job.name) {
-            Some(JobView::Succeeded) => (JobPhase::Succeeded, String::new()),
+        let may_be_cut_off = (spec.awaits_restart() && job.step == JobStep::Maintenance)
+            || ctx.cluster.node(&job.node).is_none();
+        let view = ctx.memory.jobs.get(&job.name);
+        job.complete = view == Some(&JobView::Complete);
+        let (phase, message) = match view {
+            Some(JobView::Succeeded | JobView::Complete) => (JobPhase::Succeeded, String::new()),
             Some(JobView::Failed { how, is_cut_off: true }) if may_be_cut_off => {
-                (JobPhase::Interrupted, messages::job_interrupted(job, how))
+                (JobPhase::Interrupted, messages::job_interrupted(job, how, spec))
             }
             Some(JobView::Failed { how, .. }) => (JobPhase::Failed, messages::job_failed(job, how)),
             Some(JobView::Deleted) => (JobPhase::Failed, messages::job_deleted(job)),
@@ -98,6 +101,10 @@ pub fn run(
         job.deadline = as_stored(deadline.max(least));
     }
     if job.phase == JobPhase::Pending {
+        if let Some(undo) = draft.plan.spec.job(JobStep::AfterReturn).filter(|_| step == JobStep::BeforeDrain)
+        {
+            job.undone_by = Some(undo.to_owned());
+        }
         match template {
             // The template may have been corrected. A Job that exists already is not replaced.
             Some(template) => template.clone_into(&mut job.template),
@@ -149,8 +156,14 @@ fn entry(
         since,
         deadline: next_second(deadline),
         message: String::new(),
+        complete: false,
         reported: false,
     }
+}
+
+/// Returns the name of the Job that undoes a `beforeDrain`. It is created first, and listed when it is due.
+pub fn undo_name(plan_uid: &str, job: &JobStatus) -> Option<String> {
+    job.undone_by.as_ref().map(|_| name(plan_uid, &job.node, JobStep::AfterReturn, job.attempt))
 }
 
 /// Returns a name such as `worker-1-maintenance-3f2a9c1e-4`: the node, the step, the end of the plan's UID, and the attempt.
@@ -166,7 +179,7 @@ fn name(plan_uid: &str, node: &str, step: JobStep, attempt: i32) -> String {
 /// Lets a Job start that has been created.
 fn start(job: &mut JobStatus, ctx: &Context<'_>) {
     if job.phase == JobPhase::Pending
-        && let Some(JobView::Created { namespace, uid }) = ctx.memory.jobs.get(&job.name)
+        && let Some(JobView::Created { namespace, uid, .. }) = ctx.memory.jobs.get(&job.name)
     {
         (job.namespace, job.uid) = (namespace.clone(), Some(uid.clone()));
         enter(job, JobPhase::Running, String::new(), ctx.now);
@@ -205,7 +218,8 @@ pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 /// Returns the nodes that have Jobs and are not in progress.
 fn left_nodes(draft: &PlanDraft<'_>) -> BTreeSet<String> {
     let is_in_progress = |node: &str| {
-        !draft.is_being_deleted() && draft.state.nodes.get(node).is_some_and(NodeState::is_in_progress)
+        draft.state.nodes.get(node).is_some_and(NodeState::is_in_progress)
+            && (!draft.is_being_deleted() || draft.state.outlives_plan(&draft.plan.spec, node))
     };
     draft.state.jobs.iter().filter(|job| !is_in_progress(&job.node)).map(|job| job.node.clone()).collect()
 }
@@ -214,9 +228,13 @@ fn is_claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
     ctx.claimed.get(draft.uid()).is_some_and(|nodes| nodes.iter().any(|claimed| **claimed == *node))
 }
 
-/// A Job that runs may end by itself until its deadline. Of the others, only `afterReturn` is still started.
+/// A Job that runs may end by itself until its deadline. Of the others, only `afterReturn` is still started, unless it would run on a
+/// node that is gone.
 fn advance_left(job: &mut JobStatus, ctx: &Context<'_>, may_start: bool) {
-    if job.phase == JobPhase::Pending && job.step != JobStep::AfterReturn {
+    let is_on_node =
+        matches!(ctx.memory.jobs.get(&job.name), Some(JobView::Created { is_on_node: true, .. }));
+    let has_no_node = is_on_node && ctx.cluster.node(&job.node).is_none();
+    if job.phase == JobPhase::Pending && (job.step != JobStep::AfterReturn || has_no_node) {
         enter(job, JobPhase::Cancelled, String::new(), ctx.now);
     } else if !job.phase.has_ended() && ctx.now >= job.deadline.0 {
         let message = describe(job, ctx);

@@ -11,7 +11,7 @@ use jiff::Timestamp;
 use super::jobs::{self, Unfinished};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
-use super::vanished;
+use super::{devices, vanished};
 use crate::api::{JobPhase, JobStatus, JobStep, NodeReason, NodeStage, Then, WaitFor, after, names};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
@@ -53,12 +53,14 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     }
     remember(state, node);
     state.maintenance.node_pods = daemon_pods::record(spec, ctx.cluster, node);
+    state.maintenance.devices = devices::record(spec, node);
     let (stage, awaited) = if spec.leave_load_balancers().is_some() {
         (NodeStage::LeavingLoadBalancers, messages::leaving_load_balancers(None))
     } else if spec.job(JobStep::Maintenance).is_some() {
         (NodeStage::MaintenanceJob, format!("waits for its Job ({})", JobStep::Maintenance))
     } else {
-        work(draft, node, state).map_or_else(|awaited| awaited, |event| (NodeStage::AwaitingReady, event))
+        work(draft, node, state, false)
+            .map_or_else(|awaited| awaited, |event| (NodeStage::AwaitingReady, event))
     };
     Next::Maintain(Wait::new(stage, None, awaited))
 }
@@ -103,12 +105,12 @@ fn time_out(
     awaited: &str,
 ) -> Next {
     let timeout = draft.plan.spec.maintenance_timeout();
-    // A Job that the reboot has cut off counts as finished.
-    let has_rebooted = node.is_none_or(|node| step.state.has_rebooted(node));
+    // A Job that the reboot or the upgrade has cut off counts as finished.
+    let has_restarted = node.is_none_or(|node| step.state.has_restarted(&draft.plan.spec, node));
     if step
         .jobs
         .iter()
-        .any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_rebooted))
+        .any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_restarted))
     {
         return fail_by_job(
             step,
@@ -140,20 +142,23 @@ fn fail_by_job(step: &mut Step, stage: NodeStage, why: &str) -> Next {
     Next::Fail(NodeReason::MaintenanceJobFailed, messages::maintenance_job_failed(&step.name, why, stays))
 }
 
-/// Whether another plan has claimed the node, or this plan no longer selects it.
+/// Whether another plan has claimed the node, this plan no longer selects it, or a person has uncordoned it for a deleted plan.
 ///
-/// The maintenance itself may change the labels that a selector matches. So a node on which it has visibly begun keeps its slot.
+/// The maintenance itself may change the labels that a selector matches. So a node on which it has visibly begun keeps its slot. So does
+/// a node whose Job has started, because that may have ordered a reboot.
 fn is_given_up(draft: &PlanDraft<'_>, node: &Node, step: &Step) -> bool {
     let spec = &draft.plan.spec;
     let has_job = step.job(JobStep::Maintenance).is_some_and(|job| job.uid.is_some());
     let has_begun = || {
-        let is_done = spec.wait_for() != WaitFor::Nothing && work(draft, node, &step.state).is_ok();
+        let is_done = spec.wait_for() != WaitFor::Nothing && work(draft, node, &step.state, false).is_ok();
         is_done || !node.is_ready() || step.state.maintenance.registered_again
     };
     let is_selected = draft.selection.contains(&node.name)
         || spec.nodes.names.iter().any(|name| **name == *node.name)
+        || (has_job && spec.awaits_restart())
         || (spec.nodes.selector.is_some() && (has_job || (spec.expects_return() && has_begun())));
-    !is_selected || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid())
+    let is_dropped = draft.is_being_deleted() && !node.unschedulable;
+    !is_selected || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid() || is_dropped)
 }
 
 impl Maintenance<'_, '_> {
@@ -166,7 +171,8 @@ impl Maintenance<'_, '_> {
         }
         remember(&mut step.state, node);
         let arrived = if step.state.maintenance.uncordoned_early { None } else { self.arrived_pods(step) };
-        let work = work(draft, node, &step.state);
+        let work =
+            work(draft, node, &step.state, step.job(JobStep::Maintenance).is_some_and(|job| job.complete));
         let leaving = if work.is_err() { self.leaving_load_balancers(&mut step.state) } else { None };
         let job = self.maintenance_job(step, leaving.is_none() && arrived.is_none()).err();
         // The label calls other programs. They must not interrupt the Job, nor repeat what the Job or a machine that has registered again has done.
@@ -211,7 +217,7 @@ impl Maintenance<'_, '_> {
             is_free && is_marked && node.unschedulable && !draft.plan.spec.suspend && hold.is_none();
         let result = jobs::run(draft, ctx, step, JobStep::Maintenance, deadline, may_start);
         let phase = step.job(JobStep::Maintenance).map(|job| job.phase);
-        if phase == Some(JobPhase::Interrupted) && step.state.has_rebooted(node) {
+        if phase == Some(JobPhase::Interrupted) && step.state.has_restarted(&draft.plan.spec, node) {
             return Ok(());
         }
         let Err(Unfinished::Waiting(why)) = result else { return result };
@@ -294,6 +300,7 @@ impl Maintenance<'_, '_> {
         if !spec.awaits_node_pods() {
             // The field may have been switched off to get past a pod.
             state.maintenance.node_pods.clear();
+            state.maintenance.devices.clear();
         }
         let time = daemon_pods::settling(node, state);
         let Err(problem) = daemon_pods::check_stable(ctx, node, state, time) else {
@@ -335,7 +342,9 @@ fn remember(state: &mut NodeState, node: &Node) {
 /// The work that was done on a node, or else the stage in which the plan waits for it, each with a sentence.
 type Work = Result<String, (NodeStage, String)>;
 
-fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Work {
+/// `is_complete`: the Job has said that its update needs no reboot and no upgrade.
+fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState, is_complete: bool) -> Work {
+    let target = draft.plan.spec.target_version();
     match draft.plan.spec.wait_for() {
         WaitFor::Nothing if draft.plan.spec.has_maintenance() => Ok("maintained by Jobs".to_owned()),
         WaitFor::Nothing => Ok("the plan no longer waits for maintenance".to_owned()),
@@ -349,12 +358,17 @@ fn work(draft: &PlanDraft<'_>, node: &Node, state: &NodeState) -> Work {
             Err((NodeStage::AwaitingDeletion, "waits for the deletion of the Node object".to_owned()))
         }
         WaitFor::Reboot if state.has_rebooted(node) => Ok("rebooted".to_owned()),
+        WaitFor::Reboot if is_complete => Ok("the Job needed no reboot".to_owned()),
         WaitFor::Reboot => Err((NodeStage::AwaitingReboot, messages::not_rebooted(&node.boot_id))),
-        WaitFor::Upgrade if state.was_upgraded(node) => Ok(messages::upgraded(
+        WaitFor::Upgrade if state.has_restarted(&draft.plan.spec, node) => Ok(messages::upgraded(
             state.kubelet_version.as_deref().unwrap_or_default(),
             &node.kubelet_version,
         )),
-        WaitFor::Upgrade => Err((NodeStage::AwaitingUpgrade, messages::not_upgraded(&node.kubelet_version))),
+        WaitFor::Upgrade if is_complete && target.is_none() => Ok("the Job needed no upgrade".to_owned()),
+        WaitFor::Upgrade => Err((
+            NodeStage::AwaitingUpgrade,
+            messages::not_upgraded(&node.kubelet_version, target, is_complete),
+        )),
     }
 }
 

@@ -1,6 +1,7 @@
 //! What happens to a node? It starts, is drained, is maintained, and is released.
 
 pub mod command_end;
+pub mod devices;
 pub mod drain;
 pub mod in_progress;
 pub mod job_requests;
@@ -10,9 +11,11 @@ pub mod not_back;
 pub mod plan_end;
 pub mod preflight;
 pub mod release;
+pub mod repeated;
 pub mod start;
 pub mod step;
 pub mod transition;
 pub mod vanished;
+pub mod versions;
 pub mod volumes;
 pub mod warnings;

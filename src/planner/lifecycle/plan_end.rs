@@ -53,13 +53,13 @@ fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<EarlyEnd> {
     })
 }
 
-/// A node did not return from maintenance. The same maintenance might break the next node.
+/// The maintenance of a node has failed. The same maintenance might break the next node.
 fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let (name, state) = draft.state.nodes.iter().find(|(_, state)| state.maintenance_failed())?;
     let message = match state.reason.as_deref().and_then(NodeReason::parse) {
         Some(NodeReason::CanaryFailed) => messages::canary_ends_plan(name),
         Some(NodeReason::MaintenanceJobFailed) => messages::job_ends_plan(name),
-        _ => format!("node {name} did not return from maintenance, so the plan starts no more nodes"),
+        _ => format!("the maintenance of node {name} has timed out, so the plan starts no more nodes"),
     };
     Some(EarlyEnd { message, fails: None })
 }

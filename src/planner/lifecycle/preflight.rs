@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::warnings;
+use super::{versions, warnings};
 use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
 use crate::planner::cache::long_preflight::{CheckedNode, LongPreflight};
@@ -60,6 +60,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     if let Some(worker) = nodes.iter().filter(can_start).find(|name| !ctx.cluster.is_control_plane(name)) {
         control_plane::warn_of_skew(draft, ctx, worker);
     }
+    versions::warn(draft, ctx);
     capacity::check(draft, ctx);
     if draft.preflight == Preflight::Incomplete && has_result(draft) {
         // Answers of the API server expire, and it is asked again. The last result counts meanwhile.
@@ -115,6 +116,18 @@ fn check_next(
 /// Checks a node as if it was started.
 fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
     let node = ctx.cluster.node(name)?;
+    let cordoned = || gates::unavailable::cordoned(draft, node);
+    let up_to_date = versions::is_up_to_date(&draft.plan.spec, node).then(|| {
+        Hold::new(
+            NodeReason::UpToDate,
+            Scope::Unavailable,
+            Ends::Never,
+            messages::up_to_date(&node.kubelet_version),
+        )
+    });
+    if let Some(hold) = up_to_date.or_else(cordoned) {
+        return Some(CheckedNode { hold, is_complete: true, warnings: Vec::new(), pods: None });
+    }
     let (hold, pods) = gates::ask(draft, ctx, &mut Round::default(), node, Moment::Preflight);
     for changes_at in pods.iter().flat_map(|pods| &pods.pods).filter_map(|judged| judged.judgement.changes_at)
     {

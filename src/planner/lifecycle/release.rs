@@ -6,11 +6,12 @@ use std::sync::Arc;
 
 use super::jobs;
 use crate::api::{DrainPlanStatus, JobPhase, JobStep, NodeReason, Then};
+use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::pods::surge;
 use crate::planner::request::{NodeChange, Request};
-use crate::planner::state::node_patch;
+use crate::planner::state::{marks, node_patch};
 
 /// Uncordons the nodes that the plan has claimed and no longer works on, or leaves them cordoned as the spec says.
 pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
@@ -18,7 +19,8 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let is_over = is_over(draft);
     for name in ctx.claimed.get(draft.uid()).into_iter().flatten() {
         let state = written.node(name);
-        if !is_over && state.as_ref().is_some_and(|state| state.is_in_progress()) {
+        let goes_on = !is_over || written.outlives_plan(&draft.plan.spec, name);
+        if goes_on && state.as_ref().is_some_and(|state| state.is_in_progress()) {
             continue;
         }
         let Some(node) = ctx.cluster.node(name) else { continue };
@@ -39,16 +41,29 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             // As after `kubectl drain`: cordoned, and without an annotation.
             change = NodeChange::Release;
         }
-        draft.requests.push(node_patch::patch(node, change));
+        let is_canary = !is_over && state.is_some_and(|state| state.is_observed());
+        let kept =
+            if is_canary && draft.plan.spec.expects_return() { &marks::FOR_AUTOSCALERS[..] } else { &[] };
+        draft.requests.push(node_patch::patch_keeping(node, change, kept));
     }
 }
 
-/// Removes the finalizer of a plan that is over, holds no node, has no Job left, and has taken back all extra replicas.
+/// Removes the finalizer of a plan that is over, holds no node, has no Job left, and has taken back all extra replicas and the marks
+/// of its canaries.
 pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let holds = ctx.claimed.contains_key(draft.uid())
-        || surge::is_unfinished(draft, ctx)
-        || !draft.written.jobs.is_empty();
-    if is_over(draft) && !holds && draft.has_finalizer() {
+    let is_marked = |name: &Text| {
+        let node = ctx.cluster.node(name).filter(|node| marks::ours(node).next().is_some());
+        node.is_some_and(|node| {
+            !ctx.holders.contains_key(name) && !ctx.plans.iter().any(|other| other.observes(node))
+        })
+    };
+    let holds = || {
+        ctx.claimed.contains_key(draft.uid())
+            || surge::is_unfinished(draft, ctx)
+            || !draft.written.jobs.is_empty()
+            || draft.written.nodes.iter().any(|(name, state)| state.canary.is_some() && is_marked(name))
+    };
+    if is_over(draft) && draft.has_finalizer() && !holds() {
         draft.requests.push(Request::RemoveFinalizer(Box::new(draft.plan.metadata.clone())));
     }
 }

@@ -23,6 +23,8 @@ use crate::planner::state::plan_state::NodeState;
 
 /// A plan often idles for a moment, such as until a replacement is created. That is not worth a warning.
 const SHORT_IDLING: SignedDuration = SignedDuration::from_secs(30);
+/// The longest pause between two nodes for which the next ones keep their taint.
+const SHORT_PAUSE: SignedDuration = SignedDuration::from_secs(10);
 
 /// How many nodes may be in progress, and how many are.
 struct Slots {
@@ -66,7 +68,24 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     start_candidates(draft, ctx, &slots, &mut round, Queue::new(candidates, slots.free() + slots.upcoming));
     if round.in_progress.is_empty() && !round.is_incomplete {
         idle(draft, ctx, idle_since);
+        keep_taints_if_about_to_start(draft, ctx);
     }
+}
+
+/// Leaves the pending taint on the next nodes only while one of them is about to start: it waits for pods that are starting, or for a
+/// few seconds. Some operators, such as Rook, avoid nodes with a taint that they do not know, and a check may wait for their work.
+fn keep_taints_if_about_to_start(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    // A replacement that is about to be created must still see the taints.
+    let is_fresh = draft.state.idle_since.is_none_or(|since| ctx.is_before(after(since, SHORT_IDLING)));
+    let is_short = |hold: &Hold| match hold.ends {
+        Ends::At(at) => ctx.now.duration_until(at) <= SHORT_PAUSE,
+        Ends::ByItself | Ends::Uncertain => hold.scope == Scope::NodeAndLater && is_fresh,
+        Ends::ByChange | Ends::Never => false,
+    };
+    let starts_soon = draft.upcoming.iter().filter_map(|name| draft.pending.get(name)).any(is_short);
+    draft
+        .upcoming
+        .retain(|name| starts_soon && ctx.cluster.node(name).is_some_and(|node| has_pending_taint(node)));
 }
 
 /// Starts those candidates whose gates are open.
@@ -237,21 +256,19 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
     }
 }
 
-/// Fails the pending nodes, each for its present reason.
+/// Fails the pending nodes, each for its present reason. Those that the spec leaves alone are skipped.
 fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let holds: Vec<(Text, Hold)> = draft.holds().map(|(name, hold)| (name.clone(), hold.clone())).collect();
     for (name, Hold { reason, message, if_failed, .. }) in holds {
         let Some(node) = ctx.cluster.node(&name) else { continue };
-        let message = if_failed.unwrap_or_else(|| {
-            if ctx.mode.mentions_spec { messages::for_next_plan(&message) } else { message }
-        });
-        transition::apply(
-            &mut draft.state,
-            &name,
-            NodeState::pending(&node.uid),
-            Next::Fail(reason, message),
-            ctx.now,
-        );
+        let next = if reason.needs_no_drain() {
+            Next::Skip(reason, if_failed.unwrap_or(message))
+        } else {
+            let advice =
+                || if ctx.mode.mentions_spec { messages::for_next_plan(&message) } else { message.clone() };
+            Next::Fail(reason, if_failed.unwrap_or_else(advice))
+        };
+        transition::apply(&mut draft.state, &name, NodeState::pending(&node.uid), next, ctx.now);
     }
     draft.pending.clear();
 }

@@ -16,9 +16,11 @@ pub enum Next {
     Maintain(Wait),
     /// The plan is finished with it. The sentence says how its maintenance has ended.
     Done(Option<String>),
+    /// It needs no upgrade, and is done without a start.
+    UpToDate(String),
     Fail(NodeReason, String),
-    /// Its Node object is gone.
-    Skip(String),
+    /// Its Node object is gone, or somebody else has cordoned it.
+    Skip(NodeReason, String),
     /// It is Pending again.
     Requeue(Requeue),
 }
@@ -57,7 +59,8 @@ pub fn apply(plan: &mut PlanState, name: &Text, mut node: NodeState, next: Next,
         Next::Maintain(wait) => waiting(NodePhase::Maintenance, wait),
         Next::Done(message) => (NodePhase::Done, None, None, message),
         Next::Fail(reason, message) => (NodePhase::Failed, None, Some(reason), Some(message)),
-        Next::Skip(message) => (NodePhase::Skipped, None, Some(NodeReason::NodeGone), Some(message)),
+        Next::UpToDate(message) => (NodePhase::Done, None, Some(NodeReason::UpToDate), Some(message)),
+        Next::Skip(reason, message) => (NodePhase::Skipped, None, Some(reason), Some(message)),
         Next::Requeue(why) => {
             remember(plan, name, why);
             (NodePhase::Pending, None, None, None)
@@ -68,7 +71,7 @@ pub fn apply(plan: &mut PlanState, name: &Text, mut node: NodeState, next: Next,
         "{:?} → {phase:?}",
         node.phase
     );
-    if node.phase == NodePhase::Pending && phase != NodePhase::Skipped {
+    if node.phase == NodePhase::Pending && reason != Some(NodeReason::NodeGone) {
         node.evicted = plan.restart(name);
         node.started_at = phase.is_in_progress().then_some(now);
     }

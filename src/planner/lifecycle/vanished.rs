@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use super::transition::Next;
-use crate::api::{DrainPlanSpec, WaitFor};
+use crate::api::{DrainPlanSpec, NodeReason, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -50,7 +50,7 @@ pub fn end(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut No
         state.maintenance.replaced_by = Some(new.name.to_string());
         format!(", and the new node {} is Ready in its place", new.name)
     };
-    Some(Next::Skip(format!("node {name} was deleted during maintenance{how}")))
+    Some(Next::Skip(NodeReason::NodeGone, format!("node {name} was deleted during maintenance{how}")))
 }
 
 /// Returns a Ready node that has joined since the node was empty, and has not taken the place of another one.

@@ -1,12 +1,16 @@
-//! What a plan says about its spec, and when it starts a node. A preflight says the same before that.
+//! What a plan says about its spec, when it starts a node, and when a run ends. A preflight gives the first two in advance.
 
-use crate::api::{DrainPlanSpec, IntOrPercent, WarningReason, names};
-use crate::cluster::Node;
+use std::sync::Arc;
+
+use super::versions;
+use crate::api::{DrainPlanSpec, IntOrPercent, WaitFor, WarningReason, names};
+use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::daemon_budgets;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::state::selection::selects;
 use crate::planner::windows::calendar::Calendar;
 
 /// How many windows get a warning. A status needs room for the other warnings.
@@ -40,15 +44,46 @@ pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());
     let of_last_run = last_run.and_then(|status| usize::try_from(status.node_counts.as_ref()?.total).ok());
-    let warnings = of_spec(&draft.plan.spec, of_last_run.unwrap_or(draft.total));
+    let mut warnings = of_spec(&draft.plan.spec, of_last_run.unwrap_or(draft.total));
+    warnings.extend(of_templates(draft));
     draft.state.warnings.retain(|old| match WarningReason::parse(&old.reason) {
-        Some(WarningReason::ScheduleMatchesEitherDay | WarningReason::ConcurrencyLimited) => {
-            warnings.iter().any(|(_, message)| *message == old.message)
-        }
+        Some(WarningReason::JobRunsElsewhere) if draft.hooks.template.is_some() => true,
+        Some(
+            WarningReason::ScheduleMatchesEitherDay
+            | WarningReason::ConcurrencyLimited
+            | WarningReason::JobRunsElsewhere,
+        ) => warnings.iter().any(|(_, message)| *message == old.message),
         _ => true,
     });
     for (reason, warning) in warnings {
         draft.state.warn(reason, warning);
+    }
+}
+
+/// Returns the warnings about templates that would change another machine than the drained one.
+fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = (WarningReason, String)> {
+    draft.hooks.templates.iter().filter_map(|(step, template)| {
+        let field = template.host_access.filter(|_| template.on_node.is_none())?;
+        let name = draft.plan.spec.job(*step)?;
+        Some((WarningReason::JobRunsElsewhere, messages::job_runs_elsewhere(name, *step, field)))
+    })
+}
+
+/// Names the nodes that have joined too late for a run that ends. A plan that has its nodes deleted expects new ones.
+pub fn check_later_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let spec = &draft.plan.spec;
+    if spec.nodes.selector.is_none() || spec.wait_for() == WaitFor::Deletion || !ctx.mode.mentions_spec {
+        return;
+    }
+    let is_left_out = |node: &&Arc<Node>| {
+        node.created > draft.state.started_at
+            && draft.state.node(&node.name).is_none()
+            && selects(&spec.nodes, node)
+            && !versions::is_up_to_date(spec, node)
+    };
+    let later: Vec<&Text> = ctx.cluster.nodes().filter(is_left_out).map(|node| &node.name).collect();
+    if !later.is_empty() {
+        draft.state.warn(WarningReason::NodesAddedLater, messages::nodes_added_later(&later, spec.repeats()));
     }
 }
 
@@ -79,5 +114,8 @@ pub fn of(
     warnings.extend(
         left_by.map(|plan| (WarningReason::WasLeftCordoned, messages::was_left_cordoned(&node.name, plan))),
     );
+    if node.is_out_of_use() && draft.plan.spec.has_maintenance() {
+        warnings.push((WarningReason::CordonedByOther, messages::maintains_cordoned(&node.name)));
+    }
     warnings
 }

@@ -4,7 +4,10 @@ use jiff::Timestamp;
 
 use super::maintenance::stays_cordoned;
 use crate::api::words::{instant, list};
-use crate::api::{Check, CheckResult, CheckStatus, JobPhase, JobStatus, PlanDuration};
+use crate::api::{
+    Check, CheckResult, CheckStatus, DrainPlanSpec, JobPhase, JobStatus, JobStep, PlanDuration, WaitFor,
+    names,
+};
 
 // --- checks ---
 
@@ -51,6 +54,18 @@ pub fn check_must_last(name: &str, until: Timestamp) -> String {
     format!("check {name} passes, and must go on passing until {}", instant(until))
 }
 
+/// A plan with the same check works on a node.
+pub fn other_plan_is_busy(plan: &str, check: &str, node: &str) -> String {
+    format!("plan {plan} has the same check as {check} of this plan, and has node {node} in progress")
+}
+
+/// It is the turn of a plan with the same check.
+pub fn other_plan_goes_first(plan: &str, check: &str) -> String {
+    format!(
+        "plan {plan} has the same check as {check} of this plan, and goes first because it has waited longer"
+    )
+}
+
 // --- Jobs ---
 
 fn the_job(job: &JobStatus) -> String {
@@ -78,9 +93,31 @@ pub fn job_failed(job: &JobStatus, how: &str) -> String {
     format!("{} failed: {how}; see `{}`", the_job(job), logs(job))
 }
 
-/// A reboot may have ended a Job.
-pub fn job_interrupted(job: &JobStatus, how: &str) -> String {
-    format!("{} was cut off ({how}), and the node has not rebooted; see `{}`", the_job(job), logs(job))
+/// A reboot or an upgrade may have ended a Job.
+pub fn job_interrupted(job: &JobStatus, how: &str, spec: &DrainPlanSpec) -> String {
+    let missing = match (spec.target_version(), spec.wait_for()) {
+        (Some(target), _) => &format!("the kubelet is not {target}"),
+        (None, WaitFor::Upgrade) => "the kubelet has no new version",
+        (None, _) => "the node has not rebooted",
+    };
+    format!("{} was cut off ({how}), and {missing}; see `{}`", the_job(job), logs(job))
+}
+
+/// A template that runs on the node does not admit it.
+pub fn job_not_admitted(template: &str, step: JobStep, field: &str) -> String {
+    format!(
+        "the Job of the template {template} ({step}) has to run on this node, and its {field} does not allow that: change the \
+         template, or leave the node out of spec.nodes"
+    )
+}
+
+/// A template reaches its host, and the scheduler chooses that host.
+pub fn job_runs_elsewhere(template: &str, step: JobStep, field: &str) -> String {
+    format!(
+        "the template {template} ({step}) reaches its host ({field}), and its Job may run on a node that is not drained: \
+         annotate the CronJob with {}: \"true\", or with \"false\" if that is intended",
+        names::ON_NODE
+    )
 }
 
 /// A Job is gone without a result.

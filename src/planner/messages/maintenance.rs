@@ -4,8 +4,9 @@ use std::borrow::Cow;
 
 use jiff::Timestamp;
 
-use crate::api::words::{count, instant, list};
-use crate::api::{NodePhase, NodeStatus, Nodes, PlanDuration, names};
+use crate::api::words::{count, instant, list, plural};
+use crate::api::{KubeletVersion, NodePhase, NodeStatus, Nodes, PlanDuration, names};
+use crate::cluster::Text;
 
 /// Says what a node in progress does. The message of a node in maintenance has only the cause of its wait.
 pub fn in_progress(node: &NodeStatus) -> Cow<'_, str> {
@@ -84,9 +85,52 @@ pub fn not_rebooted(boot_id: &str) -> String {
     format!("waits for a reboot; the boot ID is still {boot_id}")
 }
 
-/// The kubelet has not been upgraded yet.
-pub fn not_upgraded(version: &str) -> String {
-    format!("waits for an upgrade; the kubelet is still {version}")
+/// The kubelet has not been upgraded yet. `is_complete`: the Job has said that no upgrade follows.
+pub fn not_upgraded(version: &str, target: Option<KubeletVersion<'_>>, is_complete: bool) -> String {
+    match target {
+        Some(target) if is_complete => {
+            format!(
+                "waits for the upgrade to {target}; the Job has reported complete, but the kubelet is {version}"
+            )
+        }
+        Some(target) => format!("waits for the upgrade to {target}; the kubelet is {version}"),
+        None => format!("waits for an upgrade; the kubelet is still {version}"),
+    }
+}
+
+/// The node has less of an extended resource than before its maintenance.
+pub fn devices_missing(resource: &str, now: i64, before: i64) -> String {
+    format!("{now} of {before} {resource} are allocatable")
+}
+
+/// A deleted plan waits for a node that its Job reboots or upgrades.
+pub fn deleted_when_back(node: &NodeStatus) -> String {
+    let name = &node.name;
+    format!(
+        "the plan is deleted when node {name} is back, because its Job may have ordered a reboot or an upgrade \
+         (`kubectl uncordon {name}` ends this wait); the node is {}",
+        in_progress(node)
+    )
+}
+
+/// The third maintenance of a node within a day begins.
+pub fn maintained_again(node: &str, since: Timestamp) -> String {
+    format!(
+        "the plan maintains node {node} for the third time since {}: check whether the maintenance removes what selects the node",
+        instant(since)
+    )
+}
+
+/// A run ends without nodes that have joined since its start.
+pub fn nodes_added_later(nodes: &[&Text], repeats: bool) -> String {
+    let next = if repeats { "the next run" } else { "only a new plan" };
+    format!(
+        "{} joined after the start and {} left out ({}): {next} takes {}",
+        count(nodes.len(), "node"),
+        plural(nodes.len(), "was", "were"),
+        list(nodes),
+        plural(nodes.len(), "it", "them")
+    )
 }
 
 /// The kubelet was upgraded.
@@ -113,7 +157,7 @@ pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> Strin
 /// The node stays cordoned after maintenance.
 pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
     let why = match ready {
-        "True" => "its DaemonSet pods or static pods are not back, or a Job has failed".to_owned(),
+        "True" => "its DaemonSet pods, static pods or devices are not back, or a Job has failed".to_owned(),
         _ => format!("it is not Ready (condition Ready is {ready})"),
     };
     format!(

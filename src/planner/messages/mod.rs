@@ -5,12 +5,14 @@ mod maintenance;
 mod outage;
 mod room;
 mod surge;
+mod versions;
 
 pub use checks_and_jobs::*;
 pub use maintenance::*;
 pub use outage::*;
 pub use room::*;
 pub use surge::*;
+pub use versions::*;
 
 pub use crate::api::words::*;
 
@@ -132,6 +134,19 @@ pub fn blocked_nodes_fail(nodes: usize, at: Option<Timestamp>) -> String {
 }
 
 // --- nodes that are not started ---
+
+/// The plan leaves a node alone that somebody else has cordoned.
+pub fn cordoned_by_other() -> String {
+    "somebody else has cordoned the node, so the plan leaves it alone (nodes.whenCordoned: Skip)".to_owned()
+}
+
+/// The plan takes a node that somebody else has cordoned.
+pub fn maintains_cordoned(node: &str) -> String {
+    format!(
+        "somebody else has cordoned node {node}, perhaps for a repair, and the plan maintains it: nodes.whenCordoned: Skip leaves \
+         such nodes alone"
+    )
+}
 
 /// The API server has not answered all questions about the pods of the next node.
 pub fn awaiting_answers() -> String {

@@ -145,6 +145,24 @@ pub fn version_skew(members: &[&Text]) -> String {
 
 // --- canaries ---
 
+/// A canary is gone.
+pub fn canary_lost(node: &str) -> String {
+    format!("the canary {node} was deleted before it had passed, so it proves nothing")
+}
+
+/// The plan has lost too many canaries.
+pub fn no_canary_passed(nodes: &[String]) -> String {
+    format!("no canary has passed: {} were deleted before the end of pace.canary.soak", list(nodes))
+}
+
+/// The same, while a person can still let the plan go on.
+pub fn canaries_lost(nodes: &[String]) -> String {
+    format!(
+        "{}; stop what deletes them, and change the spec to try again, or remove pace.canary",
+        no_canary_passed(nodes)
+    )
+}
+
 /// A node waits for the canaries. `why` is about one of them that is done.
 pub fn awaiting_canary(canaries: &[&Text], why: Option<&str>) -> String {
     match why {

@@ -10,6 +10,7 @@ use jiff::{SignedDuration, Timestamp};
 use crate::api::{DrainPlanSpec, after};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
+use crate::planner::lifecycle::devices;
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::next_second;
@@ -117,7 +118,7 @@ pub fn check_stable(
     Err(NotHealthy::Settling { until, last: last.map(messages::pod_with_restarts) })
 }
 
-/// Returns the recorded pods if the node and all of them are Ready, or else a sentence about what is missing.
+/// Returns the recorded pods if the node and all of them are Ready and the node has its devices, or else a sentence about what is missing.
 fn ready_pods<'a>(ctx: &Context<'a>, node: &Node, state: &NodeState) -> Result<Vec<&'a Pod>, String> {
     if !node.is_ready() {
         return Err(messages::node_not_ready(&node.ready));
@@ -146,11 +147,9 @@ fn ready_pods<'a>(ctx: &Context<'a>, node: &Node, state: &NodeState) -> Result<V
         Some(pod) => ctx.explainer.not_ready(pod),
         None => messages::pod_missing(key),
     };
-    if lacking.is_empty() {
-        Ok(ready)
-    } else {
-        Err(messages::list(&lacking.iter().map(describe).collect::<Vec<_>>()))
-    }
+    let devices = devices::missing(node, &state.maintenance.devices);
+    let lacking: Vec<String> = lacking.iter().map(describe).chain(devices).collect();
+    if lacking.is_empty() { Ok(ready) } else { Err(messages::list(&lacking)) }
 }
 
 /// Whether a node should still have a pod. Only a DaemonSet can say that it should not.

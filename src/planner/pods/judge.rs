@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
 use super::{accepted_returns, deletions, surge};
-use crate::api::{Outlook, PodPolicy, Reason};
+use crate::api::{Outlook, PodAction, PodPolicy, PodRule, Reason, after};
 use crate::cluster::{Node, Pod};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
@@ -21,14 +21,16 @@ pub fn pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evictab
 
 fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> EvictablePods {
     let plan = (draft.uid(), draft.plan.metadata.generation);
+    let changed = policy_after_limits(node, ctx, draft);
+    let policy = changed.as_ref().unwrap_or(&draft.policy);
     let known =
         ctx.known_pods.borrow_mut().get(plan, &node.name, ctx.cluster.pod_count(&node.name), &ctx.explainer);
-    if let Some(known) = known {
+    if let Some(known) = known.filter(|_| changed.is_none()) {
         return known;
     }
     let judge = |pod: &Arc<Pod>| JudgedPod {
         pod: Arc::clone(pod),
-        judgement: ctx.explainer.judgement(pod, &draft.policy),
+        judgement: ctx.explainer.judgement(pod, policy),
         is_deleted_at_deadline: false,
     };
     let judged: Vec<JudgedPod> = ctx.cluster.pods_on(&node.name).map(judge).collect();
@@ -42,12 +44,31 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
         judged.iter().filter(|judged| judged.judgement.treatment != Treatment::Ignore && !stays(&judged.pod));
     let mut pods = EvictablePods::new(leaving.cloned().collect());
     keep_indispensable(&mut pods, ctx);
-    apply_order(&mut pods, ctx, &draft.policy);
+    apply_order(&mut pods, ctx, policy);
     // Other replicas and other nodes decide about the pod of the controller.
-    if !judged.iter().any(|judged| is_own(ctx.settings.own_pod.as_ref(), &judged.pod) || stays(&judged.pod)) {
+    if changed.is_none()
+        && !judged
+            .iter()
+            .any(|judged| is_own(ctx.settings.own_pod.as_ref(), &judged.pod) || stays(&judged.pod))
+    {
         ctx.known_pods.borrow_mut().insert(plan, &node.name, &judged, &pods, &ctx.explainer);
     }
     pods
+}
+
+/// Returns the policy for a node on which rules have waited for their `atMost`. These rules then evict their pods.
+fn policy_after_limits(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Option<PodPolicy> {
+    let started = draft.written.nodes.get(&node.name).filter(|state| state.is_in_progress())?.started_at?;
+    let is_over = |rule: &PodRule| {
+        rule.completion_limit().is_some_and(|limit| !ctx.is_before(after(started, limit.value())))
+    };
+    // Each rule asks for a decision at its limit.
+    let over = draft.policy.rules.iter().filter(|rule| is_over(rule)).count();
+    let mut policy = (over > 0).then(|| draft.policy.clone())?;
+    for rule in policy.rules.iter_mut().filter(|rule| is_over(rule)) {
+        rule.action = PodAction::Evict;
+    }
+    Some(policy)
 }
 
 /// Lets pods wait for those of a lower order, and the pod of the controller for all others.

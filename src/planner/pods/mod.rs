@@ -8,6 +8,7 @@ pub mod judge;
 pub mod moved_owners;
 pub mod moving_pods;
 pub mod operators;
+pub mod recreated_owners;
 pub mod returning_pods;
 pub mod stranded;
 pub mod surge;

@@ -10,9 +10,10 @@ use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
 use super::evictable_pods::JudgedPod;
+use super::recreated_owners;
 use crate::api::{DrainPlan, MovedOwner};
 use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
-use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
+use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text, WorkloadKind};
 use crate::explain::Treatment;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -143,6 +144,7 @@ pub fn count_evictions(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 
 /// Lists the owners of pods on the nodes in progress, and drops those whose replacements are Ready.
 pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    recreated_owners::follow(draft, ctx);
     let in_progress: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
     let on_nodes = in_progress.iter().filter_map(|name| draft.pods.get(name)).flat_map(|pods| &pods.pods);
     let on_nodes: HashSet<&Text> =
@@ -204,13 +206,20 @@ fn entry(ctx: &Context<'_>, pod: &Pod, owner: &OwnerRef) -> MovedOwner {
         ready_before: ready(ctx.cluster, &owner.uid),
         budget: budget.map(|budget| budget.name.to_string()),
         budget_expected: expected,
+        controlled: ctx
+            .cluster
+            .workload(&owner.uid)
+            .is_some_and(|set| set.kind == WorkloadKind::StatefulSet && set.owner.is_some()),
+        gone_since: None,
     }
 }
 
 /// Returns how many pods of an owner must be available, if fewer are: as many as before, or as its scale says now.
 pub fn awaited_pods(ctx: &Context<'_>, owner: &MovedOwner) -> Option<i32> {
     let awaited = match desired(ctx.cluster, owner) {
-        DesiredReplicas::None => return None,
+        DesiredReplicas::None => {
+            return recreated_owners::is_expected(ctx, owner).then_some(owner.ready_before);
+        }
         DesiredReplicas::Known(pods) => pods.min(owner.ready_before),
         DesiredReplicas::Unread => owner.ready_before,
     };

@@ -35,6 +35,7 @@ macro_rules! read_back {
             &$plan.idle_since,
             &$plan.checks_from,
             &$plan.awaiting_checks_since,
+            &$plan.awaiting_turn_since,
         );
         let lists = (&$plan.yielded, &$plan.unanswered, &$plan.surges, &$plan.jobs);
         (
@@ -97,7 +98,7 @@ fn has_same_report(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
     are_equal!(
         observed_generation phase run started_at suspended_at finished_at last_run earlier_runs preflight_at idle_since missing_nodes
         expected_end next_window progress blocked_on waiting_for control_plane_members warnings checks checks_from awaiting_checks_since
-        awaited_checks_seconds jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
+        awaited_checks_seconds awaiting_turn_since lost_canaries maintained jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
     ) && old.budgets.len() == new.budgets.len()
         && old.budgets.iter().zip(&new.budgets).all(is_same)
 }

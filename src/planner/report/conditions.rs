@@ -244,7 +244,8 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     }
     let has_blocked = draft.pending.values().any(|hold| hold.reason.fails_preflight());
     // The pods of nodes that another plan holds are not checked.
-    let has_unchecked = draft.pending.values().any(|hold| hold.scope != Scope::Turn);
+    let has_unchecked =
+        draft.pending.values().any(|hold| hold.scope != Scope::Turn && !hold.reason.needs_no_drain());
     let (status, reason) = if has_blocked {
         (false, "NodesBlocked")
     } else if !draft.selection.missing.is_empty() {

@@ -139,7 +139,7 @@ fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus) -> Vec<PlanEv
         old.phase == new.phase && (new.phase != NodePhase::Pending || has_same_blockers(old, new))
     });
     let is_listed_only = new.phase == NodePhase::Pending && !is_blocked(new);
-    if is_same || is_listed_only {
+    if is_same || is_listed_only || new.is_up_to_date() {
         return Vec::new();
     }
     let reason = new.reason.as_deref().unwrap_or_default();

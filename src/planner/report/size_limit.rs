@@ -37,10 +37,11 @@ pub fn apply(status: &mut DrainPlanStatus, listed_done: usize) {
 /// Replaces nodes beyond the limit by their names.
 fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
     // `pace.soak` needs the time of the last node that is done, so this node stays in the list.
-    let done = status.nodes.iter().filter(|node| node.phase == NodePhase::Done);
+    let was_drained = |node: &NodeStatus| node.phase == NodePhase::Done && !node.is_up_to_date();
+    let done = status.nodes.iter().filter(|node| was_drained(node));
     let last = done.filter_map(|node| node.finished_at.as_ref().map(|at| at.0)).max();
     let is_last = |node: &NodeStatus| {
-        node.phase == NodePhase::Done && last.is_some() && node.finished_at.as_ref().map(|at| at.0) == last
+        was_drained(node) && last.is_some() && node.finished_at.as_ref().map(|at| at.0) == last
     };
     let order = |node: &NodeStatus| match node.phase {
         NodePhase::Draining | NodePhase::Maintenance => 0,
@@ -57,7 +58,7 @@ fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
         NodePhase::Failed => 2,
         NodePhase::Pending => 3,
         NodePhase::Skipped => 4,
-        NodePhase::Done => 5,
+        NodePhase::Done => 5 + i32::from(node.is_up_to_date()),
     };
     // Decisions read back the canaries and the last node that is done, so these stay listed.
     let is_read_back =
@@ -115,7 +116,19 @@ fn size(status: &DrainPlanStatus) -> usize {
     let jobs: usize = status.jobs.iter().map(|job| NODE + job.node.len() + job.message.len()).sum();
     let checks: usize = status.checks.iter().map(|check| POD + check.message.len()).sum();
     let runs: usize = status.runs().iter().map(|run| NODE + run.message.len()).sum();
-    CONDITIONS + runs + jobs + checks + names + nodes + budgets + yielded + unanswered + surges + moved
+    let maintained: usize = status.maintained.iter().map(|node| 2 * UID + node.name.len()).sum();
+    CONDITIONS
+        + maintained
+        + runs
+        + jobs
+        + checks
+        + names
+        + nodes
+        + budgets
+        + yielded
+        + unanswered
+        + surges
+        + moved
 }
 
 fn node_size(node: &NodeStatus) -> usize {
@@ -130,7 +143,10 @@ fn node_size(node: &NodeStatus) -> usize {
     NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()
         + node.awaiting_room.iter().map(|budget| budget.len() + 3).sum::<usize>()
-        + node.maintenance.as_ref().map_or(0, |maintenance| NODE + daemon_pods::size(&maintenance.node_pods))
+        + node.maintenance.as_ref().map_or(0, |maintenance| {
+            let devices: usize = maintenance.devices.keys().map(|name| name.len() + 24).sum();
+            NODE + daemon_pods::size(&maintenance.node_pods) + devices
+        })
         + node.longest_wait.as_ref().map_or(0, |wait| POD + wait.budget.as_ref().map_or(0, String::len))
         + node.name.len()
         + node.message.as_ref().map_or(0, String::len)

@@ -13,8 +13,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use super::counts::{self, number};
 use super::{conditions, history, size_limit};
 use crate::api::{
-    CheckResult, CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStatus, PlanPhase,
-    StallReason, WaitingFor, WaitingPod, condition, names,
+    CheckResult, CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStage, NodeStatus,
+    PlanPhase, StallReason, WaitingFor, WaitingPod, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -52,7 +52,7 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     }
 }
 
-/// Returns the status of a deleted plan that waits for its Jobs.
+/// Returns the status of a deleted plan that waits for its Jobs, or for nodes that these reboot or upgrade.
 fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus) -> DrainPlanStatus {
     let observed_generation = draft.plan.metadata.generation;
     let mut status = DrainPlanStatus {
@@ -62,14 +62,28 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         waiting_for: None,
         ..old.clone()
     };
-    let awaited = jobs::left_behind(draft, ctx).map(|why| format!("; {why}")).unwrap_or_default();
+    let (previous, spec) = (PreviousStatus::of(old), &draft.plan.spec);
+    let current = |node: &NodeStatus| {
+        if !draft.written.outlives_plan(spec, &node.name) {
+            return Some(node.clone());
+        }
+        let (name, state) = draft.state.nodes.get_key_value(node.name.as_str())?;
+        Some(started_node(draft, ctx, &previous, name, state, &mut 0))
+    };
+    status.nodes = old.nodes.iter().filter_map(current).collect();
+    let outliving = status.nodes.iter().find(|node| {
+        draft.state.outlives_plan(spec, &node.name)
+            && node.stage.as_deref() != Some(NodeStage::AfterReturnJob.as_str())
+    });
+    let message = match (outliving, jobs::left_behind(draft, ctx)) {
+        (Some(node), _) => messages::deleted_when_back(node),
+        (None, Some(why)) => format!("the plan is deleted when its Jobs have ended; {why}"),
+        (None, None) => "the plan is deleted when its Jobs have ended".to_owned(),
+    };
     for found in &mut status.conditions {
         found.observed_generation = observed_generation;
         if found.type_ == condition::READY {
-            found.message = messages::bounded(
-                format!("the plan is deleted when its Jobs have ended{awaited}"),
-                MAX_MESSAGE,
-            );
+            found.message = messages::bounded(message.clone(), MAX_MESSAGE);
         }
     }
     status
@@ -129,6 +143,13 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         checks_from: draft.state.checks_from.map(Time),
         awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),
         awaited_checks_seconds: draft.state.awaited_checks_seconds,
+        awaiting_turn_since: draft
+            .state
+            .awaiting_turn_since
+            .filter(|_| draft.state.finished.is_none())
+            .map(Time),
+        lost_canaries: draft.state.lost_canaries.clone(),
+        maintained: draft.state.maintained.clone(),
         jobs: draft.state.jobs.clone(),
         job_attempts: draft.state.job_attempts,
         yielded: draft.state.yielded.clone(),

@@ -102,10 +102,11 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
         .map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name))
         .collect();
     let evictions = free.iter().map(|pods| pods.evictions()).sum::<usize>().saturating_sub(surged.len());
+    let needless = draft.pending.values().filter(|hold| hold.reason.needs_no_drain()).count();
     let mut text = format!(
         "preflight: {} of {} can be drained, with {}",
         free.len(),
-        messages::count(draft.pending_count(), "node"),
+        messages::count(draft.pending_count().saturating_sub(needless), "node"),
         messages::count(evictions, "eviction")
     );
     if !surged.is_empty() {

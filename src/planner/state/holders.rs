@@ -60,8 +60,7 @@ pub fn find_holders(
     for known @ KnownPlan { plan, state } in plans {
         let Some(uid) = plan.uid() else { continue };
         find_overdue_releases(ctx, known, &uid);
-        let is_running = state.finished.is_none() && plan.metadata.deletion_timestamp.is_none();
-        let members = state.control_plane_members.filter(|_| is_running);
+        let members = state.control_plane_members.filter(|_| known.is_active());
         ctx.control_plane_members = ctx.control_plane_members.max(members.unwrap_or(0));
         for (node, state) in &state.nodes {
             let holder =
@@ -79,7 +78,9 @@ pub fn find_holders(
     ctx.cordoned.extend(ctx.holders.keys().cloned());
     let is_stale = |node: &&Arc<Node>| {
         let has_marks = node_patch::has_drained_label(node) || node.annotations.contains_key(names::MARKS);
-        has_marks && !ctx.holders.contains_key(&node.name)
+        let is_canary =
+            || !node_patch::has_drained_label(node) && plans.iter().any(|known| known.observes(node));
+        has_marks && !ctx.holders.contains_key(&node.name) && !is_canary()
     };
     let stale = ctx.cluster.marked_nodes().filter(is_stale).filter(|node| Claim::on(node).is_none());
     cleanup.extend(stale.map(|node| node_patch::patch(node, NodeChange::DropStaleLabel)));
@@ -125,6 +126,7 @@ fn find_overdue_releases(ctx: &mut Context<'_>, KnownPlan { plan, state }: &Know
     let deleted = plan.metadata.deletion_timestamp.as_ref().map(|time| time.0);
     let plan_ended = deleted.or(state.finished.map(|(at, _)| at));
     let due = |node: &Text| {
+        let plan_ended = plan_ended.filter(|_| !state.outlives_plan(&plan.spec, node));
         let ended = state.nodes.get(node).and_then(|node| node.finished_at).or(plan_ended)?;
         Some((node.clone(), ended.saturating_add(RELEASE_TIME).ok()?))
     };

@@ -15,12 +15,11 @@ pub enum Mark {
     Annotation(&'static str),
 }
 
-/// These keep cluster-autoscaler, Karpenter and medik8s away from a node that is empty or not Ready.
-const PROTECTIONS: [Mark; 3] = [
-    Mark::Annotation(names::SCALE_DOWN_DISABLED),
-    Mark::Annotation(names::DO_NOT_DISRUPT),
-    Mark::Label(names::NO_REMEDIATION),
-];
+/// These keep cluster-autoscaler and Karpenter away from an empty node. A canary keeps them until it has passed.
+pub const FOR_AUTOSCALERS: [Mark; 2] =
+    [Mark::Annotation(names::SCALE_DOWN_DISABLED), Mark::Annotation(names::DO_NOT_DISRUPT)];
+/// The last one keeps medik8s away from a node that is not Ready.
+const PROTECTIONS: [Mark; 3] = [FOR_AUTOSCALERS[0], FOR_AUTOSCALERS[1], Mark::Label(names::NO_REMEDIATION)];
 const NO_LOAD_BALANCERS: Mark = Mark::Label(names::NO_LOAD_BALANCERS);
 
 impl Mark {

@@ -60,6 +60,11 @@ fn uncordon_if_ready(plan: &str, node: &Node) -> NodeChange {
 
 /// Returns the patch for a change.
 pub fn patch(node: &Node, change: NodeChange) -> Request {
+    patch_keeping(node, change, &[])
+}
+
+/// Returns the patch for a change. If it removes the claim, some marks stay.
+pub fn patch_keeping(node: &Node, change: NodeChange, kept: &[Mark]) -> Request {
     let mut ops =
         vec![json!({"op": "test", "path": "/metadata/resourceVersion", "value": &*node.resource_version})];
     match &change {
@@ -75,22 +80,22 @@ pub fn patch(node: &Node, change: NodeChange) -> Request {
             remove_own_cordon(&mut ops, node);
         }
         NodeChange::Uncordon => {
-            remove_claim(&mut ops, node);
+            remove_claim(&mut ops, node, kept);
             remove_own_cordon(&mut ops, node);
         }
         NodeChange::KeepCordoned { plan } => {
-            remove_claim(&mut ops, node);
+            remove_claim(&mut ops, node, kept);
             if node.unschedulable {
                 ops.push(annotate(names::KEPT_CORDONED, plan));
             }
         }
         NodeChange::LeaveCordoned { plan } => {
-            remove_claim(&mut ops, node);
+            remove_claim(&mut ops, node, kept);
             add_annotations(&mut ops, node);
             ops.push(annotate(names::LEFT_CORDONED, plan));
             cordon(&mut ops, node);
         }
-        NodeChange::Release => remove_claim(&mut ops, node),
+        NodeChange::Release => remove_claim(&mut ops, node, kept),
         NodeChange::AddPendingTaint => add_taints(&mut ops, node, &[names::PENDING_TAINT]),
         NodeChange::AddDrainingTaints => add_taints(&mut ops, node, &TAINTS),
         NodeChange::RemovePendingTaint => remove_taint(&mut ops, node),
@@ -100,7 +105,7 @@ pub fn patch(node: &Node, change: NodeChange) -> Request {
         }
         NodeChange::DropStaleLabel => {
             remove_label(&mut ops, node);
-            remove_marks(&mut ops, node);
+            remove_marks(&mut ops, node, &[]);
         }
     }
     Request::PatchNode { node: node.name.clone(), change, patch: Value::Array(ops) }
@@ -171,7 +176,7 @@ fn claim_node(ops: &mut Vec<Value>, node: &Node, claim: &str) {
     remove_taint(ops, node);
     remove_annotation(ops, node, names::RELEASE);
     remove_label(ops, node);
-    remove_marks(ops, node);
+    remove_marks(ops, node, &[]);
     // An earlier plan left this cordon after maintenance, or somebody removed an earlier claim of ours.
     let ours = node.annotations.contains_key(names::LEFT_CORDONED) || node.cordon.ours;
     remove_annotation(ops, node, names::LEFT_CORDONED);
@@ -224,10 +229,15 @@ fn add_marks(ops: &mut Vec<Value>, node: &Node, claim: &str, new: &[Mark]) {
 }
 
 /// Removes the marks that a plan has set. One with another value belongs to whoever changed it.
-fn remove_marks(ops: &mut Vec<Value>, node: &Node) {
+fn remove_marks(ops: &mut Vec<Value>, node: &Node, kept: &[Mark]) {
     let unchanged = marks::ours(node).filter(|mark| mark.on(node) == Some(marks::VALUE));
-    ops.extend(unchanged.map(|mark| json!({"op": "remove", "path": mark_path(mark)})));
-    remove_annotation(ops, node, names::MARKS);
+    let (kept, removed): (Vec<Mark>, Vec<Mark>) = unchanged.partition(|mark| kept.contains(mark));
+    ops.extend(removed.into_iter().map(|mark| json!({"op": "remove", "path": mark_path(mark)})));
+    if kept.is_empty() {
+        remove_annotation(ops, node, names::MARKS);
+    } else {
+        ops.push(annotate(names::MARKS, &kept.into_iter().map(Mark::key).collect::<Vec<_>>().join(",")));
+    }
 }
 
 /// Creates the map of annotations if the node has none.
@@ -244,12 +254,12 @@ fn add_labels(ops: &mut Vec<Value>, node: &Node) {
     }
 }
 
-fn remove_claim(ops: &mut Vec<Value>, node: &Node) {
+fn remove_claim(ops: &mut Vec<Value>, node: &Node, kept: &[Mark]) {
     remove_annotation(ops, node, names::CLAIM);
     remove_annotation(ops, node, names::WAS_CORDONED);
     remove_annotation(ops, node, names::RELEASE);
     remove_label(ops, node);
-    remove_marks(ops, node);
+    remove_marks(ops, node, kept);
     remove_taint(ops, node);
 }
 

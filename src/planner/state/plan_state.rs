@@ -8,9 +8,10 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{
-    CanaryPhase, DrainPlan, DrainPlanStatus, JobStatus, LastRun, MaintenanceStatus, MovedOwner, NodeNames,
-    NodePhase, NodeReason, NodeStage, NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment,
-    UnansweredNode, WarningReason, YieldedNode,
+    CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobPhase, JobStatus, JobStep, LastRun,
+    MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus,
+    PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor, WarningReason,
+    YieldedNode,
 };
 use crate::cluster::{Node, Text};
 
@@ -38,6 +39,12 @@ pub struct PlanState {
     pub awaiting_checks_since: Option<Timestamp>,
     /// The seconds of that wait before it was paused.
     pub awaited_checks_seconds: i32,
+    /// Since when the plan waits for its turn among the plans that share a check.
+    pub awaiting_turn_since: Option<Timestamp>,
+    /// The canaries that were deleted before they had passed.
+    pub lost_canaries: Vec<String>,
+    /// Nodes that were maintained within a day, in all runs.
+    pub maintained: Vec<MaintainedNode>,
     /// The Jobs of nodes, in the order in which they were added.
     pub jobs: Vec<JobStatus>,
     /// How many starts of nodes have had Jobs, in all runs.
@@ -67,6 +74,24 @@ pub struct PlanState {
 pub struct KnownPlan {
     pub plan: Arc<DrainPlan>,
     pub state: Arc<PlanState>,
+}
+
+impl KnownPlan {
+    /// Whether the plan is in a run, or before its first one.
+    pub fn is_active(&self) -> bool {
+        self.state.finished.is_none() && self.plan.metadata.deletion_timestamp.is_none()
+    }
+
+    /// Whether the plan only checks its nodes.
+    pub fn is_preflight(&self) -> bool {
+        self.plan.spec.preflight_only && self.state.started_at.is_none()
+    }
+
+    /// Whether a node is a canary that the plan observes now.
+    pub fn observes(&self, node: &Node) -> bool {
+        let state = self.state.nodes.get(&node.name).filter(|state| *state.uid == *node.uid);
+        self.is_active() && self.plan.spec.canary().is_some() && state.is_some_and(NodeState::is_observed)
+    }
 }
 
 /// Nodes that have ended and of which a long status has only the names, each list by name.
@@ -132,6 +157,9 @@ impl Default for PlanState {
             checks_from: None,
             awaiting_checks_since: None,
             awaited_checks_seconds: 0,
+            awaiting_turn_since: None,
+            lost_canaries: Vec::new(),
+            maintained: Vec::new(),
             jobs: Vec::new(),
             job_attempts: 0,
             missing: BTreeSet::new(),
@@ -189,6 +217,9 @@ impl PlanState {
             checks_from: status.checks_from.as_ref().map(|time| time.0),
             awaiting_checks_since: status.awaiting_checks_since.as_ref().map(|time| time.0),
             awaited_checks_seconds: status.awaited_checks_seconds,
+            awaiting_turn_since: status.awaiting_turn_since.as_ref().map(|time| time.0),
+            lost_canaries: status.lost_canaries.clone(),
+            maintained: status.maintained.clone(),
             jobs: status.jobs.clone(),
             job_attempts: status.job_attempts,
             missing: status.missing_nodes.iter().cloned().collect(),
@@ -210,9 +241,17 @@ impl PlanState {
         yielded.max(unanswered).unwrap_or(0)
     }
 
-    /// Adds a warning, unless it is there.
+    /// Adds a warning, unless it is there. In a full list, the first warning of its kind replaces one of a kind that has several.
     pub fn warn(&mut self, reason: WarningReason, message: String) {
         let warning = PlanWarning { reason: reason.to_string(), message };
+        let like =
+            |one: &PlanWarning| self.warnings.iter().filter(|other| other.reason == one.reason).count();
+        if self.warnings.len() >= MAX_WARNINGS
+            && like(&warning) == 0
+            && let Some(spare) = self.warnings.iter().rposition(|old| like(old) > 1)
+        {
+            self.warnings.remove(spare);
+        }
         if self.warnings.len() < MAX_WARNINGS && !self.warnings.contains(&warning) {
             self.warnings.push(warning);
         }
@@ -249,6 +288,19 @@ impl PlanState {
     #[must_use]
     pub fn count(&self, phase: NodePhase) -> usize {
         self.nodes.values().filter(|node| node.phase == phase).count() + self.unlisted.of(phase).len()
+    }
+
+    /// Whether the maintenance of a node goes on even if the plan is deleted: its Job may have ordered a reboot or an upgrade.
+    #[must_use]
+    pub fn outlives_plan(&self, spec: &DrainPlanSpec, node: &str) -> bool {
+        let has_ordered = |job: &JobStatus| {
+            let is_in_order =
+                matches!(job.phase, JobPhase::Running | JobPhase::Succeeded | JobPhase::Interrupted);
+            job.node == node && job.step == JobStep::Maintenance && is_in_order
+        };
+        spec.awaits_restart()
+            && self.nodes.get(node).is_some_and(|state| state.phase == NodePhase::Maintenance)
+            && self.jobs.iter().any(has_ordered)
     }
 
     /// Returns the nodes in progress.
@@ -354,9 +406,9 @@ impl NodeState {
         self.phase.is_in_progress()
     }
 
-    /// Whether the node is done, or was done until an evicted pod moved to it.
+    /// Whether the plan has drained the node and is done with it, or was done until an evicted pod moved to it.
     pub fn was_done(&self) -> bool {
-        self.phase == NodePhase::Done
+        (self.phase == NodePhase::Done && !self.ended_by(NodeReason::UpToDate))
             || (self.phase == NodePhase::Failed && self.ended_by(NodeReason::PodsArrived))
     }
 
@@ -380,11 +432,21 @@ impl NodeState {
         has_changed(self.kubelet_version.as_deref(), &node.kubelet_version)
     }
 
+    /// Whether the reboot or the upgrade has happened that a plan waits for.
+    pub fn has_restarted(&self, spec: &DrainPlanSpec, node: &Node) -> bool {
+        match (spec.target_version(), spec.wait_for()) {
+            (Some(target), _) => target.matches(&node.kubelet_version),
+            (None, WaitFor::Upgrade) => self.was_upgraded(node),
+            (None, _) => self.has_rebooted(node),
+        }
+    }
+
     /// Returns the course of its maintenance for the status. The pods are left out once no decision needs them.
     pub fn maintenance_status(&self) -> Option<MaintenanceStatus> {
         let mut status = self.maintenance.clone();
         if !self.is_in_progress() && !self.maintenance_failed() && !self.is_observed() {
             status.node_pods.clear();
+            status.devices.clear();
             (status.well_since, status.checksum) = (None, None);
         }
         (status != MaintenanceStatus::default()).then_some(status)

@@ -96,3 +96,50 @@ fn a_short_soak_ends_no_sooner_than_the_pods_have_settled() {
     world.after(1);
     assert_eq!(world.in_progress(), ["b"]);
 }
+
+#[test]
+fn a_canary_keeps_autoscalers_away_until_it_has_passed_or_its_plan_is_deleted() {
+    for is_deleted in [false, true] {
+        let mut world = with_canary("Reboot", 1);
+        world.maintain("a");
+        world.after(3500);
+        let marks = world.marks("a");
+        assert!(marks.contains_key(names::DO_NOT_DISRUPT) && marks.contains_key(names::SCALE_DOWN_DISABLED));
+        assert!(!world.cordoned("a") && !world.claimed("a"));
+        assert_eq!(world.cluster.node("a").unwrap().labels.get(names::NO_REMEDIATION), None);
+        if is_deleted {
+            let now = k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(world.now);
+            world.edit_plan("p", |plan| plan.metadata.deletion_timestamp = Some(now));
+            world.step();
+            assert!(world.plans.readable[0].metadata.finalizers.is_some());
+        }
+        world.after(if is_deleted { 0 } else { 100 });
+        assert!(world.marks("a").is_empty());
+    }
+}
+
+#[test]
+fn three_lost_canaries_stall_the_plan() {
+    for changes_spec in [true, false] {
+        let mut world = with_canary("Reboot", 1);
+        for node in ["a", "b", "c"] {
+            assert_eq!(world.in_progress(), [node]);
+            // One of them is removed during its maintenance.
+            if node != "b" {
+                world.maintain(node);
+            }
+            world.add_taint(node, "karpenter.sh/disrupted");
+            world.run(None);
+            world.cluster.delete_node(node);
+            world.run(None);
+        }
+        assert_eq!(world.status("p").stalled_reason(), Some("AllBlocked"));
+        world.assert_says("no canary has passed: a, b and c were deleted before the end of pace.canary.soak");
+        if changes_spec {
+            world.edit_plan("p", |plan| plan.metadata.generation = Some(2));
+        }
+        world.after(60);
+        let expected = if changes_spec { "Maintenance -" } else { "Failed AwaitingCanary" };
+        assert_eq!(world.state("d"), expected);
+    }
+}

@@ -15,7 +15,7 @@ fn checked(changes: &Value) -> World {
 
 impl World {
     /// Lets time pass, in which the check has this result.
-    fn reports(&mut self, result: CheckResult, seconds: i64) {
+    pub(super) fn reports(&mut self, result: CheckResult, seconds: i64) {
         self.answer = Some(result);
         self.run(None);
         (0..seconds).for_each(|_| self.after(1));
@@ -31,7 +31,9 @@ impl World {
         let result =
             if matches!(*probe, CheckQuery::Template(_)) { Some(CheckResult::Passing) } else { self.answer };
         if let Some(result) = result {
-            self.memory.probes.record(probe, CheckAnswer::new(result, "as the test says"), at, self.now);
+            let template = Some(Arc::new(self.template.clone()));
+            let answer = CheckAnswer { template, ..CheckAnswer::new(result, "as the test says") };
+            self.memory.probes.record(probe, answer, at, self.now);
         }
     }
 

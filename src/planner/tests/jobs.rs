@@ -16,16 +16,18 @@ fn with_jobs(wait_for: &str, changes: &Value) -> World {
     world
 }
 
-fn failed(how: &str, is_cut_off: bool) -> JobView {
+pub(super) fn failed(how: &str, is_cut_off: bool) -> JobView {
     JobView::Failed { how: how.to_owned(), is_cut_off }
 }
 
 impl World {
     pub(super) fn step_job(&mut self, JobRequest { job, action, .. }: &JobRequest) {
         let view = match action {
-            JobAction::Create => {
-                JobView::Created { namespace: "jobs".into(), uid: format!("uid-{}", job.name) }
-            }
+            JobAction::Create => JobView::Created {
+                namespace: "jobs".into(),
+                uid: format!("uid-{}", job.name),
+                is_on_node: true,
+            },
             JobAction::Run => JobView::Running(None),
             JobAction::Settle => JobView::Settled,
         };
@@ -33,20 +35,20 @@ impl World {
     }
 
     /// Returns the nodes and steps of the Jobs that run.
-    fn running(&self) -> Vec<(&str, JobStep)> {
+    pub(super) fn running(&self) -> Vec<(&str, JobStep)> {
         let running = self.status("p").jobs.iter().filter(|job| job.phase == JobPhase::Running);
         running.map(|job| (job.node.as_str(), job.step)).collect()
     }
 
     /// Ends the only Job that runs.
-    fn ends(&mut self, step: JobStep, view: JobView) {
+    pub(super) fn ends(&mut self, step: JobStep, view: JobView) {
         assert_eq!(self.running(), [("a", step)], "{}", self.condition_message(condition::READY));
         let job = self.status("p").jobs.iter().find(|job| job.phase == JobPhase::Running).unwrap();
         self.memory.jobs.record(job.name.clone(), view, self.now);
         self.run(None);
     }
 
-    fn message_of(&self, node: &str) -> &str {
+    pub(super) fn message_of(&self, node: &str) -> &str {
         self.node_status("p", node).message.as_deref().unwrap()
     }
 }

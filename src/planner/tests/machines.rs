@@ -128,6 +128,21 @@ impl World {
         format!("{:?} {}", node.phase, node.reason.as_deref().unwrap_or("-"))
     }
 
+    /// Returns the reasons of the warnings.
+    pub fn warned(&self) -> Vec<&str> {
+        self.status("p").warnings.iter().map(|warning| warning.reason.as_str()).collect()
+    }
+
+    /// Returns the reason for which the next node of a plan waits, and the message.
+    pub fn awaited_by(&self, plan: &str) -> String {
+        let waiting = self.status(plan).waiting_for.as_ref();
+        waiting.map_or_else(String::new, |waiting| format!("{}: {}", waiting.reason, waiting.message))
+    }
+
+    pub fn set_version(&mut self, node: &str, version: &str) {
+        self.set_node(node, |node| node.kubelet_version = version.into());
+    }
+
     /// Returns the message of a condition.
     pub fn condition_message(&self, type_: &str) -> &str {
         self.status("p")

@@ -181,7 +181,7 @@ fn failed_maintenance_ends_the_plan() {
     assert!(told.iter().any(|it| it.reason == "NodeFailed" && it.note.contains(text)), "{told:#?}");
     assert_eq!(world.phase("p"), PlanPhase::Failed);
     let ready = world.status("p").conditions.iter().find(|found| found.type_ == "Ready").unwrap();
-    assert!(ready.message.contains("node a did not return from maintenance"), "{}", ready.message);
+    assert!(ready.message.contains("the maintenance of node a has timed out"), "{}", ready.message);
 }
 
 #[test]

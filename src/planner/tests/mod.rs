@@ -33,14 +33,17 @@ mod pending_taint;
 mod permissions;
 mod preflight;
 mod repeat;
+mod results;
 mod returning_pods;
 mod room;
 mod rules;
+mod shared_checks;
 mod status;
 mod surge;
 mod table;
 mod unmodelled_pods;
 mod vanished;
+mod versions;
 mod volumes;
 mod waiting_for;
 mod webhooks;
@@ -75,6 +78,8 @@ struct World {
     changes: Vec<(String, NodeChange)>,
     /// The result of all checks; `None` if they get no answer.
     answer: Option<crate::api::CheckResult>,
+    /// What all templates say.
+    template: crate::memory::Template,
 }
 
 impl World {
@@ -90,6 +95,7 @@ impl World {
             evicted: vec![],
             changes: vec![],
             answer: None,
+            template: crate::memory::Template::default(),
         }
     }
 

@@ -316,6 +316,11 @@ fn does_not_wait_for_a_deleted_or_smaller_owner() {
         assert_eq!(world.status("p").node_counts.as_ref().unwrap().done, 1);
         if gone {
             world.cluster.delete_workload("web");
+            world.run(None);
+            assert!(
+                ready_message(&world, "p").contains("ReplicaSet web was deleted, and may be created again")
+            );
+            world.wait(30);
         } else {
             world.cluster.apply_workload(workload("web", 1));
         }
@@ -375,4 +380,38 @@ fn limits_the_owners_in_a_status() {
         }
     }
     assert_eq!((world.phase("p"), world.evicted.len()), (PlanPhase::Completed, 2000));
+}
+
+#[test]
+fn awaits_an_owner_that_its_controller_creates_again() {
+    let set = |uid: &str| Workload {
+        kind: WorkloadKind::StatefulSet,
+        uid: uid.into(),
+        owner: Some(Arc::new(OwnerRef { api_version: "v1".into(), kind: "Pod".into(), ..owner("leader") })),
+        ..workload("group", 1)
+    };
+    let worker = |uid: &str, node| {
+        let owner = OwnerRef { kind: "StatefulSet".into(), uid: uid.into(), ..owner("group") };
+        Pod { owner: Some(Arc::new(owner)), ..pod("group-1", "group", Some(node)) }
+    };
+    for (order, returns) in [("ByName", true), ("Fastest", true), ("ByName", false)] {
+        let mut world = World::new().node("a").node("b");
+        world.cluster.apply_workload(set("first"));
+        world.cluster.apply_pod(worker("first", "a"));
+        let spec = json!({"pace": {"awaitReplacements": true, "order": order}});
+        let mut world = world.plan("p", &over(&["a", "b"], &spec));
+        world.run(None);
+        world.cluster.delete_workload("first");
+        world.run(None);
+        world.after(599);
+        assert_eq!((world.phase("p"), &world.status("p").idle_since), (PlanPhase::Running, &None));
+        if returns {
+            world.cluster.apply_workload(set("second"));
+            world.after(2);
+            assert!(ready_message(&world, "p").contains("StatefulSet group has 0 of 1 pods Ready"));
+            world.cluster.apply_pod(worker("second", "a"));
+        }
+        world.after(1);
+        assert_eq!(world.phase("p"), PlanPhase::Completed);
+    }
 }

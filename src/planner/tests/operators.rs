@@ -177,6 +177,7 @@ fn uncordons_a_node_whose_operator_does_not_react() {
     // A change of the budget, or of the plan, is worth another try.
     let mut edited = World {
         answer: None,
+        template: world.template.clone(),
         cluster: world.cluster.clone(),
         memory: world.memory.clone(),
         plans: world.plans.clone(),

@@ -152,3 +152,15 @@ fn evictions_wait_briefly_for_the_taints() {
     world.wait(2);
     assert_eq!(evictions(&world.decide().plans[0].requests), ["web-0"]);
 }
+
+#[test]
+fn the_taints_go_when_a_replacement_has_been_missing_for_half_a_minute() {
+    let spec = json!({"pace": {"awaitReplacements": true}});
+    let world = World::new().node("a").node("b").service("web", &["a"], None);
+    let mut world = world.plan("p", &over(&["a", "b"], &spec));
+    world.run(None);
+    world.after(29);
+    assert!(world.marked("b"));
+    world.after(1);
+    assert!(!world.marked("b"));
+}

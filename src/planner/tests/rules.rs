@@ -77,3 +77,65 @@ fn one_at_a_time_moves_pods_without_a_budget_singly() {
     world.wait(120);
     assert_eq!(evictions(&world.step()), ["web-2"], "but is not awaited for ever");
 }
+
+#[test]
+fn a_limit_cordons_the_node_and_then_evicts_within_the_budget() {
+    let rule = |limit: Value| json!({"pods": {"rules": [{"action": "AwaitCompletion", "atMost": limit}]}});
+    let servers = || World::new().node("a").service("game", &["a", "a", "b"], Some(("maxUnavailable", 1)));
+    let mut world = servers().plan("p", &over(&["a"], &rule(Value::Null)));
+    world.run(None);
+    assert!(!world.cordoned("a") && world.node_status("p", "a").waiting[0].message.contains("atMost: 10m"));
+
+    let mut world = servers().plan("p", &over(&["a"], &rule(json!("40s"))));
+    world.run(None);
+    world.after(39);
+    assert!(world.cordoned("a") && world.evicted.is_empty());
+    assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(40)));
+    assert_eq!(world.node_status("p", "a").waiting[0].outlook, crate::api::Outlook::WillClear);
+    world.after(1);
+    assert_eq!(world.evicted, ["game-0"]);
+
+    let strict = World::new().node("a").service("game", &["a"], Some(("maxUnavailable", 0)));
+    let mut world = strict.plan("p", &over(&["a"], &rule(json!("40s"))));
+    world.run(None);
+    let pod = &world.node_status("p", "a").waiting[0];
+    assert_eq!(pod.outlook, crate::api::Outlook::MayClear);
+    assert!(pod.message.contains("That eviction would have to wait: "), "{}", pod.message);
+}
+
+#[test]
+fn a_rule_tells_of_an_operator_that_no_owner_shows() {
+    let lone = |pods: Value| {
+        let mut world = World::new().node("a").service("web", &["a"], None);
+        let labels = Labels::new([("app".into(), "spilo".into())]);
+        world.cluster.apply_workload(Workload {
+            kind: WorkloadKind::StatefulSet,
+            template_labels: labels,
+            ..workload("db", 1)
+        });
+        let owner = Some(Arc::new(OwnerRef { kind: "StatefulSet".into(), ..owner("db") }));
+        world.cluster.apply_pod(Pod { owner, ..pod("db-0", "db", Some("a")) });
+        world.cluster.apply_budget(pdb("db", "minAvailable", 1));
+        world.report_budgets();
+        let spec = json!({"pods": pods, "timeouts": {"node": "1h"}});
+        let mut world = world.plan("p", &over(&["a"], &spec));
+        world.run(None);
+        world
+    };
+    let world = lone(json!({}));
+    let remedy = world.node_status("p", "a").waiting[0].remedy.clone().unwrap();
+    assert!(!world.cordoned("a") && remedy.contains("add a rule with the action AwaitOperator"), "{remedy}");
+
+    for moves in [true, false] {
+        let mut world = lone(
+            json!({"rules": [{"podSelector": {"matchLabels": {"app": "db"}}, "action": "AwaitOperator"}]}),
+        );
+        assert_eq!((world.cordoned("a"), world.evicted.as_slice()), (true, &["db-0 refused".to_owned()][..]));
+        if moves {
+            world.cluster.delete_pod(&machines::key("db-0"));
+        }
+        world.after(300);
+        let expected = if moves { "Done -" } else { "Pending Blocked" };
+        assert_eq!((world.state("a").as_str(), world.cordoned("a")), (expected, false));
+    }
+}

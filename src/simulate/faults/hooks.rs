@@ -1,12 +1,14 @@
 //! Checks and Jobs. A forecast needs neither: it assumes that checks pass, and treats Jobs as any other maintenance.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use jiff::Timestamp;
 
 use super::pending::Job;
 use crate::api::{CheckResult, JobStatus, JobStep};
-use crate::memory::{CheckAnswer, CheckQuery, JobView};
+use crate::cluster::placement_of;
+use crate::memory::{CheckAnswer, CheckQuery, JobView, Template};
 use crate::planner::{JobAction, JobRequest};
 use crate::simulate::components::WorkStep;
 use crate::simulate::kubelet::work_later;
@@ -22,32 +24,39 @@ pub fn answer(world: &WorldState, probe: &CheckQuery) -> CheckAnswer {
         CheckQuery::Template(name) if world.faults.hooks.failing.contains(name) => {
             CheckAnswer::new(CheckResult::Invalid, "it is missing")
         }
+        CheckQuery::Template(name) if name == "picky" => {
+            let placement = placement_of(r#"{"metadata": {}, "spec": {"nodeSelector": {"zone": "east"}}}"#);
+            let template = Template { on_node: Some(true), placement, ..Template::default() };
+            CheckAnswer {
+                template: Some(Arc::new(template)),
+                ..CheckAnswer::new(CheckResult::Passing, "it is usable")
+            }
+        }
         _ => CheckAnswer::new(CheckResult::Passing, "all is well"),
     }
 }
 
 /// Takes a step with a Job, as the API server and the Job controller would.
-pub fn step_job(world: &mut WorldState, JobRequest { plan, job: listed, action }: &JobRequest) -> JobView {
+pub fn step_job(world: &mut WorldState, request: &JobRequest) -> JobView {
+    let JobRequest { plan, job: listed, action, undo, .. } = request;
+    let undo = undo.as_ref().zip(listed.undone_by.as_ref());
     let hooks = &world.faults.hooks;
     let found =
         hooks.jobs.get(&listed.name).filter(|job| listed.uid.as_ref().is_none_or(|uid| *uid == job.uid));
     let found = found.map(|job| (job.uid.clone(), job.template.clone(), job.ends_at));
-    let created = |uid| JobView::Created { namespace: "jobs".to_owned(), uid };
+    let created = |uid| JobView::Created { namespace: "jobs".to_owned(), uid, is_on_node: false };
     match (action, found) {
         (JobAction::Create, Some((uid, ..))) => created(uid),
-        (JobAction::Create, None) if hooks.failing.contains(&listed.template) => {
-            JobView::Unknown("no template".to_owned())
-        }
         (JobAction::Create, None) => {
-            let uid = world.store.new_uid(&listed.name).to_string();
-            let job = Job { uid: uid.clone(), template: listed.template.clone(), ends_at: None };
-            world.faults.hooks.jobs.insert(listed.name.clone(), job);
-            created(uid)
+            let has_undo = undo.is_none_or(|(name, template)| create(world, name, template).is_some());
+            let uid = has_undo.then(|| create(world, &listed.name, &listed.template)).flatten();
+            uid.map_or_else(|| JobView::Unknown("no template".to_owned()), created)
         }
         (JobAction::Run, Some((_, template, None))) => start(world, plan, listed, &template),
         (JobAction::Run, Some((_, template, Some(end)))) if end <= world.now => match template.as_str() {
             "fails" => JobView::Failed { how: "exit code 1".to_owned(), is_cut_off: false },
             "works" => JobView::Failed { how: "exit code 143".to_owned(), is_cut_off: true },
+            "completes" => JobView::Complete,
             _ => JobView::Succeeded,
         },
         (JobAction::Run, Some(_)) => JobView::Running(None),
@@ -57,9 +66,22 @@ pub fn step_job(world: &mut WorldState, JobRequest { plan, job: listed, action }
             if found.is_some() {
                 world.faults.hooks.jobs.remove(&listed.name);
             }
+            if let Some((name, _)) = undo.filter(|_| listed.uid.is_none()) {
+                world.faults.hooks.jobs.remove(name);
+            }
             JobView::Settled
         }
     }
+}
+
+/// Creates a Job unless it exists, and returns its uid; `None` if its template is missing.
+fn create(world: &mut WorldState, name: &str, template: &str) -> Option<String> {
+    if !world.faults.hooks.jobs.contains_key(name) && !world.faults.hooks.failing.contains(template) {
+        let job =
+            Job { uid: world.store.new_uid(name).to_string(), template: template.to_owned(), ends_at: None };
+        world.faults.hooks.jobs.insert(name.to_owned(), job);
+    }
+    world.faults.hooks.jobs.get(name).map(|job| job.uid.clone())
 }
 
 fn start(world: &mut WorldState, plan: &str, listed: &JobStatus, template: &str) -> JobView {
@@ -67,9 +89,14 @@ fn start(world: &mut WorldState, plan: &str, listed: &JobStatus, template: &str)
     let ends_at = if template == "hangs" { Timestamp::MAX } else { world.later(takes) };
     world.faults.hooks.jobs.entry(listed.name.clone()).and_modify(|job| job.ends_at = Some(ends_at));
     world.record(TraceEvent::JobStarted { plan: plan.to_owned(), job: listed.clone(), ends_at });
-    let works = template == "works" && listed.step == JobStep::Maintenance;
+    let works = ["works", "orders"].contains(&template) && listed.step == JobStep::Maintenance;
+    let delay = if template == "orders" {
+        Duration::from_millis(world.random(&listed.node).below(8000))
+    } else {
+        Duration::ZERO
+    };
     if let Some(node) = world.store.cluster().node(&listed.node).filter(|_| works).cloned() {
-        work_later(world, &node, takes, WorkStep::Begin(plan.to_owned()));
+        work_later(world, &node, takes + delay, WorkStep::Begin(plan.to_owned()));
     }
     JobView::Running(None)
 }

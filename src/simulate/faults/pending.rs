@@ -63,7 +63,8 @@ pub struct Hooks {
 #[derive(Debug)]
 pub struct Job {
     pub(super) uid: String,
-    /// The name of its template says what it does: `succeeds`, `fails`, `hangs`, or `works`, which is the maintenance of its plan.
+    /// The name of its template says what it does: `succeeds`, `fails`, `hangs`, or `completes`, which needs no reboot. `works` is cut
+    /// off by the maintenance of its plan, and `orders` succeeds some seconds before that maintenance. `picky` runs only in the zone east.
     pub(super) template: String,
     /// `None` until it is started.
     pub(super) ends_at: Option<Timestamp>,

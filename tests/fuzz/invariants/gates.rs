@@ -29,7 +29,7 @@ impl Gates {
             TraceEvent::StatusWritten { plan, .. } => {
                 let uid = plan.metadata.uid.clone().unwrap_or_default();
                 let done = plan.status.iter().flat_map(|status| &status.nodes);
-                let done = done.filter(|node| node.phase == NodePhase::Done);
+                let done = done.filter(|node| node.phase == NodePhase::Done && !node.is_up_to_date());
                 if let Some(last) = done.filter_map(|node| node.finished_at.as_ref()).map(|at| at.0).max() {
                     self.done.insert(uid, last);
                 }

@@ -69,7 +69,14 @@ impl Maintenance {
         let until = plan.spec.wait_for();
         let Some(node) = node else { return true };
         let name = plan.metadata.name.clone().unwrap_or_default();
+        let is_complete = plan.spec.job(JobStep::Maintenance) == Some("completes");
         match until {
+            WaitFor::Upgrade if let Some(target) = plan.spec.target_version() => {
+                // The version may have changed again since the decision.
+                target.matches(&node.kubelet_version)
+                    || old.kubelet_version.as_deref() != Some(&*node.kubelet_version)
+            }
+            WaitFor::Reboot | WaitFor::Upgrade if is_complete => true,
             WaitFor::Nothing => true,
             WaitFor::Release => self.released.contains(&(node.uid.clone(), name)),
             WaitFor::Reboot => old.boot_id.as_deref() != Some(&*node.boot_id),

@@ -18,6 +18,7 @@ mod hooks;
 mod machines;
 mod maintenance;
 mod moved;
+mod neighbours;
 mod nodes;
 mod operators;
 mod own_pod;
@@ -44,6 +45,7 @@ use hooks::Hooks;
 pub use machines::Machines;
 use maintenance::Maintenance;
 use moved::Moved;
+use neighbours::Neighbours;
 use nodes::Nodes;
 use operators::Operators;
 use own_pod::OwnPods;
@@ -68,6 +70,7 @@ pub struct Checker {
     pub machines: Machines,
     moved: Moved,
     maintenance: Maintenance,
+    neighbours: Neighbours,
     nodes: Nodes,
     operators: Operators,
     hooks: Hooks,
@@ -99,6 +102,7 @@ impl Checker {
             machines: Machines::new(world, false),
             moved: Moved::default(),
             maintenance: Maintenance::default(),
+            neighbours: Neighbours::default(),
             nodes: Nodes::new(world),
             operators: Operators::default(),
             hooks: Hooks::default(),
@@ -137,6 +141,7 @@ impl Checker {
             self.moved.judge(world, fact)?;
             self.gates.judge(world, fact)?;
             self.nodes.judge(world, fact)?;
+            self.neighbours.judge(world, fact)?;
             self.operators.judge(world, fact)?;
             self.hooks.judge(world, fact)?;
             self.statuses.judge(world, fact)?;

@@ -113,6 +113,9 @@ impl Nodes {
             }
             _ => {}
         }
+        // A canary keeps the marks for autoscalers. The final check shows that they are removed later.
+        let is_canary = holder_of(world, before).is_none_or(|plan| plan.spec.canary().is_some());
+        let unmarked = |node: &Node| if is_canary { unclaimed(node) } else { unmarked(node) };
         match change {
             NodeChange::Claim { .. } => self.claimed(world, after),
             NodeChange::AnnounceMaintenance { .. } => self.announced(world, before, after),
@@ -270,10 +273,15 @@ fn claimed_uncordoned(node: &Node) -> bool {
 
 /// Whether the node has no claim and no related annotation.
 fn unmarked(node: &Node) -> bool {
-    let marks =
-        [names::CLAIM, names::WAS_CORDONED, names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT];
-    let announced = node.labels.get(names::STATE).is_some();
-    !announced && !marked(node) && marks.iter().all(|mark| !node.annotations.contains_key(*mark))
+    let marks = [names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT];
+    unclaimed(node) && marks.iter().all(|mark| !node.annotations.contains_key(*mark))
+}
+
+/// Whether the node has no claim, and no label or taint of drainplan.
+fn unclaimed(node: &Node) -> bool {
+    let has_claim =
+        [names::CLAIM, names::WAS_CORDONED].iter().any(|name| node.annotations.contains_key(*name));
+    node.labels.get(names::STATE).is_none() && !marked(node) && !has_claim
 }
 
 fn marked(node: &Node) -> bool {

@@ -205,14 +205,14 @@ fn still_ended(before: &DrainPlanStatus, after: &DrainPlanStatus, name: &str) ->
     Ok(())
 }
 
-/// Returns name and start of each node that has become Done, or has started maintenance.
+/// Returns name and start of each node that has become Done by a drain, or has started maintenance.
 fn newly_empty<'s>(
     before: &DrainPlanStatus,
     after: &'s DrainPlanStatus,
 ) -> Vec<(&'s str, Option<Timestamp>)> {
     let empty = |phase: Option<&NodePhase>| matches!(phase, Some(NodePhase::Done | NodePhase::Maintenance));
     let then = phases(before);
-    let new = after.nodes.iter().filter(|node| empty(Some(&node.phase)));
+    let new = after.nodes.iter().filter(|node| empty(Some(&node.phase)) && !node.is_up_to_date());
     let new = new.filter(|node| !empty(then.get(node.name.as_str())));
     new.map(|node| (node.name.as_str(), node.started_at.as_ref().map(|time| time.0))).collect()
 }

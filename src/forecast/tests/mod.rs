@@ -1,5 +1,7 @@
 //! Forecasts of small clusters.
 
+mod selection;
+
 use serde_json::{Value, json};
 
 use super::*;

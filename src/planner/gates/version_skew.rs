@@ -1,0 +1,69 @@
+//! Workers of an upgrade whose control plane another plan upgrades, or nobody. No kubelet may be newer than an API server.
+
+use std::sync::Arc;
+
+use kube::ResourceExt as _;
+
+use super::control_plane;
+use super::hold::{Ends, Hold, Scope};
+use crate::api::{NodeReason, WaitFor};
+use crate::cluster::Node;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::lifecycle::versions;
+use crate::planner::messages;
+use crate::planner::state::plan_state::KnownPlan;
+use crate::planner::state::selection::selects;
+
+/// Holds a worker while another upgrade has control-plane nodes to do.
+pub fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    if draft.plan.spec.wait_for() != WaitFor::Upgrade || ctx.cluster.is_control_plane(&node.name) {
+        return None;
+    }
+    let members = || ctx.cluster.control_plane_nodes();
+    let mut others = ctx.others(draft.uid()).filter(|other| other.is_active() && !other.is_preflight());
+    let (other, member) =
+        others.find_map(|other| Some((other, members().find(|member| will_upgrade(other, member))?)))?;
+    let is_stalled = other.plan.status.as_ref().is_some_and(|status| status.stalled_reason().is_some());
+    let obstacle = other.plan.spec.suspend.then_some("suspended").or(is_stalled.then_some("stalled"));
+    // Two plans that can both start none of their members would wait for each other.
+    let may_wait_for_us = members().any(|member| draft.is_pending(&member.name))
+        && !members().any(|member| ctx.will_be_released(&member.name));
+    let message = messages::awaiting_other_upgrade(&other.plan.name_any(), &member.name, obstacle);
+    let ends = Ends::by_itself_if(obstacle.is_none() && !may_wait_for_us);
+    Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
+}
+
+/// Holds a worker whose target version has a higher minor version than the kubelet of a control-plane node.
+pub fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let target = draft.plan.spec.target_version().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
+    // A preflight counts on all plans that would upgrade the member far enough, also on itself.
+    let will_catch_up = |member: &Node| {
+        ctx.plans.iter().filter(|known| known.is_active() && will_upgrade(known, member)).any(|known| {
+            known
+                .plan
+                .spec
+                .target_version()
+                .is_none_or(|other| !target.has_higher_minor_than(&other.to_string()))
+        })
+    };
+    let is_behind = |member: &&Arc<Node>| {
+        target.has_higher_minor_than(&member.kubelet_version)
+            && !(draft.is_preflight() && will_catch_up(member))
+    };
+    let member = ctx.cluster.control_plane_nodes().find(is_behind)?;
+    let ends = if control_plane::is_recovering(draft, ctx) { Ends::ByItself } else { Ends::ByChange };
+    let message = messages::target_too_new(target, &member.name, &member.kubelet_version);
+    Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
+}
+
+/// Whether a plan upgrades a node now, or has yet to.
+fn will_upgrade(KnownPlan { plan, state }: &KnownPlan, node: &Node) -> bool {
+    let is_pending = || {
+        selects(&plan.spec.nodes, node)
+            && state.started_at.is_none_or(|started| node.created <= Some(started))
+            && !versions::is_up_to_date(&plan.spec, node)
+    };
+    plan.spec.wait_for() == WaitFor::Upgrade
+        && state.node(&node.name).map_or_else(is_pending, |node| node.is_in_progress())
+}

@@ -1,0 +1,37 @@
+//! A repeating plan that maintains the same node again and again. Usually the maintenance does not remove what selects the node.
+
+use jiff::{SignedDuration, Timestamp};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+
+use crate::api::{MaintainedNode, WarningReason};
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages;
+use crate::planner::state::seconds::as_stored;
+
+const DAY: SignedDuration = SignedDuration::from_hours(24);
+/// How many nodes a status remembers.
+const MAX_NODES: usize = 100;
+
+/// Records that the maintenance of a node begins, and warns of the third one within a day.
+pub fn record(draft: &mut PlanDraft<'_>, node: &str, now: Timestamp) {
+    if !draft.repeats() {
+        return;
+    }
+    let is_recent = |at: &Time| now.duration_since(at.0) < DAY;
+    let (state, at) = (&mut draft.state, as_stored(now));
+    state.maintained.retain(|known| is_recent(&known.at));
+    if let Some(known) = state.maintained.iter_mut().find(|known| known.name == node) {
+        let first = known.before.replace(std::mem::replace(&mut known.at, at));
+        if let Some(first) = first.filter(is_recent) {
+            state.warn(WarningReason::MaintainedAgain, messages::maintained_again(node, first.0));
+        }
+        return;
+    }
+    // A node that an earlier run has maintained once makes way, so that a large run does not hide the next day's loop.
+    let is_spare = |known: &MaintainedNode| known.before.is_none() && Some(known.at.0) < state.started_at;
+    if state.maintained.len() >= MAX_NODES {
+        let Some(spare) = state.maintained.iter().rposition(is_spare) else { return };
+        state.maintained.remove(spare);
+    }
+    state.maintained.push(MaintainedNode { name: node.to_owned(), at, before: None });
+}

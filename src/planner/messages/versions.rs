@@ -1,0 +1,40 @@
+//! Sentences about the versions of kubelets.
+
+use crate::api::KubeletVersion;
+use crate::api::words::{list, plural};
+
+/// A node needs no upgrade.
+pub fn up_to_date(version: &str) -> String {
+    format!("the kubelet is {version} already")
+}
+
+/// Nodes are ahead of the plan.
+pub fn newer_version(nodes: &[String], target: KubeletVersion<'_>) -> String {
+    let is = plural(nodes.len(), "is", "are");
+    format!("{} {is} newer than afterDrain.kubeletVersion {target}, and {is} not downgraded", list(nodes))
+}
+
+/// An upgrade without a target has nodes with different versions.
+pub fn versions_differ(versions: &[&str]) -> String {
+    format!(
+        "the nodes have different versions ({}), and the plan would wait in vain on a node that has the new one: set \
+         afterDrain.kubeletVersion",
+        list(versions)
+    )
+}
+
+/// Workers wait for the upgrade of another plan. `obstacle` says why that plan does not go on.
+pub fn awaiting_other_upgrade(plan: &str, member: &str, obstacle: Option<&str>) -> String {
+    let but = obstacle.map(|state| format!(", but that plan is {state}")).unwrap_or_default();
+    format!(
+        "plan {plan} upgrades control-plane node {member} first{but}: no kubelet may be newer than an API server"
+    )
+}
+
+/// Workers would get a higher minor version than the control plane.
+pub fn target_too_new(target: KubeletVersion<'_>, member: &str, version: &str) -> String {
+    format!(
+        "control-plane node {member} is {version}, and no kubelet may have a newer minor version than an API server: upgrade the \
+         control plane before the workers get {target}"
+    )
+}

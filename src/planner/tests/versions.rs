@@ -1,0 +1,192 @@
+//! `afterDrain.kubeletVersion`, and the order of upgrades among plans.
+
+use super::jobs::failed;
+use super::machines::*;
+use super::*;
+use crate::api::{JobStep, condition};
+use crate::memory::JobView;
+
+const MEMBER: &str = "node-role.kubernetes.io/control-plane";
+
+fn to_version(nodes: &[&str], changes: &Value) -> World {
+    let mut spec = json!({"afterDrain": {"kubeletVersion": "1.38.0"}});
+    json_patch::merge(&mut spec, changes);
+    fleet(nodes, "Upgrade", &spec)
+}
+
+#[test]
+fn a_node_with_the_version_is_done_without_cordon_job_canary_or_soak() {
+    let mut world = to_version(
+        &["a", "b", "c"],
+        &json!({"pace": {"soak": "1h", "canary": {}}, "jobs": {"beforeDrain": "x"}}),
+    );
+    world.set_version("a", "v1.38.0+k3s1");
+    world.set_version("c", "v1.38.1");
+    world.run(None);
+    assert_eq!([world.state("a"), world.state("c")], ["Done UpToDate", "Done UpToDate"]);
+    assert_eq!(world.running(), [("b", JobStep::BeforeDrain)]);
+    assert!(world.node_status("p", "b").canary.is_some() && world.changes.is_empty());
+    world.assert_says("c (v1.38.1) is newer than afterDrain.kubeletVersion v1.38.0, and is not downgraded");
+}
+
+#[test]
+fn a_large_fleet_that_is_up_to_date_completes_with_a_short_status() {
+    let names: Vec<String> = (0..300).map(|number| format!("n{number:03}")).collect();
+    let names: Vec<&str> = names.iter().map(String::as_str).collect();
+    let mut world = to_version(&names, &json!({"afterDrain": {"kubeletVersion": "v1.37.2"}}));
+    world.run(None);
+    let status = world.status("p");
+    assert_eq!((world.phase("p"), status.progress.as_deref()), (PlanPhase::Completed, Some("300/300")));
+    assert_eq!((status.nodes.len(), world.changes.len()), (100, 0));
+}
+
+#[test]
+fn the_upgrade_ends_only_at_the_target_version() {
+    let mut world = to_version(&["a"], &json!({"afterDrain": {"awaitNodePods": false}}));
+    world.run(None);
+    world.set_version("a", "v1.37.9");
+    world.run(None);
+    assert_eq!(world.message_of("a"), "waits for the upgrade to v1.38.0; the kubelet is v1.37.9");
+    world.set_version("a", "v1.38.0");
+    world.run(None);
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
+}
+
+#[test]
+fn a_job_that_its_upgrade_kills_is_judged_by_the_version() {
+    for target in [json!("1.38.0"), Value::Null] {
+        for is_upgraded in [true, false] {
+            let spec = json!({"jobs": {"maintenance": "y"}, "afterDrain": {"kubeletVersion": target}});
+            let mut world = to_version(&["a"], &spec);
+            world.run(None);
+            world.ends(JobStep::Maintenance, failed("exit code 255 (Unknown)", true));
+            // A new boot alone is no upgrade.
+            world.set_node("a", |node| node.boot_id = "second".into());
+            world.restart("agent-a");
+            world.after(60);
+            assert_eq!(world.state("a"), "Maintenance AwaitingJob");
+            if is_upgraded {
+                world.set_version("a", "v1.38.0");
+                world.run(None);
+            }
+            world.after(if is_upgraded { 10 } else { 540 });
+            let expected = if is_upgraded { "Done -" } else { "Failed MaintenanceJobFailed" };
+            assert_eq!((world.state("a").as_str(), world.cordoned("a")), (expected, !is_upgraded));
+        }
+    }
+}
+
+#[test]
+fn complete_does_not_replace_the_target_version() {
+    for (target, phase) in [(json!("1.38.0"), PlanPhase::Running), (Value::Null, PlanPhase::Completed)] {
+        let spec = json!({"jobs": {"maintenance": "y"}, "afterDrain": {"kubeletVersion": target}});
+        let mut world = to_version(&["a"], &spec);
+        world.run(None);
+        world.ends(JobStep::Maintenance, JobView::Complete);
+        assert_eq!(world.phase("p"), phase);
+        if phase == PlanPhase::Running {
+            world.assert_says("the Job has reported complete, but the kubelet is");
+        }
+    }
+}
+
+#[test]
+fn different_versions_without_a_target_get_a_warning() {
+    for is_preflight in [true, false] {
+        let mut world = fleet(&["a", "b"], "Upgrade", &json!({"preflightOnly": is_preflight}));
+        world.set_version("b", "v1.38.0");
+        world.run(None);
+        assert_eq!(world.warned(), ["VersionsDiffer"]);
+        world.assert_says("(v1.37.2 and v1.38.0), and the plan would wait in vain");
+    }
+}
+
+#[test]
+fn a_preflight_passes_over_the_pods_of_a_node_with_the_version() {
+    let mut world = to_version(&["a", "b"], &json!({"preflightOnly": true}));
+    world.set_version("a", "v1.38.0");
+    world.cluster.apply_pod(Pod { owner: None, ..pod("bare", "bare", Some("a")) });
+    world.run(None);
+    assert_eq!(world.status("p").condition(condition::PREFLIGHT_PASSED).unwrap().status, "True");
+    world.assert_says("1 of 1 node can be drained, with 0 evictions; a: the kubelet is v1.38.0 already");
+}
+
+#[test]
+fn a_run_names_later_nodes_unless_they_have_the_version() {
+    let mut world = to_version(&["a"], &json!({}));
+    world.run(None);
+    world.join("new");
+    world.join("old");
+    world.set_version("new", "v1.38.0");
+    world.maintain("a");
+    assert_eq!((world.phase("p"), world.warned()), (PlanPhase::Completed, vec!["NodesAddedLater"]));
+    world.assert_says("1 node joined after the start and was left out (old): only a new plan takes it");
+}
+
+/// Returns the plan `p` for the worker a, and the younger plan `servers` for the only member s.
+fn agents_and_servers(of_servers: &Value) -> World {
+    let mut world = to_version(&["a"], &json!({})).node("s");
+    world.add_label("s", "pool", "servers");
+    world.add_label("s", MEMBER, "");
+    let mut spec = over(
+        &["s"],
+        &json!({"afterDrain": {"waitFor": "Upgrade"}, "pace": {"allowControlPlaneOutage": true}}),
+    );
+    json_patch::merge(&mut spec, of_servers);
+    let mut world = world.plan("servers", &spec);
+    world.run(None);
+    world
+}
+
+#[test]
+fn workers_wait_for_the_control_plane_of_another_plan_without_idling() {
+    let mut world = agents_and_servers(&json!({}));
+    world.after(1800);
+    assert!(
+        world
+            .awaited_by("p")
+            .starts_with("AwaitingControlPlane: plan servers upgrades control-plane node s first:")
+    );
+    assert!(world.status("p").idle_since.is_none() && !world.marked("a"));
+    world.set_version("s", "v1.38.0");
+    world.run(None);
+    world.run(None);
+    assert_eq!(world.in_progress(), ["a"]);
+}
+
+#[test]
+fn workers_idle_behind_a_suspended_plan() {
+    let mut world = agents_and_servers(&json!({"suspend": true}));
+    assert!(
+        world
+            .awaited_by("p")
+            .contains("plan servers upgrades control-plane node s first, but that plan is suspended")
+    );
+    world.after(60);
+    assert_eq!(world.state("a"), "Failed AwaitingControlPlane");
+}
+
+#[test]
+fn no_worker_gets_a_higher_minor_version_than_the_control_plane() {
+    let mut world = agents_and_servers(&json!({"preflightOnly": true}));
+    assert_eq!(world.status("p").stalled_reason(), Some("AllBlocked"));
+    assert!(
+        world
+            .awaited_by("p")
+            .starts_with("AwaitingControlPlane: control-plane node s is v1.37.2, and no kubelet")
+    );
+    world.edit_plan("p", |plan| {
+        plan.spec.after_drain.as_mut().unwrap().kubelet_version = Some("1.37.3".into());
+    });
+    world.run(None);
+    assert_eq!(world.in_progress(), ["a"]);
+}
+
+#[test]
+fn two_plans_that_cannot_start_their_member_do_not_wait_for_ever() {
+    let mut world = fleet(&["a", "s"], "Upgrade", &json!({})).plan("q", &fleet_plan("Upgrade", &json!({})));
+    world.add_label("s", MEMBER, "");
+    world.run(None);
+    world.after(60);
+    assert_eq!(world.phase("p"), PlanPhase::Failed);
+}
