@@ -49,6 +49,7 @@ control plane: 314
 checks on objects: 381
 checks on Prometheus: 382
 Jobs: 365
+results of Jobs: 401
 
 # The controller
 schema: 6

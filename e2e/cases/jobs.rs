@@ -15,7 +15,11 @@ use super::case::{Case, own};
 use super::support::{TIMEOUT, over, report, says};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(364, each_job_runs_once_whatever_crashes), own!(365, a_job_that_goes_wrong_says_why)]
+    vec![
+        own!(364, each_job_runs_once_whatever_crashes),
+        own!(365, a_job_that_goes_wrong_says_why),
+        own!(401, jobs_are_judged_by_their_result),
+    ]
 }
 
 const NAMESPACE: &str = names::JOBS_NAMESPACE;
@@ -43,10 +47,16 @@ impl Jobs {
 
     /// Creates a template whose pod runs on the node. Left to itself, Kubernetes would repeat its Job and remove it at once.
     async fn template(&self, name: &str, pod: &Template) -> Result<()> {
+        self.template_with(name, pod, "true", &json!({})).await
+    }
+
+    /// Creates a template with this value of the annotation, and with more fields in the spec of its pod.
+    async fn template_with(&self, name: &str, pod: &Template, on_node: &str, fields: &Value) -> Result<()> {
         let mut pod = pod.json(&json!({}), self.env.namespace.node_labels());
+        json_patch::merge(&mut pod["spec"], fields);
         pod["spec"]["restartPolicy"] = json!("OnFailure");
         let job = json!({"spec": {"backoffLimit": 6, "ttlSecondsAfterFinished": 0, "template": pod}});
-        let template = json!({"metadata": {"name": name, "annotations": {names::ON_NODE: "true"}},
+        let template = json!({"metadata": {"name": name, "annotations": {names::ON_NODE: on_node}},
             "spec": {"schedule": "@yearly", "suspend": true, "successfulJobsHistoryLimit": 0, "jobTemplate": job}});
         TestNamespace::of(self.env.client(), NAMESPACE).add::<CronJob>(template).await.map(drop)
     }
@@ -86,6 +96,19 @@ impl Jobs {
         };
         self.pods.until("the pod of the Job", TIMEOUT, has_pod).await?;
         Ok(job)
+    }
+
+    /// Ends the pod of a Job with this state of its container, as its kubelet would. Returns the pod.
+    async fn end_pod(&self, job: &JobStatus, phase: &str, mut terminated: Value) -> Result<Pod> {
+        let pods: Api<Pod> = Api::namespaced(self.env.client(), NAMESPACE);
+        let of_job = ListParams::default().labels(&format!("job-name={}", job.name));
+        let pod = pods.list(&of_job).await?.items.pop().context("the Job has no pod")?;
+        terminated["startedAt"] = json!(pod.metadata.creation_timestamp);
+        let name = &json!(pod)["spec"]["containers"][0]["name"];
+        let container = json!({"name": name, "image": "i", "imageID": "", "ready": false, "restartCount": 0,
+            "state": {"terminated": terminated}});
+        let ended = Patch::Merge(json!({"status": {"phase": phase, "containerStatuses": [container]}}));
+        Ok(pods.patch_status(&pod.name_any(), &PatchParams::default(), &ended).await?)
     }
 }
 
@@ -260,4 +283,89 @@ async fn outlasts_its_plan(jobs: &Jobs) -> Result<()> {
     let steps = jobs.steps_on(&plan.name);
     ensure!(steps == JobStep::ALL.map(JobStep::label), "{steps:?}");
     Ok(())
+}
+
+async fn jobs_are_judged_by_their_result(env: CaseEnv) -> Result<()> {
+    let jobs = Jobs::install(&env).await?;
+    jobs.template("quick", &quick()).await?;
+    jobs.template("pending", &Template::new().sim("start", "never")).await?;
+    tokio::try_join!(
+        is_killed_by_its_upgrade(&jobs),
+        needs_no_reboot(&jobs),
+        is_pruned_with_its_templates(&jobs),
+        stays_away_from_its_node(&jobs),
+        does_not_fit_its_node(&jobs)
+    )?;
+    Ok(())
+}
+
+/// The Job restarts the runtime under itself, as that of k3s does. One node has the version already.
+async fn is_killed_by_its_upgrade(jobs: &Jobs) -> Result<()> {
+    let env = &jobs.env;
+    let nodes = env.nodes(["new", "old"], 10).await?;
+    let [new, old] = &nodes;
+    let upgraded = json!({"kubeletVersion": "v1.99.0+k3s1"});
+    nodes::tells(env.client(), new, upgraded.clone()).await?;
+    let watched = env.record_nodes().await?;
+    let mut spec = over(&nodes, "15m", "Uncordon");
+    spec["jobs"] = json!({"maintenance": "pending"});
+    spec["afterDrain"] = json!({"waitFor": "Upgrade", "kubeletVersion": "1.99.0"});
+    let plan = env.plan("upgrade", spec).await?;
+    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
+    let pod = jobs.end_pod(&job, "Failed", json!({"exitCode": 255, "reason": "Unknown"})).await?;
+    let variable = &json!(pod)["spec"]["containers"][0]["env"][2];
+    ensure!(*variable == json!({"name": "KUBELET_VERSION", "value": "v1.99.0"}), "{variable}");
+    says(&plan, &["was cut off (exit code 255 (Unknown)), and the kubelet is not v1.99.0"]).await?;
+    nodes::tells(env.client(), old, upgraded).await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(report(&status, new)?.is_up_to_date() && jobs.steps_on(new).is_empty(), "{status:?}");
+    env.ensure_untouched(&watched, new)
+}
+
+async fn needs_no_reboot(jobs: &Jobs) -> Result<()> {
+    let plan = jobs.plan_until("Reboot", "current", json!({"maintenance": "pending"})).await?;
+    let job = jobs.runs(&plan, JobStep::Maintenance).await?;
+    jobs.end_pod(&job, "Succeeded", json!({"exitCode": 0, "message": "complete\n"})).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+/// The plan and its templates are removed from git after the Job has ordered the reboot.
+async fn is_pruned_with_its_templates(jobs: &Jobs) -> Result<()> {
+    jobs.template("pruned", &quick()).await?;
+    let all = json!({"beforeDrain": "pruned", "maintenance": "pruned", "afterReturn": "pruned"});
+    let plan = jobs.plan_until("Reboot", "pruned", all).await?;
+    jobs.env.node_in_maintenance(&plan.name).await?;
+    let testbed = &jobs.env.installation.testbed;
+    testbed.kubectl(&["delete", "cronjob", "-n", NAMESPACE, "pruned"]).await?;
+    testbed.kubectl(&["delete", "drainplan", &plan.name, "--wait=false"]).await?;
+    says(&plan, &["the plan is deleted when node", "waits for a reboot"]).await?;
+    jobs.env.node_is_cordoned(&plan.name).await?;
+    nodes::tells(jobs.env.client(), &plan.name, json!({"bootID": "second-boot"})).await?;
+    plan.gone(TIMEOUT).await?;
+    jobs.env.node_becomes(&plan.name, false, &[]).await?;
+    let steps = jobs.steps_on(&plan.name);
+    ensure!(steps == JobStep::ALL.map(JobStep::label), "{steps:?}");
+    Ok(())
+}
+
+/// The pod tolerates everything, and likes the drained node best.
+async fn stays_away_from_its_node(jobs: &Jobs) -> Result<()> {
+    jobs.env.nodes(["elsewhere"], 10).await?;
+    let node = jobs.env.named("avoided");
+    let tolerant = json!({"tolerations": [{"operator": "Exists"}]});
+    jobs.template_with("tolerant", &quick().drawn_to(&node), "false", &tolerant).await?;
+    let plan = jobs.plan("avoided", json!({"maintenance": "tolerant", "afterReturn": "tolerant"})).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let steps = jobs.steps_on(&node);
+    ensure!(!steps.contains(&"maintenance".to_owned()), "{steps:?}");
+    Ok(())
+}
+
+async fn does_not_fit_its_node(jobs: &Jobs) -> Result<()> {
+    jobs.template_with("windows", &quick(), "true", &json!({"os": {"name": "windows"}})).await?;
+    let watched = jobs.env.record_nodes().await?;
+    let plan = jobs.plan("linux", json!({"maintenance": "windows"})).await?;
+    says(&plan, &["the Job of the template windows (jobs.maintenance) has to run on this node, and its os"])
+        .await?;
+    jobs.env.ensure_untouched(&watched, &plan.name)
 }

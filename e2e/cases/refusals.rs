@@ -63,6 +63,14 @@ fn requirement(operator: &str, values: &Value, says: &str) -> Wrong {
 }
 
 /// Returns so many names of nodes.
+fn limit(at_most: &str, says: &str) -> Wrong {
+    wrong(json!({"pods": {"rules": [{"action": "AwaitCompletion", "atMost": at_most}]}}), says)
+}
+
+fn version(wait_for: &str, version: &str, says: &str) -> Wrong {
+    wrong(json!({"afterDrain": {"waitFor": wait_for, "kubeletVersion": version}}), says)
+}
+
 fn many(count: usize) -> Vec<String> {
     (0..count).map(|number| format!("node-{number}")).collect()
 }
@@ -99,13 +107,12 @@ fn wrong_selectors() -> Vec<Wrong> {
     ]
 }
 
+const ZERO: &str = "must be a duration above zero, such as 15m";
+const DURATION: &str = "must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or 1h30m";
 const MAY_BE_ZERO: &str =
     "must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or 0s for none";
 
 fn wrong_plans() -> Vec<Wrong> {
-    const DURATION: &str =
-        "must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or 1h30m";
-    const ZERO: &str = "must be a duration above zero, such as 15m";
     const NUMBER: &str = "must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%";
     const THEN: &str = "afterDrain.then is required: set KeepCordoned or Uncordon";
     let long = "x".repeat(400);
@@ -126,6 +133,7 @@ fn wrong_plans() -> Vec<Wrong> {
             json!({"nodes": {"names": null, "selector": label, "whenNone": "Wait"}}),
             r#"supported values: "Stall", "Complete""#,
         ),
+        wrong(json!({"nodes": {"whenCordoned": "Wait"}}), r#"supported values: "Drain", "Skip""#),
         wrong(json!({"nodes": {"names": ["a", "a"]}}), "Duplicate value"),
         wrong(json!({"nodes": {"names": [""]}}), "should be at least 1 chars long"),
         wrong(json!({"nodes": {"names": [long]}}), "may not be more than 253"),
@@ -299,6 +307,17 @@ fn wrong_maintenance() -> Vec<Wrong> {
         wrong(json!({"pace": {"canary": {"nodes": 51}}}), "should be less than or equal to 50"),
         wrong(json!({"pace": {"canary": {"soak": "a while"}}}), MAY_BE_ZERO),
         wrong(json!({"pace": {"canary": {"soak": "99999h99999h99999h99999h"}}}), "may not be more than 20"),
+        wrong(
+            json!({"pods": {"rules": [{"action": "Evict", "atMost": "1m"}]}}),
+            "set action: AwaitCompletion",
+        ),
+        limit("15m", "set a longer timeouts.node"),
+        limit("0s", ZERO),
+        limit("1d", DURATION),
+        limit("99999h99999h99999h99999h", "may not be more than 20"),
+        version("Reboot", "v1.35.2", "set afterDrain.waitFor: Upgrade"),
+        version("Upgrade", "1.35", "must be a whole version"),
+        version("Upgrade", &format!("1.35.2+{}", "a".repeat(60)), "may not be more than 63"),
         wrong(
             json!({"afterDrain": {"then": "Uncordon", "leaveLoadBalancers": "30s"}}),
             "applies before a maintenance: set afterDrain.waitFor",
