@@ -1,7 +1,7 @@
 //! The scripts of the samples that call apt, with the real apt-get, apt-mark and dpkg.
 //!
 //! All their directories and the repository are in a temporary folder. The scripts find only the programs in its `bin/`, where
-//! `systemctl`, `kubeadm` and `sleep` are stand-ins.
+//! `systemctl`, `kubeadm` and `sleep` are stand-ins. The other files that they name are in that folder too.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
 
@@ -20,6 +20,7 @@ pub const TESTS: &[Test] = &[
     ("waits_for_a_lock_before_it_holds_a_package", waits_for_a_lock_before_it_holds_a_package),
     ("gives_up_after_five_minutes", gives_up_after_five_minutes),
     ("fails_at_once_on_other_errors", fails_at_once_on_other_errors),
+    ("reboots_only_if_an_update_needs_it", reboots_only_if_an_update_needs_it),
 ];
 
 /// Returns why this machine cannot run the tests.
@@ -39,12 +40,15 @@ const LOCKS: [&str; 4] = [
 ];
 const OLD: &str = "1.34.0-1.1";
 const NEW: &str = "1.34.3-1.1";
+/// The files of the container and the machine that the samples name. The tests make these paths relative.
+const PATHS: [&str; 4] = ["/dev/termination-log", "/proc/stat", "/boot", "/var/run/reboot-required"];
+const SENTINEL: &str = "var/run/reboot-required";
 
 /// Takes a lock as apt does, with fcntl, and holds it until the standard input ends.
 const HOLD: &str = r#"use Fcntl; open(my $file, ">", $ARGV[0]) or die $!; my $whole = pack("s x62", F_WRLCK);
     fcntl($file, F_SETLK, $whole) or die $!; $| = 1; print "locked\n"; <STDIN>"#;
 
-/// A root directory with old versions of kubeadm and kubelet, and a repository with new ones.
+/// A root directory with old versions of kubeadm and kubelet, and a repository with new ones. It asks for a reboot.
 struct Machine(PathBuf);
 
 impl Machine {
@@ -52,15 +56,17 @@ impl Machine {
         let machine = Self(std::env::temp_dir().join(format!("drainplan-apt-{name}-{}", std::process::id())));
         for directory in
             "bin repository etc/apt/apt.conf.d etc/apt/preferences.d var/log/apt var/lib/apt/lists/partial \
-                          var/cache/apt/archives/partial var/lib/dpkg/info var/lib/dpkg/updates"
+                          var/cache/apt/archives/partial var/lib/dpkg/info var/lib/dpkg/updates boot dev proc var/run"
                 .split_whitespace()
         {
             fs::create_dir_all(machine.0.join(directory)).unwrap();
         }
         machine.redirect_apt();
         machine.fill_repository();
-        for program in ["apt-get", "apt-mark"] {
-            symlink(Path::new("/usr/bin").join(program), machine.0.join("bin").join(program)).unwrap();
+        machine.write("proc/stat", "btime 1\n");
+        machine.write(SENTINEL, "");
+        for program in ["/usr/bin/apt-get", "/usr/bin/apt-mark", "/usr/bin/find", "/bin/sed"].map(Path::new) {
+            symlink(program, machine.0.join("bin").join(program.file_name().unwrap())).unwrap();
         }
         for program in ["systemctl", "kubeadm", "sleep"] {
             machine.stand_in(program, "");
@@ -148,18 +154,25 @@ impl Machine {
         holder
     }
 
-    /// Runs the script of a sample with its shell and its variables.
+    /// Runs the script of a sample without nsenter, with its variables and the version of its plan.
     fn run(&self, sample: &str) -> Output {
         let file = format!("{}/manifests/samples/jobs/{sample}.yaml", env!("CARGO_MANIFEST_DIR"));
         let text = fs::read_to_string(file).unwrap();
-        let job: Value = serde_saphyr::from_str(text.split("\n---\n").next().unwrap()).unwrap();
+        let text = PATHS.iter().fold(text, |text, path| text.replace(path, &format!(".{path}")));
+        let (job, plan) = text.split_once("\n---\n").unwrap();
+        let [job, plan] = [job, plan].map(|text| serde_saphyr::from_str::<Value>(text).unwrap());
         let container = &job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0];
         let words =
             |field: &str| container[field].as_array().unwrap().iter().map(|word| word.as_str().unwrap());
-        let mut line = words("command").skip_while(|word| *word != "--").skip(1).chain(words("args"));
+        let in_container = words("command").take_while(|word| *word != "nsenter");
+        let on_machine = words("command").skip_while(|word| *word != "--").skip(1);
+        let mut line = in_container.chain(on_machine).chain(words("args"));
         let mut command = self.command(line.next().unwrap());
         for variable in container["env"].as_array().unwrap() {
             command.env(variable["name"].as_str().unwrap(), variable["value"].as_str().unwrap());
+        }
+        if let Some(version) = plan["spec"]["afterDrain"]["kubeletVersion"].as_str() {
+            command.env("KUBELET_VERSION", version);
         }
         command.args(line).env("PATH", self.0.join("bin")).output().unwrap()
     }
@@ -245,5 +258,27 @@ fn fails_at_once_on_other_errors() {
                 "{sample}, {missing}"
             );
         }
+    }
+}
+
+fn reboots_only_if_an_update_needs_it() {
+    // Boot times before and after the files are written: in the years 1970 and 2100.
+    let (earlier, later) = ("1", "4102444800");
+    for (file, booted, reboots) in [
+        (SENTINEL, later, true),
+        ("boot/vmlinuz-6.1.0-40-amd64", earlier, true),
+        ("boot/initrd.img-6.1.0-40-amd64", earlier, true),
+        ("boot/vmlinuz-6.1.0-40-amd64", later, false),
+        ("boot/grubenv", earlier, false),
+    ] {
+        let machine = Machine::new("reboots");
+        fs::remove_file(machine.0.join(SENTINEL)).unwrap();
+        machine.write(file, "");
+        machine.write("proc/stat", &format!("ctxt 7\nbtime {booted}\nprocesses 9\n"));
+        let output = machine.run("update-and-reboot");
+        assert!(output.status.success() && machine.upgraded_packages() == 2, "{file}, {booted}: {output:?}");
+        let (calls, message) = if reboots { ("systemctl reboot\n", "") } else { ("", "complete\n") };
+        assert_eq!(machine.read("calls"), calls, "{file}, {booted}");
+        assert_eq!(machine.read("dev/termination-log"), message, "{file}, {booted}");
     }
 }

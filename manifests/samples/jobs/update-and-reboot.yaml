@@ -1,4 +1,5 @@
-# Drain each worker, update its packages, and reboot it. For Debian and Ubuntu. Needs the component `jobs`; see docs/jobs.md.
+# Drain each worker, update its packages, and reboot it if an update needs that. For Debian and Ubuntu. Needs the component `jobs`;
+# see docs/jobs.md.
 #   kubectl apply -f manifests/samples/jobs/update-and-reboot.yaml
 #   kubectl get drainplan update-and-reboot --watch
 # The plan starts at once, on the nodes with the label pool=workers. If an update fails, the node is not rebooted: it stays cordoned,
@@ -23,6 +24,7 @@ spec:
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false
+          nodeSelector: {kubernetes.io/os: linux}
           # For nsenter: the script runs as root on the machine itself.
           hostPID: true
           hostNetwork: true
@@ -33,14 +35,16 @@ spec:
               privileged: true
             env:
             - {name: DEBIAN_FRONTEND, value: noninteractive}
-            command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
+            # The machine's /dev is not the container's. So the termination message is opened before nsenter, as descriptor 4.
+            command: [/bin/sh, -c, 'exec "$@" 4>/dev/termination-log', sh,
+              nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
             - |
               # Repeats a command for five minutes while another program, such as apt-daily, holds a lock of apt or dpkg. Any other
               # error ends the Job at once. DPkg::Lock::Timeout would not wait for the locks of the lists and of the archives.
               when_unlocked() {
                   tries=60
-                  until { errors=$(LC_ALL=C "$@" 2>&1 >&3 3>&-); } 3>&1; do
+                  until { errors=$(LC_ALL=C "$@" 2>&1 >&3 3>&- 4>&-); } 3>&1; do
                       status=$?
                       printf '%s\n' "$errors" >&2
                       case $errors in
@@ -56,9 +60,18 @@ spec:
               apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
               apt_get --error-on=any update
               apt_get --with-new-pkgs upgrade
-              # The plan waits for a new boot ID, so reboot even if no package has changed. The reboot may end this Job before it
-              # has succeeded. That is no failure, and the Job does not run again.
-              systemctl reboot
+              # Packages ask for a reboot with the file reboot-required. Debian's kernels do so only if unattended-upgrades is
+              # installed, so look also for a kernel or initrd that was written since the boot. Without a reboot, a service may keep
+              # an old library until it restarts. To reboot always, replace the rest of this script with its reboot command.
+              booted=$(sed -n 's/^btime //p' /proc/stat)
+              kernels=$(find /boot -maxdepth 1 '(' -name 'vmlinu*' -o -name 'initrd*' ')' -newerct "@$booted")
+              if [ -e /var/run/reboot-required ] || [ -n "$kernels" ]; then
+                  # The reboot may end this Job before it has succeeded. That is no failure, and the Job does not run again.
+                  systemctl reboot
+              else
+                  # This message ends the plan's wait for a new boot ID.
+                  echo complete >&4
+              fi
 ---
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan

@@ -1,9 +1,9 @@
 # Drain each worker, and upgrade its kubelet to another patch version. For kubeadm clusters on Debian and Ubuntu with the packages
-# of pkgs.k8s.io. Needs the component `jobs`; see docs/jobs.md. Upgrade the control plane first, and set VERSION below.
+# of pkgs.k8s.io. Needs the component `jobs`; see docs/jobs.md. Upgrade the control plane first, and set kubeletVersion below.
 #   kubectl apply -f manifests/samples/jobs/upgrade-kubelet.yaml
 #   kubectl get drainplan upgrade-kubelet --watch
 # The plan starts at once, on the nodes with the label pool=workers. If the Job fails, its node stays cordoned, and the plan fails.
-# Select no node that has the version already: the plan would wait for another version there, and fail after 20 minutes.
+# A node that has the version already is not touched.
 #
 # `make test-nodes` runs this file, and real kubelets go from 1.34.0 to 1.34.3. It has stand-ins for apt-get, apt-mark, kubeadm and
 # systemctl. tests/apt.rs runs the script with the real apt-get and apt-mark. No test runs the real kubeadm or systemctl.
@@ -24,6 +24,7 @@ spec:
         spec:
           restartPolicy: Never
           automountServiceAccountToken: false
+          nodeSelector: {kubernetes.io/os: linux}
           # For nsenter: the script runs as root on the machine itself.
           hostPID: true
           hostNetwork: true
@@ -33,11 +34,12 @@ spec:
             securityContext:
               privileged: true
             env:
-            - {name: VERSION, value: 1.34.3}
             - {name: DEBIAN_FRONTEND, value: noninteractive}
             command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
             - |
+              # The plan sets this variable to its kubeletVersion. The versions of the packages have no v.
+              version=${KUBELET_VERSION#v}
               # Repeats a command for five minutes while another program, such as apt-daily, holds a lock of apt or dpkg. Any other
               # error ends the Job at once. DPkg::Lock::Timeout would not wait for the locks of the lists and of the archives.
               when_unlocked() {
@@ -59,7 +61,7 @@ spec:
               apt_get --error-on=any update
               # The hold keeps other updates from changing the version.
               install_and_hold() {
-                  apt_get --allow-change-held-packages install "$1=$VERSION-*"
+                  apt_get --allow-change-held-packages install "$1=$version-*"
                   when_unlocked apt-mark hold "$1"
               }
               install_and_hold kubeadm
@@ -85,3 +87,4 @@ spec:
     maintenance: upgrade-kubelet
   afterDrain:
     waitFor: Upgrade
+    kubeletVersion: v1.34.3
