@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::PlanPhase;
+use drainplan::api::{NodePhase, PlanPhase};
 use harness::{Check, PlanRun, Recorder, cordoned, node_of, terminating, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::{Api, ResourceExt as _};
@@ -58,6 +58,22 @@ async fn ensure_runs(cluster: &Cluster, expected: &str) -> Result<()> {
     cluster.prints(&count, expected).await
 }
 
+/// Fails unless exactly these nodes were ever recorded with a cordon. `expected` is sorted.
+fn ensure_ever_cordoned(nodes: &Recorder<Node>, expected: &[&str]) -> Result<()> {
+    let names: BTreeSet<String> = nodes.with(|record| {
+        let cordons = record.events.iter().filter(|seen| cordoned(&seen.object));
+        cordons.map(|seen| seen.object.name_any()).collect()
+    });
+    ensure!(names.iter().map(String::as_str).eq(expected.iter().copied()), "{names:?} were cordoned");
+    Ok(())
+}
+
+/// Fails unless all kubelets have the version of the sample.
+async fn ensure_upgraded(cluster: &Cluster) -> Result<()> {
+    let versions = "kubectl get nodes --output 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'";
+    cluster.prints(versions, &format!("v{VERSION} v{VERSION} v{VERSION}")).await
+}
+
 /// Returns the `kubectl logs` command in a message.
 fn logs_command(message: &str) -> Option<&str> {
     let rest = message.get(message.find("kubectl logs")?..)?;
@@ -84,15 +100,7 @@ async fn fails_on_the_first_node(cluster: &Cluster) -> Result<()> {
     println!("  {message}");
 
     cluster.prints("kubectl get node n1 --output jsonpath={.spec.unschedulable}", "true").await?;
-    let ever_cordoned: BTreeSet<String> = nodes.with(|record| {
-        record
-            .events
-            .iter()
-            .filter(|seen| cordoned(&seen.object))
-            .map(|seen| seen.object.name_any())
-            .collect()
-    });
-    ensure!(ever_cordoned == BTreeSet::from(["n1".to_owned()]), "{ever_cordoned:?} were cordoned");
+    ensure_ever_cordoned(&nodes, &["n1"])?;
     pods.with(|record| {
         let mut others = 0;
         for seen in record.events.iter().filter(|seen| matches!(node_of(&seen.object), "n2" | "n3")) {
@@ -121,18 +129,49 @@ pub async fn a_failed_job_stops_the_plan_and_a_good_one_upgrades_kubelets(cluste
     .await?;
     answers.none_failed("a failed Job and three upgrades")?;
     cluster.nodes_are_clean().await?;
-    let versions = "kubectl get nodes --output 'jsonpath={.items[*].status.nodeInfo.kubeletVersion}'";
-    cluster.prints(versions, &format!("v{VERSION} v{VERSION} v{VERSION}")).await?;
+    ensure_upgraded(cluster).await?;
     ended_as(&pods, &[("n1", "Failed"), ("n1", "Succeeded"), ("n2", "Succeeded"), ("n3", "Succeeded")])
         .await?;
     ensure_runs(cluster, "2 1 1").await
 }
 
-pub async fn a_job_updates_and_reboots_each_node_once(cluster: &Cluster) -> Result<()> {
+pub async fn an_upgrade_restarts_the_runtime_under_its_job(cluster: &Cluster) -> Result<()> {
+    let upgrade_n2 = format!(
+        "testbed exec n2 /usr/local/sbin/apt-get install kubelet={VERSION}; testbed restart-kubelet n2
+        kubectl wait node/n2 --for='jsonpath={{.status.nodeInfo.kubeletVersion}}=v{VERSION}' --timeout=2m"
+    );
+    cluster.sh(&upgrade_n2).await?;
     cluster.install(COMPONENT).await?;
+    let nodes = Recorder::start(Api::<Node>::all(cluster.client.clone()), None).await?;
+    let pods = cluster.record_pods(NAMESPACE).await?;
+    let as_k3s = [KUBELET_RESTART[0], (KUBELET_RESTART[1].0, "restart-this-runtime")];
+    let plan = apply(cluster, UPGRADE, &as_k3s).await?;
+
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(status.progress.as_deref() == Some("3/3"), "{status:#?}");
+    let n2 = status.nodes.iter().find(|node| node.name == "n2").context("n2 is not in the status")?;
+    ensure!(n2.phase == NodePhase::Done && n2.reason.as_deref() == Some("UpToDate"), "{n2:#?}");
+    cluster.nodes_are_clean().await?;
+    ensure_upgraded(cluster).await?;
+    ensure_ever_cordoned(&nodes, &["n1", "n3"])?;
+    ended_as(&pods, &[("n1", "Failed"), ("n3", "Failed")]).await?;
+    let ends = "{.items[*].status.containerStatuses[*].state.terminated['reason','exitCode']}";
+    let ends = format!(r#"kubectl --namespace {NAMESPACE} get pods --output "jsonpath={ends}""#);
+    cluster.prints(&ends, "Unknown Unknown 255 255").await?;
+    cluster.prints(&format!("kubectl --namespace {NAMESPACE} get jobs --output name | wc -l"), "2").await?;
+    ensure_runs(cluster, "1 0 1").await?;
+    ensure_reboots([0, 0, 0])
+}
+
+pub async fn a_job_updates_each_node_and_reboots_if_needed(cluster: &Cluster) -> Result<()> {
+    cluster.install(COMPONENT).await?;
+    // n1 asks for a reboot, n2 has only a new kernel, and n3 needs no reboot.
+    cluster
+        .sh("testbed exec n1 touch /var/run/reboot-required; testbed exec n2 touch /boot/vmlinuz-new")
+        .await?;
     let pods = cluster.record_pods(NAMESPACE).await?;
     // `systemctl reboot` returns before the machine stops, so either may come first. On n1 the Job succeeds, and the reboot
-    // follows. On the other nodes the reboot cuts the Job off.
+    // follows. On n2 the reboot cuts the Job off.
     let reboot = format!("test $NODE_NAME = n1 || {{ {RESTART}; sleep inf; }}");
     let plan = apply(cluster, "update-and-reboot", &[("systemctl reboot", reboot.as_str())]).await?;
     ended_as(&pods, &[("n1", "Succeeded")]).await?;
@@ -142,7 +181,7 @@ pub async fn a_job_updates_and_reboots_each_node_once(cluster: &Cluster) -> Resu
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.progress.as_deref() == Some("3/3"), "{status:#?}");
     cluster.nodes_are_clean().await?;
-    ended_as(&pods, &[("n1", "Succeeded"), ("n2", "Failed"), ("n3", "Failed")]).await?;
+    ended_as(&pods, &[("n1", "Succeeded"), ("n2", "Failed"), ("n3", "Succeeded")]).await?;
     ensure_runs(cluster, "1 1 1").await?;
-    ensure_reboots([1, 1, 1])
+    ensure_reboots([1, 1, 0])
 }

@@ -33,8 +33,7 @@ node_boot() {
     node_programs
     trap 'exit "$RESTART"' USR1
 
-    launch "$node-containerd" containerd --config "$dir/containerd.toml"
-    await 60 "containerd of $node runs" ctr version
+    start_runtime "$node"
     [[ -e $dir/boots ]] || ctr --namespace k8s.io images import "$PROGRAMS/../busybox.tar"
     cat /proc/sys/kernel/random/boot_id >>"$dir/boots"
     launch "$node-kube-proxy" kube-proxy --config "$STATE/proxy.yaml"
@@ -45,7 +44,15 @@ node_boot() {
         wait "$!" || true
         # As systemd does, so that a kubelet that cannot start does not use up the machine.
         sleep 1
+        [[ -e /proc/$(</run/containerd.pid) ]] || start_runtime "$node"
     done
+}
+
+# start_runtime NODE
+start_runtime() {
+    launch "$1-containerd" containerd --config "$STATE/$1/containerd.toml"
+    printf '%s\n' "$!" >/run/containerd.pid
+    await 60 "containerd of $1 runs" ctr version
 }
 
 # node_network NODE
@@ -114,10 +121,12 @@ node_programs() {
     ln -s "$PROGRAMS/../kubelets" /run/kubelets
     # Only the first process of a node has a handler for this signal. The file proves that PID 1 is one.
     touch /run/node-of-the-testbed
+    # A new kernel of the machine must not make update-and-reboot.yaml reboot a node.
+    mount -t tmpfs tmpfs /boot
     mount -t tmpfs tmpfs /usr/local/sbin
     printf '#!/bin/sh\ntest -e /run/node-of-the-testbed && kill -USR1 1\n' >/usr/local/sbin/restart-this-node
     chmod +x /usr/local/sbin/restart-this-node
-    for name in apt-get apt-mark kubeadm restart-this-kubelet; do
+    for name in apt-get apt-mark kubeadm restart-this-kubelet restart-this-runtime; do
         ln -s "$SELF.d/stand-in" "/usr/local/sbin/$name"
     done
 }
