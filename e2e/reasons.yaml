@@ -105,6 +105,17 @@
   kind: Wait
   case: 130
 
+- row: AwaitingCompletion/WillClear
+  when: a rule with atMost
+  message: >-
+    The plan waits until this pod has finished or is deleted, and evicts it 1h after the start of its node (atMost in
+    spec.pods.rules).
+  remedy: >-
+    nothing to change: wait for the pod; to evict it sooner, lower atMost of the rule
+  kind: Wait
+  case: 130
+  explain: otherwise
+
 - row: AwaitingCompletion/NeverClears
   when: restartPolicy Always
   message: >-
@@ -129,8 +140,8 @@
 - row: AwaitingOrder/MayClear
   when: an earlier pod needs more than time
   message: >-
-    This pod has order 1, and 5 pods with a lower order (lowest: 0) must be gone first: batch-‹7h2kq›, cache-‹m4x9z›,
-    model-‹5d8f9c7b6-w8k2t› and 2 more.
+    This pod has order 1, and 6 pods with a lower order (lowest: 0) must be gone first: batch-‹7h2kq›, cache-‹m4x9z›,
+    game-‹5d8f9c7b6-w8k2t› and 3 more.
   remedy: >-
     follow the remedy of batch-‹7h2kq›, cache-‹m4x9z›, report-‹p5r8w› and 1 more, or change the orders in
     spec.pods.rules

@@ -49,13 +49,17 @@ async fn explains_pods_that_may_finish(env: CaseEnv) -> Result<()> {
     let for_a_while = Template::new().annotation("karpenter.sh/do-not-disrupt", "1h");
     env.namespace.deployment("model", 1, &for_a_while).await?;
     env.namespace.deployment("web", 1, &Template::new()).await?;
-    for app in ["report", "cache", "batch", "task", "model", "web"] {
+    env.namespace.deployment("game", 1, &Template::new()).await?;
+    for app in ["report", "cache", "batch", "task", "model", "web", "game"] {
         env.namespace.all_ready(app, 1).await?;
     }
     env.nodes(["spare"], 110).await?;
 
     // The protection ends before the deadline.
-    let plan = env.plan("plan", with_pods(&nodes, "2h", json!({"rules": [last("web")]}))).await?;
+    let limited =
+        json!({"podSelector": {"matchLabels": {"app": "game"}}, "action": "AwaitCompletion", "atMost": "1h"});
+    let plan = env.plan("plan", with_pods(&nodes, "2h", json!({"rules": [last("web"), limited]}))).await?;
+    env.shows("AwaitingCompletion/WillClear", &plan, "game-").await?;
     for (row, pod) in [
         ("Protected/MayClear", "report-"),
         ("Protected/WillClear", "model-"),
