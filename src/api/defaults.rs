@@ -4,7 +4,7 @@ use jiff::SignedDuration;
 
 use super::{
     Canary, DrainPlanSpec, DurationOrZero, JobStep, KubeletVersion, NodeOrder, OnNodeTimeout, OnWindowEnd,
-    PlanDuration, PodPolicy, Repeat, Then, WaitFor,
+    PlanDuration, PodPolicy, Repeat, Then, WaitFor, WhenCordoned,
 };
 
 impl DrainPlanSpec {
@@ -30,7 +30,7 @@ impl DrainPlanSpec {
     /// `EvictOthers` is meant for a machine that is failing, which should stay cordoned.
     #[must_use]
     pub fn on_node_timeout(&self) -> OnNodeTimeout {
-        let is_failing = self.pod_policy().evicts_others() && !self.repeats();
+        let is_failing = self.pod_policy().evicts_others() && self.repeat != Some(Repeat::EachWindow);
         self.on_node_timeout.unwrap_or(if is_failing {
             OnNodeTimeout::KeepCordoned
         } else {
@@ -61,7 +61,26 @@ impl DrainPlanSpec {
     /// Whether another run follows when a run has ended.
     #[must_use]
     pub fn repeats(&self) -> bool {
-        self.repeat == Some(Repeat::EachWindow)
+        self.repeat.is_some_and(|repeat| repeat != Repeat::Once)
+    }
+
+    /// Whether a run starts whenever a node needs the plan.
+    #[must_use]
+    pub fn is_standing(&self) -> bool {
+        self.repeat == Some(Repeat::WhenNeeded)
+    }
+
+    /// Whether the plan leaves nodes alone that somebody else has cordoned.
+    #[must_use]
+    pub fn skips_cordoned(&self) -> bool {
+        self.nodes.when_cordoned.map_or(self.is_standing(), |written| written == WhenCordoned::Skip)
+    }
+
+    /// Returns how many of `selected` nodes may have a condition or a taint of `nodes.when`.
+    #[must_use]
+    pub fn max_signalled(&self, selected: usize) -> usize {
+        let written = self.nodes.max_signalled.as_ref().and_then(|limit| limit.rounded_up(selected));
+        written.unwrap_or_else(|| selected.div_ceil(5))
     }
 
     /// Returns how many of `total` nodes may fail before the plan gives up.
@@ -87,7 +106,9 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn soak(&self) -> SignedDuration {
         let written = self.pace.as_ref().and_then(|pace| pace.soak.as_ref());
-        written.map_or(SignedDuration::ZERO, DurationOrZero::value)
+        let default =
+            if self.nodes.watches_faults() { SignedDuration::from_mins(10) } else { SignedDuration::ZERO };
+        written.map_or(default, DurationOrZero::value)
     }
 
     /// Returns how many nodes of a cluster with `total` nodes may be unhealthy when a node is started.

@@ -49,6 +49,12 @@ pub struct MaintenanceStatus {
     /// Whether the node was left cordoned because it was not back. If it is schedulable now, somebody has uncordoned it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_cordoned: bool,
+    /// Whether the node gets no maintenance and stays cordoned, because its condition or taint has come back after the last one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub signal_returned: bool,
+    /// Internal: afterDrain.kubeletVersion when the upgrade began. A standing plan accepts it also after a change of the spec.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub target_version: Option<String>,
 }
 
 /// A node that a repeating plan has maintained within the last 24 hours.

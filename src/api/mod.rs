@@ -14,6 +14,7 @@ mod jobs;
 mod lenient;
 mod maintenance_status;
 mod name_rules;
+mod needs;
 mod node_counts;
 mod node_life;
 mod node_names;
@@ -22,6 +23,7 @@ mod pods;
 mod reasons;
 mod selector;
 mod shared;
+mod signals;
 mod spec;
 mod status;
 pub mod syntax;
@@ -38,6 +40,7 @@ pub use history::{LastRun, LongestWait, PlanPhase};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
 pub use maintenance_status::{CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning};
+pub use needs::{NeedState, Needs, NodeNeed};
 pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
 pub use node_names::{NodeNames, except};
@@ -48,6 +51,7 @@ pub use pods::{
 };
 pub use reasons::{Finding, NodeReason, Outlook, Reason, RemedyKind, StallReason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenCordoned, WhenNone};
+pub use signals::NodeSignal;
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
     BudgetNumbers, BudgetStatus, DrainPlanStatus, MovedOwner, NodeStatus, PodCounts, ReturnedPod,
@@ -86,6 +90,9 @@ pub mod names {
     /// Annotation on a node that a plan left cordoned because it was not Ready after its maintenance; the value is the
     /// plan's name.
     pub const LEFT_CORDONED: &str = "drainplan.dev/left-cordoned";
+    /// Annotation on a node that standing plans have worked on: the last result of each, as JSON by the plan's name. It stays when a plan
+    /// is deleted.
+    pub const LAST_RESULT: &str = "drainplan.dev/last-result";
     /// Annotation that ends the maintenance of a node; the value is the plan's name.
     pub const RELEASE: &str = "drainplan.dev/release";
     /// Annotation on a node in maintenance, and on a canary: the keys of the next four marks that the plan has set, with commas between them.

@@ -25,7 +25,8 @@ pub struct Pace {
     #[x_kube(validation = Rule::new("self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')")
         .message("must be the key of a node label, such as topology.kubernetes.io/zone"))]
     pub topology_key: Option<String>,
-    /// Minimum time between the end of a node that is done and the start of the next node. Default: 0s.
+    /// Minimum time between the end of a node that is done and the start of the next node. Default: 0s; 10m if nodes.when has a
+    /// condition or a taint.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soak: Option<DurationOrZero>,
     /// Start no node while more nodes of the cluster than this are unhealthy: not Ready, or with memory, disk or PID

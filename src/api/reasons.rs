@@ -197,6 +197,8 @@ reasons! {
         AwaitingControlPlane,
         /// A budget over DaemonSet pods would have too few Ready pods without this node.
         AwaitingDaemonSet,
+        /// The condition, taint or label of the node has not held for as long as nodes.when asks.
+        AwaitingSignal,
         /// The node is not Ready, so nobody can reboot or upgrade it.
         NodeNotReady,
         /// A pod on the node can never be evicted, its operator did not move it in time, or a Job of the plan cannot run there.
@@ -227,6 +229,8 @@ reasons! {
         DeletingPods,
         /// The kubelet had afterDrain.kubeletVersion already, or a newer version.
         UpToDate,
+        /// The condition or taint of the node has come back after its repair, so the node was drained and stays cordoned.
+        SignalReturned,
         /// The node was deleted.
         NodeGone,
         /// Somebody uncordoned the node while it was being drained.
@@ -272,7 +276,7 @@ impl NodeReason {
             | AwaitingDomain | CordonRefused | VolumesAttached | PodsMayReturn | PodsArrived
             | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone | UncordonedByHand
             | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed | CanaryFailed
-            | PlanEnded => false,
+            | AwaitingSignal | SignalReturned | PlanEnded => false,
         }
     }
 }
@@ -292,6 +296,8 @@ reasons! {
         AllBlocked,
         /// A node of the last run is not back from its maintenance.
         NodeNotBack,
+        /// More nodes have a condition or a taint of nodes.when than nodes.maxSignalled allows.
+        TooManySignals,
     }
 }
 
@@ -332,6 +338,12 @@ reasons! {
         CordonedByOther,
         /// A canary was deleted before it had passed.
         CanaryLost,
+        /// The condition or taint of a node has come back after its repair.
+        SignalReturned,
+        /// A node has its label or its old version after its maintenance.
+        NeedRemains,
+        /// `nodes.maxSignalled` can never be exceeded.
+        NoSignalLimit,
     }
 }
 

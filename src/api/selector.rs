@@ -6,7 +6,7 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::name_rules;
+use super::{IntOrPercent, NodeSignal, name_rules, signals};
 
 /// The nodes of a plan, by labels or by names.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -17,6 +17,8 @@ use super::name_rules;
     .message("nodes.selector and nodes.names exclude each other: set one of them"))]
 #[x_kube(validation = Rule::new("!has(self.whenNone) || has(self.selector)")
     .message("nodes.whenNone needs nodes.selector: a name without a node is taken for a typing mistake"))]
+#[x_kube(validation = Rule::new("!has(self.maxSignalled) || (has(self.when) && self.when.exists(signal, !has(signal.label)))")
+    .message(signals::NO_SIGNALS))]
 pub struct Nodes {
     /// Labels of the nodes. They are drained in the order of their names.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -26,10 +28,18 @@ pub struct Nodes {
     #[schemars(length(max = 5000), inner(length(min = 1, max = 253)), transform = name_rules::node_names)]
     #[x_kube(merge_strategy = ListMerge::Set)]
     pub names: Vec<String>,
+    /// Of these nodes, take only those with one of these conditions, taints or labels. Default: take all of them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    #[schemars(length(max = 10))]
+    pub when: Vec<NodeSignal>,
+    /// Start no node while more of the selected nodes have a condition or a taint of nodes.when, or are kept out: the detector may be
+    /// wrong. A number, or a percentage, rounded up. Default: 20%.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub max_signalled: Option<IntOrPercent>,
     /// What to do if the selector matches no node. Default: Stall.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_none: Option<WhenNone>,
-    /// What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain.
+    /// What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain; Skip with repeat: WhenNeeded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_cordoned: Option<WhenCordoned>,
 }
@@ -41,10 +51,10 @@ impl Nodes {
         self.when_none == Some(WhenNone::Complete)
     }
 
-    /// Whether the plan leaves nodes alone that somebody else has cordoned.
+    /// Whether `when` has a condition or a taint.
     #[must_use]
-    pub fn skips_cordoned(&self) -> bool {
-        self.when_cordoned == Some(WhenCordoned::Skip)
+    pub fn watches_faults(&self) -> bool {
+        self.when.iter().any(NodeSignal::is_fault)
     }
 }
 

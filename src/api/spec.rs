@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use super::deprecated::schema;
 use super::{
     AfterDrain, Check, DrainPlanStatus, Exclusion, IntOrPercent, Jobs, Nodes, OnWindowEnd, Pace,
-    PlanDuration, PodPolicy, Repeat, Window, enum_values,
+    PlanDuration, PodPolicy, Repeat, Window, enum_values, signals,
 };
 
 /// Which nodes to drain, when, how fast, and what happens to them afterwards.
@@ -79,6 +79,9 @@ use super::{
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'EachWindow' || \
         !(has(self.onNodeTimeout) && self.onNodeTimeout in ['KeepCordoned', 'Keep'])")
     .message("repeat: EachWindow drains the same nodes in each run: set onNodeTimeout: Uncordon"))]
+#[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'WhenNeeded' || (has(self.nodes.when) && size(self.nodes.when) > 0) || \
+        (has(self.afterDrain) && has(self.afterDrain.kubeletVersion))")
+    .message(signals::ENDLESS))]
 pub struct DrainPlanSpec {
     /// The nodes to drain: set either selector or names.
     pub nodes: Nodes,

@@ -8,9 +8,9 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
 use super::{
-    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, NodeCounts,
-    NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind, WaitingFor, enum_values,
-    lenient, shared,
+    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, Needs,
+    NodeCounts, NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind, WaitingFor,
+    enum_values, lenient, shared,
 };
 
 /// Types of conditions.
@@ -34,6 +34,12 @@ pub mod condition {
 
     /// The reason of `Stalled` while a node of the last run is not back from its maintenance.
     pub const NODE_NOT_BACK: &str = "NodeNotBack";
+    /// The reason of `Ready` while no node needs a standing plan.
+    pub const NOTHING_NEEDED: &str = "NothingNeeded";
+    /// The reason of `Ready` while a standing plan may take none of the nodes that need it.
+    pub const NODES_HELD: &str = "NodesHeld";
+    /// The reason of `Ready` while a standing plan pauses after its last run.
+    pub const AWAITING_RETRY: &str = "AwaitingRetry";
 }
 
 /// What the controller has done, and what it waits for.
@@ -47,7 +53,7 @@ pub struct DrainPlanStatus {
     /// Summary for people. Programs should read the conditions.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub phase: Option<PlanPhase>,
-    /// Number of the current run, counted from 1. Only with repeat: EachWindow.
+    /// Number of the current run, counted from 1. Only in a plan that repeats.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub run: Option<i32>,
     /// When the plan started: from then on it could start nodes.
@@ -56,10 +62,10 @@ pub struct DrainPlanStatus {
     /// Since when the plan is suspended.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub suspended_at: Option<Time>,
-    /// When the plan ended. Never set with repeat: EachWindow.
+    /// When the plan ended. Never set in a plan that repeats.
     #[serde(default, deserialize_with = "lenient::optional_time", skip_serializing_if = "Option::is_none")]
     pub finished_at: Option<Time>,
-    /// Last run that has ended. Only with repeat: EachWindow.
+    /// Last run that has ended. Only in a plan that repeats.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub last_run: Option<LastRun>,
     /// Up to nine runs before lastRun, the latest first.
@@ -91,6 +97,9 @@ pub struct DrainPlanStatus {
     /// Why the next pending node does not start. Absent when no node is pending.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub waiting_for: Option<WaitingFor>,
+    /// The nodes that need the plan. Only with nodes.when or repeat: WhenNeeded.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub needs: Option<Needs>,
     /// Internal: number of control-plane nodes when the run started. No member is started while there are fewer.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub control_plane_members: Option<i32>,

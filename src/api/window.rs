@@ -63,6 +63,8 @@ pub enum Repeat {
     Once,
     /// Start a new run each time a window opens, if the previous run has ended.
     EachWindow,
+    /// Start a run whenever a node needs the plan, as nodes.when and afterDrain.kubeletVersion say, and a window is open.
+    WhenNeeded,
 }
 
 /// What happens to nodes that are being drained when a window ends.

@@ -243,6 +243,9 @@ fn headline(forecast: &Forecast) -> String {
         let why = forecast.message.as_deref().unwrap_or("no node can be started");
         return format!("{name} will not end: {}", visible_line(why));
     };
+    if let Some(why) = forecast.message.as_ref().filter(|_| forecast.nodes.is_empty()) {
+        return format!("{name} has nothing to do now: {}.", visible_line(why));
+    }
     let is_held = forecast.not_checked.iter().any(|gap| gap.reason == "HeldNow");
     let result = match blocked {
         0 if is_held => "is held now (see the note). If it went on, it would be done".to_owned(),

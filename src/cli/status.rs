@@ -9,8 +9,10 @@ use super::args::Global;
 use super::history;
 use super::output::{Exit, Outcome};
 use super::table::{self, Table, instant};
+use crate::api::words::span;
 use crate::api::{
-    DrainPlan, DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, WaitingPod, condition,
+    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, WaitingPod,
+    condition,
 };
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
@@ -104,6 +106,7 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
     let nodes = if status.run_has_ended() { history::nodes(status, width) } else { nodes(status, width) };
     for part in [
         nodes,
+        needs(status, width),
         checks(status, width),
         jobs(status, width),
         waiting(status, width),
@@ -139,7 +142,7 @@ fn headline(plan: &DrainPlan, name: &str, status: &DrainPlanStatus) -> String {
 
 /// Returns the progress of all nodes, with a bar for those that are done.
 fn overview(status: &DrainPlanStatus) -> Option<String> {
-    let counts = status.node_counts.as_ref()?;
+    let counts = status.node_counts.as_ref().filter(|counts| counts.total > 0 || status.needs.is_none())?;
     let bar = bar((counts.done, counts.total), BAR_WIDTH);
     let words = [
         (counts.draining, "draining"),
@@ -207,6 +210,30 @@ fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
         table.sentence(&format!("and {more} more"));
     }
     (!shown.is_empty()).then(|| table.render())
+}
+
+/// Lists the nodes that need the plan, or that it keeps out.
+fn needs(status: &DrainPlanStatus, width: usize) -> Option<String> {
+    let needs =
+        status.needs.as_ref().filter(|needs| status.finished_at.is_none() && !needs.nodes.is_empty())?;
+    let mut table = Table::new(&["NEEDED BY", "STATE", "CAUSE", "AGE", "UNTIL"], width);
+    // Nodes that need a person come first, so that a patch day does not hide them.
+    let mut nodes: Vec<_> = needs.nodes.iter().collect();
+    nodes.sort_by_key(|node| node.state == NeedState::Due);
+    for node in nodes.iter().take(MAX_NODES) {
+        table.row(vec![
+            node.name.clone(),
+            format!("{:?}", node.state),
+            if node.cause.is_empty() { "-".to_owned() } else { node.cause.clone() },
+            span(jiff::Timestamp::now().duration_since(node.since.0)),
+            node.until.as_ref().map_or_else(|| "-".to_owned(), |at| instant(at.0)),
+        ]);
+    }
+    let all = nodes.len().max(usize::try_from(needs.needed.saturating_add(needs.kept_out)).unwrap_or(0));
+    if all > MAX_NODES {
+        table.sentence(&format!("and {} more", all - MAX_NODES));
+    }
+    Some(table.render())
 }
 
 /// Lists the checks and their results.

@@ -134,6 +134,9 @@ impl Cluster {
         if old.as_ref().is_none_or(|old| (&old.labels, old.created) != (&node.labels, node.created)) {
             self.node_revision += 1;
         }
+        if old.as_ref().is_none_or(|old| !old.tells_the_same(&node)) {
+            self.node_indexes.count_change(node.name.clone());
+        }
         if old.as_ref().is_none_or(|old| !old.takes_same_pods(&node)) {
             self.room_revisions.changed(&node.name);
         }
@@ -146,6 +149,7 @@ impl Cluster {
     pub fn delete_node(&mut self, name: &str) {
         if self.nodes.remove(name).is_some() {
             self.node_indexes.remove(name);
+            self.node_indexes.count_change(name.into());
             self.room_revisions.forget(name);
             self.node_revision += 1;
             self.node_changed(name);
@@ -355,6 +359,16 @@ impl Cluster {
     #[must_use]
     pub fn node_revision(&self) -> u64 {
         self.node_revision
+    }
+    /// Returns the number of the last change of a node that a standing plan would read.
+    #[must_use]
+    pub fn last_node_change(&self) -> u64 {
+        self.node_indexes.changes
+    }
+    /// Returns the nodes that have changed or gone after that change, some of them twice; `None` if they are too many.
+    #[must_use]
+    pub fn nodes_changed_since(&self, change: u64) -> Option<impl Iterator<Item = &Text>> {
+        self.node_indexes.changed_since(change)
     }
 
     /// Returns all nodes, by name.

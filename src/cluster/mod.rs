@@ -44,7 +44,7 @@ pub use intermediaries::{Intermediaries, Webhook};
 pub use kind::ObjectKind;
 pub use labels::{Labels, Operator, Requirement, SameAs, Selector, Text};
 pub use list_progress::BadObject;
-pub use node::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, OUT_OF_SERVICE, Taint};
+pub use node::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, OUT_OF_SERVICE, Taint};
 pub use object::Object;
 pub use observe::{ObjectEvent, ObservedObject, is_older_version};
 pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};

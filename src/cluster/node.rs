@@ -38,8 +38,21 @@ pub struct Node {
     pub pressure: Box<[Text]>,
     /// The [`MAINTENANCE_CONDITIONS`] that are True or that drainplan has set, and whether it has set each of them.
     pub maintenance: BTreeMap<Text, bool>,
+    /// All conditions but Ready and those that drainplan has set.
+    pub conditions: Box<[NodeCondition]>,
     pub boot_id: Text,
     pub kubelet_version: Text,
+}
+
+/// A condition of a node, without its heartbeat.
+#[derive(Debug, Clone, PartialEq, Eq, Default)]
+pub struct NodeCondition {
+    pub kind: Text,
+    pub status: Text,
+    /// The reason and the message, with a line break between them.
+    pub text: Text,
+    /// Its `lastTransitionTime`, by the clock of its writer.
+    pub since: Option<Timestamp>,
 }
 
 /// Who has cordoned a node, according to its managed fields.
@@ -102,6 +115,13 @@ impl Node {
     pub(super) fn takes_same_pods(&self, other: &Self) -> bool {
         (&self.labels, &self.taints, self.unschedulable, &self.ready, &self.allocatable)
             == (&other.labels, &other.taints, other.unschedulable, &other.ready, &other.allocatable)
+    }
+    /// Whether the two say the same about which plans they need, and who has them.
+    pub(super) fn tells_the_same(&self, other: &Self) -> bool {
+        (&self.uid, &self.labels, &self.annotations, &self.taints, &self.conditions)
+            == (&other.uid, &other.labels, &other.annotations, &other.taints, &other.conditions)
+            && (self.created, self.unschedulable, self.cordon, &self.ready, &self.kubelet_version)
+                == (other.created, other.unschedulable, other.cordon, &other.ready, &other.kubelet_version)
     }
     /// Whether somebody has marked the machine as off.
     #[must_use]

@@ -1,10 +1,13 @@
 //! Indexes that find some nodes without looking at all nodes.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::{Node, Text};
 use crate::api::names;
+
+/// How many changes of nodes are remembered. Whoever has missed more reads all nodes.
+const MAX_CHANGES: usize = 1024;
 
 /// Nodes by name.
 type Nodes = BTreeMap<Text, Arc<Node>>;
@@ -12,25 +15,46 @@ type Nodes = BTreeMap<Text, Arc<Node>>;
 /// The nodes that every decision has to look at.
 #[derive(Debug, Default, Clone)]
 pub(super) struct NodeIndexes {
-    /// Nodes with an annotation, a label, a taint or a condition of drainplan.
+    /// Nodes with an annotation, a label, a taint or a condition of drainplan. The result of a standing plan is on all its nodes, and
+    /// does not count.
     pub(super) marked: Nodes,
     pub(super) unhealthy: Nodes,
     pub(super) control_plane: Nodes,
+    /// The names of the nodes that have changed last, the oldest first.
+    changed: VecDeque<Text>,
+    /// How many changes there have been.
+    pub(super) changes: u64,
 }
 
 impl NodeIndexes {
     /// Takes in the new state of a node.
     pub(super) fn update(&mut self, node: &Arc<Node>) {
-        let is_marked = node.annotations.keys().any(|key| key.starts_with(names::PREFIX))
-            || node.labels.get(names::STATE).is_some()
-            || node
-                .taints
-                .iter()
-                .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
-            || node.maintenance.values().any(|is_ours| *is_ours);
+        let is_marked =
+            node.annotations.keys().any(|key| key.starts_with(names::PREFIX) && **key != *names::LAST_RESULT)
+                || node.labels.get(names::STATE).is_some()
+                || node
+                    .taints
+                    .iter()
+                    .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
+                || node.maintenance.values().any(|is_ours| *is_ours);
         set(&mut self.marked, node, is_marked);
         set(&mut self.unhealthy, node, node.is_unhealthy());
         set(&mut self.control_plane, node, node.has_api_role() || node.has_etcd_role());
+    }
+
+    /// Counts a change of a node.
+    pub(super) fn count_change(&mut self, name: Text) {
+        if self.changed.len() == MAX_CHANGES {
+            self.changed.pop_front();
+        }
+        self.changed.push_back(name);
+        self.changes += 1;
+    }
+
+    /// Returns the nodes of the changes after this one; `None` if some of them are forgotten.
+    pub(super) fn changed_since(&self, change: u64) -> Option<impl Iterator<Item = &Text>> {
+        let later = usize::try_from(self.changes.checked_sub(change)?).ok()?;
+        Some(self.changed.range(self.changed.len().checked_sub(later)?..))
     }
 
     /// Removes a node.

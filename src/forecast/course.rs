@@ -11,8 +11,8 @@ use super::limits::{self, Bounded, Limit};
 use super::pod_times::Learner;
 use super::question::Question;
 use crate::api::{
-    Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NodeNames, NodePhase, NodeReason, NodeStatus,
-    PlanPhase, PlanWarning, Reason, WaitFor, condition,
+    Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NodeNames, NodePhase, NodeReason, NodeSignal,
+    NodeStatus, PlanPhase, PlanWarning, Reason, StallReason, WaitFor, condition,
 };
 use crate::cluster::{Cluster, Text};
 use crate::explain::has_operator_rule;
@@ -137,6 +137,8 @@ pub fn run_within(
     let stuck_after = stuck_after.saturating_add(plan.spec.idle_timeout().value());
     let stuck_after =
         stuck_after.saturating_add(plan.spec.checks.iter().map(Check::duration).max().unwrap_or_default());
+    let signals = plan.spec.nodes.when.iter().map(NodeSignal::duration);
+    let stuck_after = stuck_after.saturating_add(signals.max().unwrap_or_default());
     let earlier_run = plan.status.as_ref().and_then(DrainPlanStatus::ended_run).map(|last| last.run);
     let mut goes_on = watch(&world, &[]).is_continue();
     while goes_on && step(&mut world, until)? {
@@ -179,7 +181,13 @@ pub fn run_within(
         }
     }
     let plan = world.store().plans().find(|plan| plan.name_any() == question.plan);
-    course.message = plan.and_then(|plan| why_it_does_not_end(plan.status.as_ref()?));
+    let status = plan.and_then(|plan| plan.status.as_ref());
+    course.message = status.and_then(why_it_does_not_end);
+    let ready = status.and_then(|status| status.condition(condition::READY));
+    if ready.is_some_and(|ready| ready.reason == condition::NOTHING_NEEDED) {
+        course.message = status.and_then(|status| Some(status.needs.as_ref()?.to_string()));
+        (course.started_at, course.ended_at) = (Some(question.now), Some(question.now));
+    }
     Ok(course)
 }
 
@@ -220,7 +228,11 @@ fn world(question: &Question, cluster: Cluster) -> World {
 fn cannot_start(status: &DrainPlanStatus) -> bool {
     let is_invalid =
         status.started_at.is_none() && matches!(status.phase, Some(PlanPhase::Invalid | PlanPhase::NoNodes));
-    is_invalid || status.stalled_reason() == Some(condition::NODE_NOT_BACK)
+    let reason = status.stalled_reason().and_then(StallReason::parse);
+    let is_busy = status.nodes.iter().any(|node| node.phase.is_in_progress());
+    is_invalid
+        || reason == Some(StallReason::NodeNotBack)
+        || (reason == Some(StallReason::TooManySignals) && !is_busy)
 }
 
 fn why_it_does_not_end(status: &DrainPlanStatus) -> Option<String> {
@@ -367,8 +379,10 @@ impl Course {
             Some(timeout) => format!("it takes longer than {timeout} (timeouts.plan)"),
             None => "other nodes have failed".to_owned(),
         };
-        for node in cluster.nodes().filter(|node| selects(&plan.spec.nodes, node) && node.created <= started)
-        {
+        let is_needed = |name: &str| status.needs.as_ref().is_none_or(|needs| needs.node(name).is_some());
+        let selected =
+            cluster.nodes().filter(|node| selects(&plan.spec.nodes, node) && node.created <= started);
+        for node in selected.filter(|node| is_needed(&node.name)) {
             let course = self.nodes.entry(node.name.to_string()).or_default();
             if !course.phase.is_some_and(NodePhase::has_ended) && course.reason.is_none() {
                 course.reason = Some(NodeReason::PlanEnded.to_string());

@@ -11,6 +11,7 @@ use super::lifecycle::{
     in_progress, job_requests, jobs, not_back, plan_end, preflight, release, start, versions, warnings,
 };
 use super::messages;
+use super::needs::{self, standing};
 use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
@@ -33,14 +34,19 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         check_queries::observe(&mut draft, ctx);
         check_names(&mut draft, ctx);
         not_back::check(&mut draft, ctx);
-        if draft.state.finished.is_some() {
+        if draft.state.finished.is_some() || draft.stands_by() {
             check_queries::stall(&mut draft);
         }
+        needs::observe(&mut draft, ctx);
+        standing::record_failures(&mut draft, ctx);
+        draft.standby = draft.stands_by().then(|| standing::standby(&draft, ctx)).flatten();
         start_next_run(&mut draft, ctx);
-        if draft.state.finished.is_none() {
+        let has_no_run = draft.stands_by() && !(draft.is_next_run_due() && draft.stalled.is_none());
+        if draft.state.finished.is_none() && !has_no_run {
             work(&mut draft, ctx);
         }
         warnings::check_spec(&mut draft, ctx);
+        needs::warn(&mut draft);
     }
     job_requests::send(&mut draft, ctx);
     release::release_nodes(&mut draft, ctx);
@@ -111,7 +117,7 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             draft.window.changes().for_each(|change| ctx.wake(change));
             if draft.window.is_never_open() {
                 messages::awaiting_window(false, None)
-            } else if draft.repeats() && draft.window.never_closes() {
+            } else if draft.repeats() && !draft.plan.spec.is_standing() && draft.window.never_closes() {
                 messages::never_opens_again()
             } else {
                 return;
@@ -126,6 +132,10 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 ///
 /// A node that existed once and was deleted since is not among them.
 fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    if draft.plan.spec.nodes.selector.is_some() {
+        draft.state.missing.clear();
+        return;
+    }
     let is_new = draft.has_new_spec();
     let selection = ctx.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
     let is_missing = |name: &&Text| {
@@ -143,10 +153,10 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     }
 }
 
-/// Starts the next run if a window has opened since the last one ended, and the last one holds no node any more.
+/// Starts the next run if it is due, and the last one holds no node any more.
 fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let holds_nodes = ctx.claimed.contains_key(draft.uid());
-    if draft.is_next_run_due() && !holds_nodes && draft.stalled.is_none() {
+    if draft.is_next_run_due() && draft.state.finished.is_some() && !holds_nodes && draft.stalled.is_none() {
         let number = draft.state.run.checked_add(1).unwrap_or(1);
         let PlanState { last, missing, moved, job_attempts, maintained, .. } =
             std::mem::take(&mut draft.state);
@@ -158,6 +168,7 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 fn select_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     draft.selection = ctx.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
     draft.remaining = ctx.selections.remaining(draft.plan, &draft.state.unlisted);
+    needs::narrow(draft);
     draft.total = draft.state.node_count() + draft.pending_count();
     if draft.total > MAX_NODES {
         draft.stall(StallReason::TooManyNodes, messages::too_many_nodes(draft.total, MAX_NODES));

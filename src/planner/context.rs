@@ -13,6 +13,7 @@ use super::cache::known_pods::KnownPods;
 use super::cache::long_preflight::LongPreflight;
 use super::input::Settings;
 use super::mode::Mode;
+use super::needs::KnownNeeds;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
@@ -31,6 +32,8 @@ pub struct Context<'a> {
     pub known_capacity: RefCell<KnownCapacity>,
     /// Preflights over many nodes, by the uid of the plan.
     pub preflights: HashMap<String, LongPreflight>,
+    /// What is known about the signals of nodes, by the uid of the plan.
+    pub needs: HashMap<String, KnownNeeds>,
     pub settings: &'a Settings,
     pub mode: Mode,
     pub now: Timestamp,

@@ -9,6 +9,8 @@ use kube::ResourceExt as _;
 use super::gates::health::NodeHealth;
 use super::gates::hold::{Hold, Scope};
 use super::messages;
+use super::needs::Survey;
+use super::needs::standing::Standby;
 use super::pods::evictable_pods::EvictablePods;
 use super::request::Request;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
@@ -32,6 +34,10 @@ pub struct PlanDraft<'a> {
     pub pods_awaiting_status: BTreeSet<Text>,
     pub window: WindowState,
     pub selection: Arc<Selection>,
+    /// Which nodes need the plan, with `nodes.when` or `repeat: WhenNeeded`.
+    pub needs: Option<Arc<Survey>>,
+    /// Why a standing plan starts no run.
+    pub standby: Option<Standby>,
     /// The selected nodes that are pending or listed in the status.
     pub remaining: Arc<RemainingNodes>,
     /// How many nodes the plan has, deleted ones included.
@@ -133,6 +139,8 @@ impl<'a> PlanDraft<'a> {
             state: PlanState::clone(state),
             window: WindowState::default(),
             selection: Arc::default(),
+            needs: None,
+            standby: None,
             remaining: Arc::default(),
             total: 0,
             health: NodeHealth::default(),
@@ -188,7 +196,7 @@ impl<'a> PlanDraft<'a> {
         self.is_preflight() && self.pending.get(node).is_some_and(|hold| hold.scope == Scope::Turn)
     }
 
-    // --- runs: with `repeat: EachWindow` a new one starts whenever a window opens ---
+    // --- runs: with `repeat: EachWindow` a new one starts whenever a window opens, with `WhenNeeded` when a node needs it ---
 
     /// Whether another run follows each run.
     pub fn repeats(&self) -> bool {
@@ -205,8 +213,23 @@ impl<'a> PlanDraft<'a> {
         self.state.finished.is_some() && self.plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended)
     }
 
-    /// Whether a window has opened since the last run ended, and the plan is not suspended.
+    /// Whether a standing plan is before its first run, or between two runs.
+    pub fn stands_by(&self) -> bool {
+        self.plan.spec.is_standing()
+            && !self.is_preflight()
+            && (self.state.finished.is_some() || self.state.started_at.is_none())
+    }
+
+    /// Whether a standing plan has no run, and no node needs one. Its status then has nothing that changes by itself.
+    pub fn is_at_rest(&self) -> bool {
+        self.stands_by() && self.needs.as_ref().is_some_and(|needs| needs.status.needed == 0)
+    }
+
+    /// Whether the next run may start: a window has opened since the last one ended, or a node needs a standing plan.
     pub fn is_next_run_due(&self) -> bool {
+        if self.plan.spec.is_standing() {
+            return self.stands_by() && self.standby.is_none() && !self.plan.spec.suspend;
+        }
         let ended = self.state.finished.filter(|_| self.repeats()).map(|(at, _)| at);
         let opened = self.window.open.and_then(|open| open.opens);
         ended.zip(opened).is_some_and(|(ended, opened)| opened > ended) && !self.plan.spec.suspend
@@ -219,7 +242,8 @@ impl<'a> PlanDraft<'a> {
 
     /// Returns the number of the run, if there may be several.
     pub fn run_number(&self) -> Option<i32> {
-        (self.repeats() || self.state.last.is_some()).then_some(self.state.run)
+        let has_none = self.stands_by() && self.state.last.is_none() && self.state.finished.is_none();
+        ((self.repeats() || self.state.last.is_some()) && !has_none).then_some(self.state.run)
     }
 
     // --- nodes ---
@@ -259,7 +283,12 @@ impl<'a> PlanDraft<'a> {
 
     /// Whether the plan allows evictions now: it is not suspended or stalled, and no window has ended its drains.
     pub fn allows_evictions(&self) -> bool {
-        !self.plan.spec.suspend && self.stalled.is_none() && !self.must_stop_for_window()
+        !self.plan.spec.suspend && self.finishes_nodes() && !self.must_stop_for_window()
+    }
+
+    /// Whether the nodes in progress go on. Too many signals only keep further nodes from starting.
+    pub fn finishes_nodes(&self) -> bool {
+        self.stalled.as_ref().is_none_or(|Stall(reason, _)| *reason == StallReason::TooManySignals)
     }
 
     /// Whether nodes that are being drained must be uncordoned, because the window has closed.

@@ -16,6 +16,7 @@ mod input;
 mod lifecycle;
 mod messages;
 mod mode;
+mod needs;
 mod order;
 mod pods;
 mod report;
@@ -92,6 +93,7 @@ pub fn decide(
         known_pods: RefCell::new(std::mem::take(&mut cache.known_pods)),
         known_capacity: RefCell::new(std::mem::take(&mut cache.known_capacity)),
         preflights: std::mem::take(&mut cache.preflights),
+        needs: std::mem::take(&mut cache.needs),
         settings,
         mode: Mode::of(settings),
         now,
@@ -154,6 +156,7 @@ pub fn decide(
     cache.known_pods = ctx.known_pods.into_inner();
     cache.known_capacity = ctx.known_capacity.into_inner();
     cache.preflights = ctx.preflights;
+    cache.needs = ctx.needs;
     Decisions {
         plans: decisions,
         cleanup,

@@ -214,6 +214,8 @@ pub enum NodeChange {
     DropStaleAnnotation,
     /// Remove the label and the marks of a node that is not in maintenance, and is no canary.
     DropStaleLabel,
+    /// Store the results of standing plans. `value` is the value of the annotation.
+    Record { value: String },
 }
 
 impl NodeChange {

@@ -30,6 +30,7 @@ pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
         ready: "True".into(),
         pressure: Box::default(),
         maintenance: BTreeMap::new(),
+        conditions: Box::default(),
         boot_id: "boot-1".into(),
         kubelet_version: "v1.37.2".into(),
         cordon: crate::cluster::Cordon::default(),

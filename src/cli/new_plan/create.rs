@@ -46,6 +46,9 @@ pub fn manifest(name: &str, spec: &Value) -> anyhow::Result<Value> {
     if let Some(problem) = read.after_drain.as_ref().and_then(AfterDrain::version_problem) {
         anyhow::bail!(problem);
     }
+    if let Some(problem) = read.signal_problem() {
+        anyhow::bail!(problem);
+    }
     let rules = read.pod_policy().rules;
     anyhow::ensure!(
         rules

@@ -57,6 +57,18 @@ pub struct SpecFlags {
     /// Drain these nodes, in this order.
     #[arg(long, value_name = "NODE,…", value_delimiter = ',')]
     nodes: Vec<String>,
+    /// Of these nodes, take only those with this condition, such as KernelDeadlock or GpuHealthy=False. May be repeated.
+    #[arg(long, value_name = "TYPE[=STATUS]")]
+    when_condition: Vec<String>,
+    /// Of these nodes, take only those with this taint. May be repeated.
+    #[arg(long, value_name = "KEY[=VALUE]")]
+    when_taint: Vec<String>,
+    /// Of these nodes, take only those with this label. May be repeated.
+    #[arg(long, value_name = "KEY[=VALUE]")]
+    when_label: Vec<String>,
+    /// Keep the plan, and run it whenever a node has one of these signals or lacks --kubelet-version.
+    #[arg(long, conflicts_with = "repeat")]
+    when_needed: bool,
     /// The maintenance to wait for on each empty node [default: Nothing].
     #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
     wait_for: Option<WaitFor>,
@@ -184,6 +196,8 @@ impl SpecFlags {
             ("timeouts.node", self.timeout.as_ref().map(|timeout| json!(timeout))),
             ("windows", window),
             ("repeat", if_set(self.repeat, json!("EachWindow"))),
+            ("repeat", if_set(self.when_needed, json!("WhenNeeded"))),
+            ("nodes.when", Some(self.signals()).filter(|signals| !signals.is_empty()).map(Value::Array)),
             ("pods.emptyDir", if_set(self.delete_emptydir_data, json!("Evict"))),
             ("pods.unmanaged", if_set(self.force, json!("Evict"))),
             ("preflightOnly", if_set(self.preflight, json!(true))),
@@ -201,6 +215,21 @@ impl SpecFlags {
         let limit = spec.pointer("/pace/maxConcurrentNodes");
         ensure!(limit.is_none_or(|limit| limit != 0 && limit != "0%"), "--concurrency must be at least 1");
         Ok(spec)
+    }
+
+    fn signals(&self) -> Vec<Value> {
+        let kinds = [
+            ("condition", "status", &self.when_condition),
+            ("taint", "value", &self.when_taint),
+            ("label", "value", &self.when_label),
+        ];
+        let signals = kinds.into_iter().flat_map(|(kind, detail, flags)| {
+            flags.iter().map(move |flag| match flag.split_once('=') {
+                Some((name, value)) => json!({kind: name, detail: value}),
+                None => json!({kind: flag}),
+            })
+        });
+        signals.collect()
     }
 
     fn selected_nodes(&self) -> anyhow::Result<Value> {

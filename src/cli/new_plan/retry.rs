@@ -10,7 +10,7 @@ use serde_json::json;
 
 use super::create;
 use super::flags::Retry;
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase};
+use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase};
 use crate::cli::args::Global;
 use crate::cli::live::Live;
 use crate::cli::output::{Outcome, say, warn};
@@ -105,8 +105,15 @@ async fn nodes(
             || status.nodes.iter().any(|node| node.name == *name && node.phase.has_ended())
     };
     let has_pending = status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
-    let unstarted =
-        selected.into_iter().filter(|name| has_pending && existing.contains(name) && !has_ended(name));
+    let is_due = |name: &str| {
+        status
+            .needs
+            .as_ref()
+            .is_none_or(|needs| needs.node(name).is_some_and(|need| need.state == NeedState::Due))
+    };
+    let unstarted = selected
+        .into_iter()
+        .filter(|name| has_pending && existing.contains(name) && !has_ended(name) && is_due(name));
     Ok((failed, unstarted.collect()))
 }
 

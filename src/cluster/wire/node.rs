@@ -5,7 +5,7 @@ use smol_str::SmolStr;
 
 use crate::api::names;
 use crate::cluster::interner::Interner;
-use crate::cluster::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, Taint};
+use crate::cluster::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, Taint};
 
 use super::meta::{Condition, Meta, OURS, condition, or_default, writers};
 use super::resources::Amounts;
@@ -86,6 +86,17 @@ impl WireNode {
             (is_ours || found.status == "True").then(|| (interner.text(name), is_ours))
         };
         let maintenance = MAINTENANCE_CONDITIONS.iter().filter_map(set_by_us).collect();
+        let others = status
+            .conditions
+            .iter()
+            .filter(|found| found.kind != "Ready" && found.reason != names::CONDITION_REASON);
+        let conditions = others.map(|found| NodeCondition {
+            kind: interner.text(&found.kind),
+            status: interner.text(&found.status),
+            text: interner.text(&format!("{}\n{}", found.reason, found.message)),
+            since: found.since,
+        });
+        let conditions = conditions.collect();
         let mut taint = |taint: WireTaint| Taint {
             key: interner.text(&taint.key),
             value: interner.text(&taint.value),
@@ -110,6 +121,7 @@ impl WireNode {
             ready: interner.text(ready),
             pressure,
             maintenance,
+            conditions,
             boot_id: status.node_info.boot_id.into(),
             kubelet_version: interner.text(&status.node_info.kubelet_version),
         }

@@ -109,7 +109,8 @@ impl Forecaster {
 fn is_interesting(plan: &DrainPlan) -> bool {
     let status = plan.status.as_ref();
     let is_active = status.is_some_and(|status| status.phase.is_some() && !status.run_has_ended());
-    is_active && !plan.spec.suspend && !plan.spec.preflight_only
+    let stands_by = plan.spec.is_standing() && status.is_none_or(|status| status.started_at.is_none());
+    is_active && !stands_by && !plan.spec.suspend && !plan.spec.preflight_only
 }
 
 /// Simulates plans, which are given by uid and name. A panic costs one plan its forecast, and nothing else.

@@ -96,7 +96,8 @@ impl Notifier {
 /// Returns the start of a run, and the most important kind of the other events.
 fn notices(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus, events: &[PlanEvent]) -> Vec<Notice> {
     // A repeating plan often finds no node that needs it.
-    if new.run_has_ended() && new.node_counts.as_ref().is_none_or(|counts| counts.total == 0) {
+    let is_stalled = new.needs.is_some() && new.stalled_reason().is_some();
+    if new.run_has_ended() && !is_stalled && new.node_counts.as_ref().is_none_or(|counts| counts.total == 0) {
         return Vec::new();
     }
     let is_new_run = new.started_at.is_some()
@@ -105,7 +106,9 @@ fn notices(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus, events: &[PlanE
         .node_counts
         .as_ref()
         .filter(|_| is_new_run && !new.run_has_ended() && new.phase == Some(PlanPhase::Running));
-    let start = start.map(|counts| Notice { verb: "has started", wait: None, sentence: counts.to_string() });
+    let needs = new.needs.as_ref().map(|needs| format!("; {needs}")).unwrap_or_default();
+    let start =
+        start.map(|counts| Notice { verb: "has started", wait: None, sentence: format!("{counts}{needs}") });
     let ranked = events.iter().filter(|event| event.subject == Subject::Plan).filter_map(|event| {
         let (rank, verb, wait) = match event.reason {
             "Completed" => (0, "has completed", None),

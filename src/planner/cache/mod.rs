@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use super::needs::KnownNeeds;
 use super::state::plan_state::{KnownPlan, PlanState};
 use super::state::selection::Selections;
 use crate::api::DrainPlan;
@@ -25,11 +26,19 @@ pub struct Cache {
     pub(super) known_capacity: KnownCapacity,
     /// Preflights over many nodes, by the uid of the plan. With an empty cache they begin again.
     pub(super) preflights: HashMap<String, LongPreflight>,
+    /// What is known about the signals of nodes, by the uid of the plan.
+    pub(super) needs: HashMap<String, KnownNeeds>,
     /// The plans of the last decision, in order.
     plans: Vec<KnownPlan>,
 }
 
 impl Cache {
+    /// Returns how many nodes the decisions with this cache have visited in order to find the nodes of their plans.
+    #[must_use]
+    pub fn visited_nodes(&self) -> usize {
+        self.selections.visited + self.needs.values().map(|known| known.visited).sum::<usize>()
+    }
+
     /// Returns the states of the plans, and whether a plan has changed since the last decision.
     pub fn read_plans(&mut self, plans: &[&Arc<DrainPlan>]) -> (Vec<KnownPlan>, bool) {
         let is_same = |(known, plan): (&KnownPlan, &&Arc<DrainPlan>)| Arc::ptr_eq(&known.plan, plan);
@@ -47,6 +56,7 @@ impl Cache {
             self.selections.keep_only(plans);
             let exists = |uid: &String| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid));
             self.preflights.retain(|uid, _| exists(uid));
+            self.needs.retain(|uid, _| exists(uid));
             self.known_capacity.refusals.retain(|uid, _| exists(uid));
         }
         (self.plans.clone(), has_changed)

@@ -43,14 +43,24 @@ pub fn are_started(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 /// Whether a node becomes a canary if it is started now.
 pub fn is_needed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
     let group = |name| control_plane::goes_first(draft, ctx, name);
-    draft.plan.spec.canary().is_some()
-        && in_phase(draft, CanaryPhase::Passed).all(|(name, _)| group(name) != group(node))
+    draft.plan.spec.canary().is_some() && passed(draft, ctx).all(|name| group(name) != group(node))
+}
+
+/// Returns the canaries that have passed. One with an earlier target version shows nothing about the present one.
+fn passed<'r>(draft: &'r PlanDraft<'_>, ctx: &'r Context<'_>) -> impl Iterator<Item = &'r Text> {
+    let target = draft.plan.spec.target_version();
+    let counts = move |name: &&Text| {
+        target
+            .zip(ctx.cluster.node(name))
+            .is_none_or(|(target, node)| target.is_reached_by(&node.kubelet_version))
+    };
+    in_phase(draft, CanaryPhase::Passed).map(|(name, _)| name).filter(counts)
 }
 
 /// Whether a canary is still to be chosen.
 pub fn is_chosen_next(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     let is_worker = |name: &Text| !control_plane::goes_first(draft, ctx, name);
-    let has_passed = in_phase(draft, CanaryPhase::Passed).any(|(name, _)| is_worker(name));
+    let has_passed = passed(draft, ctx).any(is_worker);
     draft.plan.spec.canary().is_some() && !has_passed && !are_started(draft, ctx)
 }
 

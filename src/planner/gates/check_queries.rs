@@ -44,7 +44,8 @@ pub fn stall(draft: &mut PlanDraft<'_>) {
     let mut checks = draft.hooks.checks.iter().map(|(status, _)| status);
     let check = checks.find(|status| status.result == CheckResult::Invalid);
     let check = check.map(|status| format!("check {}: {}", status.name, status.message));
-    let has_more = || draft.state.finished.is_some() || draft.pending_nodes().next().is_some();
+    let has_more =
+        || draft.state.finished.is_some() || draft.stands_by() || draft.pending_nodes().next().is_some();
     let why = check.or_else(|| draft.hooks.wrong_template.clone().filter(|_| has_more()));
     if let Some(why) = why.filter(|_| draft.state.in_progress().next().is_none()) {
         draft.stall(StallReason::InvalidSpec, why);

@@ -73,6 +73,11 @@ impl Hold {
 }
 
 impl Ends {
+    /// Returns the time of the end, if it is known.
+    pub fn at(self) -> Option<Timestamp> {
+        if let Self::At(at) = self { Some(at) } else { None }
+    }
+
     /// Returns `ByItself` if the awaited thing has a deadline, and `Uncertain` if not.
     pub fn by_itself_if(has_deadline: bool) -> Self {
         if has_deadline { Self::ByItself } else { Self::Uncertain }

@@ -17,7 +17,7 @@ pub mod replacements;
 pub mod round;
 pub mod shared_checks;
 pub mod slots;
-mod soak;
+pub mod soak;
 pub mod unavailable;
 mod unmodelled_pods;
 mod version_skew;
@@ -25,6 +25,7 @@ pub mod window;
 
 use super::context::Context;
 use super::draft::PlanDraft;
+use super::needs;
 use super::order::precedence::Precedence;
 use super::pods::evictable_pods::EvictablePods;
 use crate::cluster::Node;
@@ -63,6 +64,7 @@ struct Case<'c, 'a> {
 #[rustfmt::skip]
 #[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
 pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
+    Gate("signal", &[Choice], EachNode(|c| needs::hold(c.draft, c.node))),
     Gate("claim", &[Preflight, Choice], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node))),
     Gate("foreign cordon", &[Choice], EachNode(|c| unavailable::cordoned(c.draft, c.node))),
     Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),

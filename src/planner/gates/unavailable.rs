@@ -26,7 +26,7 @@ pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
 /// Holds a node that somebody else has cordoned, if the plan leaves such nodes alone. It is skipped when no other node is left.
 pub fn cordoned(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
     let message =
-        (draft.plan.spec.nodes.skips_cordoned() && node.is_out_of_use()).then(messages::cordoned_by_other)?;
+        (draft.plan.spec.skips_cordoned() && node.is_out_of_use()).then(messages::cordoned_by_other)?;
     Some(Hold::new(NodeReason::CordonedByOther, Scope::Unavailable, Ends::Never, message))
 }
 

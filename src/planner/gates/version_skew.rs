@@ -6,7 +6,7 @@ use kube::ResourceExt as _;
 
 use super::control_plane;
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{NodeReason, WaitFor};
+use crate::api::{NeedState, NodeReason, WaitFor};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -21,7 +21,7 @@ pub fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) 
         return None;
     }
     let members = || ctx.cluster.control_plane_nodes();
-    let mut others = ctx.others(draft.uid()).filter(|other| other.is_active() && !other.is_preflight());
+    let mut others = ctx.others(draft.uid()).filter(|other| will_run(other) && !other.is_preflight());
     let (other, member) =
         others.find_map(|other| Some((other, members().find(|member| will_upgrade(other, member))?)))?;
     let is_stalled = other.plan.status.as_ref().is_some_and(|status| status.stalled_reason().is_some());
@@ -39,7 +39,7 @@ pub fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
     let target = draft.plan.spec.target_version().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
     // A preflight counts on all plans that would upgrade the member far enough, also on itself.
     let will_catch_up = |member: &Node| {
-        ctx.plans.iter().filter(|known| known.is_active() && will_upgrade(known, member)).any(|known| {
+        ctx.plans.iter().filter(|known| will_run(known) && will_upgrade(known, member)).any(|known| {
             known
                 .plan
                 .spec
@@ -57,13 +57,25 @@ pub fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
     Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
 }
 
+/// Whether a plan is in a run, or starts one as soon as a node needs it.
+fn will_run(known: &KnownPlan) -> bool {
+    known.is_active() || (known.plan.spec.is_standing() && known.plan.metadata.deletion_timestamp.is_none())
+}
+
 /// Whether a plan upgrades a node now, or has yet to.
 fn will_upgrade(KnownPlan { plan, state }: &KnownPlan, node: &Node) -> bool {
+    let need = plan.status.as_ref().and_then(|status| status.needs.as_ref()?.node(&node.name));
+    let is_needed = need.map_or(plan.spec.nodes.when.is_empty(), |need| need.state <= NeedState::Observed);
     let is_pending = || {
         selects(&plan.spec.nodes, node)
-            && state.started_at.is_none_or(|started| node.created <= Some(started))
+            && (plan.spec.is_standing()
+                || state.started_at.is_none_or(|started| node.created <= Some(started)))
+            && is_needed
             && !versions::is_up_to_date(&plan.spec, node)
     };
     plan.spec.wait_for() == WaitFor::Upgrade
-        && state.node(&node.name).map_or_else(is_pending, |node| node.is_in_progress())
+        && state
+            .node(&node.name)
+            .filter(|_| state.finished.is_none())
+            .map_or_else(is_pending, |node| node.is_in_progress())
 }

@@ -12,12 +12,12 @@ use crate::planner::context::Context;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::gates::{self, replacements};
-use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::{accepted_returns, deletions, judge, operators, returning_pods, stranded, surge};
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::{messages, needs};
 
 /// What keeps a cordoned node in the phase Draining.
 enum Left {
@@ -136,7 +136,10 @@ impl Drain<'_, '_> {
                 refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend)),
             );
         }
-        if draft.must_stop_for_window() || gates::unavailable::cordoned(draft, node).is_some() {
+        if draft.must_stop_for_window()
+            || gates::unavailable::cordoned(draft, node).is_some()
+            || needs::has_cleared(draft, node)
+        {
             return Next::Requeue(Requeue::GivenUp);
         }
         step.draining = Some(DrainingNode { node: node.name.clone(), since, is_prepared: false });

@@ -12,7 +12,9 @@ use super::jobs::{self, Unfinished};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
 use super::{devices, vanished};
-use crate::api::{JobPhase, JobStatus, JobStep, NodeReason, NodeStage, Then, WaitFor, after, names};
+use crate::api::{
+    DrainPlanSpec, JobPhase, JobStatus, JobStep, NodeReason, NodeStage, Then, WaitFor, after, names,
+};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -48,10 +50,13 @@ struct Maintenance<'s, 'a> {
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) -> Next {
     let spec = &draft.plan.spec;
     state.drained_at = Some(ctx.now);
+    if state.maintenance.signal_returned {
+        return Next::KeepOut(messages::signal_returned(&node.name));
+    }
     if !spec.has_maintenance() {
         return Next::Done(None);
     }
-    remember(state, node);
+    remember(spec, state, node);
     state.maintenance.node_pods = daemon_pods::record(spec, ctx.cluster, node);
     state.maintenance.devices = devices::record(spec, node);
     let (stage, awaited) = if spec.leave_load_balancers().is_some() {
@@ -84,7 +89,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     };
     match progress {
         Progress::Over(how) => Next::Done(Some(how)),
-        Progress::Failed(stage, why) => fail_by_job(step, stage, &why),
+        Progress::Failed(stage, why) => fail_by_job(spec, step, stage, &why),
         Progress::Waiting(stage, _, awaited) if ctx.now >= deadline => {
             time_out(draft, ctx, node.as_deref(), step, stage, &awaited)
         }
@@ -95,7 +100,8 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     }
 }
 
-/// Fails a node at its deadline. It stays cordoned if it is broken.
+/// Fails a node at its deadline. It stays cordoned if it is broken. A standing plan always leaves it cordoned: the uncordon is how a
+/// person lets the plan go on.
 fn time_out(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
@@ -113,6 +119,7 @@ fn time_out(
         .any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_restarted))
     {
         return fail_by_job(
+            &draft.plan.spec,
             step,
             stage,
             &messages::maintenance_timed_out(&timeout, &step.name, false, awaited),
@@ -121,6 +128,7 @@ fn time_out(
     let state = &mut step.state;
     let stays = node.is_some_and(|node| {
         daemon_pods::check_stable(ctx, node, state, daemon_pods::settling(node, state)).is_err()
+            || draft.plan.spec.is_standing()
     });
     state.maintenance.left_cordoned = stays;
     Next::Fail(
@@ -130,14 +138,15 @@ fn time_out(
 }
 
 /// Fails a node because of a Job. If a Job has begun and not succeeded, the node stays cordoned: it may be Ready and still not in order.
-fn fail_by_job(step: &mut Step, stage: NodeStage, why: &str) -> Next {
+fn fail_by_job(spec: &DrainPlanSpec, step: &mut Step, stage: NodeStage, why: &str) -> Next {
     let named = [
         (NodeStage::MaintenanceJob, JobStep::Maintenance),
         (NodeStage::AfterReturnJob, JobStep::AfterReturn),
     ];
     step.jobs.iter_mut().for_each(|job| job.reported = named.contains(&(stage, job.step)));
     let is_open = |job: &JobStatus| job.uid.is_some() && job.phase != JobPhase::Succeeded;
-    let stays = step.jobs.iter().any(|job| job.step != JobStep::BeforeDrain && is_open(job));
+    let stays =
+        spec.is_standing() || step.jobs.iter().any(|job| job.step != JobStep::BeforeDrain && is_open(job));
     step.state.maintenance.left_cordoned = stays;
     Next::Fail(NodeReason::MaintenanceJobFailed, messages::maintenance_job_failed(&step.name, why, stays))
 }
@@ -168,8 +177,9 @@ impl Maintenance<'_, '_> {
         if is_job_to_come(draft, step) {
             // A reboot or an upgrade before the Job is not the one that the plan waits for.
             (step.state.boot_id, step.state.kubelet_version) = (None, None);
+            step.state.maintenance.target_version = None;
         }
-        remember(&mut step.state, node);
+        remember(&draft.plan.spec, &mut step.state, node);
         let arrived = if step.state.maintenance.uncordoned_early { None } else { self.arrived_pods(step) };
         let work =
             work(draft, node, &step.state, step.job(JobStep::Maintenance).is_some_and(|job| job.complete));
@@ -332,8 +342,11 @@ fn behind(stage: NodeStage, job: Unfinished) -> Progress {
     }
 }
 
-/// Stores the boot ID and the kubelet version, unless they are stored.
-fn remember(state: &mut NodeState, node: &Node) {
+/// Stores the boot ID, the kubelet version and the target of a standing plan, unless they are stored.
+fn remember(spec: &DrainPlanSpec, state: &mut NodeState, node: &Node) {
+    if let Some(target) = spec.target_version().filter(|_| spec.is_standing()) {
+        state.maintenance.target_version.get_or_insert_with(|| target.to_string());
+    }
     let known = |text: &Text| (!text.is_empty()).then(|| text.to_string());
     state.boot_id = state.boot_id.take().or_else(|| known(&node.boot_id));
     state.kubelet_version = state.kubelet_version.take().or_else(|| known(&node.kubelet_version));

@@ -11,9 +11,9 @@ use crate::planner::request::NodeChange;
 use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
 
-/// Stalls a plan between two runs if a node of the last run is not back.
+/// Stalls a plan between two runs if a node of the last run is not back. A standing plan reads that from the nodes.
 pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if !draft.repeats() || !draft.is_between_runs() {
+    if !draft.repeats() || draft.plan.spec.is_standing() || !draft.is_between_runs() {
         return;
     }
     let lost = draft.state.nodes.iter().filter(|(_, state)| state.maintenance_failed());

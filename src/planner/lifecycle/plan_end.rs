@@ -86,7 +86,9 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if end_early(draft, ctx) {
         return;
     }
-    if draft.state.node_count() == 0 && !has_pending && !draft.plan.spec.nodes.may_be_none() {
+    let has_nodes =
+        draft.state.node_count() > 0 || has_pending || (draft.needs.is_some() && !draft.selection.is_empty());
+    if !has_nodes && !draft.plan.spec.nodes.may_be_none() {
         // The last node is no longer selected.
         draft.stall(StallReason::NoNodes, messages::no_nodes(&draft.plan.spec.nodes));
     }
@@ -100,7 +102,7 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if let Some(stall) = Stall::nodes_missing(ctx.cluster, &draft.state.missing) {
         draft.stalled.get_or_insert(stall);
     }
-    if draft.stalled.is_none() {
+    if draft.finishes_nodes() {
         let phase = if failed == 0 { PlanPhase::Completed } else { PlanPhase::Failed };
         draft.state.finished = Some((ctx.now, phase));
         draft.state.idle_since = None;

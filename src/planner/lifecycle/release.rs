@@ -9,6 +9,7 @@ use crate::api::{DrainPlanStatus, JobPhase, JobStep, NodeReason, Then};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
+use crate::planner::needs::standing;
 use crate::planner::pods::surge;
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::{marks, node_patch};
@@ -40,6 +41,12 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         {
             // As after `kubectl drain`: cordoned, and without an annotation.
             change = NodeChange::Release;
+        }
+        // The result comes first. Without it, the next run of a standing plan would take the node again.
+        let is_kept = matches!(change, NodeChange::KeepCordoned { .. } | NodeChange::LeaveCordoned { .. });
+        if let Some(record) = standing::record(draft, ctx, node, is_kept) {
+            draft.requests.push(record);
+            continue;
         }
         let is_canary = !is_over && state.is_some_and(|state| state.is_observed());
         let kept =

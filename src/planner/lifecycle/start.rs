@@ -6,20 +6,20 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::transition::{self, Next};
 use super::warnings;
-use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, after};
+use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::gates::round::Round;
 use crate::planner::gates::{self, canary, control_plane, slots, window};
-use crate::planner::messages;
 use crate::planner::order::precedence::Precedence;
 use crate::planner::order::queue::Queue;
 use crate::planner::pods::{deletions, moved_owners, operators, returning_pods, stranded};
 use crate::planner::report::summary;
 use crate::planner::state::node_patch::has_pending_taint;
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::{messages, needs};
 
 /// A plan often idles for a moment, such as until a replacement is created. That is not worth a warning.
 const SHORT_IDLING: SignedDuration = SignedDuration::from_secs(30);
@@ -36,7 +36,10 @@ struct Slots {
 
 impl Slots {
     fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Self {
-        let limit = draft.plan.spec.max_concurrent_nodes(draft.total);
+        let limit = draft
+            .plan
+            .spec
+            .max_concurrent_nodes(draft.needs.as_ref().map_or(draft.total, |needs| needs.selected));
         // The fastest order chooses among them.
         let upcoming = ctx.settings.upcoming.max(if draft.plan.spec.is_fastest() { 4 } else { 2 } * limit);
         Self { limit, used: in_progress(draft).count(), upcoming }
@@ -163,7 +166,12 @@ fn is_known(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
 fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     draft.pending.remove(&node.name);
     let mut state = NodeState::pending(&node.uid);
-    state.canary = canary::is_needed(draft, ctx, &node.name).then_some(CanaryPhase::Observed);
+    state.maintenance.signal_returned = needs::has_returned(draft, node);
+    if state.maintenance.signal_returned {
+        draft.state.warn(WarningReason::SignalReturned, messages::signal_returned(&node.name));
+    } else if canary::is_needed(draft, ctx, &node.name) {
+        state.canary = Some(CanaryPhase::Observed);
+    }
     control_plane::warn_of_skew(draft, ctx, &node.name);
     for (reason, warning) in warnings::of(draft, ctx, node, draft.pods.get(&node.name)) {
         draft.state.warn(reason, warning);

@@ -18,6 +18,8 @@ pub enum Next {
     Done(Option<String>),
     /// It needs no upgrade, and is done without a start.
     UpToDate(String),
+    /// It is empty and gets no maintenance, because its fault has come back after the last one.
+    KeepOut(String),
     Fail(NodeReason, String),
     /// Its Node object is gone, or somebody else has cordoned it.
     Skip(NodeReason, String),
@@ -60,6 +62,7 @@ pub fn apply(plan: &mut PlanState, name: &Text, mut node: NodeState, next: Next,
         Next::Done(message) => (NodePhase::Done, None, None, message),
         Next::Fail(reason, message) => (NodePhase::Failed, None, Some(reason), Some(message)),
         Next::UpToDate(message) => (NodePhase::Done, None, Some(NodeReason::UpToDate), Some(message)),
+        Next::KeepOut(message) => (NodePhase::Done, None, Some(NodeReason::SignalReturned), Some(message)),
         Next::Skip(reason, message) => (NodePhase::Skipped, None, Some(reason), Some(message)),
         Next::Requeue(why) => {
             remember(plan, name, why);

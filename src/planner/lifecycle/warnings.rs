@@ -44,7 +44,8 @@ pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());
     let of_last_run = last_run.and_then(|status| usize::try_from(status.node_counts.as_ref()?.total).ok());
-    let mut warnings = of_spec(&draft.plan.spec, of_last_run.unwrap_or(draft.total));
+    let selected = draft.needs.as_ref().map(|needs| needs.selected);
+    let mut warnings = of_spec(&draft.plan.spec, selected.or(of_last_run).unwrap_or(draft.total));
     warnings.extend(of_templates(draft));
     draft.state.warnings.retain(|old| match WarningReason::parse(&old.reason) {
         Some(WarningReason::JobRunsElsewhere) if draft.hooks.template.is_some() => true,
@@ -69,16 +70,22 @@ fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = (WarningReason, S
     })
 }
 
-/// Names the nodes that have joined too late for a run that ends. A plan that has its nodes deleted expects new ones.
+/// Names the nodes that have joined too late for a run that ends. A plan that has its nodes deleted expects new ones, and a standing
+/// plan takes them at once.
 pub fn check_later_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let spec = &draft.plan.spec;
-    if spec.nodes.selector.is_none() || spec.wait_for() == WaitFor::Deletion || !ctx.mode.mentions_spec {
+    if spec.nodes.selector.is_none()
+        || spec.is_standing()
+        || spec.wait_for() == WaitFor::Deletion
+        || !ctx.mode.mentions_spec
+    {
         return;
     }
     let is_left_out = |node: &&Arc<Node>| {
         node.created > draft.state.started_at
             && draft.state.node(&node.name).is_none()
             && selects(&spec.nodes, node)
+            && draft.needs.as_ref().is_none_or(|needs| needs.wanted.contains_key(&node.name))
             && !versions::is_up_to_date(spec, node)
     };
     let later: Vec<&Text> = ctx.cluster.nodes().filter(is_left_out).map(|node| &node.name).collect();

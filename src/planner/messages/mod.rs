@@ -2,6 +2,7 @@
 
 mod checks_and_jobs;
 mod maintenance;
+mod needs;
 mod outage;
 mod room;
 mod surge;
@@ -9,6 +10,7 @@ mod versions;
 
 pub use checks_and_jobs::*;
 pub use maintenance::*;
+pub use needs::*;
 pub use outage::*;
 pub use room::*;
 pub use surge::*;

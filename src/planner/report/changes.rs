@@ -6,7 +6,7 @@ use foldhash::HashSet;
 
 use super::conditions;
 use super::status::phase;
-use crate::api::{BudgetStatus, DrainPlanStatus, NodePhase};
+use crate::api::{BudgetStatus, DrainPlanStatus, NeedState, Needs, NodeNeed, NodePhase};
 use crate::planner::draft::PlanDraft;
 use crate::planner::state::plan_state::PlanState;
 
@@ -58,10 +58,17 @@ fn read_back_of(state: &PlanState) -> impl PartialEq {
     read_back!(state, state.nodes.iter(), awaited, finished, last)
 }
 
+/// Returns the signals whose time is running. One that clears must be forgotten before it comes back.
+fn observed(needs: Option<&Needs>) -> impl Iterator<Item = &NodeNeed> {
+    needs.into_iter().flat_map(|needs| &needs.nodes).filter(|node| node.state == NeedState::Observed)
+}
+
 /// Whether the new status has something that the next decision reads back. [`compare`] says the same about two statuses.
 pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
     draft.plan.status.as_ref().and_then(|status| status.phase) != Some(phase(draft))
         || read_back_of(&draft.state) != read_back_of(&draft.written)
+        || observed(draft.needs.as_ref().map(|needs| &needs.status))
+            .ne(observed(draft.plan.status.as_ref().and_then(|old| old.needs.as_ref())))
         || draft.state.moved.keys().any(|owner| !draft.written.moved.contains_key(owner))
 }
 
@@ -69,7 +76,11 @@ pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
 #[must_use]
 pub fn compare(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus) -> StatusChange {
     let Some(old) = old else { return StatusChange::Now };
-    if (old.moved != new.moved && has_new_owners(old, new)) || read_back(old) != read_back(new) {
+    let has_other_signals = observed(old.needs.as_ref()).ne(observed(new.needs.as_ref()));
+    if (old.moved != new.moved && has_new_owners(old, new))
+        || has_other_signals
+        || read_back(old) != read_back(new)
+    {
         StatusChange::Now
     } else if has_same_report(old, new) && conditions::are_stored(&old.conditions, &new.conditions) {
         StatusChange::None
@@ -97,7 +108,7 @@ fn has_same_report(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
     };
     are_equal!(
         observed_generation phase run started_at suspended_at finished_at last_run earlier_runs preflight_at idle_since missing_nodes
-        expected_end next_window progress blocked_on waiting_for control_plane_members warnings checks checks_from awaiting_checks_since
+        expected_end next_window progress blocked_on waiting_for needs control_plane_members warnings checks checks_from awaiting_checks_since
         awaited_checks_seconds awaiting_turn_since lost_canaries maintained jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
     ) && old.budgets.len() == new.budgets.len()
         && old.budgets.iter().zip(&new.budgets).all(is_same)

@@ -13,6 +13,7 @@ use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::Scope;
 use crate::planner::messages;
+use crate::planner::needs::standing::Standby;
 use crate::planner::pods::evictable_pods::{JudgedPod, rank};
 
 /// The longest message of a condition, in bytes.
@@ -82,6 +83,12 @@ pub fn are_stored(stored: &[Condition], new: &[Condition]) -> bool {
 }
 
 fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> NewCondition {
+    if let Some(Standby { reason, message, .. }) = standby(draft, status) {
+        let last = status.last_run.as_ref().map(|last| messages::between_runs(last, None));
+        let needs = status.needs.as_ref().map(ToString::to_string);
+        let message = join([needs.unwrap_or_default(), message.clone(), last.unwrap_or_default()]);
+        return NewCondition { type_: condition::READY, status: draft.is_at_rest(), reason, message };
+    }
     if let Some((completed, message)) = result(draft, status) {
         let reason = if completed { "Completed" } else { "Failed" };
         return NewCondition { type_: condition::READY, status: completed, reason, message };
@@ -96,14 +103,29 @@ fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&Expe
     NewCondition { type_: condition::READY, status: false, reason, message }
 }
 
+/// Returns why a standing plan has no run, unless something more important is to be said: a stall, a suspension, or a failed run whose
+/// nodes still need the plan.
+fn standby<'d>(draft: &'d PlanDraft<'_>, status: &DrainPlanStatus) -> Option<&'d Standby> {
+    let has_failed = status.last_run.as_ref().is_some_and(|last| last.phase == PlanPhase::Failed);
+    let shows_failure = has_failed && draft.state.finished.is_some() && !draft.is_at_rest();
+    draft.standby.as_ref().filter(|_| draft.stalled.is_none() && !draft.plan.spec.suspend && !shows_failure)
+}
+
 /// Returns whether the plan, or its last run, has completed. Between runs, a suspension or a wrong spec is more important.
 fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, String)> {
     let (_, phase) = draft.state.finished?;
     if draft.repeats() && draft.is_between_runs() && (draft.stalled.is_some() || draft.plan.spec.suspend) {
         return None;
     }
+    if standby(draft, status).is_some() {
+        return None;
+    }
     let completed = phase == PlanPhase::Completed;
     let message = match &status.last_run {
+        Some(last) if draft.plan.spec.is_standing() => {
+            let next = draft.standby.as_ref().map(|standby| standby.message.clone());
+            join([messages::between_runs(last, None), next.unwrap_or_default()])
+        }
         Some(last) if draft.repeats() => {
             // The next run waits for a node that is not back.
             let is_broken = draft.state.nodes.values().any(|node| node.maintenance.left_cordoned);
@@ -126,7 +148,7 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
 /// Returns the message about a run that has ended.
 pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed: bool) -> String {
     if completed {
-        return join([counts(status), summary::warnings(draft)]);
+        return join([counts(status), summary::kept_out(draft), summary::warnings(draft)]);
     }
     let pending = summary::pending(draft);
     // Without a failed or a pending node, nothing else says why the plan has failed.
@@ -172,9 +194,9 @@ fn stalled(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewConditi
     Some(NewCondition { type_: condition::STALLED, status: true, reason, message })
 }
 
-/// Absent without windows and exclusions, and when the plan has ended.
+/// Absent without windows and exclusions, when the plan has ended, and while no node needs a standing plan.
 fn window_open(draft: &PlanDraft<'_>, expected: Option<&ExpectedCourse>) -> Option<NewCondition> {
-    if !draft.window.limited || !draft.continues() {
+    if !draft.window.limited || !draft.continues() || draft.is_at_rest() {
         return None;
     }
     let (status, reason, message) = if let Some(open) = draft.window.open {
@@ -201,9 +223,9 @@ fn nodes_healthy(draft: &PlanDraft<'_>) -> Option<NewCondition> {
     Some(NewCondition { type_: condition::NODES_HEALTHY, status: !health.is_bad(), reason, message })
 }
 
-/// Absent without checks, and when the plan has ended.
+/// Absent without checks, when the plan has ended, and while no node needs a standing plan.
 fn checks_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
-    if draft.hooks.checks.is_empty() || !draft.continues() {
+    if draft.hooks.checks.is_empty() || !draft.continues() || draft.is_at_rest() {
         return None;
     }
     let (status, reason, message) = match checks::failing(draft) {

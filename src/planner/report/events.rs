@@ -31,7 +31,9 @@ pub fn between(plan: &str, old: Option<&DrainPlanStatus>, new: &DrainPlanStatus)
     nodes.sort_by_key(|node| Reverse(node.phase));
     let mut events = start;
     for node in nodes {
-        events.extend(of_node(plan, before.get(node.name.as_str()).copied(), node));
+        let cause =
+            new.needs.as_ref().and_then(|needs| needs.node(&node.name)).map(|need| need.cause.as_str());
+        events.extend(of_node(plan, before.get(node.name.as_str()).copied(), node, cause));
     }
     events.extend(of_yielded_nodes(old, new));
     events.extend(of_surges(plan, old, new));
@@ -81,6 +83,10 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     if old.phase != new.phase {
         match new.phase {
             Some(PlanPhase::Scheduled) if ended.is_some() => {}
+            // A standing plan without a run has nothing to announce, and its stall has its own event.
+            Some(PlanPhase::Scheduled)
+                if ready.is_some_and(|ready| ready.reason != NodeReason::AwaitingWindow.as_str())
+                    && new.needs.is_some() => {}
             Some(PlanPhase::Scheduled) => add(Severity::Normal, "AwaitingWindow", "Wait", message),
             Some(PlanPhase::Running) => add(Severity::Normal, "Running", "Drain", message),
             Some(PlanPhase::Suspended) => add(Severity::Normal, "Suspended", "Suspend", message),
@@ -121,7 +127,7 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     events
 }
 
-fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus) -> Vec<PlanEvent> {
+fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus, cause: Option<&str>) -> Vec<PlanEvent> {
     let begins_to_delete = |old: &NodeStatus| old.deleting_since.is_none() && new.deleting_since.is_some();
     if old.is_some_and(begins_to_delete) {
         let note = format!("node {}: {}", new.name, new.message.as_deref().unwrap_or_default());
@@ -148,7 +154,8 @@ fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus) -> Vec<PlanEv
     let (kind, note) = match new.phase {
         NodePhase::Draining => {
             let deadline = new.deadline.as_ref().map(|at| messages::instant(at.0)).unwrap_or_default();
-            let note = format!("plan {plan} drains node {name} until {deadline}; {message}");
+            let cause = cause.map(|cause| format!(" ({cause})")).unwrap_or_default();
+            let note = format!("plan {plan} drains node {name}{cause} until {deadline}; {message}");
             ((Severity::Normal, "NodeDraining", "Cordon"), note)
         }
         NodePhase::Maintenance => (
@@ -290,6 +297,9 @@ fn of_released_nodes(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEv
         _ if new.finished_at.is_some() || new.last_run != old.last_run => "the plan has ended",
         _ if ready.is_some_and(|ready| ready.reason == ENDING) => "the plan is ending",
         Some(closed) => closed.message.as_str(),
+        None if new.needs.is_some() => {
+            "its signal has cleared, the plan no longer selects it, or another plan holds it"
+        }
         None => "the plan no longer selects the node, or another plan holds it",
     };
     let kind = (Severity::Normal, "NodeUncordoned", "Uncordon");

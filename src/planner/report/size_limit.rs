@@ -60,9 +60,11 @@ fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
         NodePhase::Skipped => 4,
         NodePhase::Done => 5 + i32::from(node.is_up_to_date()),
     };
-    // Decisions read back the canaries and the last node that is done, so these stay listed.
-    let is_read_back =
-        |node: &NodeStatus| is_last(node) || (node.canary.is_some() && node.drained_at.is_some());
+    let is_kept_out = |node: &NodeStatus| node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str());
+    // Decisions read back the canaries, the nodes that are kept out, and the last node that is done, so these stay listed.
+    let is_read_back = |node: &NodeStatus| {
+        is_last(node) || is_kept_out(node) || (node.canary.is_some() && node.drained_at.is_some())
+    };
     let rank = |node: &NodeStatus| if is_read_back(node) { 0 } else { order(node) };
     let always = status.nodes.iter().filter(|node| rank(node) == 0).count();
     status.nodes.sort_by(|a, b| (rank(a), &a.name).cmp(&(rank(b), &b.name)));
@@ -117,7 +119,10 @@ fn size(status: &DrainPlanStatus) -> usize {
     let checks: usize = status.checks.iter().map(|check| POD + check.message.len()).sum();
     let runs: usize = status.runs().iter().map(|run| NODE + run.message.len()).sum();
     let maintained: usize = status.maintained.iter().map(|node| 2 * UID + node.name.len()).sum();
+    let needs = status.needs.iter().flat_map(|needs| &needs.nodes);
+    let needs: usize = needs.map(|node| 4 * UID + node.name.len() + node.cause.len()).sum();
     CONDITIONS
+        + needs
         + maintained
         + runs
         + jobs

@@ -13,7 +13,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use super::counts::{self, number};
 use super::{conditions, history, size_limit};
 use crate::api::{
-    CheckResult, CheckStatus, DrainPlanStatus, LastRun, NodePhase, NodeReason, NodeStage, NodeStatus,
+    CheckResult, CheckStatus, DrainPlanStatus, LastRun, Needs, NodePhase, NodeReason, NodeStage, NodeStatus,
     PlanPhase, StallReason, WaitingFor, WaitingPod, condition, names,
 };
 use crate::cluster::Text;
@@ -50,6 +50,16 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     } else {
         Some(of_run(draft, ctx))
     }
+}
+
+fn needs(draft: &PlanDraft<'_>) -> Option<Needs> {
+    Some(Needs { recorded_run: draft.state.recorded_run, ..draft.needs.as_ref()?.status.clone() })
+}
+
+/// Returns when the next window opens. A standing plan without a run names it only while nodes wait for it.
+fn next_window(draft: &PlanDraft<'_>) -> Option<Time> {
+    let is_of_interest = !draft.stands_by() || !(draft.is_at_rest() || draft.window.is_open());
+    draft.window.next_opens().filter(|_| draft.continues() && is_of_interest).map(as_stored)
 }
 
 /// Returns the status of a deleted plan that waits for its Jobs, or for nodes that these reboot or upgrade.
@@ -117,7 +127,10 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         }
         nodes.push(node);
     }
-    let may_end = draft.state.finished.is_none() && !draft.plan.spec.suspend && !draft.is_preflight();
+    let may_end = draft.state.finished.is_none()
+        && !draft.stands_by()
+        && !draft.plan.spec.suspend
+        && !draft.is_preflight();
     // Nobody knows when a check will pass again.
     let is_checked = draft.hooks.awaited.is_none() || checks::failing(draft).is_none();
     let may_end = may_end && is_checked && !matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
@@ -157,7 +170,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         surges: if draft.state.finished.is_none() { draft.state.surges.clone() } else { Vec::new() },
         moved: moved_owners::sorted(&draft.state.moved),
         expected_end: expected.and_then(|course| course.ends_at).map(as_stored),
-        next_window: draft.window.next_opens().filter(|_| draft.continues()).map(as_stored),
+        next_window: next_window(draft),
+        needs: needs(draft),
         node_counts: Some(counts::nodes(draft)),
         budgets: counts::budgets(draft, ctx, &nodes),
         nodes,
@@ -183,7 +197,12 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
 
 /// Returns why the next node does not start. If no node is next, that is the hold with the best prospect.
 fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
-    draft.pending_nodes().next().filter(|_| draft.state.finished.is_none())?;
+    let has_pending = draft.pending_nodes().next().is_some() && draft.state.finished.is_none();
+    let is_held = draft.stalled.is_some() || draft.standby.is_some() || draft.plan.spec.suspend;
+    let is_needed = draft.stands_by() && is_held && !draft.is_at_rest();
+    if !has_pending && !is_needed {
+        return None;
+    }
     let (reason, message, ends) = match &draft.stalled {
         Some(Stall(reason, message)) if *reason != StallReason::AllBlocked => {
             (reason.as_str(), message.clone(), None)
@@ -193,6 +212,9 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
         }
         _ if draft.plan.spec.suspend => {
             ("Suspended", "the plan is suspended (spec.suspend)".to_owned(), None)
+        }
+        _ if let Some(standby) = &draft.standby => {
+            (standby.reason, standby.message.clone(), standby.until.map(Ends::At))
         }
         _ => {
             let best = || draft.pending.iter().min_by_key(|(_, hold)| hold.ends).map(|(name, _)| name);
@@ -205,13 +227,13 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
             (hold.reason.as_str(), message, Some(hold.ends))
         }
     };
-    let until = if let Some(Ends::At(at)) = ends { Some(as_stored(at)) } else { None };
+    let until = ends.and_then(Ends::at).map(as_stored);
     let (message, fails_at) = (messages::bounded(message, MAX_MESSAGE), draft.fails_at.map(as_stored));
     Some(WaitingFor { reason: reason.to_owned(), message, until, fails_at })
 }
 
 fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {
-    draft.hooks.checks.iter().map(|(status, _)| status.clone()).collect()
+    draft.hooks.checks.iter().filter(|_| !draft.is_at_rest()).map(|(status, _)| status.clone()).collect()
 }
 
 /// Returns the status between two runs: that of the last run, with the start of the next one.
@@ -231,7 +253,9 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     }
     status.phase = Some(phase(draft));
     status.finished_at = draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at));
-    status.next_window = draft.window.next_opens().filter(|_| draft.repeats()).map(as_stored);
+    status.next_window = next_window(draft);
+    status.needs = needs(draft);
+    status.waiting_for = waiting_for(draft);
     status.conditions = conditions::of(draft, &status, &status.conditions, None, now);
     status
 }
@@ -269,6 +293,9 @@ pub(super) fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
         _ if draft.is_preflight() => PlanPhase::Pending,
         _ if draft.plan.spec.suspend => PlanPhase::Suspended,
         _ if draft.state.finished.is_some() => PlanPhase::Scheduled,
+        _ if draft.stands_by() && (draft.standby.is_some() || draft.stalled.is_some()) => {
+            PlanPhase::Scheduled
+        }
         _ if draft.is_scheduled() => PlanPhase::Scheduled,
         _ if draft.state.started_at.is_none() && draft.hooks.lacks_answers => PlanPhase::Pending,
         _ => PlanPhase::Running,

@@ -2,7 +2,8 @@
 
 use std::borrow::Cow;
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus};
+use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Then};
+use crate::cluster::Text;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::{Hold, Scope};
@@ -46,6 +47,15 @@ pub fn pending(draft: &PlanDraft<'_>) -> String {
 pub fn warnings(draft: &PlanDraft<'_>) -> String {
     let warnings = draft.state.warnings.iter().take(MAX_GROUPS);
     warnings.map(|warning| format!("warning: {}", warning.message)).collect::<Vec<_>>().join("; ")
+}
+
+/// Names the nodes that this run of a standing plan has drained and keeps cordoned, as its spec says.
+pub fn kept_out(draft: &PlanDraft<'_>) -> String {
+    let spec = &draft.plan.spec;
+    let done = draft.state.nodes.iter().filter(|(_, state)| state.was_done()).map(|(name, _)| name);
+    let names: Vec<_> =
+        done.filter(|_| spec.is_standing() && spec.then() == Some(Then::KeepCordoned)).collect();
+    if names.is_empty() { String::new() } else { format!("kept cordoned: {}", messages::list(&names)) }
 }
 
 /// Says which nodes are in progress.
@@ -109,6 +119,15 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
         messages::count(draft.pending_count().saturating_sub(needless), "node"),
         messages::count(evictions, "eviction")
     );
+    if let Some(needs) = &draft.needs {
+        let wanted: Vec<&Text> = needs.wanted.keys().take(messages::MAX_NAMES).collect();
+        let wanted = (!wanted.is_empty()).then(|| messages::list_first(&wanted, needs.wanted.len()));
+        text.extend(["; the plan would take ", wanted.as_deref().unwrap_or("no node now")]);
+        if draft.plan.spec.nodes.watches_faults() {
+            let limit = draft.plan.spec.max_signalled(needs.selected);
+            text.extend(["; ", &messages::signal_limit(limit, needs.selected)]);
+        }
+    }
     if !surged.is_empty() {
         let pods = messages::count(surged.len(), "pod");
         text.extend(["; ", &pods, " would move with an extra replica: ", &messages::list(&surged)]);

@@ -23,7 +23,9 @@ pub fn release(plan: &str, spec: &DrainPlanSpec, node: &Node, state: Option<&Nod
     let lost = state.maintenance_failed();
     // A suspended plan keeps no node cordoned because of a timeout.
     let keeps_late_nodes = spec.on_node_timeout() == OnNodeTimeout::KeepCordoned && !spec.suspend;
-    if (done || lost) && spec.then() == Some(Then::KeepCordoned) {
+    if ((done || lost) && spec.then() == Some(Then::KeepCordoned))
+        || (done && state.maintenance.signal_returned)
+    {
         keep()
     } else if state.maintenance.left_cordoned && !node.is_cordoned_by_others() {
         NodeChange::LeaveCordoned { plan: plan.to_owned() }
@@ -102,6 +104,10 @@ pub fn patch_keeping(node: &Node, change: NodeChange, kept: &[Mark]) -> Request 
         NodeChange::DropStaleAnnotation => {
             remove_annotation(&mut ops, node, names::KEPT_CORDONED);
             remove_annotation(&mut ops, node, names::LEFT_CORDONED);
+        }
+        NodeChange::Record { value } => {
+            add_annotations(&mut ops, node);
+            ops.push(annotate(names::LAST_RESULT, value));
         }
         NodeChange::DropStaleLabel => {
             remove_label(&mut ops, node);

@@ -8,10 +8,10 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{
-    CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobPhase, JobStatus, JobStep, LastRun,
-    MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus,
-    PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor, WarningReason,
-    YieldedNode,
+    CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobPhase, JobStatus, JobStep, KubeletVersion,
+    LastRun, MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage,
+    NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
+    WarningReason, YieldedNode,
 };
 use crate::cluster::{Node, Text};
 
@@ -23,8 +23,10 @@ const MAX_WARNINGS: usize = 10;
 pub struct PlanState {
     /// The number of the run, counted from 1.
     pub run: i32,
-    /// The last run that has ended, with `repeat: EachWindow`.
+    /// The last run that has ended, if the plan repeats.
     pub last: Option<LastRun>,
+    /// The last run whose results are all stored on its nodes, with `repeat: WhenNeeded`.
+    pub recorded_run: Option<i32>,
     /// When the run started.
     pub started_at: Option<Timestamp>,
     /// When and how the run ended.
@@ -150,6 +152,7 @@ impl Default for PlanState {
         Self {
             run: 1,
             last: None,
+            recorded_run: None,
             started_at: None,
             finished: None,
             preflight_at: None,
@@ -205,6 +208,7 @@ impl PlanState {
         Self {
             run: status.current_run(),
             last: status.last_run.clone(),
+            recorded_run: status.needs.as_ref().and_then(|needs| needs.recorded_run),
             started_at: status.started_at.as_ref().map(|time| time.0),
             finished: finished
                 .map(|(at, phase)| (at, phase.filter(|phase| is_end(*phase)).unwrap_or(PlanPhase::Failed))),
@@ -435,7 +439,10 @@ impl NodeState {
     /// Whether the reboot or the upgrade has happened that a plan waits for.
     pub fn has_restarted(&self, spec: &DrainPlanSpec, node: &Node) -> bool {
         match (spec.target_version(), spec.wait_for()) {
-            (Some(target), _) => target.matches(&node.kubelet_version),
+            (Some(target), _) => {
+                let earlier = self.maintenance.target_version.as_deref().and_then(KubeletVersion::parse);
+                earlier.into_iter().chain([target]).any(|version| version.matches(&node.kubelet_version))
+            }
             (None, WaitFor::Upgrade) => self.was_upgraded(node),
             (None, _) => self.has_rebooted(node),
         }

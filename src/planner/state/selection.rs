@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::plan_state::UnlistedNodes;
@@ -92,9 +92,24 @@ pub fn selects(nodes: &Nodes, node: &Node) -> bool {
     }
 }
 
+/// Returns [`selects`] for many nodes.
+pub fn matcher(nodes: &Nodes) -> impl Fn(&Node) -> bool {
+    let selector = nodes.selector.as_ref().map(compile);
+    let names: HashSet<&str> = nodes.names.iter().map(String::as_str).collect();
+    move |node| {
+        selector
+            .as_ref()
+            .map_or_else(|| names.contains(&*node.name), |selector| selector.matches(&node.labels))
+    }
+}
+
 /// The selections of all plans. The next decision can reuse them.
 #[derive(Debug, Default)]
-pub struct Selections(HashMap<String, KnownSelection>);
+pub struct Selections {
+    by_plan: HashMap<String, KnownSelection>,
+    /// How many nodes were compared with a selector.
+    pub visited: usize,
+}
 
 /// A selection, and what it follows from.
 #[derive(Debug)]
@@ -117,13 +132,14 @@ impl Selections {
     ) -> Arc<Selection> {
         let (generation, node_revision) = (plan.metadata.generation, cluster.node_revision());
         let uid = plan.metadata.uid.as_deref().unwrap_or_default();
-        let known = self.0.get(uid).filter(|known| {
+        let known = self.by_plan.get(uid).filter(|known| {
             (known.generation, known.node_revision, known.started_at)
                 == (generation, node_revision, started_at)
         });
         if let Some(known) = known {
             return Arc::clone(&known.selection);
         }
+        self.visited += cluster.node_count();
         let selection = Arc::new(Selection::of(&plan.spec.nodes, cluster, started_at));
         let known = KnownSelection {
             generation,
@@ -132,14 +148,14 @@ impl Selections {
             selection: Arc::clone(&selection),
             remaining: None,
         };
-        self.0.insert(uid.to_owned(), known);
+        self.by_plan.insert(uid.to_owned(), known);
         selection
     }
 
     /// Returns which nodes of the present selection of a plan have not ended, as far as the names in its status tell.
     pub fn remaining(&mut self, plan: &DrainPlan, unlisted: &Arc<UnlistedNodes>) -> Arc<RemainingNodes> {
         let uid = plan.metadata.uid.as_deref().unwrap_or_default();
-        let Some(known) = self.0.get_mut(uid) else { return Arc::default() };
+        let Some(known) = self.by_plan.get_mut(uid) else { return Arc::default() };
         if let Some((of, remaining)) = &known.remaining
             && of == unlisted
         {
@@ -152,7 +168,7 @@ impl Selections {
 
     /// Forgets the selections of all other plans.
     pub fn keep_only(&mut self, plans: &[&Arc<DrainPlan>]) {
-        self.0.retain(|uid, _| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid)));
+        self.by_plan.retain(|uid, _| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid)));
     }
 }
 

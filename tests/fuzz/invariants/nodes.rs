@@ -180,7 +180,7 @@ impl Nodes {
             NodeChange::RemovePendingTaint => {
                 hold(LEFT_BEHIND, !marked(after), || format!("{name} is not to be avoided, and is {after:?}"))
             }
-            NodeChange::DropStaleAnnotation => Ok(()),
+            NodeChange::DropStaleAnnotation | NodeChange::Record { .. } => Ok(()),
             NodeChange::DropStaleLabel => hold(LEFT_BEHIND, after.labels.get(names::STATE).is_none(), || {
                 format!("{name} is in maintenance without a plan, and is {after:?}")
             }),

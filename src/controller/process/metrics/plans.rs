@@ -19,8 +19,8 @@ use prometheus_client::metrics::gauge::ConstGauge;
 use prometheus_client::registry::Unit;
 
 use crate::api::{
-    DrainPlan, DrainPlanStatus, Finding, NodePhase, NodeStatus, Outlook, PlanPhase, Reason, WaitingPod,
-    condition,
+    DrainPlan, DrainPlanStatus, Finding, Needs, NodePhase, NodeStatus, Outlook, PlanPhase, Reason,
+    StallReason, WaitingPod, condition,
 };
 use crate::cluster::BudgetKey;
 use crate::planner::Waits;
@@ -98,6 +98,7 @@ impl PlanSeries {
         let plans = if self.is_leader.load(Ordering::Relaxed) { plans.as_slice() } else { &[] };
         encode_phases(plans, encoder)?;
         encode_not_back(plans, encoder)?;
+        encode_needs(plans, now, encoder)?;
         encode_nodes(plans, encoder)?;
         encode_waits(plans, encoder)?;
         encode_oldest(plans, now, encoder)?;
@@ -133,6 +134,46 @@ fn encode_not_back(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) ->
         gauge(usize::from(waits)).encode(family.encode_family(&[("plan", sample.plan.name_any())])?)?;
     }
     Ok(())
+}
+
+/// Encodes what the plans with `nodes.when` or `repeat: WhenNeeded` know about their nodes, until they end.
+fn encode_needs(
+    plans: &[PlanSample],
+    now: Timestamp,
+    encoder: &mut DescriptorEncoder<'_>,
+) -> Result<(), fmt::Error> {
+    let mut family = |name, help, unit, value: &dyn Fn(&DrainPlanStatus, &Needs) -> i64| {
+        let mut family = encoder.encode_descriptor(name, help, unit, MetricType::Gauge)?;
+        for sample in plans.iter().filter(|sample| !sample.plan.spec.preflight_only) {
+            let Some(status) = status(sample).filter(|status| status.finished_at.is_none()) else { continue };
+            let Some(needs) = &status.needs else { continue };
+            ConstGauge::new(value(status, needs))
+                .encode(family.encode_family(&[("plan", sample.plan.name_any())])?)?;
+        }
+        Ok(())
+    };
+    family(
+        "plan_nodes_needed",
+        "Nodes that need a plan, without those that it keeps out.",
+        None,
+        &|_, needs| needs.needed.into(),
+    )?;
+    family(
+        "plan_oldest_need",
+        "How long the first of these nodes has needed the plan, or 0.",
+        Some(&Unit::Seconds),
+        &|_, needs| {
+            needs.oldest_since.as_ref().map_or(0, |since| now.duration_since(since.0).as_secs().max(0))
+        },
+    )?;
+    family("plan_nodes_kept_out", "Nodes that a standing plan keeps cordoned.", None, &|_, needs| {
+        needs.kept_out.into()
+    })?;
+    let help =
+        "1 if a plan starts no node because more nodes have a signal than nodes.maxSignalled allows, else 0.";
+    family("plan_too_many_signals", help, None, &|status, _| {
+        (status.stalled_reason() == Some(StallReason::TooManySignals.as_str())).into()
+    })
 }
 
 fn encode_nodes(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {

@@ -1,0 +1,123 @@
+//! `status.needs`: which nodes need a plan, and why the plan has not taken them.
+
+use std::fmt;
+
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+use kube::KubeSchema;
+use schemars::JsonSchema;
+use serde::{Deserialize, Serialize};
+
+use super::lenient;
+use super::words::{count, instant, list_first, plural};
+
+/// The nodes that need a plan.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Needs {
+    /// Number of nodes that need the plan, without those that are kept out and those whose signal is still being observed.
+    #[serde(default)]
+    pub needed: i32,
+    /// Since when the first of these nodes needs the plan.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub oldest_since: Option<Time>,
+    /// Number of nodes that the plan keeps cordoned until somebody uncordons or deletes them.
+    #[serde(default)]
+    pub kept_out: i32,
+    /// Number of nodes that count for nodes.maxSignalled.
+    #[serde(default)]
+    pub signalled: i32,
+    /// Up to 100 nodes that need the plan, are kept out, or have a signal that is being observed.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub nodes: Vec<NodeNeed>,
+    /// Internal: since when nodes need the plan that are not listed in nodes.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub unlisted_since: Option<Time>,
+    /// Internal: the last run whose results are all stored on its nodes.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub recorded_run: Option<i32>,
+}
+
+/// A node that needs the plan, or that the plan keeps out.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct NodeNeed {
+    /// Name of the node.
+    pub name: String,
+    /// What the plan does about the node.
+    pub state: NeedState,
+    /// The entry of nodes.when that the node matches, or the version of its kubelet. A node that is kept out may have neither.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub cause: String,
+    /// Since when the controller sees this cause, or keeps the node out.
+    pub since: Time,
+    /// When the node may be taken, if only time is missing.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub until: Option<Time>,
+    /// Internal: lastTransitionTime of the condition. Another value means that the condition has cleared meanwhile.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub transition: Option<Time>,
+}
+
+/// What a plan does about a node that needs it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize, JsonSchema)]
+pub enum NeedState {
+    /// The plan drains or maintains the node now.
+    InProgress,
+    /// The node is taken in its turn.
+    Due,
+    /// The signal has not held for long enough.
+    Observed,
+    /// The last drain has failed, or the last maintenance has not ended the need. The node is tried again later.
+    AwaitingRetry,
+    /// Somebody has uncordoned the node, and the plan respects that.
+    UncordonedByHand,
+    /// Somebody else has cordoned the node.
+    CordonedByOther,
+    /// The node is not Ready, so no eviction would end on it.
+    NotReady,
+    /// The plan keeps the node cordoned until somebody uncordons or deletes it.
+    KeptOut,
+}
+
+impl NeedState {
+    /// Whether the node counts as one that needs the plan.
+    #[must_use]
+    pub fn is_needed(self) -> bool {
+        !matches!(self, Self::Observed | Self::KeptOut)
+    }
+}
+
+impl Needs {
+    /// Returns the entry of a node.
+    #[must_use]
+    pub fn node(&self, name: &str) -> Option<&NodeNeed> {
+        self.nodes.iter().find(|node| node.name == name)
+    }
+}
+
+/// Writes how many nodes need the plan, the oldest need, and the nodes that are kept out.
+impl fmt::Display for Needs {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let size = |number: i32| usize::try_from(number).unwrap_or(0);
+        match self.needed {
+            0 => f.write_str("no node needs the plan")?,
+            needed => {
+                write!(f, "{} {} the plan", count(needed, "node"), plural(size(needed), "needs", "need"))?;
+            }
+        }
+        if let Some(oldest) =
+            self.nodes.iter().filter(|node| node.state.is_needed()).min_by_key(|node| node.since.0)
+        {
+            let longest = plural(size(self.needed), "", "the longest ");
+            write!(f, ", {longest}{} since {} ({})", oldest.name, instant(oldest.since.0), oldest.cause)?;
+        }
+        if self.kept_out > 0 {
+            let kept = self.nodes.iter().filter(|node| node.state == NeedState::KeptOut);
+            let names: Vec<&str> = kept.map(|node| node.name.as_str()).collect();
+            let (names, is) =
+                (list_first(&names, size(self.kept_out)), plural(size(self.kept_out), "is", "are"));
+            write!(f, "; {names} {is} kept out until uncordoned or deleted")?;
+        }
+        Ok(())
+    }
+}

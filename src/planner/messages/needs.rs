@@ -1,0 +1,126 @@
+//! Sentences about the nodes that need a plan.
+
+use jiff::Timestamp;
+
+use crate::api::words::{count, instant, list, plural};
+use crate::api::{NeedState, Needs, NodeNeed};
+use crate::cluster::Text;
+
+/// The cause of a node that lacks the target version.
+pub fn lacks_version(version: &str) -> String {
+    format!("kubelet {version}")
+}
+
+/// A signal has not held for long enough.
+pub fn signal_must_last(until: Timestamp) -> String {
+    format!("its signal must last until {} (for in nodes.when)", instant(until))
+}
+
+/// Names the nodes whose signals have not held for long enough, if there are any.
+pub fn observed(needs: &Needs) -> String {
+    let mut observed = needs.nodes.iter().filter(|node| node.state == NeedState::Observed);
+    let Some(first) = observed.next() else { return String::new() };
+    let until = first.until.as_ref().map(|at| instant(at.0)).unwrap_or_default();
+    let others = match observed.count() {
+        0 => String::new(),
+        others => format!(", and signals of {} are observed", count(others, "more node")),
+    };
+    format!("{} is taken if its {} lasts until {until}{others}", first.name, first.cause)
+}
+
+/// Says why the plan does not take a node that needs it.
+pub fn need_is_held(node: &NodeNeed) -> String {
+    let (name, until) = (&node.name, node.until.as_ref().map(|at| instant(at.0)));
+    match (node.state, until) {
+        (NeedState::AwaitingRetry, Some(until)) => format!("{name} is tried again at {until}"),
+        (NeedState::UncordonedByHand, Some(until)) => {
+            format!("somebody has uncordoned {name}, so it is left alone until {until}")
+        }
+        (NeedState::UncordonedByHand, None) => {
+            format!(
+                "somebody has uncordoned {name}, so it is left alone until its {} has cleared once",
+                node.cause
+            )
+        }
+        (NeedState::CordonedByOther, _) => {
+            format!("somebody else has cordoned {name}, so it is left alone (nodes.whenCordoned)")
+        }
+        (NeedState::NotReady, _) => {
+            format!("{name} is not Ready, so no eviction would end on it: repair or delete it")
+        }
+        _ => format!("{name} is being released"),
+    }
+}
+
+/// The next run waits after one that has ended early, or whose results are not stored yet.
+pub fn next_run_waits(was_cut_short: bool, until: Timestamp) -> String {
+    if was_cut_short {
+        format!("the last run has ended early, so the next one starts at {}", instant(until))
+    } else {
+        format!(
+            "the next run starts when the results of the last one are stored on its nodes, or at {}",
+            instant(until)
+        )
+    }
+}
+
+/// More nodes report a fault than is plausible.
+pub fn too_many_signals(faulty: &[Text], kept_out: &[Text], selected: usize, limit: usize) -> String {
+    let kept = match kept_out {
+        [] => String::new(),
+        nodes => {
+            format!(". Nodes that are kept out count until they are uncordoned or deleted: {}", list(nodes))
+        }
+    };
+    format!(
+        "{} of {} {} a condition or a taint of nodes.when ({}), and nodes.maxSignalled allows {limit}. The detector may be wrong, so no \
+         node is started until the number falls; if it is right, raise nodes.maxSignalled{kept}",
+        faulty.len(),
+        count(selected, "node"),
+        plural(faulty.len(), "has", "have"),
+        list(faulty)
+    )
+}
+
+/// Says how many nodes may report a fault.
+pub fn signal_limit(limit: usize, selected: usize) -> String {
+    format!("nodes.maxSignalled allows a condition or a taint on {limit} of {}", count(selected, "node"))
+}
+
+/// The breaker can never trip.
+pub fn no_signal_limit(limit: usize, selected: usize) -> String {
+    format!(
+        "nodes.maxSignalled is {limit} and the plan selects {}, so a detector that reports all nodes would have them all drained",
+        count(selected, "node")
+    )
+}
+
+/// A failed maintenance stalls a standing plan.
+pub fn maintenance_has_failed(nodes: &[Text]) -> String {
+    let first = nodes.first().map_or("", AsRef::as_ref);
+    format!(
+        "the maintenance of {} has failed, and might break the next node too. No run starts until the spec changes, or {} deleted or \
+         uncordoned by hand (kubectl uncordon {first})",
+        list(nodes),
+        plural(nodes.len(), "the node is", "these nodes are")
+    )
+}
+
+/// The maintenance has not ended the need of nodes.
+pub fn need_remains(nodes: &[Text]) -> String {
+    format!(
+        "{} still {} the plan after the maintenance, and {} tried again 24 hours after it: check that the maintenance removes the \
+         label, and that the version lasts",
+        list(nodes),
+        plural(nodes.len(), "needs", "need"),
+        plural(nodes.len(), "is", "are")
+    )
+}
+
+/// A fault has come back.
+pub fn signal_returned(node: &str) -> String {
+    format!(
+        "the signal of node {node} has come back within 24 hours of its repair, so the node is drained and kept out; when it is well: \
+         kubectl uncordon {node}"
+    )
+}

@@ -1,0 +1,148 @@
+//! Which nodes need a plan? `nodes.when` and the target version say it, and `repeat: WhenNeeded` acts on it without a person.
+//!
+//! [`watched`] finds the nodes with a signal, [`verdict`] judges each by its [`record`] and the time, and [`survey`] sums that up.
+//! [`standing`] starts the runs. `docs/standing-plans.md` has the rules.
+
+mod record;
+pub mod standing;
+mod survey;
+mod verdict;
+mod watched;
+
+use std::sync::Arc;
+
+pub use survey::Survey;
+
+use super::context::Context;
+use super::draft::PlanDraft;
+use super::gates::hold::{Ends, Hold, Scope};
+use super::messages;
+use super::state::plan_state::PlanState;
+use super::state::selection::RemainingNodes;
+use crate::api::{NodeReason, StallReason, WarningReason};
+use crate::cluster::Node;
+use watched::Watched;
+
+/// What the last decision knew about the nodes of a plan.
+#[derive(Debug, Default)]
+pub struct KnownNeeds {
+    watched: Watched,
+    /// The survey, with the state of the plan that it follows from.
+    survey: Option<(Arc<PlanState>, Arc<Survey>)>,
+    /// How many nodes all decisions together have read or judged.
+    pub visited: usize,
+}
+
+/// Finds the nodes that need a plan, and stalls the plan if it must not act on that.
+pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    let spec = &draft.plan.spec;
+    if let Some(problem) = spec.signal_problem() {
+        draft.stall(StallReason::InvalidSpec, problem);
+        return;
+    }
+    if spec.nodes.when.is_empty() && !spec.is_standing() {
+        return;
+    }
+    let survey = survey(draft, ctx);
+    survey.changes_at.into_iter().for_each(|at| ctx.wake(at));
+    if !draft.is_preflight() {
+        let records = survey.records.iter().take(standing::MAX_RECORDS);
+        let patches = records
+            .filter_map(|(name, record)| Some(record.clone().write(ctx.cluster.node(name)?, draft.name())));
+        let patches: Vec<_> = patches.collect();
+        draft.requests.extend(patches);
+    }
+    let has_run = draft.state.started_at.is_some() && draft.state.finished.is_none();
+    if !survey.failed.is_empty() && !has_run {
+        draft.stall(StallReason::NodeNotBack, messages::maintenance_has_failed(&survey.failed));
+    }
+    if survey.selected == 0
+        && spec.is_standing()
+        && spec.nodes.selector.is_some()
+        && !spec.nodes.may_be_none()
+        && !has_run
+    {
+        draft.stall(StallReason::NoNodes, messages::no_nodes(&spec.nodes));
+    }
+    let limit = spec.max_signalled(survey.selected);
+    if survey.faulty.len() > limit && (draft.state.finished.is_none() || spec.is_standing()) {
+        let message = messages::too_many_signals(&survey.faulty, &survey.kept_out, survey.selected, limit);
+        draft.stall(StallReason::TooManySignals, message);
+        draft.state.idle_since = None;
+    }
+    draft.needs = Some(survey);
+}
+
+fn survey(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Arc<Survey> {
+    let known = ctx.needs.entry(draft.uid().to_owned()).or_default();
+    let (read, has_changed) = known.watched.update(draft.plan, ctx.cluster);
+    known.visited += read;
+    let still_holds = |(of, survey): &(Arc<PlanState>, Arc<Survey>)| {
+        Arc::ptr_eq(of, &draft.written)
+            && !has_changed
+            && !survey.is_momentary
+            && survey.changes_at.is_none_or(|at| ctx.now < at)
+    };
+    let (_, survey) = known.survey.take().filter(still_holds).unwrap_or_else(|| {
+        known.visited += known.watched.nodes.len();
+        (Arc::clone(&draft.written), Arc::new(Survey::of(draft, &known.watched, ctx.now)))
+    });
+    known.survey = Some((Arc::clone(&draft.written), Arc::clone(&survey)));
+    survey
+}
+
+/// Keeps the warnings about needs up to date.
+pub fn warn(draft: &mut PlanDraft<'_>) {
+    let remains = draft.needs.as_ref().filter(|needs| !needs.unhelped.is_empty());
+    let remains = remains.map(|needs| messages::need_remains(&needs.unhelped));
+    let reason = WarningReason::NeedRemains;
+    draft
+        .state
+        .warnings
+        .retain(|old| old.reason != reason.as_str() || Some(&old.message) == remains.as_ref());
+    if let Some(message) = remains {
+        draft.state.warn(reason, message);
+    }
+    let selected = draft.needs.as_ref().filter(|_| draft.is_preflight()).map_or(0, |needs| needs.selected);
+    let limit = draft.plan.spec.max_signalled(selected);
+    if draft.plan.spec.nodes.watches_faults() && (1..=limit).contains(&selected) {
+        draft.state.warn(WarningReason::NoSignalLimit, messages::no_signal_limit(limit, selected));
+    }
+}
+
+/// Leaves only those pending nodes in the run that need the plan. A node that was started is finished whatever its signal does.
+pub fn narrow(draft: &mut PlanDraft<'_>) {
+    let Some(needs) = &draft.needs else { return };
+    let by_name: Vec<_> =
+        needs.wanted.keys().filter(|name| draft.remaining.contains(name)).cloned().collect();
+    let mut in_order = by_name.clone();
+    in_order.sort_by_key(|name| draft.selection.position(name));
+    draft.remaining = Arc::new(RemainingNodes { by_name, in_order });
+}
+
+/// Holds a node whose signal has not held for long enough.
+pub fn hold(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
+    let at = draft.needs.as_ref()?.wanted.get(&node.name)?.ripe_at?;
+    Some(Hold::new(
+        NodeReason::AwaitingSignal,
+        Scope::Unavailable,
+        Ends::At(at),
+        messages::signal_must_last(at),
+    ))
+}
+
+/// Whether the signal of a node has cleared, or has begun anew, before the plan has cordoned the node.
+pub fn has_cleared(draft: &PlanDraft<'_>, node: &Node) -> bool {
+    let is_due =
+        |needs: &Arc<Survey>| needs.wanted.get(&node.name).is_some_and(|wanted| wanted.ripe_at.is_none());
+    !(node.unschedulable && node.cordon.ours) && draft.needs.as_ref().is_some_and(|needs| !is_due(needs))
+}
+
+/// Whether a node is drained and kept out, because its fault has come back after the last maintenance.
+pub fn has_returned(draft: &PlanDraft<'_>, node: &Node) -> bool {
+    draft
+        .needs
+        .as_ref()
+        .and_then(|needs| needs.wanted.get(&node.name))
+        .is_some_and(|wanted| wanted.has_returned)
+}

@@ -1,0 +1,114 @@
+//! What a standing plan has last done with a node. It is stored on the Node, so that it survives runs, restarts and the plan itself.
+
+use std::collections::BTreeMap;
+use std::hash::Hasher as _;
+
+use jiff::Timestamp;
+use serde::{Deserialize, Serialize};
+
+use crate::api::{DrainPlanSpec, NodePhase, NodeReason, names};
+use crate::cluster::Node;
+use crate::planner::request::{NodeChange, Request};
+use crate::planner::state::node_patch;
+use crate::planner::state::plan_state::NodeState;
+
+/// How many plans a node remembers.
+const MAX_PLANS: usize = 10;
+
+/// The entry of one plan in the annotation [`names::LAST_RESULT`].
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Record {
+    pub result: Outcome,
+    pub at: Timestamp,
+    /// When the node was last back in service. A failed drain keeps it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub back: Option<Timestamp>,
+    /// The version of the kubelet then.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub version: String,
+    /// The [`digest`] of the spec whose maintenance has failed.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub spec: String,
+}
+
+/// How the work on a node has ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Outcome {
+    Done,
+    DrainFailed,
+    MaintenanceFailed,
+    KeptOut,
+    /// A person has uncordoned the node, and its conditions and taints have not cleared since.
+    Uncordoned,
+    /// A person has uncordoned the node, and they have cleared since.
+    UncordonedAndCleared,
+}
+
+impl Outcome {
+    /// Whether the plan has left the node cordoned.
+    pub fn keeps_out(self) -> bool {
+        matches!(self, Self::KeptOut | Self::MaintenanceFailed)
+    }
+}
+
+/// Reads the records of all plans. Text that is no record counts as none.
+fn all(node: &Node) -> BTreeMap<String, Record> {
+    let text = node.annotations.get(names::LAST_RESULT);
+    text.and_then(|text| serde_json::from_str(text).ok()).unwrap_or_default()
+}
+
+impl Record {
+    /// Reads the record of a plan.
+    pub fn on(node: &Node, plan: &str) -> Option<Self> {
+        all(node).remove(plan)
+    }
+
+    /// Returns a record with only a result.
+    pub fn new(result: Outcome, at: Timestamp) -> Self {
+        Self { result, at, back: None, version: String::new(), spec: String::new() }
+    }
+
+    /// Returns the record for a node that has ended at a time; `None` if the plan has given it up without a result.
+    pub fn of(
+        spec: &DrainPlanSpec,
+        (state, at): (&NodeState, Timestamp),
+        node: &Node,
+        stays_cordoned: bool,
+        before: Option<Self>,
+    ) -> Option<Self> {
+        Some(if state.maintenance_failed() {
+            Self { spec: digest(spec), ..Self::new(Outcome::MaintenanceFailed, at) }
+        } else if state.ended_by(NodeReason::UncordonedByHand) {
+            Self::new(Outcome::Uncordoned, at)
+        } else if stays_cordoned {
+            Self::new(Outcome::KeptOut, at)
+        } else if state.was_done() {
+            Self { back: Some(at), version: node.kubelet_version.to_string(), ..Self::new(Outcome::Done, at) }
+        } else if state.phase == NodePhase::Failed {
+            Self { result: Outcome::DrainFailed, at, ..before.unwrap_or(Self::new(Outcome::DrainFailed, at)) }
+        } else {
+            return None;
+        })
+    }
+
+    /// Returns the patch that stores the record.
+    pub fn write(self, node: &Node, plan: &str) -> Request {
+        let mut others: Vec<_> = all(node).into_iter().filter(|(other, _)| other != plan).collect();
+        others.sort_by_key(|(_, record)| std::cmp::Reverse(record.at));
+        others.truncate(MAX_PLANS - 1);
+        let records: BTreeMap<_, _> = others.into_iter().chain([(plan.to_owned(), self)]).collect();
+        node_patch::patch(
+            node,
+            NodeChange::Record { value: serde_json::to_string(&records).unwrap_or_default() },
+        )
+    }
+}
+
+/// Returns a short text that changes with the spec. Stopping and resuming a plan corrects nothing, so it does not count.
+pub fn digest(spec: &DrainPlanSpec) -> String {
+    let spec = DrainPlanSpec { suspend: false, preflight_only: false, ..spec.clone() };
+    let mut hasher = fnv::FnvHasher::default();
+    hasher.write(&serde_json::to_vec(&spec).unwrap_or_default());
+    format!("{:016x}", hasher.finish())
+}

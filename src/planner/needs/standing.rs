@@ -1,0 +1,108 @@
+//! `repeat: WhenNeeded`: when the next run starts, and what each run leaves on its nodes.
+
+use jiff::Timestamp;
+
+use super::record::Record;
+use super::verdict::RETRY;
+use crate::api::{NodePhase, NodeReason, PlanPhase, after, condition};
+use crate::cluster::{Node, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::gates::soak;
+use crate::planner::messages;
+use crate::planner::request::Request;
+use crate::planner::state::claims::Claim;
+use crate::planner::state::node_patch;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::as_stored;
+
+/// How many records one decision writes.
+pub const MAX_RECORDS: usize = 20;
+
+/// Why a standing plan has no run.
+pub struct Standby {
+    pub reason: &'static str,
+    pub message: String,
+    pub until: Option<Timestamp>,
+}
+
+/// Returns why a standing plan would start no run now. Stalls and `suspend` have their own words.
+pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
+    let needs = draft.needs.as_ref()?;
+    let wait = |reason, message, until| Some(Standby { reason, message, until });
+    if needs.status.needed == 0 {
+        return wait(condition::NOTHING_NEEDED, messages::observed(&needs.status), None);
+    }
+    if needs.wanted.is_empty() {
+        let first = needs.status.nodes.iter().find(|node| node.state.is_needed());
+        let until = first.and_then(|node| node.until.as_ref()).map(|at| at.0);
+        return wait(condition::NODES_HELD, first.map(messages::need_is_held).unwrap_or_default(), until);
+    }
+    if !draft.window.is_open() {
+        let opens = draft.window.next_opens();
+        return wait(
+            NodeReason::AwaitingWindow.as_str(),
+            messages::awaiting_window(draft.window.only_exclusions, opens),
+            opens,
+        );
+    }
+    let (ended, phase) = draft.state.finished?;
+    if let Some(hold) = soak::hold(draft, ctx) {
+        return wait(hold.reason.as_str(), hold.message, hold.ends.at());
+    }
+    // A failed maintenance stalls the plan until a person has reacted, and then needs no pause.
+    let has_pending = draft.state.last.as_ref().is_some_and(|last| last.node_counts.pending > 0);
+    let was_cut_short = phase == PlanPhase::Failed
+        && has_pending
+        && !draft.state.nodes.values().any(NodeState::maintenance_failed);
+    let until = after(ended, RETRY);
+    if (was_cut_short || draft.state.recorded_run != Some(draft.state.run)) && ctx.is_before(until) {
+        return wait(condition::AWAITING_RETRY, messages::next_run_waits(was_cut_short, until), Some(until));
+    }
+    None
+}
+
+/// Returns the patch that stores the result of a node that has ended, unless the node has it.
+pub fn record(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    stays_cordoned: bool,
+) -> Option<Request> {
+    let state = draft
+        .written
+        .node(&node.name)
+        .filter(|_| draft.plan.spec.is_standing() && !draft.is_being_deleted())?;
+    let before = Record::on(node, draft.name());
+    // Of a node that the status does not list, only the run is known.
+    let not_before = state.finished_at.or(draft.written.started_at);
+    let is_other_node = !state.uid.is_empty() && *state.uid != *node.uid;
+    if is_other_node
+        || !state.phase.has_ended()
+        || before.as_ref().is_some_and(|before| Some(before.at) >= not_before)
+    {
+        return None;
+    }
+    let at = state.finished_at.unwrap_or(as_stored(ctx.now).0);
+    Some(Record::of(&draft.plan.spec, (&state, at), node, stays_cordoned, before)?.write(node, draft.name()))
+}
+
+/// Stores the results of nodes that have failed without a claim. The others get theirs before their release.
+pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let written = &draft.written;
+    if !draft.plan.spec.is_standing() || written.recorded_run == Some(written.run) {
+        return;
+    }
+    let listed =
+        written.nodes.iter().filter(|(_, state)| state.phase == NodePhase::Failed).map(|(name, _)| name);
+    let failed =
+        listed.chain(written.unlisted.failed.iter()).filter_map(|name: &Text| ctx.cluster.node(name));
+    let unclaimed = failed.filter(|node| Claim::on(node).is_none_or(|claim| claim.uid != draft.uid()));
+    let patches =
+        unclaimed.filter_map(|node| record(draft, ctx, node, node_patch::is_kept_by(node, draft.name())));
+    let patches: Vec<Request> = patches.take(MAX_RECORDS).collect();
+    if patches.is_empty() && written.finished.is_some() && !ctx.claimed.contains_key(draft.uid()) {
+        draft.state.recorded_run = Some(written.run);
+    }
+    draft.requests.extend(patches);
+}

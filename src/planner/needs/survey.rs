@@ -1,0 +1,155 @@
+//! The verdicts of all nodes of a plan together.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
+
+use super::record::{self, Record};
+use super::verdict::{Judge, Verdict};
+use super::watched::{Watched, WatchedNode};
+use crate::api::{NeedState, Needs, NodeNeed};
+use crate::cluster::Text;
+use crate::planner::draft::PlanDraft;
+use crate::planner::report::counts::number;
+use crate::planner::state::claims::Claim;
+
+/// How many nodes a status lists, and how many places of these the nodes that are kept out have for certain.
+const MAX_LISTED: usize = 100;
+const KEPT_OUT_FIRST: usize = 20;
+
+/// What the nodes of a plan need at one instant.
+#[derive(Debug, Default)]
+pub struct Survey {
+    pub status: Needs,
+    /// How many nodes the selector matches.
+    pub selected: usize,
+    /// The nodes that a run may take.
+    pub wanted: BTreeMap<Text, Wanted>,
+    /// The nodes that count for `nodes.maxSignalled`: those with a condition or a taint, and those that are kept out.
+    pub faulty: Vec<Text>,
+    pub kept_out: Vec<Text>,
+    /// The nodes whose failed maintenance stalls the plan.
+    pub failed: Vec<Text>,
+    /// The nodes whose maintenance has not ended their need.
+    pub unhelped: Vec<Text>,
+    /// The records that have to be written, because a person has uncordoned a node, or its signal has cleared since.
+    pub records: Vec<(Text, Record)>,
+    /// When time alone changes a verdict.
+    pub changes_at: Option<Timestamp>,
+    /// Whether the time of the decision is a part of the result, so that the next decision cannot reuse it.
+    pub is_momentary: bool,
+}
+
+/// A node that a run may take.
+#[derive(Debug)]
+pub struct Wanted {
+    /// When its signal has held for long enough, if that is still to come.
+    pub ripe_at: Option<Timestamp>,
+    /// Its fault has come back, so it is drained and kept out.
+    pub has_returned: bool,
+}
+
+impl Survey {
+    /// Judges the nodes by the status that is written.
+    pub fn of(draft: &PlanDraft<'_>, watched: &Watched, now: Timestamp) -> Self {
+        let (spec, none) = (&draft.plan.spec, Needs::default());
+        let old = draft.plan.status.as_ref().and_then(|status| status.needs.as_ref()).unwrap_or(&none);
+        let listed: BTreeMap<&str, &NodeNeed> = old.nodes.iter().map(|node| (&*node.name, node)).collect();
+        let judge = Judge {
+            spec,
+            causes: spec.nodes.when.iter().map(ToString::to_string).collect(),
+            digest: record::digest(spec),
+            unlisted_since: old.unlisted_since.as_ref().map(|at| at.0),
+            now,
+        };
+        let mut survey = Self { selected: watched.selected.len(), ..Self::default() };
+        let mut verdicts = Vec::new();
+        for (name, node) in &watched.nodes {
+            let verdict = judge.of(node, listed.get(&**name).copied());
+            survey.count(draft, &judge, node, verdict.as_ref());
+            let Some(mut verdict) = verdict else { continue };
+            let state = draft.written.node(name).filter(|_| draft.written.finished.is_none());
+            let is_ours = Claim::on(&node.node).is_some_and(|claim| claim.uid == draft.uid());
+            if is_ours || state.as_ref().is_some_and(|state| state.is_in_progress()) {
+                (verdict.state, verdict.until) = (NeedState::InProgress, None);
+            } else if state.is_some() && !spec.is_standing() {
+                // This run is finished with the node, so others need its place in the list more.
+                verdict.is_timed = false;
+            }
+            verdicts.push((node, verdict));
+        }
+        survey.status = list(&judge, verdicts);
+        survey.status.signalled = number(survey.faulty.len());
+        survey
+    }
+
+    fn count(
+        &mut self,
+        draft: &PlanDraft<'_>,
+        judge: &Judge<'_>,
+        node: &WatchedNode,
+        verdict: Option<&Verdict>,
+    ) {
+        let (name, spec) = (&node.node.name, &draft.plan.spec);
+        let is_kept_out = verdict.is_some_and(|verdict| verdict.state == NeedState::KeptOut);
+        self.kept_out.extend(is_kept_out.then(|| name.clone()));
+        self.faulty
+            .extend((node.has_fault || (is_kept_out && spec.nodes.watches_faults())).then(|| name.clone()));
+        self.failed.extend(judge.has_failed(node).then(|| name.clone()));
+        if let Some(record) = judge.next_record(node) {
+            self.records.push((name.clone(), record));
+            self.is_momentary = true;
+        }
+        let Some(verdict) = verdict else { return };
+        self.is_momentary |= verdict.is_new;
+        self.unhelped.extend(verdict.remains_at.filter(|at| *at <= judge.now).map(|_| name.clone()));
+        let changes = verdict.until.into_iter().chain(verdict.remains_at).filter(|at| judge.now < *at);
+        self.changes_at = changes.chain(self.changes_at).min();
+        // A standing plan starts its run when the signal has lasted. Another plan has only this run, and waits in it.
+        let is_awaited =
+            verdict.state == NeedState::Observed && (!spec.is_standing() || draft.is_preflight());
+        if verdict.state == NeedState::Due || is_awaited {
+            self.wanted
+                .insert(name.clone(), Wanted { ripe_at: verdict.until, has_returned: verdict.has_returned });
+        }
+    }
+}
+
+/// Counts the nodes, and lists the most important ones.
+fn list(judge: &Judge<'_>, mut verdicts: Vec<(&WatchedNode, Verdict)>) -> Needs {
+    let needed = || verdicts.iter().map(|(_, verdict)| verdict).filter(|verdict| verdict.state.is_needed());
+    let mut needs = Needs {
+        needed: number(needed().count()),
+        oldest_since: needed().map(|verdict| verdict.since).min().map(Time),
+        ..Needs::default()
+    };
+    verdicts.sort_by_key(|(_, verdict)| verdict.since);
+    let mut kept_out = 0;
+    let mut rank = |verdict: &Verdict| match verdict.state {
+        NeedState::KeptOut => {
+            kept_out += 1;
+            if kept_out <= KEPT_OUT_FIRST { 0 } else { 3 }
+        }
+        NeedState::InProgress | NeedState::Due | NeedState::Observed if verdict.is_timed => 1,
+        _ => 2,
+    };
+    let mut ranked: Vec<_> =
+        verdicts.into_iter().map(|(node, verdict)| (rank(&verdict), node, verdict)).collect();
+    ranked.sort_by_key(|(rank, ..)| *rank);
+    needs.kept_out = number(kept_out);
+    let unlisted = ranked.split_off(ranked.len().min(MAX_LISTED));
+    let untimed = unlisted.iter().filter(|(.., verdict)| verdict.state.is_needed() && !verdict.is_timed);
+    needs.unlisted_since = untimed.map(|(.., verdict)| verdict.since).min().map(Time);
+    let entry = |(_, node, verdict): (i32, &WatchedNode, Verdict)| NodeNeed {
+        name: node.node.name.to_string(),
+        state: verdict.state,
+        cause: judge.cause(node, verdict.signal),
+        since: Time(verdict.since),
+        until: verdict.until.map(Time),
+        transition: verdict.transition.map(Time),
+    };
+    needs.nodes = ranked.into_iter().map(entry).collect();
+    needs.nodes.sort_by(|a, b| (a.state, a.since.0, &a.name).cmp(&(b.state, b.since.0, &b.name)));
+    needs
+}

@@ -1,0 +1,189 @@
+//! May the plan take this node, and if not, why not? The answer follows from its signals, its record and the time.
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::record::{Outcome, Record};
+use super::watched::WatchedNode;
+use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after};
+use crate::planner::messages;
+use crate::planner::state::claims::Claim;
+use crate::planner::state::seconds::{as_stored, next_second};
+
+/// The pause after a failed drain.
+pub const RETRY: SignedDuration = SignedDuration::from_hours(1);
+/// For so long after its return a node is not maintained again.
+const DAY: SignedDuration = SignedDuration::from_hours(24);
+/// For so long after its return a node may show its old signal: detectors need time to notice the repair.
+const SETTLING: SignedDuration = SignedDuration::from_mins(5);
+
+/// What all verdicts of a decision share.
+pub struct Judge<'a> {
+    pub spec: &'a DrainPlanSpec,
+    /// The entries of `nodes.when`, as the status names them.
+    pub causes: Vec<String>,
+    /// The digest of the spec.
+    pub digest: String,
+    /// Since when nodes need the plan that the status does not list.
+    pub unlisted_since: Option<Timestamp>,
+    pub now: Timestamp,
+}
+
+/// The answer for one node.
+pub struct Verdict {
+    pub state: NeedState,
+    /// The index in `nodes.when`; `None` for the version, and for a node that is only kept out.
+    pub signal: Option<usize>,
+    pub transition: Option<Timestamp>,
+    pub since: Timestamp,
+    /// When the state ends by itself.
+    pub until: Option<Timestamp>,
+    /// Whether `since` decides when the node is taken. Only a status that lists the node remembers it.
+    pub is_timed: bool,
+    /// Whether `since` is the time of this decision.
+    pub is_new: bool,
+    /// A fault has come back after the maintenance.
+    pub has_returned: bool,
+    /// From when on it is worth a warning that the maintenance has not removed the label or kept the version.
+    pub remains_at: Option<Timestamp>,
+}
+
+impl Judge<'_> {
+    /// Whether the maintenance of the node has failed, and nobody has reacted to that.
+    pub fn has_failed(&self, watched: &WatchedNode) -> bool {
+        let is_of_spec =
+            |record: &Record| record.result == Outcome::MaintenanceFailed && record.spec == self.digest;
+        is_kept(watched) && watched.record.as_ref().is_some_and(is_of_spec)
+    }
+
+    /// Returns the record that follows from what a person or a detector has done, if that is another one.
+    pub fn next_record(&self, watched: &WatchedNode) -> Option<Record> {
+        let record = watched.record.as_ref()?;
+        let result = if watched.has_fault { Outcome::Uncordoned } else { Outcome::UncordonedAndCleared };
+        match record.result {
+            Outcome::KeptOut | Outcome::MaintenanceFailed if !is_kept(watched) => {
+                Some(Record::new(result, as_stored(self.now).0))
+            }
+            Outcome::Uncordoned if !watched.has_fault => Some(Record::new(result, record.at)),
+            _ => None,
+        }
+    }
+
+    /// Judges a node. `listed` is its entry in the status.
+    pub fn of(&self, watched: &WatchedNode, listed: Option<&NodeNeed>) -> Option<Verdict> {
+        let next = self.next_record(watched);
+        let record = next.as_ref().or(watched.record.as_ref());
+        let signals = watched.signals.iter().map(|(index, transition)| (Some(*index), *transition));
+        let signals = signals.chain(self.spec.nodes.when.is_empty().then_some((None, None)));
+        let verdicts = signals
+            .filter(|_| watched.has_cause)
+            .map(|signal| self.of_signal(watched, signal, record, listed));
+        let first = verdicts.min_by_key(|it| {
+            (it.state != NeedState::Due, it.until.unwrap_or(Timestamp::MAX), !it.has_returned, it.since)
+        });
+        // After a correction of the spec, the node whose maintenance has failed is tried again.
+        let is_retried = |record: &&Record| {
+            record.result == Outcome::MaintenanceFailed && !self.has_failed(watched) && first.is_some()
+        };
+        if let Some(record) = record.filter(|_| is_kept(watched)).filter(|record| !is_retried(record)) {
+            return Some(Verdict::new(NeedState::KeptOut, first.and_then(|it| it.signal), record.at));
+        }
+        let (first, node) = (first?, &watched.node);
+        let state = match first.state {
+            NeedState::Due if self.spec.is_standing() && !node.is_ready() => NeedState::NotReady,
+            NeedState::Due
+                if self.spec.is_standing() && self.spec.skips_cordoned() && node.is_out_of_use() =>
+            {
+                NeedState::CordonedByOther
+            }
+            state => state,
+        };
+        Some(Verdict { state, ..first })
+    }
+
+    /// Returns the cause of a need as the status has it.
+    pub fn cause(&self, watched: &WatchedNode, signal: Option<usize>) -> String {
+        match signal.and_then(|index| self.causes.get(index)) {
+            Some(cause) => cause.clone(),
+            None if watched.has_cause => messages::lacks_version(&watched.node.kubelet_version),
+            None => String::new(),
+        }
+    }
+
+    fn of_signal(
+        &self,
+        watched: &WatchedNode,
+        (signal, transition): (Option<usize>, Option<Timestamp>),
+        record: Option<&Record>,
+        listed: Option<&NodeNeed>,
+    ) -> Verdict {
+        let entry = signal.and_then(|index| self.spec.nodes.when.get(index));
+        let (is_fault, wait) =
+            (entry.is_some_and(NodeSignal::is_fault), entry.map(NodeSignal::duration).unwrap_or_default());
+        let is_timed = is_fault || !wait.is_zero();
+        let is_same = |listed: &&NodeNeed| {
+            listed.state != NeedState::KeptOut
+                && listed.transition.as_ref().map(|at| at.0) == transition
+                && listed.cause == self.cause(watched, signal)
+        };
+        let known =
+            listed.filter(is_same).map(|listed| listed.since.0).or(self.unlisted_since.filter(|_| !is_timed));
+        let back = record.and_then(|record| record.back);
+        let since = known.unwrap_or(next_second(self.now).0);
+        let since =
+            watched.node.created.into_iter().chain(back.filter(|_| is_fault)).fold(since, Timestamp::max);
+        let has_returned = is_fault && back.is_some_and(|back| since < after(back, DAY));
+        let wait = if has_returned { wait.max(SETTLING) } else { wait };
+        // A run takes no node that seems to be created after its start.
+        let ripe_at = (!wait.is_zero()).then(|| after(since, wait)).max(watched.node.created);
+        let mut verdict = Verdict {
+            transition,
+            is_timed,
+            is_new: known.is_none(),
+            has_returned,
+            ..Verdict::new(NeedState::Due, signal, since)
+        };
+        if let Some(at) = ripe_at.filter(|at| self.now < *at) {
+            (verdict.state, verdict.until) = (NeedState::Observed, Some(at));
+        }
+        let Some(record) = record else { return verdict };
+        let is_same_work = self.spec.target_version().is_none_or(|target| target.matches(&record.version));
+        let remains = back.filter(|_| !is_fault && is_same_work);
+        let (state, until) = match record.result {
+            Outcome::Uncordoned if is_fault => {
+                return Verdict { state: NeedState::UncordonedByHand, until: None, ..verdict };
+            }
+            Outcome::Uncordoned | Outcome::UncordonedAndCleared if !is_fault => {
+                (NeedState::UncordonedByHand, Some(after(record.at, DAY)))
+            }
+            Outcome::DrainFailed => (NeedState::AwaitingRetry, Some(after(record.at, RETRY))),
+            _ => (NeedState::AwaitingRetry, remains.map(|back| after(back, DAY))),
+        };
+        if until.is_some_and(|until| self.now < until) && until > verdict.until {
+            (verdict.state, verdict.until) = (state, until);
+            verdict.remains_at = remains.map(|back| after(back, SETTLING));
+        }
+        verdict
+    }
+}
+
+impl Verdict {
+    fn new(state: NeedState, signal: Option<usize>, since: Timestamp) -> Self {
+        Self {
+            state,
+            signal,
+            transition: None,
+            since,
+            until: None,
+            is_timed: false,
+            is_new: false,
+            has_returned: false,
+            remains_at: None,
+        }
+    }
+}
+
+/// Whether the plan has left the node cordoned, and nobody has uncordoned it. The record is written before the claim ends.
+fn is_kept(WatchedNode { node, record, .. }: &WatchedNode) -> bool {
+    record.as_ref().is_some_and(|record| record.result.keeps_out())
+        && (node.unschedulable || Claim::on(node).is_some())
+}

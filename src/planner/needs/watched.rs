@@ -1,0 +1,113 @@
+//! The few nodes of a plan that have something to tell. They are kept between decisions, so that a decision reads only the nodes that
+//! have changed.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use jiff::Timestamp;
+
+use super::record::{Outcome, Record};
+use crate::api::{DrainPlan, NodeSignal};
+use crate::cluster::{Cluster, Node, Text};
+use crate::planner::lifecycle::versions;
+use crate::planner::state::selection;
+
+/// A selected node with a signal, without the target version, or with a record that its next change may end.
+#[derive(Debug)]
+pub struct WatchedNode {
+    /// Its resourceVersion may be outdated.
+    pub node: Arc<Node>,
+    /// The entries of `nodes.when` that it matches, by index, each with the `lastTransitionTime` of a condition.
+    pub signals: Vec<(usize, Option<Timestamp>)>,
+    /// Whether one of them is a condition or a taint.
+    pub has_fault: bool,
+    /// Whether it needs the plan, if its signal lasts.
+    pub has_cause: bool,
+    pub record: Option<Record>,
+}
+
+/// What is known about the nodes of one plan.
+#[derive(Debug, Default)]
+pub struct Watched {
+    /// The generation of the plan, and the number of the last change of a node that was read.
+    read: Option<(Option<i64>, u64)>,
+    pub selected: BTreeSet<Text>,
+    pub nodes: BTreeMap<Text, WatchedNode>,
+}
+
+impl Watched {
+    /// Reads the nodes that have changed. Returns how many these are, and whether that has changed anything here.
+    pub fn update(&mut self, plan: &DrainPlan, cluster: &Cluster) -> (usize, bool) {
+        let (generation, last_change) = (plan.metadata.generation, cluster.last_node_change());
+        let since = self.read.replace((generation, last_change)).filter(|(of, _)| *of == generation);
+        let changed = since.and_then(|(_, since)| cluster.nodes_changed_since(since));
+        let mut has_changed = changed.is_none();
+        let names: BTreeSet<&Text> = if let Some(changed) = changed {
+            changed.collect()
+        } else {
+            (self.selected, self.nodes) = Default::default();
+            cluster.nodes().map(|node| &node.name).collect()
+        };
+        if names.is_empty() {
+            return (0, has_changed);
+        }
+        let selects = selection::matcher(&plan.spec.nodes);
+        for name in &names {
+            let node = cluster.node(name).filter(|node| selects(node));
+            has_changed |= if node.is_some() {
+                self.selected.insert((*name).clone())
+            } else {
+                self.selected.remove(*name)
+            };
+            has_changed |= self.nodes.remove(*name).is_some();
+            if let Some(watched) = node.and_then(|node| WatchedNode::of(plan, node)) {
+                self.nodes.insert((*name).clone(), watched);
+                has_changed = true;
+            }
+        }
+        (names.len(), has_changed)
+    }
+}
+
+impl WatchedNode {
+    fn of(plan: &DrainPlan, node: &Arc<Node>) -> Option<Self> {
+        let when = &plan.spec.nodes.when;
+        let shown =
+            when.iter().enumerate().filter_map(|(index, signal)| Some((index, find(signal, node).ok()?)));
+        let signals: Vec<_> = shown.collect();
+        let has_fault = signals.iter().any(|(index, _)| when.get(*index).is_some_and(NodeSignal::is_fault));
+        let has_cause =
+            (when.is_empty() || !signals.is_empty()) && !versions::is_up_to_date(&plan.spec, node);
+        let name = plan.metadata.name.as_deref().filter(|_| plan.spec.is_standing());
+        let record = name.and_then(|name| Record::on(node, name));
+        let may_end = record
+            .as_ref()
+            .is_some_and(|record| record.result.keeps_out() || record.result == Outcome::Uncordoned);
+        (has_fault || has_cause || may_end).then(|| Self {
+            node: Arc::clone(node),
+            signals,
+            has_fault,
+            has_cause,
+            record,
+        })
+    }
+}
+
+/// A node does not show a signal.
+struct Absent;
+
+/// Finds a signal on a node. Returns the `lastTransitionTime` if it is a condition.
+fn find(signal: &NodeSignal, node: &Node) -> Result<Option<Timestamp>, Absent> {
+    let has_value = |value: &Text| signal.value.as_deref().is_none_or(|wanted| *wanted == **value);
+    if let Some(kind) = &signal.condition {
+        let found = node.conditions.iter().find(|found| *found.kind == **kind).ok_or(Absent)?;
+        let has_text = signal.contains.as_deref().is_none_or(|text| found.text.contains(text));
+        return (*found.status == *signal.status() && has_text).then_some(found.since).ok_or(Absent);
+    }
+    let has_taint = node
+        .taints
+        .iter()
+        .any(|taint| Some(&*taint.key) == signal.taint.as_deref() && has_value(&taint.value));
+    let has_label = signal.label.as_deref().and_then(|key| node.labels.get(key)).is_some_and(has_value);
+    (has_taint || has_label).then_some(None).ok_or(Absent)
+}
