@@ -364,6 +364,15 @@ spec:
               nodes:
                 description: "The nodes to drain: set either selector or names."
                 properties:
+                  maxSignalled:
+                    description: |-
+                      Start no node while more of the selected nodes have a condition or a taint of nodes.when, or are kept out: the detector may be
+                      wrong. A number, or a percentage, rounded up. Default: 20%.
+                    maxLength: 4
+                    x-kubernetes-int-or-string: true
+                    x-kubernetes-validations:
+                    - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
+                      rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   names:
                     description: Names of the nodes. They are drained in this order.
                     items:
@@ -447,9 +456,73 @@ spec:
                       rule: >-
                         (has(self.matchLabels) && size(self.matchLabels) > 0) ||
                         (has(self.matchExpressions) && size(self.matchExpressions) > 0)
+                  when:
+                    description: "Of these nodes, take only those with one of these conditions, taints or labels. Default: take all of them."
+                    items:
+                      description: A condition, a taint or a label that says that a node needs the plan.
+                      properties:
+                        condition:
+                          description: Type of a node condition, such as KernelDeadlock.
+                          maxLength: 317
+                          minLength: 1
+                          type: string
+                        contains:
+                          description: >-
+                            A text that the reason or the message of the condition must contain, such as
+                            Reboot. No default.
+                          maxLength: 128
+                          minLength: 1
+                          type: string
+                        for:
+                          description: "How long the controller must have seen the signal without a break. Default: 5m for a condition or a taint, and 0s for a label."
+                          maxLength: 20
+                          type: string
+                          x-kubernetes-validations:
+                          - message: >-
+                              must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or
+                              0s for none
+                            rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
+                        label:
+                          description: Key of a label.
+                          maxLength: 317
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                            rule: >-
+                              self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                        status:
+                          description: "The status of the condition that counts: \"True\", \"False\" or \"Unknown\", in quotes. Default: \"True\"."
+                          maxLength: 7
+                          type: string
+                        taint:
+                          description: Key of a taint, with any effect.
+                          maxLength: 317
+                          minLength: 1
+                          type: string
+                          x-kubernetes-validations:
+                          - message: "must be a label key: up to 63 letters, digits, dashes, underscores and dots, after an optional domain and slash, such as pool or kubernetes.io/hostname"
+                            rule: >-
+                              self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
+                        value:
+                          description: "The value that the taint or the label must have. Default: any value."
+                          maxLength: 63
+                          type: string
+                      type: object
+                      x-kubernetes-validations:
+                      - message: set exactly one of condition, taint and label
+                        rule: "[has(self.condition), has(self.taint), has(self.label)].exists_one(is_set, is_set)"
+                      - message: status and contains belong to a condition, and value to a taint or a label
+                        rule: "has(self.condition) ? !has(self.value) : !has(self.status) && !has(self.contains)"
+                      - message: "no eviction ends on a node that is not Ready, so a plan cannot repair it: see docs/pod-gc.md"
+                        rule: "!(has(self.condition) && self.condition == 'Ready') && !(has(self.taint) && self.taint in [\"node.kubernetes.io/not-ready\", \"node.kubernetes.io/unreachable\"])"
+                      - message: status must be "True", "False" or "Unknown"
+                        rule: "!has(self.status) || self.status in ['True', 'False', 'Unknown']"
+                    maxItems: 10
+                    type: array
                   whenCordoned:
                     description: |-
-                      What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain.
+                      What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain; Skip with repeat: WhenNeeded.
 
                       Possible enum values:
                        - `Drain`: Take it like the other nodes. It stays cordoned afterwards. A plan with maintenance warns.
@@ -477,6 +550,8 @@ spec:
                   rule: "!(has(self.selector) && has(self.names) && size(self.names) > 0)"
                 - message: "nodes.whenNone needs nodes.selector: a name without a node is taken for a typing mistake"
                   rule: "!has(self.whenNone) || has(self.selector)"
+                - message: "nodes.maxSignalled counts the nodes with a condition or a taint of nodes.when: set one"
+                  rule: "!has(self.maxSignalled) || (has(self.when) && self.when.exists(signal, !has(signal.label)))"
               onNodeTimeout:
                 description: |-
                   What to do with a node that is not empty at its deadline. Its phase is Failed either way. Default: Uncordon;
@@ -579,7 +654,9 @@ spec:
                     - Fastest
                     type: string
                   soak:
-                    description: "Minimum time between the end of a node that is done and the start of the next node. Default: 0s."
+                    description: |-
+                      Minimum time between the end of a node that is done and the start of the next node. Default: 0s; 10m if nodes.when has a
+                      condition or a taint.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -897,9 +974,11 @@ spec:
                   Possible enum values:
                    - `Once`: Run once; then the plan has ended.
                    - `EachWindow`: Start a new run each time a window opens, if the previous run has ended.
+                   - `WhenNeeded`: Start a run whenever a node needs the plan, as nodes.when and afterDrain.kubeletVersion say, and a window is open.
                 enum:
                 - Once
                 - EachWindow
+                - WhenNeeded
                 type: string
               suspend:
                 description: "While true, no node is started and no pod is evicted. Deadlines of nodes in progress still apply. Default: false."
@@ -1210,6 +1289,8 @@ spec:
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.handOff) && has(self.handOff.then) && self.handOff.then == 'KeepCordoned')"
             - message: "repeat: EachWindow drains the same nodes in each run: set onNodeTimeout: Uncordon"
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.onNodeTimeout) && self.onNodeTimeout in ['KeepCordoned', 'Keep'])"
+            - message: "repeat: WhenNeeded must know which nodes need the plan: set nodes.when or afterDrain.kubeletVersion"
+              rule: "!has(self.repeat) || self.repeat != 'WhenNeeded' || (has(self.nodes.when) && size(self.nodes.when) > 0) || (has(self.afterDrain) && has(self.afterDrain.kubeletVersion))"
           status:
             default:
               observedGeneration: -1
@@ -1527,7 +1608,7 @@ spec:
                 format: date-time
                 type: string
               finishedAt:
-                description: "When the plan ended. Never set with repeat: EachWindow."
+                description: When the plan ended. Never set in a plan that repeats.
                 format: date-time
                 type: string
               idleSince:
@@ -1630,7 +1711,7 @@ spec:
                   type: object
                 type: array
               lastRun:
-                description: "Last run that has ended. Only with repeat: EachWindow."
+                description: Last run that has ended. Only in a plan that repeats.
                 properties:
                   finishedAt:
                     description: When the run ended.
@@ -1849,6 +1930,97 @@ spec:
                   - uid
                   type: object
                 type: array
+              needs:
+                description: "The nodes that need the plan. Only with nodes.when or repeat: WhenNeeded."
+                properties:
+                  keptOut:
+                    default: 0
+                    description: >-
+                      Number of nodes that the plan keeps cordoned until somebody uncordons or
+                      deletes them.
+                    format: int32
+                    type: integer
+                  needed:
+                    default: 0
+                    description: >-
+                      Number of nodes that need the plan, without those that are kept out and those
+                      whose signal is still being observed.
+                    format: int32
+                    type: integer
+                  nodes:
+                    description: >-
+                      Up to 100 nodes that need the plan, are kept out, or have a signal that is
+                      being observed.
+                    items:
+                      description: A node that needs the plan, or that the plan keeps out.
+                      properties:
+                        cause:
+                          description: >-
+                            The entry of nodes.when that the node matches, or the version of its kubelet. A
+                            node that is kept out may have neither.
+                          type: string
+                        name:
+                          description: Name of the node.
+                          type: string
+                        since:
+                          description: Since when the controller sees this cause, or keeps the node out.
+                          format: date-time
+                          type: string
+                        state:
+                          description: |-
+                            What the plan does about the node.
+
+                            Possible enum values:
+                             - `InProgress`: The plan drains or maintains the node now.
+                             - `Due`: The node is taken in its turn.
+                             - `Observed`: The signal has not held for long enough.
+                             - `AwaitingRetry`: The last drain has failed, or the last maintenance has not ended the need. The node is tried again later.
+                             - `UncordonedByHand`: Somebody has uncordoned the node, and the plan respects that.
+                             - `CordonedByOther`: Somebody else has cordoned the node.
+                             - `NotReady`: The node is not Ready, so no eviction would end on it.
+                             - `KeptOut`: The plan keeps the node cordoned until somebody uncordons or deletes it.
+                          enum:
+                          - InProgress
+                          - Due
+                          - Observed
+                          - AwaitingRetry
+                          - UncordonedByHand
+                          - CordonedByOther
+                          - NotReady
+                          - KeptOut
+                          type: string
+                        transition:
+                          description: "Internal: lastTransitionTime of the condition. Another value means that the condition has cleared meanwhile."
+                          format: date-time
+                          type: string
+                        until:
+                          description: When the node may be taken, if only time is missing.
+                          format: date-time
+                          type: string
+                      required:
+                      - name
+                      - since
+                      - state
+                      type: object
+                    type: array
+                  oldestSince:
+                    description: Since when the first of these nodes needs the plan.
+                    format: date-time
+                    type: string
+                  recordedRun:
+                    description: "Internal: the last run whose results are all stored on its nodes."
+                    format: int32
+                    type: integer
+                  signalled:
+                    default: 0
+                    description: Number of nodes that count for nodes.maxSignalled.
+                    format: int32
+                    type: integer
+                  unlistedSince:
+                    description: "Internal: since when nodes need the plan that are not listed in nodes."
+                    format: date-time
+                    type: string
+                type: object
               nextWindow:
                 description: When the next window opens.
                 format: date-time
@@ -2023,6 +2195,14 @@ spec:
                           type: boolean
                         replacedBy:
                           description: Name of the new node that took the place of this deleted one.
+                          type: string
+                        signalReturned:
+                          description: >-
+                            Whether the node gets no maintenance and stays cordoned, because its condition
+                            or taint has come back after the last one.
+                          type: boolean
+                        targetVersion:
+                          description: "Internal: afterDrain.kubeletVersion when the upgrade began. A standing plan accepts it also after a change of the spec."
                           type: string
                         uncordonedEarly:
                           description: >-
@@ -2273,7 +2453,7 @@ spec:
                 description: Nodes that are done, of all nodes of the plan, such as 5/12.
                 type: string
               run:
-                description: "Number of the current run, counted from 1. Only with repeat: EachWindow."
+                description: Number of the current run, counted from 1. Only in a plan that repeats.
                 format: int32
                 type: integer
               startedAt:
