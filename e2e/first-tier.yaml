@@ -30,6 +30,7 @@ waiting for replacements: 112
 what the next node waits for: 400
 exclusions: 70
 repeated runs: 100
+standing plans: 402
 preflight: 101
 spare capacity: 350
 resource claims: 393

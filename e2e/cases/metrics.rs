@@ -18,12 +18,12 @@ pub fn cases() -> Vec<Case> {
 }
 
 /// Returns the value of a series, if it exists.
-fn value(text: &str, series: &str) -> Option<f64> {
+pub(super) fn value(text: &str, series: &str) -> Option<f64> {
     text.lines().find_map(|line| line.strip_prefix(series)?.strip_prefix(' ')?.parse().ok())
 }
 
 /// Waits until the metrics are as wanted, and returns them.
-async fn scrape(env: &CaseEnv, what: &str, wanted: impl Fn(&str) -> bool) -> Result<String> {
+pub(super) async fn scrape(env: &CaseEnv, what: &str, wanted: impl Fn(&str) -> bool) -> Result<String> {
     env.installation.controller.answers("/metrics", what, TIMEOUT, wanted).await
 }
 

@@ -45,6 +45,7 @@ mod room;
 mod rules;
 mod runs;
 mod spellings;
+mod standing;
 mod storm;
 mod support;
 mod surge;
@@ -101,6 +102,7 @@ pub fn tests() -> Result<Vec<Test>> {
         operators::cases(),
         network::cases(),
         spellings::cases(),
+        standing::cases(),
         storm::cases(),
         surge::cases(),
         care::cases(),

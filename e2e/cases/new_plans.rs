@@ -21,7 +21,7 @@ pub fn cases() -> Vec<Case> {
 }
 
 /// Runs a command, and checks its exit status and parts of its output.
-async fn answers(env: &CaseEnv, line: &str, code: i32, parts: &[&str]) -> Result<String> {
+pub(super) async fn answers(env: &CaseEnv, line: &str, code: i32, parts: &[&str]) -> Result<String> {
     let output = run(env, &line.split(' ').collect::<Vec<_>>()).await?;
     let text = text(&output);
     let flowing = text.split_whitespace().collect::<Vec<_>>().join(" ");

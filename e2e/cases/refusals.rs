@@ -1,5 +1,7 @@
 //! Plans that the schema refuses, with their error messages.
 
+mod signals;
+
 use std::collections::BTreeSet;
 
 use anyhow::{Context as _, Result, bail, ensure};
@@ -183,6 +185,7 @@ fn wrong_plans() -> Vec<Wrong> {
     table.extend(wrong_maintenance());
     table.extend(wrong_checks_and_jobs());
     table.extend(wrong_windows());
+    table.extend(signals::wrong_signals());
     table.extend(wrong_old_spellings());
     for number in [json!(-1), json!(3_000_000_000_i64), json!("101%"), json!("5"), json!("%"), json!("-1%")] {
         table.push(wrong(json!({"maxFailedNodes": number}), NUMBER));

@@ -111,6 +111,13 @@ impl Request {
         self.user == account::user() && self.agent.starts_with("drainplan-controller/")
     }
 
+    /// Whether the request is a write of the controller, other than that of its Lease.
+    pub fn is_write_of_controller(&self) -> bool {
+        self.is_from_controller()
+            && self.resource != "leases"
+            && matches!(self.verb.as_str(), "create" | "update" | "patch" | "delete")
+    }
+
     /// Whether the request is an eviction.
     pub fn is_eviction(&self) -> bool {
         self.resource == "pods" && self.subresource == "eviction" && self.verb == "create"

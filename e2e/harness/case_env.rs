@@ -127,7 +127,13 @@ impl CaseEnv {
         self.node_until(name, &format!("node {name} is cordoned"), cordoned).await
     }
 
-    async fn node_until(&self, name: &str, what: &str, mut look: impl FnMut(&Node) -> bool) -> Result<()> {
+    /// Waits until a node is as wanted.
+    pub async fn node_until(
+        &self,
+        name: &str,
+        what: &str,
+        mut look: impl FnMut(&Node) -> bool,
+    ) -> Result<()> {
         let only = format!("metadata.name={name}");
         let recorder = Recorder::<Node>::start(Api::all(self.client()), Some(&only)).await?;
         recorder

@@ -105,6 +105,13 @@ fn between_runs(plan: &Value) -> bool {
         && text(plan, "/status/phase") == Some("Scheduled")
 }
 
+/// Whether a plan has no run, no stall, and no node that needs it.
+fn is_at_rest(plan: &Value) -> bool {
+    text(plan, "/status/phase") == Some("Scheduled")
+        && condition(plan, "Stalled").is_none()
+        && plan.pointer("/status/needs/needed").and_then(Value::as_i64) == Some(0)
+}
+
 /// Returns the first generic rule for conditions that the status breaks.
 fn broken_rule(plan: &Value) -> Option<&'static str> {
     let phase = text(plan, "/status/phase");
@@ -113,11 +120,21 @@ fn broken_rule(plan: &Value) -> Option<&'static str> {
     let observed = plan.pointer("/status/observedGeneration");
     let all = plan.pointer("/status/conditions").and_then(Value::as_array);
     let mut of = all.into_iter().flatten().map(|condition| condition.get("observedGeneration"));
+    let is_ready = flag("Ready") == Some("True");
+    let is_standing = text(plan, "/spec/repeat") == Some("WhenNeeded");
     let rules = [
         (flag("Ready").is_some(), "there is no condition Ready"),
         (
-            (flag("Ready") == Some("True")) == (phase == Some("Completed") || between_runs(plan)),
+            is_standing || is_ready == (phase == Some("Completed") || between_runs(plan)),
             "Ready is True when Completed or after a completed run, and only then",
+        ),
+        (!is_standing || is_ready || !is_at_rest(plan), "no node needs a standing plan, and it is not Ready"),
+        (
+            !is_standing
+                || !is_ready
+                || is_at_rest(plan)
+                || (between_runs(plan) && flag("Stalled").is_none()),
+            "a standing plan is Ready only if no node needs it or after a completed run, and never while Stalled",
         ),
         (flag("Reconciling") != Some("False"), "Reconciling is there when it is True only"),
         (flag("Stalled") != Some("False"), "Stalled is there when it is True only"),

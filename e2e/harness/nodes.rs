@@ -2,11 +2,15 @@
 
 use anyhow::Result;
 use k8s_openapi::api::core::v1::Node;
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::api::{Patch, PatchParams, PostParams};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Map, Value, json};
 
 use super::{Check, Recorder, TIMEOUT};
+
+/// A condition of node-problem-detector.
+pub const DEADLOCK: &str = "KernelDeadlock";
 
 /// Creates nodes for `room` pods each. Returns when pods can be scheduled there.
 pub async fn create(client: Client, names: &[String], labels: &Map<String, Value>, room: u32) -> Result<()> {
@@ -62,6 +66,22 @@ pub async fn tells(client: Client, node: &str, info: Value) -> Result<()> {
     Ok(())
 }
 
+/// Writes the condition `KernelDeadlock` as node-problem-detector does when it starts, and when the status changes.
+pub async fn report_deadlock(client: Client, node: &str, is_deadlocked: bool) -> Result<()> {
+    let (status, reason, message) = if is_deadlocked {
+        ("True", "DockerHung", "task docker:7 blocked for more than 120 seconds.")
+    } else {
+        ("False", "KernelHasNoDeadlock", "kernel has no deadlock")
+    };
+    let now = Time(jiff::Timestamp::now());
+    let patch = json!({"status": {"conditions": [{
+        "type": DEADLOCK, "status": status, "reason": reason, "message": message,
+        "lastHeartbeatTime": now, "lastTransitionTime": now,
+    }]}});
+    Api::<Node>::all(client).patch_status(node, &PatchParams::default(), &Patch::Strategic(patch)).await?;
+    Ok(())
+}
+
 fn capacity(pods: u32) -> Value {
     json!({"cpu": "32", "memory": "256Gi", "pods": pods.to_string()})
 }
@@ -78,6 +98,16 @@ pub fn cordoned(node: &Node) -> bool {
     node.spec.as_ref().and_then(|spec| spec.unschedulable).unwrap_or(false)
 }
 
+/// Returns how often a node was cordoned, as far as it is recorded.
+pub fn times_cordoned(nodes: &Recorder<Node>, name: &str) -> usize {
+    let mut states: Vec<bool> = nodes.with(|record| {
+        let versions = record.events.iter().filter(|seen| seen.object.name_any() == name);
+        versions.map(|seen| cordoned(&seen.object)).collect()
+    });
+    states.dedup();
+    states.into_iter().filter(|is_cordoned| *is_cordoned).count()
+}
+
 /// Returns the conditions that drainplan has set on a node, such as `DrainInProgress`.
 pub fn drainplan_conditions(node: &Node) -> Vec<&str> {
     let conditions = node.status.iter().filter_map(|status| status.conditions.as_ref()).flatten();
@@ -87,7 +117,7 @@ pub fn drainplan_conditions(node: &Node) -> Vec<&str> {
     names
 }
 
-/// Returns the annotations, labels and taints of drainplan on a node.
+/// Returns the annotations, labels and taints of drainplan on a node, except the last result of standing plans, which stays.
 pub fn drainplan_keys(node: &Node) -> Vec<String> {
     let ours = |(key, value): (&String, &String)| {
         key.starts_with(drainplan::api::names::PREFIX).then(|| format!("{key}={value}"))
@@ -96,6 +126,7 @@ pub fn drainplan_keys(node: &Node) -> Vec<String> {
     let taints = taints.filter(|taint| taint.key.starts_with(drainplan::api::names::PREFIX));
     node.annotations()
         .iter()
+        .filter(|(key, _)| *key != drainplan::api::names::LAST_RESULT)
         .filter_map(ours)
         .chain(node.labels().iter().filter_map(ours))
         .chain(taints.map(|taint| format!("{}:{}", taint.key, taint.effect)))

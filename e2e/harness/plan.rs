@@ -4,7 +4,9 @@ use std::fmt::Write as _;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result};
-use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, WaitingPod, names};
+use drainplan::api::{
+    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeStatus, PlanPhase, WaitingPod, condition, names,
+};
 use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Value, json};
@@ -60,6 +62,36 @@ impl PlanRun {
                 }
             })
             .await
+    }
+
+    /// Waits until the condition Ready is True, because no node needs the plan.
+    pub async fn needs_nothing(&self, within: Duration) -> Result<DrainPlanStatus> {
+        self.until("has nothing to do", within, |status| match status.condition(condition::READY) {
+            Some(ready) if ready.status == "True" && ready.reason == condition::NOTHING_NEEDED => {
+                Check::Found(status.clone())
+            }
+            ready => Check::NotYet(format!("{ready:?}; {}", describe_status(status))),
+        })
+        .await
+    }
+
+    /// Waits until `status.needs` lists exactly these nodes and states. `expected` is sorted.
+    pub async fn lists_needs(
+        &self,
+        expected: &[(&str, NeedState)],
+        within: Duration,
+    ) -> Result<DrainPlanStatus> {
+        self.until(&format!("lists the needs {expected:?}"), within, |status| {
+            let nodes = status.needs.iter().flat_map(|needs| &needs.nodes);
+            let mut listed: Vec<_> = nodes.map(|node| (node.name.as_str(), node.state)).collect();
+            listed.sort_unstable();
+            if listed == expected {
+                Check::Found(status.clone())
+            } else {
+                Check::NotYet(format!("{listed:?}; {}", describe_status(status)))
+            }
+        })
+        .await
     }
 
     /// Waits until the plan has ended, and fails when it ended in another phase.
