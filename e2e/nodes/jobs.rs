@@ -12,8 +12,8 @@ use super::cluster::{Cluster, STATE, TIMEOUT};
 use super::reboots::{RESTART, edited, ensure_reboots};
 use super::requests;
 
-const NAMESPACE: &str = "drainplan-jobs";
-const COMPONENT: &str = "--set components.jobs=true";
+pub const NAMESPACE: &str = "drainplan-jobs";
+pub const COMPONENT: &str = "--set components.jobs=true";
 /// The sample that upgrades kubelets, and its plan.
 const UPGRADE: &str = "upgrade-kubelet";
 /// The version in that sample. The testbed has such a kubelet.
@@ -22,7 +22,7 @@ const KUBELET_RESTART: [(&str, &str); 2] =
     [("systemctl daemon-reload", "true"), ("systemctl restart kubelet", "restart-this-kubelet")];
 
 /// Applies a sample with some texts replaced. Its plan has the name of the file.
-async fn apply(cluster: &Cluster, name: &str, replacements: &[(&str, &str)]) -> Result<PlanRun> {
+pub async fn apply(cluster: &Cluster, name: &str, replacements: &[(&str, &str)]) -> Result<PlanRun> {
     let plan = PlanRun::watch(cluster.client.clone(), name).await?;
     let sample = edited(&format!("manifests/samples/jobs/{name}.yaml"), replacements)?;
     cluster.sh(&format!("kubectl apply -f {sample}")).await?;
@@ -30,7 +30,7 @@ async fn apply(cluster: &Cluster, name: &str, replacements: &[(&str, &str)]) -> 
 }
 
 /// Waits until all pods that were ever recorded have these nodes and last phases. `expected` is sorted.
-async fn ended_as(pods: &Recorder<Pod>, expected: &[(&str, &str)]) -> Result<()> {
+pub async fn ended_as(pods: &Recorder<Pod>, expected: &[(&str, &str)]) -> Result<()> {
     let what = format!("the pods of the Jobs are {expected:?}");
     let found = pods.until(&what, TIMEOUT, |record| {
         let mut last = BTreeMap::new();

@@ -14,6 +14,7 @@ mod jobs;
 mod pods;
 mod reboots;
 mod requests;
+mod standing;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
@@ -48,6 +49,7 @@ const CASES: &[Case] = cases![
     failures::survives_a_power_cut_of_the_leader,
     reboots::a_broken_reboot_component_says_so,
     requests::surge_and_drain_lose_no_request,
+    standing::a_condition_reboots_one_node_but_not_all,
     jobs::a_job_updates_each_node_and_reboots_if_needed,
     jobs::an_upgrade_restarts_the_runtime_under_its_job,
     reboots::the_sample_reboots_each_node_once,

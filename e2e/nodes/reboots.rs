@@ -75,8 +75,8 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     let plan = PlanRun::watch(cluster.client.clone(), "nightly-reboots").await?;
 
     // The page says to change the windows.
-    let this_hour = jiff::Timestamp::now().strftime("%-M * * * *").to_string();
-    let sample = edited(SAMPLE, &[("0 22-23,0-5 * * *", &this_hour)])?;
+    let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
+    let sample = edited(SAMPLE, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
     let command = format!("{COMPONENT} --set reboot.rebootCommand={RESTART}");
     // A reader waits for the labels that the page announces.
     let listed = format!("kubectl get nodes -l {}", names::REBOOT_REQUIRED);
@@ -90,6 +90,7 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     })
     .await?;
     cluster.nodes_are_clean().await?;
+    plan.needs_nothing(TIMEOUT).await?;
     are_unready(cluster, &[]).await?;
     ensure_reboots([1, 0, 1])?;
     answers.none_failed("two reboots")?;
