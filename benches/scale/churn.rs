@@ -1,4 +1,4 @@
-//! Changes of pods while there is no plan.
+//! Changes of pods and nodes while nothing is drained.
 
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::time::Duration;
@@ -6,7 +6,7 @@ use std::time::Duration;
 use anyhow::Result;
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use harness::large::load::send;
-use harness::large::objects::{self, REPLICAS, owner};
+use harness::large::objects::{self, REPLICAS, node_name, owner};
 use kube::Client;
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep_until};
@@ -15,7 +15,7 @@ use super::kubelets;
 use super::process::Usage;
 use super::size::Size;
 
-/// How many pods are updated in a second, and how many are replaced.
+/// How many pods or nodes are updated in a second, and how many pods are replaced.
 pub const UPDATES_PER_SECOND: u32 = 100;
 const REPLACED_PER_SECOND: u32 = 10;
 const MINUTE: Duration = Duration::from_mins(1);
@@ -65,6 +65,17 @@ async fn update_pod(client: &Client, nodes: usize, number: usize) -> Result<()> 
     }
     let path = format!("/api/v1/namespaces/{}/pods/{name}/status", owner(number).0);
     send(client, "PATCH", &path, &json!({"status": {"containerStatuses": statuses}})).await.map(drop)
+}
+
+/// Changes a label that no plan mentions, on nodes all over the cluster. The controller cannot ignore that, as it could a heartbeat.
+pub async fn relabel_nodes(client: &Client, nodes: usize, time: Duration) -> Result<()> {
+    static CHANGES: AtomicUsize = AtomicUsize::new(0);
+    steadily(UPDATES_PER_SECOND, time, |_| async {
+        let number = CHANGES.fetch_add(1, Ordering::Relaxed);
+        let patch = json!({"metadata": {"labels": {"example.com/change": number.to_string()}}});
+        send(client, "PATCH", &format!("/api/v1/nodes/{}", node_name(number % nodes)), &patch).await.map(drop)
+    })
+    .await
 }
 
 /// Creates a pod, and deletes the one that this function created a minute ago.

@@ -1,7 +1,7 @@
 //! Measures the controller on large clusters: with a real etcd, API server and disruption controller, and 30 pods of about
 //! 8 kB for each node. This program does the work of the kubelets and of the ReplicaSet controller.
 //!
-//! `--controller FILE [--churn MINUTES] [--pods PODS] [NODES…]`
+//! `--controller FILE [--churn MINUTES] [--pods PODS] [--only standing] [NODES…]`
 
 mod churn;
 mod kubelets;
@@ -9,6 +9,7 @@ mod probe;
 mod process;
 mod requests;
 mod size;
+mod standing;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -66,6 +67,7 @@ fn main() -> ExitCode {
 
 async fn run() -> Result<()> {
     let (mut controller, mut minutes, mut pods, mut sizes) = (PathBuf::new(), 0, None, Vec::new());
+    let mut only_standing = false;
     let mut words = std::env::args().skip(1);
     while let Some(word) = words.next() {
         match word.as_str() {
@@ -74,6 +76,10 @@ async fn run() -> Result<()> {
             "--pods" => {
                 let number = words.next().and_then(|pods| pods.parse().ok());
                 pods = Some(number.context("--pods wants a number")?);
+            }
+            "--only" => {
+                ensure!(words.next().as_deref() == Some("standing"), "--only wants the word standing");
+                only_standing = true;
             }
             // `cargo bench` adds this argument.
             "--bench" => {}
@@ -94,12 +100,13 @@ async fn run() -> Result<()> {
         );
     }
     for size in sizes {
-        measure(size, minutes, &controller).await.with_context(|| format!("with {} nodes", size.nodes))?;
+        let measured = measure(size, minutes, only_standing, &controller).await;
+        measured.with_context(|| format!("with {} nodes", size.nodes))?;
     }
     Ok(())
 }
 
-async fn measure(size: Size, churn_minutes: usize, program: &Path) -> Result<()> {
+async fn measure(size: Size, churn_minutes: usize, only_standing: bool, program: &Path) -> Result<()> {
     let Size { nodes, pods } = size;
     let parts = [
         "--no-scheduler",
@@ -139,6 +146,9 @@ async fn measure(size: Size, churn_minutes: usize, program: &Path) -> Result<()>
     let process = installation.controller.process()?;
     // It checks all budgets once after its start.
     process::until_idle(process).await?;
+    if only_standing {
+        return standing::measure(&installation, &client, size).await;
+    }
     let server =
         std::fs::read_to_string(installation.testbed.dir().join("pids/kube-apiserver.pid"))?.parse()?;
     let (before, server_before) = (Usage::of(process)?, Usage::of(server)?);
@@ -155,6 +165,7 @@ async fn measure(size: Size, churn_minutes: usize, program: &Path) -> Result<()>
     println!("    the API server needs {server_cpu:.0} % of a core and {:.0} MB", server_after.megabytes);
     churn::replace_and_update(&client, size, &others, churn_minutes, process).await?;
     wait_for_window(&installation, &client, size).await?;
+    standing::measure(&installation, &client, size).await?;
 
     probe::start(installation.testbed.kubeconfig().to_owned());
     for (pool, startup) in DRAINS {
