@@ -15,7 +15,8 @@ pub async fn installs_drains_upgrades_and_removes(cluster: &Cluster) -> Result<(
     cluster.deploy("web").await?;
 
     let before = cluster.sh(&format!("{CONTROLLERS} --output name")).await?;
-    let (status, answers) = requests::during(cluster, "web", cluster.complete("all", over(&NODES))).await?;
+    let (status, answers) =
+        Box::pin(requests::during(cluster, "web", cluster.complete("all", over(&NODES)))).await?;
     answers.none_failed("a plan over all nodes")?;
     ensure!(status.progress.as_deref() == Some("3/3"), "{status:#?}");
     let after = cluster.sh(&format!("{CONTROLLERS} --output name")).await?;

@@ -90,7 +90,7 @@ pub async fn surge_and_drain_lose_no_request(cluster: &Cluster) -> Result<()> {
     cluster.deploy_on("n1", "single").await?;
     let mut spec = over(&["n1"]);
     spec["pods"] = json!({"surge": "WhenBlocked"});
-    let (status, answers) = during(cluster, "single", cluster.complete("surge", spec)).await?;
+    let (status, answers) = Box::pin(during(cluster, "single", cluster.complete("surge", spec))).await?;
     ensure!(status.nodes[0].pods_evicted >= 1, "nothing was moved: {status:#?}");
     answers.none_failed("a surge")?;
     let place = "kubectl get pods --selector app=single --field-selector spec.nodeName=n1 --output name";
