@@ -133,6 +133,7 @@ pub fn decide(
     webhooks::hold_back(&ctx, &mut drafts);
     choose::evict_pods(&mut ctx, &mut drafts);
     deadlock::resolve(&ctx, &mut drafts);
+    needs::standing::defer_records(&mut drafts, cleanup.iter().chain(&taints.patches));
     if !taints.left_over {
         for draft in &mut drafts {
             release::remove_finalizer(draft, &ctx);

@@ -298,6 +298,14 @@ mod tests {
     }
 
     #[test]
+    fn flags_become_signals() {
+        let flags = "--nodes|a|--then|KeepCordoned|--when-needed|--when-condition|GpuHealthy=False|--when-taint|disk|--when-label|patch=now";
+        let spec = spec(flags).unwrap();
+        let when = json!([{"condition": "GpuHealthy", "status": "False"}, {"taint": "disk"}, {"label": "patch", "value": "now"}]);
+        assert_eq!((&spec["nodes"]["when"], &spec["repeat"]), (&when, &json!("WhenNeeded")));
+    }
+
+    #[test]
     fn refuses_flags_that_make_no_plan() {
         for (flags, expected) in [
             ("--then|Uncordon", "--selector"),
@@ -318,6 +326,8 @@ mod tests {
                 "shorter than timeouts.idle",
             ),
             ("--nodes|a|--then|Uncordon|--repeat", "--window"),
+            ("--nodes|a|--then|Uncordon|--when-needed", "set nodes.when or afterDrain.kubeletVersion"),
+            ("--nodes|a|--then|Uncordon|--when-condition|Ready", "no eviction ends"),
             ("--nodes|a|--kubelet-version|1.35", "must be a whole version"),
             ("--nodes|a|--kubelet-version|1.35.2|--wait-for|Reboot", "set afterDrain.waitFor: Upgrade"),
             (

@@ -24,3 +24,26 @@ fn a_node_that_is_left_out_has_a_reason() {
     let reason = |name| nodes.iter().find(|node| node.name == name).unwrap().reason.as_deref();
     assert_eq!((reason("a"), reason("b")), (Some("CordonedByOther"), None));
 }
+
+#[test]
+fn a_standing_plan_takes_the_nodes_that_need_it_now() {
+    let spec = json!({"nodes": {"names": ["a", "b"], "when": [{"condition": "Sick"}], "maxSignalled": 1}, "repeat": "WhenNeeded",
+        "afterDrain": {"then": "KeepCordoned"}});
+    let with_sick = |nodes: usize| {
+        let mut objects = Objects::nodes(&["a", "b"]);
+        for node in objects.0.iter_mut().take(nodes) {
+            node["status"]["conditions"]
+                .as_array_mut()
+                .unwrap()
+                .push(json!({"type": "Sick", "status": "True"}));
+        }
+        forecast(&objects.ask(&spec)).unwrap()
+    };
+    let idle = with_sick(0);
+    assert_eq!((idle.seconds, idle.message.as_deref()), (Some(0), Some("no node needs the plan")));
+    let one = with_sick(1);
+    assert_eq!(one.nodes.iter().map(|node| (&*node.name, node.blocked)).collect::<Vec<_>>(), [("a", false)]);
+    assert!(one.starts_at.unwrap().duration_since(one.now).as_secs() >= 300, "the signal has to last");
+    let all = with_sick(2);
+    assert!(all.ends_at.is_none() && all.message.unwrap().contains("nodes.maxSignalled allows 1"));
+}

@@ -1,5 +1,7 @@
 //! `repeat: WhenNeeded`: when the next run starts, and what each run leaves on its nodes.
 
+use std::collections::BTreeSet;
+
 use jiff::Timestamp;
 
 use super::record::Record;
@@ -10,7 +12,7 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::soak;
 use crate::planner::messages;
-use crate::planner::request::Request;
+use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
@@ -105,4 +107,25 @@ pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         draft.state.recorded_run = Some(written.run);
     }
     draft.requests.extend(patches);
+}
+
+/// Leaves a record to the next decision if its node gets another patch. Each patch tests the resourceVersion, so one of two would fail.
+pub fn defer_records<'r>(drafts: &mut [PlanDraft<'_>], others: impl Iterator<Item = &'r Request>) {
+    let is_record =
+        |request: &Request| matches!(request, Request::PatchNode { change: NodeChange::Record { .. }, .. });
+    let node_of = |request: &Request| match request {
+        Request::PatchNode { node, .. } => Some(node.clone()),
+        _ => None,
+    };
+    let of_plans = || drafts.iter().flat_map(|draft| &draft.requests);
+    if !of_plans().any(is_record) {
+        return;
+    }
+    let mut patched: BTreeSet<Text> = others.filter_map(node_of).collect();
+    patched.extend(of_plans().filter(|request| !is_record(request)).filter_map(node_of));
+    for draft in drafts {
+        draft.requests.retain(|request| {
+            !is_record(request) || node_of(request).is_some_and(|node| patched.insert(node))
+        });
+    }
 }

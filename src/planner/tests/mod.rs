@@ -38,6 +38,7 @@ mod returning_pods;
 mod room;
 mod rules;
 mod shared_checks;
+mod standing;
 mod status;
 mod surge;
 mod table;
