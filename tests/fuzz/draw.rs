@@ -24,6 +24,7 @@ pub fn scenario(seed: u64) -> Scenario {
     let mut scenario = without_checks_and_jobs(seed);
     hooks::add(&mut Chance::new(seed ^ 0x0b5e), &mut scenario);
     super::results::add(&mut Chance::new(seed ^ 0x7e50), &mut scenario);
+    super::signals::add(&mut Chance::new(seed ^ 0x51c4), &mut scenario);
     scenario
 }
 

@@ -28,6 +28,7 @@ mod results;
 mod run;
 mod scenario;
 mod shrink;
+mod signals;
 mod spec;
 mod surges;
 mod twin;

@@ -70,6 +70,9 @@ const ERRORS: &[(Planted, &str)] = &[
     (Planted::OrderedRebootForgotten, "a deleted plan uncordons a node whose reboot its Job has ordered"),
     (Planted::TurnsIgnored, "plans that share a check do not wait for each other"),
     (Planted::CanaryMarksLeft, "a canary keeps the marks for autoscalers for ever"),
+    (Planted::SignalNotAwaited, "a signal need not last"),
+    (Planted::BreakerIgnored, "too many signals do not stop a plan"),
+    (Planted::ResultForgotten, "the last result of a node with a signal is forgotten"),
 ];
 
 /// Errors that violate several invariants, and the beginning of the one that they have to prove.
@@ -78,6 +81,9 @@ const PROOFS: &[(Planted, &str)] = &[
     (Planted::NodePodsIgnored, "11 a bad update"),
     (Planted::OrderedRebootForgotten, "15 no pod can be scheduled"),
     (Planted::TurnsIgnored, "16 plans that share a check"),
+    (Planted::SignalNotAwaited, "17 "),
+    (Planted::BreakerIgnored, "17 "),
+    (Planted::ResultForgotten, "18 "),
 ];
 
 /// Errors in messages about waiting pods.

@@ -5,7 +5,8 @@ use std::hash::{DefaultHasher, Hash as _, Hasher as _};
 use std::time::Duration;
 
 use drainplan::api::{
-    Canary, DrainPlan, DrainPlanStatus, IntOrPercent, OnNodeTimeout, PlanDuration, PlanPhase, condition,
+    Canary, DrainPlan, DrainPlanStatus, IntOrPercent, OnNodeTimeout, PlanDuration, PlanPhase, StallReason,
+    condition,
 };
 use drainplan::planner::Settings;
 use drainplan::simulate::{BudgetSetup, Delay, NodeSetup, ScenarioStep, WorkloadSetup, World};
@@ -128,7 +129,15 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
         // Cordons of administrators stay, so the controller needs another node.
         world.schedule(calm, ScenarioStep::AddNode(NodeSetup::new("refuge", "new", 30)));
     }
-    let violation = play(&mut world, &mut checker, calm, &scenario.endless).err();
+    // All plans of the scenario exist by then, and a standing one has been told to end.
+    let last_edit = scenario
+        .acts
+        .iter()
+        .filter(|(_, act)| matches!(act, ScenarioStep::EditPlan(..)))
+        .map(|(at, _)| later(begin, *at));
+    let all_there = last_edit.fold(calm, Timestamp::max);
+    let violation =
+        play(&mut world, &mut checker, later(all_there, Duration::from_secs(31)), &scenario.endless).err();
     let digest = digest(&world);
     if let Some(history) = &checker.history {
         println!("digest of seed {}: {:016x}", scenario.seed, history.finish());
@@ -149,11 +158,9 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
 fn play(
     world: &mut World,
     checker: &mut Checker,
-    calm: Timestamp,
+    all_there: Timestamp,
     endless: &[(Duration, ScenarioStep)],
 ) -> Result<(), Violation> {
-    // All plans of the scenario exist by then.
-    let all_there = later(calm, Duration::from_secs(31));
     repeat(world, endless, all_there);
     while world.step(all_there) {
         checker.look(world)?;
@@ -240,6 +247,7 @@ fn at_rest(world: &World) -> bool {
             Some(PlanPhase::Invalid | PlanPhase::NoNodes | PlanPhase::Pending | PlanPhase::Checked) => {
                 !progress && is_stalled(status)
             }
+            _ if status.stalled_reason() == Some(StallReason::TooManySignals.as_str()) => !progress,
             // The next window opens within a minute.
             Some(PlanPhase::Running | PlanPhase::Scheduled) | None => false,
         }

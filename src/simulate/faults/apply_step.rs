@@ -13,7 +13,7 @@ use super::watches::{break_watch, fail_watch, repeat_watch, restart_server, resu
 use crate::api::{
     DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
 };
-use crate::cluster::{BudgetKey, Labels, Node, Pod, PodKey, Taint, Text, VolumeAttachment};
+use crate::cluster::{BudgetKey, Labels, Node, NodeCondition, Pod, PodKey, Taint, Text, VolumeAttachment};
 use crate::memory::Permission;
 use crate::planner::Evict;
 use crate::simulate::components::NodeStep;
@@ -103,6 +103,7 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::Upgrade { node, away, well } => {
             change_node(world, NodeStep::Upgrade { node, away, well });
         }
+        ScenarioStep::SetCondition(node, kind, is_true) => set_condition(world, &node, &kind, is_true),
         ScenarioStep::NodePressed(node) => {
             by_hand(world, &node, "node lacks disk", |node| {
                 node.pressure = Box::new(["DiskPressure".into()]);
@@ -197,6 +198,18 @@ fn stop_faults(world: &mut WorldState) {
             world.store.edit_node(&node, |node| node.pressure = Box::default());
         }
     }
+}
+
+fn set_condition(world: &mut WorldState, node: &str, kind: &str, is_true: bool) {
+    let (status, since) = (Text::from(if is_true { "True" } else { "False" }), Some(whole_second(world.now)));
+    by_hand(world, node, "a detector reports", |node| {
+        if node.conditions.iter().all(|old| *old.kind != *kind || old.status != status) {
+            let others = node.conditions.iter().filter(|old| *old.kind != *kind).cloned();
+            node.conditions = others
+                .chain([NodeCondition { kind: kind.into(), status, text: Text::default(), since }])
+                .collect();
+        }
+    });
 }
 
 fn strip_label(node: &mut Node) {

@@ -66,6 +66,8 @@ pub enum ScenarioStep {
     },
     /// A volume is attached to a node for a while.
     Attach(String, String, Delay),
+    /// A detector sets a condition of a node, by its type, to True or to False.
+    SetCondition(String, String, bool),
     /// The kubelet reports disk pressure.
     NodePressed(String),
     NodeRelieved(String),

@@ -25,6 +25,7 @@ mod own_pod;
 mod pace;
 mod requests;
 mod seen;
+mod signals;
 mod statuses;
 mod surge;
 mod verdict;
@@ -52,6 +53,7 @@ use own_pod::OwnPods;
 use pace::Pace;
 use requests::Requests;
 use seen::Seen;
+use signals::Signals;
 use statuses::Statuses;
 use surge::Surges;
 pub use verdict::Violation;
@@ -77,6 +79,7 @@ pub struct Checker {
     own_pods: OwnPods,
     pace: Pace,
     requests: Requests,
+    signals: Signals,
     statuses: Statuses,
     surges: Surges,
     pub seen: Seen,
@@ -109,6 +112,7 @@ impl Checker {
             own_pods: OwnPods::default(),
             pace: Pace::new(most_cordoned),
             requests: Requests::default(),
+            signals: Signals::default(),
             statuses: Statuses::default(),
             surges: Surges::new(world, undisturbed),
             seen: Seen::default(),
@@ -142,6 +146,7 @@ impl Checker {
             self.gates.judge(world, fact)?;
             self.nodes.judge(world, fact)?;
             self.neighbours.judge(world, fact)?;
+            self.signals.judge(world, fact)?;
             self.operators.judge(world, fact)?;
             self.hooks.judge(world, fact)?;
             self.statuses.judge(world, fact)?;

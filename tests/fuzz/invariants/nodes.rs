@@ -324,7 +324,7 @@ fn may_keep(plan: &DrainPlan, node: &Node) -> bool {
     let because = |record: &NodeStatus, reason: NodeReason| record.reason.as_deref() == Some(reason.as_str());
     let keeps = plan.spec.then() == Some(Then::KeepCordoned);
     record(plan, node).is_none_or(|record| match record.phase {
-        NodePhase::Done => keeps,
+        NodePhase::Done => keeps || because(record, NodeReason::SignalReturned),
         NodePhase::Failed if has_failed_maintenance(record) || because(record, NodeReason::PodsArrived) => {
             keeps
         }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, PodAction, PodRule};
 use drainplan::cluster::{Pod, Text};
+use drainplan::planner::selects;
 use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 
@@ -38,16 +39,16 @@ impl Statuses {
                 Ok(())
             }
             TraceEvent::StatusWritten { before, plan, .. } => {
-                self.written(before.as_ref().and_then(|plan| plan.status.as_ref()), plan)
+                self.written(world, before.as_ref().and_then(|plan| plan.status.as_ref()), plan)
             }
             _ => Ok(()),
         }
     }
 
-    fn written(&mut self, before: Option<&DrainPlanStatus>, plan: &DrainPlan) -> Verdict {
+    fn written(&mut self, world: &World, before: Option<&DrainPlanStatus>, plan: &DrainPlan) -> Verdict {
         let Some(status) = &plan.status else { return Ok(()) };
         let name = plan.metadata.name.as_deref().unwrap_or_default();
-        let (now, limit) = (in_progress_of(status), max_concurrent(plan, status));
+        let (now, limit) = (in_progress_of(status), max_concurrent(world, plan, status));
         // The limit may fall below the present number of nodes in progress.
         let most = limit.max(before.map_or(0, in_progress_of));
         hold(PACE, now <= most, || {
@@ -57,7 +58,11 @@ impl Statuses {
         let waits =
             !status.run_has_ended() && status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
         let has_stages = status.nodes.iter().all(|node| node.stage.is_some() == in_progress(node.phase));
-        let is_explained = has_stages && status.waiting_for.is_some() == waits;
+        // Between its runs, a standing plan says what the nodes that need it wait for.
+        let has_no_run = status.started_at.is_none() || status.run_has_ended();
+        let may_wait = has_no_run && status.needs.as_ref().is_some_and(|needs| needs.needed > 0);
+        let is_explained =
+            has_stages && if status.waiting_for.is_some() { waits || may_wait } else { !waits };
         hold(EXPLAINED, is_explained || plan.metadata.deletion_timestamp.is_some(), || {
             format!("{name}: {status:?}")
         })?;
@@ -120,11 +125,13 @@ fn completes(before: Option<&DrainPlanStatus>, status: &DrainPlanStatus) -> bool
     status.phase == Some(PlanPhase::Completed) || last.is_some()
 }
 
-/// Whether the next run may start: the previous one has ended, and a window has opened since.
+/// Whether the next run may start: the previous one has ended, and a window has opened since. Invariant 18 judges a standing plan.
 fn begins_anew(plan: &DrainPlan, before: &DrainPlanStatus, status: &DrainPlanStatus) -> bool {
     let Some(last) = &before.last_run else { return false };
     // Without nodes the run has not started yet.
-    let opened = |at: Timestamp| opened(plan, at).is_some_and(|opened| opened > last.finished_at.0);
+    let opened = |at: Timestamp| {
+        plan.spec.is_standing() || opened(plan, at).is_some_and(|opened| opened > last.finished_at.0)
+    };
     let run = before.run.unwrap_or(1);
     last.run == run
         && status.run == Some(run + 1)
@@ -134,7 +141,11 @@ fn begins_anew(plan: &DrainPlan, before: &DrainPlanStatus, status: &DrainPlanSta
 }
 
 /// Returns how many nodes the plan may have in progress.
-fn max_concurrent(plan: &DrainPlan, status: &DrainPlanStatus) -> usize {
+fn max_concurrent(world: &World, plan: &DrainPlan, status: &DrainPlanStatus) -> usize {
+    if !plan.spec.nodes.when.is_empty() {
+        let selected = world.store().cluster().nodes().filter(|node| selects(&plan.spec.nodes, node));
+        return plan.spec.max_concurrent_nodes(selected.count());
+    }
     let total = status.node_counts.as_ref().map_or(0, |counts| counts.total);
     plan.spec.max_concurrent_nodes(usize::try_from(total).unwrap_or(0))
 }
