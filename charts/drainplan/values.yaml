@@ -116,3 +116,9 @@ reboot:
   tolerations: []
   # Secrets in the namespace drainplan-reboot, such as [{name: registry}]. Default: as in imagePullSecrets
   imagePullSecrets: []
+  # The DrainPlan drainplan-reboot, which drains and reboots each node that needs it. Without a plan no node is rebooted.
+  plan:
+    enabled: false
+    # Fields of the plan's spec, over the defaults in docs/kured.md. Without windows, nodes are rebooted at any time. Example:
+    # {windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}], pods: {emptyDir: Evict}}
+    spec: {}
