@@ -161,6 +161,29 @@ fn tools_read_every_state_correctly() {
 }
 
 #[test]
+fn a_standing_plan_is_healthy_while_no_node_needs_it() {
+    let standing = |label: &str, windows: Value| {
+        let nodes = json!({"names": ["a"], "when": [{"label": label}]});
+        over(&json!({"nodes": nodes, "repeat": "WhenNeeded", "windows": windows}))
+    };
+    let closed = json!([{"schedule": "0 0 1 1 *", "duration": "1h"}]);
+    let table = [
+        (standing("absent", json!([])), "Current", "Healthy", "NothingNeeded"),
+        (standing("absent", closed.clone()), "Current", "Healthy", "NothingNeeded"),
+        (standing("pool", closed), "InProgress", "Suspended", "AwaitingWindow"),
+        // A drain does not remove the label.
+        (standing("pool", json!([])), "InProgress", "Suspended", "NodesHeld"),
+    ];
+    let script = Script::load().unwrap();
+    for (spec, by_kstatus, by_argo, reason) in table {
+        let last = course(&spec, 1, &[]).pop().unwrap();
+        let (health, message) = script.health(&last).unwrap();
+        assert_eq!((kstatus(&last), &*health), (by_kstatus, by_argo), "{spec}: {message}");
+        assert!(message.starts_with(reason), "{spec}: {message}");
+    }
+}
+
+#[test]
 fn a_new_generation_is_in_progress() {
     let states = course(&over(&json!({"nodes": {"selector": {"matchLabels": {"pool": "nobody"}}}})), 1, &[]);
     let mut stalled = states.last().unwrap().clone();

@@ -228,3 +228,73 @@ tests:
       exp_annotations:
         summary: "Nodes without a reboot agent, which are never rebooted: 3"
         description: "The events say why: `kubectl -n drainplan-reboot describe daemonset drainplan-reboot`."
+
+- name: too many signals for long, and for a moment
+  interval: 1m
+  input_series:
+  - series: drainplan_plan_too_many_signals{plan="deadlock", pod="a"}
+    values: 1x10 0x5
+  - series: drainplan_plan_too_many_signals{plan="burst", pod="a"}
+    values: 0x3 1x3 0x8
+  alert_rule_test:
+  - {alertname: DrainplanTooManySignals, eval_time: 4m}
+  - alertname: DrainplanTooManySignals
+    eval_time: 6m
+    exp_alerts:
+    - exp_labels: {severity: warning, plan: deadlock}
+      exp_annotations:
+        summary: Plan deadlock starts no node, because too many nodes report a fault
+        description: "`kubectl drainplan status deadlock` names the nodes. Check the detector. If it is right, raise nodes.maxSignalled."
+  - {alertname: DrainplanTooManySignals, eval_time: 12m}
+
+- name: nodes that are kept out until somebody uncordons them
+  interval: 1m
+  input_series:
+  - series: drainplan_plan_nodes_kept_out{plan="disk", pod="a"}
+    values: 0x2 2x5 0x5
+  alert_rule_test:
+  - {alertname: DrainplanNodesKeptOut, eval_time: 1m}
+  - alertname: DrainplanNodesKeptOut
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {severity: warning, plan: disk}
+      exp_annotations:
+        summary: "Nodes that plan disk keeps cordoned: 2"
+        description: "`kubectl drainplan status disk` names them. Repair and uncordon each node, or delete it."
+  - {alertname: DrainplanNodesKeptOut, eval_time: 11m}
+
+- name: a need that passes eight days, and one that waits for its weekly window
+  interval: 1m
+  input_series:
+  - series: drainplan_plan_oldest_need_seconds{plan="reboots", pod="a"}
+    values: 690900+60x20
+  - series: drainplan_plan_oldest_need_seconds{plan="weekly", pod="a"}
+    values: 604800+60x20
+  alert_rule_test:
+  - {alertname: DrainplanNeedTooOld, eval_time: 5m}
+  - alertname: DrainplanNeedTooOld
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {severity: warning, plan: reboots}
+      exp_annotations:
+        summary: A node has needed plan reboots for 8d 0h 5m 0s
+        description: "`kubectl drainplan status reboots` names the node, and says why the plan has not taken it."
+
+- name: a failed node of a standing plan, until no node needs the plan
+  interval: 1m
+  input_series:
+  - series: drainplan_nodes{plan="reboots", phase="Failed", pod="a"}
+    values: 1x10
+  - series: drainplan_plan_nodes_needed{plan="reboots", pod="a"}
+    values: 1x4 0x5
+  alert_rule_test:
+  - alertname: DrainplanNodesFailed
+    eval_time: 2m
+    exp_alerts:
+    - exp_labels: {severity: warning, plan: reboots}
+      exp_annotations:
+        summary: "Failed nodes of plan reboots: 1"
+        description: >-
+          They were not drained or maintained in time. `kubectl drainplan status reboots` says why. This alert ends with
+          the next run of the plan, or when the plan is deleted.
+  - {alertname: DrainplanNodesFailed, eval_time: 8m}

@@ -1,7 +1,7 @@
 # The health check for DrainPlans. Merge it into the ConfigMap of your Argo CD:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file manifests/argocd/argocd-cm.yaml
-# Healthy: the plan has completed. Degraded: somebody has to change something. Suspended: the plan waits for a window, or
-# spec.suspend is true.
+# Healthy: the plan has completed, or no node needs a standing plan. Degraded: somebody has to change something. Suspended: the plan
+# waits for a window, a standing plan may not take its nodes yet, or spec.suspend is true.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -25,7 +25,8 @@ spec:
         description: >-
           Somebody has to change something: `kubectl drainplan status PLAN` names the pods and says what.
     - alert: DrainplanNodesFailed
-      expr: max by (plan) (drainplan_nodes{phase="Failed"}) > 0
+      # A standing plan keeps the numbers of its last run, and may never have another one.
+      expr: max by (plan) (drainplan_nodes{phase="Failed"}) > 0 unless max by (plan) (drainplan_plan_nodes_needed) == 0
       labels: {severity: warning}
       annotations:
         summary: "Failed nodes of plan {{ $labels.plan }}: {{ $value }}"
@@ -39,6 +40,30 @@ spec:
         summary: Plan {{ $labels.plan }} starts no run, because a node is not back from its maintenance
         description: >-
           `kubectl drainplan status {{ $labels.plan }}` names the node and its pod. Repair the node, delete it, or uncordon it.
+    - alert: DrainplanTooManySignals
+      expr: max by (plan) (drainplan_plan_too_many_signals) > 0
+      # Signals count before their own `for`, so a short burst stalls a plan for a moment.
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: Plan {{ $labels.plan }} starts no node, because too many nodes report a fault
+        description: >-
+          `kubectl drainplan status {{ $labels.plan }}` names the nodes. Check the detector. If it is right, raise nodes.maxSignalled.
+    - alert: DrainplanNodesKeptOut
+      expr: max by (plan) (drainplan_plan_nodes_kept_out) > 0
+      labels: {severity: warning}
+      annotations:
+        summary: "Nodes that plan {{ $labels.plan }} keeps cordoned: {{ $value }}"
+        description: >-
+          `kubectl drainplan status {{ $labels.plan }}` names them. Repair and uncordon each node, or delete it.
+    - alert: DrainplanNeedTooOld
+      # A weekly window, and one day more.
+      expr: max by (plan) (drainplan_plan_oldest_need_seconds) > 8 * 24 * 3600
+      labels: {severity: warning}
+      annotations:
+        summary: A node has needed plan {{ $labels.plan }} for {{ $value | humanizeDuration }}
+        description: >-
+          `kubectl drainplan status {{ $labels.plan }}` names the node, and says why the plan has not taken it.
     - alert: DrainplanPlanFailed
       expr: max by (phase) (drainplan_plans{phase="Failed"}) > 0
       labels: {severity: warning}
