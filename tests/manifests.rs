@@ -215,6 +215,31 @@ fn samples_use_only_existing_fields() {
 }
 
 #[test]
+fn standing_samples_are_valid_and_show_their_limits() {
+    let samples = [documents("samples"), documents("samples/jobs")].concat();
+    let standing: Vec<_> =
+        samples.iter().filter(|(_, plan)| plan["spec"]["repeat"] == "WhenNeeded").collect();
+    for (file, written) in &standing {
+        let spec = serde_json::from_value::<DrainPlan>(written.clone()).unwrap().spec;
+        assert_eq!(spec.signal_problem(), None, "{file}");
+        assert!(spec.max_failed_nodes.is_some() && written["spec"]["pods"]["emptyDir"].is_string(), "{file}");
+        if let Some(job) = written["spec"]["jobs"]["maintenance"].as_str() {
+            let is_template =
+                |object: &Value| object["kind"] == "CronJob" && object["metadata"]["name"] == job;
+            assert!(samples.iter().any(|(other, object)| other == file && is_template(object)), "{file}");
+        }
+    }
+    assert_eq!(standing.len(), 4);
+}
+
+/// Only the script of `upgrade-kubelet.yaml` runs in tests.
+#[test]
+fn both_samples_upgrade_a_kubelet_in_the_same_way() {
+    let template = |name: &str| object::<Value>(&format!("samples/jobs/{name}.yaml"))["spec"].clone();
+    assert_eq!(template("kubelet-version"), template("upgrade-kubelet"));
+}
+
+#[test]
 fn samples_select_nodes_by_the_maintenance_label() {
     let drained = [(names::STATE.to_owned(), names::DRAINED.to_owned())].into();
     let mut seen = 0;

@@ -46,6 +46,7 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
             ("docs/forecast.md", "Forecast"),
             ("docs/maintenance.md", "Reboot, upgrade, replace"),
             ("docs/unattended.md", "Leave it alone overnight"),
+            ("docs/standing-plans.md", "Standing plans"),
             ("docs/neighbours.md", "Beside other plans and people"),
             ("docs/plans.md", "Create, watch and retry a plan"),
             ("docs/notifications.md", "Notifications"),

@@ -1,0 +1,95 @@
+# Keep the kubelet of every worker at one version, also on nodes that join later. For kubeadm clusters on Debian and Ubuntu with the
+# packages of pkgs.k8s.io. Needs the component `jobs`; see docs/standing-plans.md. Upgrade the control plane first.
+#   kubectl apply -f manifests/samples/jobs/kubelet-version.yaml
+#   kubectl drainplan status kubelet-version
+# The plan stays, and starts at once on each node with the label pool=workers and an older kubelet. For the next patch version, change
+# only kubeletVersion. Another minor version also needs another repository of packages on the machines.
+#
+# The template is that of upgrade-kubelet.yaml, which says how it is tested.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: kubelet-version
+  namespace: drainplan-jobs
+  annotations:
+    drainplan.dev/on-node: "true"
+spec:
+  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  suspend: true
+  schedule: "@yearly"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          nodeSelector: {kubernetes.io/os: linux}
+          # For nsenter: the script runs as root on the machine itself.
+          hostPID: true
+          hostNetwork: true
+          containers:
+          - name: upgrade
+            image: busybox:1.37
+            securityContext:
+              privileged: true
+            env:
+            - {name: DEBIAN_FRONTEND, value: noninteractive}
+            command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
+            args:
+            - |
+              # The plan sets this variable to its kubeletVersion. The versions of the packages have no v.
+              version=${KUBELET_VERSION#v}
+              # Repeats a command for five minutes while another program, such as apt-daily, holds a lock of apt or dpkg. Any other
+              # error ends the Job at once. DPkg::Lock::Timeout would not wait for the locks of the lists and of the archives.
+              when_unlocked() {
+                  tries=60
+                  until { errors=$(LC_ALL=C "$@" 2>&1 >&3 3>&-); } 3>&1; do
+                      status=$?
+                      printf '%s\n' "$errors" >&2
+                      case $errors in
+                          *"Could not get lock"* | *"locked by another process"*) [ "$tries" -gt 0 ] || return "$status" ;;
+                          *) return "$status" ;;
+                      esac
+                      tries=$((tries - 1))
+                      sleep 5
+                  done
+                  [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+              }
+              # Keeps configuration files that were changed.
+              apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
+              apt_get --error-on=any update
+              # The hold keeps other updates from changing the version.
+              install_and_hold() {
+                  apt_get --allow-change-held-packages install "$1=$version-*"
+                  when_unlocked apt-mark hold "$1"
+              }
+              install_and_hold kubeadm
+              kubeadm upgrade node
+              install_and_hold kubelet
+              # Containers go on while the kubelet restarts, also this one.
+              systemctl daemon-reload
+              systemctl restart kubelet
+---
+apiVersion: drainplan.dev/v1alpha1
+kind: DrainPlan
+metadata:
+  name: kubelet-version
+spec:
+  nodes:
+    selector:
+      matchLabels:
+        pool: workers
+  repeat: WhenNeeded
+  # A second node that cannot be drained ends the run. A failed upgrade always stops the plan.
+  maxFailedNodes: 1
+  pods:
+    # Refuse, the default, leaves a node alone while one of its pods has an emptyDir volume. Evict deletes the data in such volumes.
+    emptyDir: Refuse
+  timeouts:
+    node: 15m
+    maintenance: 20m
+  jobs:
+    maintenance: kubelet-version
+  afterDrain:
+    waitFor: Upgrade
+    kubeletVersion: v1.35.2
