@@ -36,7 +36,7 @@ pub fn add(chance: &mut Chance, scenario: &mut Scenario) {
     let spreads_at = chance.percent(30).then(|| chance.millis(0, 60_000));
     for node in &scenario.nodes {
         let mut set = |at, is_true| {
-            scenario.acts.push((at, ScenarioStep::SetCondition(node.name.clone(), SICK.to_owned(), is_true)))
+            scenario.acts.push((at, ScenarioStep::SetCondition(node.name.clone(), SICK.to_owned(), is_true)));
         };
         let mut at = chance.millis(0, 40_000);
         match chance.number(0, 5) {
