@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use drainplan::api::{DrainPlan, JobPhase, JobStatus, JobStep, NodePhase, NodeStatus, PlanPhase};
+use drainplan::api::{DrainPlan, JobPhase, JobStatus, JobStep, NodePhase, NodeReason, NodeStatus, PlanPhase};
 use drainplan::cluster::Node;
 use drainplan::planner::{Claim, NodeChange};
 use drainplan::simulate::{ScenarioStep, TraceEvent, World};
@@ -120,8 +120,11 @@ impl Hooks {
         let started = self.started.get(&(plan.name_any(), node.name.clone()));
         let has_ended =
             |step: &JobStep| started.and_then(|started| started.get(step)).is_some_and(|end| *end <= now);
+        // A node whose signal has returned is only drained.
+        let is_kept_out = node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str());
         let missing = JobStep::ALL
             .into_iter()
+            .filter(|step| !is_kept_out || *step == JobStep::BeforeDrain)
             .filter(|step| plan.spec.job(*step).is_some())
             .find(|step| !has_ended(step));
         hold(LEFT_OUT, missing.is_none(), || format!("{} is done without {missing:?}", node.name))

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, condition};
+use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PodAction, condition};
 use drainplan::budget::{self, Cause};
 use drainplan::cluster::{BudgetKey, Cluster, Pod, PodKey, Text};
 use drainplan::memory::{Evictions, Memory};
@@ -11,6 +11,7 @@ use drainplan::planner::{Claim, Decision, Evict};
 use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
+use super::statuses::has_action;
 use super::verdict::{Verdict, hold};
 
 const FIRST: &str = "the other pods of a node stay until its operators have reacted";
@@ -41,7 +42,7 @@ impl Operators {
             }
             TraceEvent::EvictionSent { process, eviction } if eviction.signals_operator => {
                 let Some(sender) = world.processes().get(*process) else { return Ok(()) };
-                asked(sender.reconciler().cluster(), sender.reconciler().memory(), eviction, world.now())
+                asked(world, sender.reconciler().cluster(), sender.reconciler().memory(), eviction)
             }
             TraceEvent::Decided { process, moment, decisions } => {
                 let Some(decider) = world.processes().get(*process) else { return Ok(()) };
@@ -103,11 +104,12 @@ impl Operators {
     }
 }
 
-fn asked(cluster: &Cluster, memory: &Memory, eviction: &Evict, now: Timestamp) -> Verdict {
-    let pod = cluster.pod(&eviction.pod);
+fn asked(world: &World, cluster: &Cluster, memory: &Memory, eviction: &Evict) -> Verdict {
+    let (pod, now) = (cluster.pod(&eviction.pod), world.now());
+    let has_rule = pod.is_some_and(|pod| has_action(world, pod, PodAction::AwaitOperator));
     let managed =
         pod.is_none_or(|pod| cluster.budgets_of(pod).any(|of| budget::operator(cluster, of, pod).is_some()));
-    hold(ONLY, managed, || format!("{} is asked to go, and no operator moves it", eviction.uid))?;
+    hold(ONLY, managed || has_rule, || format!("{} is asked to go, and no operator moves it", eviction.uid))?;
     let refusal = memory.evictions.refusal(&eviction.uid).filter(|refusal| refusal.signals_operator);
     let rested = refusal.is_none_or(|refusal| now.duration_since(refusal.at) >= PAUSE);
     hold(RARELY, rested, || format!("{} is asked to go again after {refusal:?}", eviction.uid))

@@ -234,20 +234,19 @@ fn must_leave(world: &World, node: &str) -> Vec<Text> {
     let stays = |owner: &str| cluster.daemon_set(owner).is_some();
     cluster
         .pods_on(node)
-        .filter(|pod| !pod.mirror && !pod.finished_by_itself() && !is_skipped(world, pod))
+        .filter(|pod| !pod.mirror && !pod.finished_by_itself() && !has_action(world, pod, PodAction::Skip))
         .filter(|pod| !pod.owner.as_ref().is_some_and(|owner| stays(&owner.uid)))
         .map(|pod| pod.uid.clone())
         .collect()
 }
 
-/// Whether a rule of a plan skips the pod.
-fn is_skipped(world: &World, pod: &Pod) -> bool {
+/// Whether a plan has a rule with this action for the pod.
+pub fn has_action(world: &World, pod: &Pod, action: PodAction) -> bool {
     let app = pod.labels.get("app").map(AsRef::as_ref);
     let of = |rule: &&PodRule| {
         let selector = rule.pod_selector.as_ref();
         selector.and_then(|selector| selector.match_labels.get("app")).map(String::as_str) == app
     };
-    let skips = |rule: &PodRule| rule.action == PodAction::Skip;
     let mut policies = world.store().plans().map(|plan| plan.spec.pod_policy());
-    policies.any(|policy| policy.rules.iter().find(of).is_some_and(skips))
+    policies.any(|policy| policy.rules.iter().find(of).is_some_and(|rule| rule.action == action))
 }
