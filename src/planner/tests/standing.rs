@@ -205,7 +205,7 @@ fn a_signal_after_a_day_is_a_new_fault() {
 fn an_uncordon_by_hand_wins_until_the_signal_has_cleared_once() {
     let mut world = repairing(&json!({}));
     world.change_spec(|spec| {
-        spec.after_drain = serde_json::from_value(json!({"then": "KeepCordoned"})).unwrap()
+        spec.after_drain = serde_json::from_value(json!({"then": "KeepCordoned"})).unwrap();
     });
     world.sicken("a");
     assert_eq!(world.need("a"), Some(NeedState::KeptOut));
@@ -260,7 +260,8 @@ fn a_run_that_has_ended_early_is_followed_by_a_pause() {
 
 #[test]
 fn a_failed_maintenance_stalls_the_plan_until_a_person_reacts() {
-    let reactions: [(fn(&mut World), &str); 3] = [
+    type Reaction = fn(&mut World);
+    let reactions: [(Reaction, &str); 3] = [
         (|world| world.uncordon_by_hand("a"), "b"),
         (|world| world.cluster.delete_node("a"), "b"),
         (
@@ -288,9 +289,13 @@ fn a_failed_maintenance_stalls_the_plan_until_a_person_reacts() {
 #[test]
 fn labels_trip_no_breaker_and_one_that_stays_is_tried_again_after_a_day() {
     let mut world = labelled(&json!({"pace": {"soak": null}}));
-    NODES.iter().for_each(|node| world.add_label(node, "patch", ""));
+    for node in NODES {
+        world.add_label(node, "patch", "");
+    }
     world.run(None);
-    NODES.iter().for_each(|node| world.maintain(node));
+    for node in NODES {
+        world.maintain(node);
+    }
     assert!(world.warned().is_empty(), "the labels may go in a moment");
     world.after(23 * HOUR);
     assert_eq!((world.warned(), world.drains("a")), (vec!["NeedRemains"], 1));

@@ -15,7 +15,8 @@ fn registered() -> Described {
     let metrics = Metrics::new();
     metrics.set_leader(true);
     let waits = Waits::from([(EXHAUSTED, 1)]);
-    let plan = running("a", &[("web", "BudgetExhausted", ago(60))]);
+    let mut plan = running("a", &[("web", "BudgetExhausted", ago(60))]);
+    std::sync::Arc::make_mut(&mut plan).status.as_mut().unwrap().needs = Some(crate::api::Needs::default());
     metrics.set_plans(vec![plan], &HashMap::from_iter([("uid-a", &waits)]));
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
     metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
