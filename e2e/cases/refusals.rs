@@ -1,6 +1,7 @@
 //! Plans that the schema refuses, with their error messages.
 
 mod signals;
+mod wrong;
 
 use std::collections::BTreeSet;
 
@@ -14,45 +15,10 @@ use serde_json::{Map, Value, json};
 
 use super::case::{Case, shared};
 use super::support::TIMEOUT;
+use wrong::{MAY_BE_ZERO, Wrong, merge, spec, wrong};
 
 pub fn cases() -> Vec<Case> {
     vec![shared!(6, schema_refuses_wrong_plans)]
-}
-
-/// A plan with one error.
-struct Wrong {
-    spec: Value,
-    /// The expected error message.
-    says: String,
-}
-
-/// Returns a valid spec with some changed fields. Null removes a field.
-fn spec(changes: Value) -> Value {
-    let mut spec = json!({
-        "nodes": {"names": ["e2e-06-nowhere"]},
-        "suspend": true,
-        "afterDrain": {"then": "KeepCordoned"},
-    });
-    merge(&mut spec, changes);
-    spec
-}
-
-fn merge(into: &mut Value, changes: Value) {
-    let (Some(fields), Value::Object(changes)) = (into.as_object_mut(), changes.clone()) else {
-        *into = changes;
-        return;
-    };
-    for (name, change) in changes {
-        if change.is_null() {
-            fields.remove(&name);
-        } else {
-            merge(fields.entry(name).or_insert_with(|| Value::Object(Map::new())), change);
-        }
-    }
-}
-
-fn wrong(changes: Value, says: &str) -> Wrong {
-    Wrong { spec: spec(changes), says: says.to_owned() }
 }
 
 /// Returns a plan whose only error is its selector.
@@ -111,8 +77,6 @@ fn wrong_selectors() -> Vec<Wrong> {
 
 const ZERO: &str = "must be a duration above zero, such as 15m";
 const DURATION: &str = "must be a duration of numbers up to 99999 with h, m, s or ms, such as 15m or 1h30m";
-const MAY_BE_ZERO: &str =
-    "must be a duration of numbers up to 99999 with h, m, s or ms, such as 90s, or 0s for none";
 
 fn wrong_plans() -> Vec<Wrong> {
     const NUMBER: &str = "must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%";

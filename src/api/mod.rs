@@ -23,6 +23,7 @@ mod pods;
 mod reasons;
 mod selector;
 mod shared;
+mod signal_rules;
 mod signals;
 mod spec;
 mod status;

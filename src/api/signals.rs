@@ -6,10 +6,8 @@ use jiff::SignedDuration;
 use kube::KubeSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{DrainPlanSpec, DurationOrZero, Repeat, name_rules, syntax};
+use super::{DurationOrZero, name_rules, syntax};
 
-/// The most entries of `nodes.when`.
-const MAX_SIGNALS: usize = 10;
 /// The taints that Kubernetes sets for the condition Ready.
 const DEAD_TAINTS: [&str; 2] = ["node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable"];
 
@@ -82,7 +80,7 @@ impl NodeSignal {
         self.for_.as_ref().map_or(default, DurationOrZero::value)
     }
 
-    fn problem(&self) -> Option<&'static str> {
+    pub(super) fn problem(&self) -> Option<&'static str> {
         let kinds = [&self.condition, &self.taint, &self.label].into_iter().flatten().count();
         let is_misplaced = match self.condition {
             Some(_) => self.value.is_some(),
@@ -111,28 +109,5 @@ impl fmt::Display for NodeSignal {
         let status = self.status.as_ref().filter(|status| *status != "True");
         status.or(self.value.as_ref()).iter().try_for_each(|value| write!(f, "={value}"))?;
         self.contains.iter().try_for_each(|text| write!(f, " with {text}"))
-    }
-}
-
-impl DrainPlanSpec {
-    /// Returns what is wrong with `nodes.when`. The schema refuses the same, but a plan in a file has not passed the schema.
-    #[must_use]
-    pub fn signal_problem(&self) -> Option<String> {
-        let mut signals = self.nodes.when.iter().enumerate();
-        let problem =
-            signals.find_map(|(index, signal)| Some(format!("nodes.when[{index}]: {}", signal.problem()?)));
-        let is_endless = self.repeat == Some(Repeat::WhenNeeded)
-            && self.nodes.when.is_empty()
-            && self.target_version().is_none();
-        problem
-            .or_else(|| {
-                (self.nodes.when.len() > MAX_SIGNALS)
-                    .then(|| format!("nodes.when has more than {MAX_SIGNALS} entries"))
-            })
-            .or_else(|| is_endless.then(|| ENDLESS.to_owned()))
-            .or_else(|| {
-                (self.nodes.max_signalled.is_some() && !self.nodes.watches_faults())
-                    .then(|| NO_SIGNALS.to_owned())
-            })
     }
 }

@@ -2,6 +2,12 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+/// Converts a count to the type of the API.
+#[must_use]
+pub fn number(count: usize) -> i32 {
+    i32::try_from(count).unwrap_or(i32::MAX)
+}
+
 /// How many names a list has before "and 2 more".
 pub const MAX_NAMES: usize = 3;
 

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::{MAY_BE_ZERO, Wrong, wrong};
+use super::wrong::{MAY_BE_ZERO, Wrong, wrong};
 
 /// Returns a plan whose only error is its entry of `nodes.when`.
 fn signal(signal: &Value, says: &str) -> Wrong {

@@ -4,17 +4,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::transition::{self, Next};
-use crate::api::{DrainPlanSpec, WaitFor, WarningReason};
+use crate::api::{WaitFor, WarningReason};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
-
-/// Whether a node has the version that a plan upgrades to, or a newer one.
-pub fn is_up_to_date(spec: &DrainPlanSpec, node: &Node) -> bool {
-    spec.target_version().is_some_and(|target| target.is_reached_by(&node.kubelet_version))
-}
+pub use crate::planner::state::selection::is_up_to_date;
 
 /// Returns the pending nodes that need no upgrade.
 pub fn up_to_date<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Vec<&'a Arc<Node>> {

@@ -3,6 +3,7 @@
 //! [`watched`] finds the nodes with a signal, [`verdict`] judges each by its [`record`] and the time, and [`survey`] sums that up.
 //! [`standing`] starts the runs. `docs/standing-plans.md` has the rules.
 
+mod known;
 mod record;
 pub mod standing;
 mod survey;
@@ -11,7 +12,8 @@ mod watched;
 
 use std::sync::Arc;
 
-pub use survey::Survey;
+pub use known::KnownNeeds;
+pub use survey::{Standby, Survey};
 
 use super::context::Context;
 use super::draft::PlanDraft;
@@ -21,17 +23,6 @@ use super::state::plan_state::PlanState;
 use super::state::selection::RemainingNodes;
 use crate::api::{NodeReason, StallReason, WarningReason};
 use crate::cluster::Node;
-use watched::Watched;
-
-/// What the last decision knew about the nodes of a plan.
-#[derive(Debug, Default)]
-pub struct KnownNeeds {
-    watched: Watched,
-    /// The survey, with the state of the plan that it follows from.
-    survey: Option<(Arc<PlanState>, Arc<Survey>)>,
-    /// How many nodes all decisions together have read or judged.
-    pub visited: usize,
-}
 
 /// Finds the nodes that need a plan, and stalls the plan if it must not act on that.
 pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
@@ -85,7 +76,10 @@ fn survey(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Arc<Survey> {
     };
     let (_, survey) = known.survey.take().filter(still_holds).unwrap_or_else(|| {
         known.visited += known.watched.nodes.len();
-        (Arc::clone(&draft.written), Arc::new(Survey::of(draft, &known.watched, ctx.now)))
+        (
+            Arc::clone(&draft.written),
+            Arc::new(Survey::of(draft.plan, &draft.written, draft.is_preflight(), &known.watched, ctx.now)),
+        )
     });
     known.survey = Some((Arc::clone(&draft.written), Arc::clone(&survey)));
     survey

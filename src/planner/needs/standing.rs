@@ -2,9 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use jiff::Timestamp;
-
 use super::record::Record;
+use super::survey::Standby;
 use super::verdict::RETRY;
 use crate::api::{NodePhase, NodeReason, PlanPhase, after, condition};
 use crate::cluster::{Node, Text};
@@ -20,13 +19,6 @@ use crate::planner::state::seconds::as_stored;
 
 /// How many records one decision writes.
 pub const MAX_RECORDS: usize = 20;
-
-/// Why a standing plan has no run.
-pub struct Standby {
-    pub reason: &'static str,
-    pub message: String,
-    pub until: Option<Timestamp>,
-}
 
 /// Returns why a standing plan would start no run now. Stalls and `suspend` have their own words.
 pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {

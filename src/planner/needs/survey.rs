@@ -8,11 +8,11 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use super::record::{self, Record};
 use super::verdict::{Judge, Verdict};
 use super::watched::{Watched, WatchedNode};
-use crate::api::{NeedState, Needs, NodeNeed};
+use crate::api::words::number;
+use crate::api::{DrainPlan, NeedState, Needs, NodeNeed};
 use crate::cluster::Text;
-use crate::planner::draft::PlanDraft;
-use crate::planner::report::counts::number;
 use crate::planner::state::claims::Claim;
+use crate::planner::state::plan_state::PlanState;
 
 /// How many nodes a status lists, and how many places of these the nodes that are kept out have for certain.
 const MAX_LISTED: usize = 100;
@@ -50,11 +50,24 @@ pub struct Wanted {
     pub has_returned: bool,
 }
 
+/// Why a standing plan has no run.
+pub struct Standby {
+    pub reason: &'static str,
+    pub message: String,
+    pub until: Option<Timestamp>,
+}
+
 impl Survey {
     /// Judges the nodes by the status that is written.
-    pub fn of(draft: &PlanDraft<'_>, watched: &Watched, now: Timestamp) -> Self {
-        let (spec, none) = (&draft.plan.spec, Needs::default());
-        let old = draft.plan.status.as_ref().and_then(|status| status.needs.as_ref()).unwrap_or(&none);
+    pub fn of(
+        plan: &DrainPlan,
+        written: &PlanState,
+        is_preflight: bool,
+        watched: &Watched,
+        now: Timestamp,
+    ) -> Self {
+        let (spec, none) = (&plan.spec, Needs::default());
+        let old = plan.status.as_ref().and_then(|status| status.needs.as_ref()).unwrap_or(&none);
         let listed: BTreeMap<&str, &NodeNeed> = old.nodes.iter().map(|node| (&*node.name, node)).collect();
         let judge = Judge {
             spec,
@@ -67,10 +80,11 @@ impl Survey {
         let mut verdicts = Vec::new();
         for (name, node) in &watched.nodes {
             let verdict = judge.of(node, listed.get(&**name).copied());
-            survey.count(draft, &judge, node, verdict.as_ref());
+            survey.count(is_preflight, &judge, node, verdict.as_ref());
             let Some(mut verdict) = verdict else { continue };
-            let state = draft.written.node(name).filter(|_| draft.written.finished.is_none());
-            let is_ours = Claim::on(&node.node).is_some_and(|claim| claim.uid == draft.uid());
+            let state = written.node(name).filter(|_| written.finished.is_none());
+            let is_ours =
+                Claim::on(&node.node).is_some_and(|claim| plan.metadata.uid.as_deref() == Some(claim.uid));
             if is_ours || state.as_ref().is_some_and(|state| state.is_in_progress()) {
                 (verdict.state, verdict.until) = (NeedState::InProgress, None);
             } else if state.is_some() && !spec.is_standing() {
@@ -86,12 +100,12 @@ impl Survey {
 
     fn count(
         &mut self,
-        draft: &PlanDraft<'_>,
+        is_preflight: bool,
         judge: &Judge<'_>,
         node: &WatchedNode,
         verdict: Option<&Verdict>,
     ) {
-        let (name, spec) = (&node.node.name, &draft.plan.spec);
+        let (name, spec) = (&node.node.name, judge.spec);
         let is_kept_out = verdict.is_some_and(|verdict| verdict.state == NeedState::KeptOut);
         self.kept_out.extend(is_kept_out.then(|| name.clone()));
         self.faulty
@@ -107,8 +121,7 @@ impl Survey {
         let changes = verdict.until.into_iter().chain(verdict.remains_at).filter(|at| judge.now < *at);
         self.changes_at = changes.chain(self.changes_at).min();
         // A standing plan starts its run when the signal has lasted. Another plan has only this run, and waits in it.
-        let is_awaited =
-            verdict.state == NeedState::Observed && (!spec.is_standing() || draft.is_preflight());
+        let is_awaited = verdict.state == NeedState::Observed && (!spec.is_standing() || is_preflight);
         if verdict.state == NeedState::Due || is_awaited {
             self.wanted
                 .insert(name.clone(), Wanted { ripe_at: verdict.until, has_returned: verdict.has_returned });

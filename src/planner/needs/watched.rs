@@ -9,7 +9,6 @@ use jiff::Timestamp;
 use super::record::{Outcome, Record};
 use crate::api::{DrainPlan, NodeSignal};
 use crate::cluster::{Cluster, Node, Text};
-use crate::planner::lifecycle::versions;
 use crate::planner::state::selection;
 
 /// A selected node with a signal, without the target version, or with a record that its next change may end.
@@ -77,7 +76,7 @@ impl WatchedNode {
         let signals: Vec<_> = shown.collect();
         let has_fault = signals.iter().any(|(index, _)| when.get(*index).is_some_and(NodeSignal::is_fault));
         let has_cause =
-            (when.is_empty() || !signals.is_empty()) && !versions::is_up_to_date(&plan.spec, node);
+            (when.is_empty() || !signals.is_empty()) && !selection::is_up_to_date(&plan.spec, node);
         let name = plan.metadata.name.as_deref().filter(|_| plan.spec.is_standing());
         let record = name.and_then(|name| Record::on(node, name));
         let may_end = record

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+pub use crate::api::words::number;
 use crate::api::{
     BudgetNumbers, BudgetStatus, NodeCounts, NodePhase, NodeReason, NodeStatus, Outlook, PodCounts, Reason,
 };
@@ -12,11 +13,6 @@ use crate::planner::decision::Waits;
 use crate::planner::draft::PlanDraft;
 use crate::planner::pods::evictable_pods::JudgedPod;
 use crate::planner::state::plan_state::NodeState;
-
-/// Converts a count to the type of the API.
-pub fn number(count: usize) -> i32 {
-    i32::try_from(count).unwrap_or(i32::MAX)
-}
 
 /// Counts the nodes by phase.
 pub fn nodes(draft: &PlanDraft<'_>) -> NodeCounts {

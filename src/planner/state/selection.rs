@@ -6,7 +6,7 @@ use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::plan_state::UnlistedNodes;
-use crate::api::{DrainPlan, NodeSelector, Nodes, except};
+use crate::api::{DrainPlan, DrainPlanSpec, NodeSelector, Nodes, except};
 use crate::cluster::{Cluster, Node, Operator, Requirement, Selector, Text};
 
 /// The selected nodes.
@@ -202,4 +202,9 @@ fn compile(selector: &NodeSelector) -> Selector {
         values: requirement.values.iter().map(|value| Text::from(value.as_str())).collect(),
     });
     Selector { requirements: labels.chain(expressions).collect() }
+}
+
+/// Whether a node has the version that a plan upgrades to, or a newer one.
+pub fn is_up_to_date(spec: &DrainPlanSpec, node: &Node) -> bool {
+    spec.target_version().is_some_and(|target| target.is_reached_by(&node.kubelet_version))
 }
