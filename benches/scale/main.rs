@@ -10,6 +10,7 @@ mod process;
 mod requests;
 mod size;
 mod standing;
+mod times;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -31,6 +32,7 @@ use load::Etcd;
 use objects::{REPLICAS, node_name};
 use process::Usage;
 use size::Size;
+use times::{MAX_START, UPDATING};
 
 const SIZES: [usize; 3] = [500, 1_500, 5_000];
 /// The pods of a node by default, and the most that a kubelet runs.
@@ -44,10 +46,6 @@ const DRAINS: [(&str, Startup); 2] = [
     ("slow-starts", Startup { seconds: (5, 25), at_once: DRAINED * MAX_PODS_PER_NODE }),
     ("instant-starts", Startup { seconds: (0, 0), at_once: 16 }),
 ];
-/// For how long pods are updated while there is no plan.
-const UPDATING: Duration = Duration::from_secs(30);
-/// Timeouts for the start of the controller, and for the drain.
-const MAX_START: Duration = Duration::from_mins(5);
 const MAX_DRAIN: Duration = Duration::from_mins(10);
 
 fn main() -> ExitCode {

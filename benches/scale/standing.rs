@@ -7,9 +7,10 @@ use jiff::Timestamp;
 use kube::Client;
 use serde_json::json;
 
+use super::churn;
 use super::process::{self, Usage};
 use super::size::Size;
-use super::{MAX_START, UPDATING, churn};
+use super::times::{MAX_START, UPDATING};
 
 /// Changes nodes without a plan, and then with an idle one over all nodes. Prints what the controller needs for both.
 pub async fn measure(installation: &Installation, client: &Client, size: Size) -> Result<()> {
