@@ -3,11 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan::api::{DrainPlan, NodePhase, NodeReason, NodeSignal, NodeStatus};
+use drainplan::cluster::Node;
 use drainplan::planner::selects;
 use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
 use super::verdict::{Verdict, hold};
+use crate::signals::SICK;
 
 const PLAUSIBLE: &str =
     "17 a node is started only for a signal that has lasted, and not while too many nodes have one";
@@ -34,10 +36,14 @@ pub struct Signals {
 impl Signals {
     pub fn judge(&mut self, world: &World, fact: &TraceEvent) -> Verdict {
         match fact {
-            TraceEvent::StepApplied(ScenarioStep::SetCondition(node, _, is_true)) => {
-                let mut sick = self.history.last().map(|(_, sick)| sick.clone()).unwrap_or_default();
-                _ = if *is_true { sick.insert(node.clone()) } else { sick.remove(node) };
-                self.history.push((world.now(), sick));
+            // A new node with an old name has no condition.
+            TraceEvent::StepApplied(
+                ScenarioStep::SetCondition(..) | ScenarioStep::DeleteNode(_) | ScenarioStep::AddNode(_),
+            ) => {
+                let is_sick =
+                    |node: &Node| node.conditions.iter().any(|it| &*it.status == "True" && *it.kind == *SICK);
+                let sick = world.store().cluster().nodes().filter(|node| is_sick(node));
+                self.history.push((world.now(), sick.map(|node| node.name.to_string()).collect()));
             }
             TraceEvent::StepApplied(ScenarioStep::Uncordon(node)) => {
                 self.overruled.extend(world.store().cluster().node(node).map(|node| node.uid.to_string()));
