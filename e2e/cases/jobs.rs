@@ -293,10 +293,10 @@ async fn jobs_are_judged_by_their_result(env: CaseEnv) -> Result<()> {
         is_killed_by_its_upgrade(&jobs),
         needs_no_reboot(&jobs),
         is_pruned_with_its_templates(&jobs),
-        stays_away_from_its_node(&jobs),
         does_not_fit_its_node(&jobs)
     )?;
-    Ok(())
+    // Its pods run on any other node, where the parts above would count them as their own.
+    stays_away_from_its_node(&jobs).await
 }
 
 /// The Job restarts the runtime under itself, as that of k3s does. One node has the version already.
