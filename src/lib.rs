@@ -4,8 +4,8 @@
 //! `memory` (what the controller itself did and noticed lately), `budget` (what the Eviction API will allow),
 //! `scheduler` (where a pod can run), `explain` (why a pod waits), `planner` (what to do now), `reconciler` (when to decide, and which requests
 //! may go out). `controller` runs them against an API server, `simulate` on a virtual cluster, which `forecast`
-//! uses to say when a plan will be done, and `cli` prints their
-//! answers.
+//! uses to say when a plan will be done. `other_drains` explains the drains of other programs, and `cli` prints
+//! the answers.
 //! `docs/architecture.md` says what each folder may import.
 //!
 //! Only `controller` and `cli` need a client, and the feature `client`. The other folders are pure: no client, no
@@ -32,6 +32,8 @@ pub mod forecast;
 pub mod lab;
 #[doc(hidden)]
 pub mod memory;
+#[doc(hidden)]
+pub mod other_drains;
 #[doc(hidden)]
 pub mod planner;
 #[doc(hidden)]

@@ -26,8 +26,8 @@ tests:
       exp_annotations:
         summary: PodDisruptionBudget shop/web has blocked a drain for 12m 0s
         description: >-
-          `kubectl drainplan doctor -n shop` says what is wrong with the budget, and corrects it with --fix. The node stays
-          cordoned until its deadline.
+          `kubectl drainplan doctor -n shop` says what is wrong with the budget, and corrects it with --fix.
+          `kubectl drainplan status` names the nodes that wait.
   - alertname: DrainplanPodCannotBeEvicted
     eval_time: 10m
   - alertname: DrainplanPodCannotBeEvicted
@@ -36,7 +36,7 @@ tests:
     - exp_labels: {severity: warning, reason: BudgetNeverAllows}
       exp_annotations:
         summary: A pod has waited for 11m 0s, and waiting does not help (BudgetNeverAllows)
-        description: "Somebody has to change something: `kubectl drainplan status PLAN` names the pods and says what."
+        description: "Somebody has to change something: `kubectl drainplan status` lists the drains in progress, and what they wait for."
 
 - name: a node that is not back
   interval: 1m

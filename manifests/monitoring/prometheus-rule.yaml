@@ -16,14 +16,14 @@ spec:
         summary: PodDisruptionBudget {{ $labels.namespace }}/{{ $labels.budget }} has blocked a drain for {{ $value | humanizeDuration }}
         description: >-
           `kubectl drainplan doctor -n {{ $labels.namespace }}` says what is wrong with the budget, and corrects it with --fix.
-          The node stays cordoned until its deadline.
+          `kubectl drainplan status` names the nodes that wait.
     - alert: DrainplanPodCannotBeEvicted
       expr: max by (reason) (drainplan_oldest_waiting_pod_seconds{outlook="NeverClears"}) > 600
       labels: {severity: warning}
       annotations:
         summary: A pod has waited for {{ $value | humanizeDuration }}, and waiting does not help ({{ $labels.reason }})
         description: >-
-          Somebody has to change something: `kubectl drainplan status PLAN` names the pods and says what.
+          Somebody has to change something: `kubectl drainplan status` lists the drains in progress, and what they wait for.
     - alert: DrainplanNodesFailed
       # A standing plan keeps the numbers of its last run, and may never have another one.
       expr: max by (plan) (drainplan_nodes{phase="Failed"}) > 0 unless max by (plan) (drainplan_plan_nodes_needed) == 0

@@ -7,7 +7,7 @@ use std::process::ExitCode;
 
 use anyhow::Context as _;
 use clap::builder::NonEmptyStringValueParser;
-use clap::{Parser, Subcommand, ValueEnum};
+use clap::{ArgAction, Parser, Subcommand, ValueEnum};
 use drainplan::api::{DurationOrZero, IntOrPercent, syntax};
 use drainplan::controller::connection::Access;
 use drainplan::controller::error_text::sentence;
@@ -78,9 +78,19 @@ struct Arguments {
     /// Time between two new events on a PodDisruptionBudget that would block the next drain.
     ///
     /// In between, the event is renewed, so that it does not expire. Such budgets are reported whether there is a plan or not.
-    /// 0s switches off these events and the metric drainplan_budget_problems.
+    /// 0s switches off these events, and the metrics drainplan_budget_problems and drainplan_budget_held_nodes.
     #[arg(long, value_name = "DURATION", default_value = "24h")]
     budget_events: DurationOrZero,
+    /// Whether to report what holds the drains that other programs perform, such as kubectl drain, Karpenter or a cloud provider.
+    ///
+    /// The reports are events, metrics and chat messages. --explain-other-drains=false switches them off.
+    #[arg(long, value_name = "BOOL", default_value_t = true, num_args = 0..=1, require_equals = true, default_missing_value = "true", action = ArgAction::Set)]
+    explain_other_drains: bool,
+    /// Run no DrainPlan: only explain the drains of other programs, and report budgets that would block a drain.
+    ///
+    /// The controller then writes nothing but events and its Lease, and needs no permission to evict a pod or to change a node.
+    #[arg(long)]
+    read_only: bool,
     /// The address of Prometheus, for the checks of plans. Example: `http://prometheus.monitoring:9090`
     ///
     /// It may have a path prefix, and parameters that are sent with each query.
@@ -105,7 +115,7 @@ struct Arguments {
     #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
     jobs_namespace: Option<String>,
     /// A file with the address of a webhook of Slack, or of a chat like it. It gets a message when a run starts, is blocked, stalls,
-    /// fails or completes
+    /// fails or completes, and when the drain of another program is stuck
     #[arg(long, value_name = "FILE")]
     notify_url_file: Option<PathBuf>,
     /// The name of the cluster in these messages
@@ -188,6 +198,8 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         lease_name: arguments.lease_name,
         max_cordoned_nodes: arguments.max_cordoned_nodes,
         budget_events: arguments.budget_events.value().unsigned_abs(),
+        explains_other_drains: arguments.explain_other_drains,
+        is_read_only: arguments.read_only,
         kube_api_qps: arguments.kube_api_qps,
         notify: NotifyOptions { url_file: arguments.notify_url_file, cluster_name: arguments.cluster_name },
         outside: HookOptions {

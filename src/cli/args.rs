@@ -95,7 +95,7 @@ pub enum Command {
     /// Show whether pods can be evicted now. If not, show why, whether waiting helps, and what to change. A DrainPlan may treat
     /// some pods differently (`spec.pods`).
     Explain(Explain),
-    /// Show the progress of a plan, and the pods that it waits for.
+    /// Show all drains in progress, whoever performs them, or the progress of one plan. Show what their pods wait for.
     #[command(
         after_help = "Exit status 3 also means that the plan has ended and some nodes were not drained, or with --watch that it was \
                       deleted before its end. -n and -A do not apply: a DrainPlan has no namespace."
@@ -233,11 +233,11 @@ impl std::str::FromStr for Estimate {
 /// Arguments of `status`.
 #[derive(Debug, Args)]
 pub struct Status {
-    /// Name of the DrainPlan.
+    /// Name of the DrainPlan [default: all drains in progress, also those of other programs].
     #[arg(value_name = "PLAN")]
-    pub plan: String,
+    pub plan: Option<String>,
     /// Follow the plan until it has ended: a live view on a terminal, and otherwise a line for each change.
-    #[arg(short, long)]
+    #[arg(short, long, requires = "plan")]
     pub watch: bool,
 }
 
@@ -313,6 +313,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
     }
     let problem = match &cli.command {
         Command::Drain(_) => "drain needs a cluster: remove --from",
+        Command::Status(Status { plan: None, .. }) => return Ok(cli),
         Command::Status(_) => "status reads the plan from a cluster: remove --from",
         Command::Windows(_) => "windows reads only the file of the plan: use -f FILE instead of --from",
         Command::Crd => "crd reads no objects: remove --from",

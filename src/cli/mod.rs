@@ -7,6 +7,7 @@ mod connection_flags;
 mod controller_lease;
 mod doctor;
 mod drain;
+mod drains;
 mod dry_run;
 mod explain;
 mod explain_report;
@@ -35,7 +36,7 @@ mod windows;
 
 use std::process::ExitCode;
 
-use args::{Cli, Command, CompletionFor};
+use args::{Cli, Command, CompletionFor, Status};
 use clap_complete::Shell;
 use output::Outcome;
 
@@ -84,7 +85,8 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Complete { words } => wait_for(async { Ok(completion::words(words).await) }),
         Command::Budgets => wait_for(budgets::run(global)),
         Command::Explain(arguments) => wait_for(explain::run(global, arguments)),
-        Command::Status(arguments) => wait_for(watch::run(global, arguments)),
+        Command::Status(Status { plan: Some(plan), watch }) => wait_for(watch::run(global, plan, *watch)),
+        Command::Status(_) => wait_for(drains::run(global)),
     }
 }
 

@@ -26,7 +26,7 @@ struct PlansReport {
 
 #[derive(Debug, Serialize)]
 #[serde(rename_all = "camelCase")]
-struct Plan {
+pub(super) struct Plan {
     name: String,
     phase: Option<PlanPhase>,
     progress: Option<String>,
@@ -37,14 +37,10 @@ struct Plan {
     created_at: Option<Time>,
 }
 
-/// Lists the plans.
-pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
-    let live = Live::connect(global).await?;
-    let plans: Api<DrainPlan> = Api::all(live.once());
-    let listed = plans.list(&ListParams::default()).await.map_err(|error| missing("", error))?;
-    let plan = |plan: &DrainPlan| {
+impl Plan {
+    pub(super) fn of(plan: &DrainPlan) -> Self {
         let status = plan.status.clone().unwrap_or_default();
-        Plan {
+        Self {
             name: plan.name_any(),
             phase: status.phase,
             progress: status.progress,
@@ -54,19 +50,27 @@ pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
             waiting_for: status.waiting_for,
             created_at: plan.creation_timestamp(),
         }
-    };
-    let report = PlansReport { plans: listed.items.iter().map(plan).collect() };
-    Outcome::of(global.output, &report, Exit::Success, || text(&report, table::width()))
+    }
 }
 
-fn text(report: &PlansReport, width: usize) -> String {
-    if report.plans.is_empty() {
+/// Lists the plans.
+pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
+    let live = Live::connect(global).await?;
+    let plans: Api<DrainPlan> = Api::all(live.once());
+    let listed = plans.list(&ListParams::default()).await.map_err(|error| missing("", error))?;
+    let report = PlansReport { plans: listed.items.iter().map(Plan::of).collect() };
+    Outcome::of(global.output, &report, Exit::Success, || table(&report.plans, table::width()))
+}
+
+/// Formats plans, with one row for each.
+pub(super) fn table(plans: &[Plan], width: usize) -> String {
+    if plans.is_empty() {
         return "There are no plans. `kubectl drainplan drain NODE` drains a node without one.\n".to_owned();
     }
     let mut table =
         Table::new(&["NAME", "PHASE", "NODES", "WAITING", "BLOCKED ON", "ETA", "NEXT NODE", "AGE"], width);
     let or_dash = |text: Option<String>| text.unwrap_or_else(|| "-".to_owned());
-    for plan in &report.plans {
+    for plan in plans {
         table.row(vec![
             plan.name.clone(),
             or_dash(plan.phase.map(|phase| format!("{phase:?}"))),

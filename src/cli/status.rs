@@ -55,7 +55,7 @@ pub(super) fn missing(name: &str, error: kube::Error) -> anyhow::Error {
 }
 
 /// Whether the plan needs attention: it is stalled, a check or a broken machine holds it, or a pod waits for more than time.
-fn is_blocked(plan: &DrainPlan) -> bool {
+pub(super) fn is_blocked(plan: &DrainPlan) -> bool {
     let Some(status) = plan.status.as_ref().filter(|status| status.phase.is_some()) else { return false };
     let is_true =
         |type_: &str| status.conditions.iter().any(|found| found.type_ == type_ && found.status == "True");
@@ -80,7 +80,7 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
     let Some(status) = plan.status.as_ref().filter(|status| status.phase.is_some()) else {
         return format!(
             "{name} has no status yet: no controller has processed it. {}\n",
-            problem.unwrap_or("Is drainplan-controller running?")
+            problem.unwrap_or("Is drainplan-controller running, and without --read-only?")
         );
     };
     let head = [Some(headline(plan, &name, status)), overview(status)];

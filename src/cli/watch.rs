@@ -10,7 +10,7 @@ use kube::runtime::WatchStreamExt as _;
 use kube::runtime::watcher::{self, Event, watcher};
 use kube::{Api, ResourceExt as _};
 
-use super::args::{Format, Global, Status};
+use super::args::{Format, Global};
 use super::failure::sentence;
 use super::live::Live;
 use super::output::{Outcome, say, warn};
@@ -42,17 +42,14 @@ struct Shown<'a> {
 }
 
 /// Runs `status`, with or without `--watch`.
-pub(super) async fn run(global: &Global, arguments: &Status) -> anyhow::Result<Outcome> {
+pub(super) async fn run(global: &Global, name: &str, watch: bool) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
     let plans: Api<DrainPlan> = Api::all(live.once());
-    let plan = plans
-        .get(&segment(&arguments.plan)?)
-        .await
-        .map_err(|error| status::missing(&arguments.plan, error))?;
+    let plan = plans.get(&segment(name)?).await.map_err(|error| status::missing(name, error))?;
     // Only a controller can finish the deletion of a plan.
     let is_over = has_ended(&plan) && plan.metadata.deletion_timestamp.is_none();
     let problem = if is_over { None } else { controller_lease::problem(live.once()).await };
-    if arguments.watch {
+    if watch {
         follow(global, plans, &plan, problem).await
     } else {
         status::format(global, &plan, problem.as_deref())
@@ -185,7 +182,7 @@ impl Shown<'_> {
             let unseen = status
                 .phase
                 .is_none()
-                .then_some("No controller has processed the plan yet. Is drainplan-controller running?");
+                .then_some("No controller has processed the plan yet. Is drainplan-controller running, and without --read-only?");
             let subject = Subject {
                 plan: Some(&name),
                 status,

@@ -384,6 +384,15 @@ impl Cluster {
     pub fn marked_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
         self.node_indexes.marked.values()
     }
+    /// Returns the nodes that somebody else drains or is going to, by name.
+    pub fn nodes_with_drain_sign(&self) -> impl DoubleEndedIterator<Item = &Arc<Node>> {
+        self.node_indexes.with_drain_sign.values()
+    }
+    /// Whether a node is one of [`Self::nodes_with_drain_sign`].
+    #[must_use]
+    pub fn has_drain_sign(&self, node: &str) -> bool {
+        self.node_indexes.with_drain_sign.contains_key(node)
+    }
     /// Returns the nodes that are not Ready or under pressure, by name.
     pub fn unhealthy_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
         self.node_indexes.unhealthy.values()

@@ -11,6 +11,7 @@
 //! | `files/` | fills a [`Cluster`] from YAML and JSON files |
 
 mod avoiding_pods;
+mod drain_sign;
 mod files;
 mod index;
 mod intermediaries;
@@ -36,6 +37,7 @@ mod volumes;
 mod wire;
 mod workload;
 
+pub use drain_sign::DrainSign;
 pub use files::{
     Accept, FileError, Files, Manifest, Notes, manifests, only_plan, read_text, text_of, yaml_documents,
 };

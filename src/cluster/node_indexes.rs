@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use super::{Node, Text};
+use super::{DrainSign, Node, Text};
 use crate::api::names;
 
 /// How many changes of nodes are remembered. Whoever has missed more reads all nodes.
@@ -18,6 +18,7 @@ pub(super) struct NodeIndexes {
     /// Nodes with an annotation, a label, a taint or a condition of drainplan. The result of a standing plan is on all its nodes, and
     /// does not count.
     pub(super) marked: Nodes,
+    pub(super) with_drain_sign: Nodes,
     pub(super) unhealthy: Nodes,
     pub(super) control_plane: Nodes,
     /// The names of the nodes that have changed last, the oldest first.
@@ -38,6 +39,7 @@ impl NodeIndexes {
                     .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
                 || node.maintenance.values().any(|is_ours| *is_ours);
         set(&mut self.marked, node, is_marked);
+        set(&mut self.with_drain_sign, node, DrainSign::on(node).is_some());
         set(&mut self.unhealthy, node, node.is_unhealthy());
         set(&mut self.control_plane, node, node.has_api_role() || node.has_etcd_role());
     }
@@ -59,7 +61,9 @@ impl NodeIndexes {
 
     /// Removes a node.
     pub(super) fn remove(&mut self, name: &str) {
-        for nodes in [&mut self.marked, &mut self.unhealthy, &mut self.control_plane] {
+        for nodes in
+            [&mut self.marked, &mut self.with_drain_sign, &mut self.unhealthy, &mut self.control_plane]
+        {
             nodes.remove(name);
         }
     }

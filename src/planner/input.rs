@@ -91,6 +91,8 @@ pub struct Settings {
     pub ended_commands: HashSet<String>,
     /// Whether all checks count as passing, without a request. A forecast cannot know their future.
     pub assumes_checks_pass: bool,
+    /// Whether no plan is run, and nothing that plans have left behind is removed.
+    pub is_read_only: bool,
 }
 
 impl Default for Settings {
@@ -109,6 +111,7 @@ impl Default for Settings {
             is_command: false,
             ended_commands: HashSet::default(),
             assumes_checks_pass: false,
+            is_read_only: false,
         }
     }
 }

@@ -32,6 +32,7 @@ pub use decision::{Decision, Decisions, Waits};
 pub use event::{PlanEvent, Severity, Subject};
 pub use input::{Plans, Settings, UnreadablePlan};
 pub use lifecycle::warnings::of_spec as warnings_of_spec;
+pub use messages::pod_message;
 pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};
 pub use request::{Evict, JobAction, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};

@@ -119,6 +119,11 @@ impl Reconciler {
         self.timer.soon(now.steady);
     }
 
+    /// Decides again at this time or earlier, after the usual pause.
+    pub fn decide_by(&mut self, at: Duration, now: Now) {
+        if at <= now.steady { self.timer.soon(now.steady) } else { self.timer.no_later_than(at) }
+    }
+
     // --- 1. observe ---
 
     /// Takes in an event from a watch. Returns the object that it was about.
@@ -196,6 +201,9 @@ impl Reconciler {
         }
         self.memory.expire(now.wall);
         self.tasks.forget_old(now.steady);
+        if self.settings.is_read_only {
+            return Some(Decisions::default());
+        }
         let plans = Plans {
             just_reported: self.status_writes.recent(now.steady),
             being_written: self.status_writes.in_progress(),

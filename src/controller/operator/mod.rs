@@ -65,6 +65,9 @@ pub struct Options {
     pub max_cordoned_nodes: IntOrPercent,
     /// Time between two events on a budget that would block the next drain; zero for none.
     pub budget_events: Duration,
+    pub explains_other_drains: bool,
+    /// Whether the controller runs no plan, and writes only events and its Lease.
+    pub is_read_only: bool,
     /// Requests per second, without watches and the lease; 0 means unlimited.
     pub kube_api_qps: u32,
     /// Checks start this program again, which must then call [`crate::controller::evaluator::serve`].
@@ -129,18 +132,20 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
                 max_cordoned_nodes: options.max_cordoned_nodes,
                 own_pod,
                 jobs_namespace,
+                is_read_only: options.is_read_only,
                 ..Settings::default()
             },
             observations,
             leadership.clone(),
             ApiWorker::new(client, leadership, elector.release_handle(), rate_limit, metrics.clone())
-                .reaching(hooks, notifier, shutdown.clone()),
+                .reaching(hooks, notifier.clone(), shutdown.clone()),
             publisher,
             metrics,
             health,
         )
         .report_idle(report_idle)
-        .review_budgets(options.budget_events);
+        .review_budgets(options.budget_events)
+        .explain_other_drains(options.explains_other_drains.then_some(notifier));
 
     // The order of the shutdown: first the main loop ends, then the lease is released and the last events are sent. If a
     // request has no response yet, the server may still carry it out. Then the lease is not released, but expires.

@@ -6,15 +6,15 @@
 //! different budgets begin at different times.
 
 use std::collections::BTreeMap;
-use std::hash::{DefaultHasher, Hash, Hasher as _};
 use std::time::Duration;
 
-use super::events::Series;
+use super::events::{RENEWAL, Series, hash};
 use crate::api::Finding;
 use crate::budget::scales_of;
 use crate::cluster::{BudgetKey, Cluster, OwnerRef, Text};
 use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
 use crate::memory::Memory;
+use crate::other_drains::nodes_held_by;
 use crate::planner::{PlanEvent, Severity, Subject};
 use crate::reconciler::Now;
 
@@ -23,8 +23,6 @@ use crate::reconciler::Now;
 const PAUSE: Duration = Duration::from_mins(5);
 /// How many budgets one step checks. Decisions wait for it, about a millisecond.
 const STEP: usize = 50;
-/// Time between two writes of an event. It lives for an hour after each, so one write may fail.
-const RENEWAL: Duration = Duration::from_mins(20);
 /// How many events one review publishes or renews. That keeps those of 2,500 budgets alive, and leaves room in the queue for plans.
 const MAX_EVENTS: usize = 250;
 
@@ -38,6 +36,8 @@ pub struct BudgetReview {
     /// Budgets that this review has not checked yet.
     left: Vec<BudgetKey>,
     found: Problems,
+    /// How many nodes each budget of this review keeps from ever being drained.
+    held_nodes: BTreeMap<BudgetKey, usize>,
     /// The problems of the last review.
     last: Problems,
     /// The last event of each budget that has a problem, by its uid.
@@ -73,6 +73,8 @@ pub struct Reviewed {
 /// The problems that would block the next drain.
 pub struct ReviewResult {
     pub problems: Vec<(BudgetKey, Finding)>,
+    /// How many nodes each of these budgets keeps from ever being drained, if any.
+    pub held_nodes: Vec<(BudgetKey, usize)>,
     /// The events that are due now.
     pub events: Vec<DueEvent>,
 }
@@ -85,6 +87,7 @@ impl BudgetReview {
             started: None,
             left: Vec::new(),
             found: BTreeMap::new(),
+            held_nodes: BTreeMap::new(),
             last: BTreeMap::new(),
             sent: BTreeMap::new(),
         })
@@ -119,6 +122,9 @@ impl BudgetReview {
             for problem in explainer.problems(budget) {
                 if problem.finding.blocks_drains() {
                     self.found.insert((key.clone(), problem.finding), problem);
+                    self.held_nodes
+                        .entry(key.clone())
+                        .or_insert_with(|| nodes_held_by(cluster, &explainer, budget));
                 }
             }
         }
@@ -131,6 +137,9 @@ impl BudgetReview {
         let problems = lasting.iter().map(|(id, _)| (*id).clone()).collect();
         // Of several problems of a budget, the worst one gets the event.
         lasting.dedup_by_key(|((budget, _), _)| budget.clone());
+        let held = std::mem::take(&mut self.held_nodes);
+        let held_by = |key: &BudgetKey| Some((key.clone(), *held.get(key).filter(|nodes| **nodes > 0)?));
+        let held_nodes = lasting.iter().filter_map(|((key, _), _)| held_by(key)).collect();
         let (sent_before, renewal) = (std::mem::take(&mut self.sent), RENEWAL.min(self.interval / 2));
         let mut due = Vec::new();
         for ((key, _), problem) in lasting {
@@ -146,14 +155,11 @@ impl BudgetReview {
         let mut events = Vec::new();
         for (sent, period, budget, problem) in due.into_iter().take(MAX_EVENTS) {
             let event = event(&budget.key(), problem);
-            // The note of an event cannot change.
-            let id = hash(&(&budget.uid, period, &event.note));
-            let earlier = sent.filter(|sent| sent.series.id == id).map_or(0, |sent| sent.series.count);
-            let series = Series { id, count: earlier.saturating_add(1) };
+            let series = Series::next(&(&budget.uid, period, &event.note), sent.map(|sent| sent.series));
             self.sent.insert(budget.uid.clone(), Sent { at: now.steady, period, series });
             events.push(DueEvent { uid: budget.uid.clone(), event, series });
         }
-        ReviewResult { problems, events }
+        ReviewResult { problems, held_nodes, events }
     }
 
     /// Returns the number of the interval that a budget is in.
@@ -162,13 +168,6 @@ impl BudgetReview {
         let offset = i128::from(hash(budget)) % interval;
         (i128::from(now.wall.as_millisecond()) + offset).div_euclid(interval)
     }
-}
-
-/// Returns a hash that is the same in all replicas.
-fn hash(value: &impl Hash) -> u64 {
-    let mut hasher = DefaultHasher::new();
-    value.hash(&mut hasher);
-    hasher.finish()
 }
 
 fn event(budget: &BudgetKey, problem: &BudgetProblem) -> PlanEvent {
@@ -247,6 +246,22 @@ mod tests {
         assert_eq!(problems(&bad, 5), Some(vec![Finding::NeverAllows]));
         assert_eq!(problems(&good, 10), Some(vec![]));
         assert_eq!(problems(&bad, 15), Some(vec![]));
+    }
+
+    #[test]
+    fn counts_the_nodes_that_a_budget_holds_for_ever() {
+        let mut review = BudgetReview::every(DAY).unwrap();
+        let mut held = |cluster: &Cluster, minutes: u64| {
+            let result = review.step(cluster, at(Duration::from_mins(minutes))).result.unwrap();
+            result
+                .held_nodes
+                .into_iter()
+                .map(|(budget, nodes)| format!("{} {nodes}", budget.name))
+                .collect::<Vec<_>>()
+        };
+        assert!(held(&cluster(0), 0).is_empty());
+        assert_eq!(held(&cluster(0), 5), ["web 1"], "two pods on one node");
+        assert!(held(&cluster(1), 10).is_empty());
     }
 
     /// Returns the events of a whole review.

@@ -5,6 +5,7 @@
 //!
 //! The API server deletes an event an hour after its last write. An event about a lasting state is therefore renewed: [`Series`].
 
+use std::hash::{DefaultHasher, Hash, Hasher as _};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -46,6 +47,9 @@ const PARALLEL: usize = 10;
 /// How long the process still sends queued events when it shuts down.
 const FLUSH_TIMEOUT: Duration = Duration::from_secs(3);
 
+/// Time between two writes of an event that is renewed. It lives for an hour after each, so one write may fail.
+pub const RENEWAL: Duration = Duration::from_mins(20);
+
 /// An event and the object that it is about. With the object's uid, `kubectl describe` finds the event.
 type Queued = (ObjectReference, PlanEvent);
 
@@ -55,6 +59,22 @@ pub struct Series {
     pub id: u64,
     /// The number of this occurrence, from 1.
     pub count: i32,
+}
+
+impl Series {
+    /// Returns the next occurrence of the event with this identity, which must include its note.
+    pub fn next(identity: &impl Hash, last: Option<Self>) -> Self {
+        let id = hash(identity);
+        let earlier = last.filter(|last| last.id == id).map_or(0, |last| last.count);
+        Self { id, count: earlier.saturating_add(1) }
+    }
+}
+
+/// Returns a hash that is the same in all replicas.
+pub fn hash(value: &impl Hash) -> u64 {
+    let mut hasher = DefaultHasher::new();
+    value.hash(&mut hasher);
+    hasher.finish()
 }
 
 /// Queue of events to publish. Publishing never waits and never fails: events are only for people, the status has

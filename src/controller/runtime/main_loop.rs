@@ -18,6 +18,7 @@ use super::events::Publisher;
 use super::forecasts::Forecaster;
 use super::leadership::Leadership;
 use super::node_conditions::NodeConditions;
+use super::notifications::Notifier;
 use super::reporter::Reporter;
 use super::request_log::{log_outcome, log_request};
 use crate::cluster::Cluster;
@@ -41,8 +42,9 @@ pub struct MainLoop {
     in_progress: JoinSet<Outcome>,
     reporter: Reporter,
     forecaster: Forecaster,
-    /// `None` in a command, whose user may not patch the status of nodes.
+    /// `None` in a command, whose user may not patch the status of nodes, and with `--read-only`.
     node_conditions: Option<NodeConditions>,
+    is_read_only: bool,
     metrics: Metrics,
     health: Health,
     /// Whether this replica is the leader and its view of the cluster is too old for decisions.
@@ -64,7 +66,8 @@ impl MainLoop {
     ) -> Self {
         Self {
             forecaster: Forecaster::new(settings.clone()),
-            node_conditions: (!settings.is_command).then(NodeConditions::default),
+            node_conditions: (!settings.is_command && !settings.is_read_only).then(NodeConditions::default),
+            is_read_only: settings.is_read_only,
             reconciler: Reconciler::new(
                 Cluster::with_news(),
                 settings,
@@ -92,6 +95,14 @@ impl MainLoop {
     /// Reports budgets that would block the next drain, with one event on each in `interval`. Zero means never.
     pub fn review_budgets(mut self, interval: Duration) -> Self {
         self.reporter.review_budgets(interval);
+        self
+    }
+
+    /// Reports what holds the drains of others. `None` switches that off.
+    pub fn explain_other_drains(mut self, notifier: Option<Notifier>) -> Self {
+        if let Some(notifier) = notifier {
+            self.reporter.explain_other_drains(notifier);
+        }
         self
     }
 
@@ -246,12 +257,17 @@ impl MainLoop {
 
     /// Does what is due after a decision, but less urgent than its requests.
     fn follow_up(&mut self) {
-        self.forecaster.start_if_due(&self.reconciler);
+        if self.is_read_only {
+            self.reporter.report_not_run(&self.reconciler);
+        } else {
+            self.forecaster.start_if_due(&self.reconciler);
+        }
         if let Some(conditions) = &mut self.node_conditions {
             conditions.update(self.reconciler.cluster(), self.reconciler.plans(), &self.worker);
         }
         let now = self.now();
         self.reporter.step_budget_review(&mut self.reconciler, now);
+        self.reporter.step_other_drains(&mut self.reconciler, now);
     }
 
     /// Starts the requests that the reconciler wants now. Returns whether there are any.

@@ -14,6 +14,7 @@ pub(super) mod leadership;
 pub(super) mod main_loop;
 mod node_conditions;
 pub(super) mod notifications;
+mod other_drains;
 mod plan_events;
 mod reporter;
 mod request_log;

@@ -1,6 +1,6 @@
-//! Messages to a chat when a run starts, is blocked, stalls, fails or completes.
+//! Messages to a chat when a run starts, is blocked, stalls, fails or completes, and when the drain of another program is stuck.
 //!
-//! A message follows from one successful write of a status, so no other leader sends it again. A thread of its own sends the messages.
+//! A message about a plan follows from one successful write of a status, so no other leader sends it again. A thread of its own sends the messages.
 //! The address is a secret: no log line may have it, also none of a library.
 
 use std::path::{Path, PathBuf};
@@ -69,7 +69,9 @@ impl Notifier {
 
     /// Queues the messages about a status that was written, with its events.
     pub fn written(&self, before: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) {
-        let Some(queue) = self.queue.as_ref().filter(|_| !before.spec.preflight_only) else { return };
+        if self.queue.is_none() || before.spec.preflight_only {
+            return;
+        }
         let run = format!("{}/{}", before.uid().unwrap_or_default(), status.current_run());
         let mut sent = self.sent.lock().unwrap_or_else(PoisonError::into_inner);
         sent.retain(|_, at| at.elapsed() < COOLDOWN);
@@ -80,15 +82,17 @@ impl Notifier {
                 }
                 sent.insert((run.clone(), reason), Instant::now());
             }
-            let cluster = self.cluster_name.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
             let run = status.run.map(|run| format!(", run {run},")).unwrap_or_default();
-            let text = format!("{cluster}DrainPlan {}{run} {verb}", before.name_any());
-            if queue.try_send(payload(&text, &sentence)).is_err() {
-                tracing::warn!(
-                    plan = before.name_any(),
-                    "a notification is dropped: {MAX_QUEUED} wait for the receiver"
-                );
-            }
+            self.say(&format!("DrainPlan {}{run} {verb}", before.name_any()), &sentence);
+        }
+    }
+
+    /// Queues a message.
+    pub fn say(&self, title: &str, sentence: &str) {
+        let Some(queue) = &self.queue else { return };
+        let cluster = self.cluster_name.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
+        if queue.try_send(payload(&format!("{cluster}{title}"), sentence)).is_err() {
+            tracing::warn!(title, "a notification is dropped: {MAX_QUEUED} wait for the receiver");
         }
     }
 }

@@ -48,31 +48,41 @@ pub fn publish(
             let plan = plan.as_ref().map(|plan| plan.name_any());
             tracing::info!(plan, reason = event.reason, "{}", event.note);
         }
-        let regarding = match (&event.subject, &plan) {
-            (Subject::Plan, None) => continue,
-            (Subject::Plan, Some(plan)) => plan.object_ref(&()),
-            (Subject::Node { name, uid }, _) => reference("v1", "Node", None, name, uid),
-            (Subject::Pod { namespace, name }, _) => {
-                let key = PodKey { namespace: namespace.as_str().into(), name: name.as_str().into() };
-                match cluster.pod(&key) {
-                    Some(pod) if cooldown.allows(&pod.uid, event.reason) => {
-                        reference("v1", "Pod", Some(namespace), name, &pod.uid)
-                    }
-                    _ => continue,
-                }
-            }
-            (Subject::Budget { namespace, name }, _) => {
-                let key = BudgetKey { namespace: namespace.as_str().into(), name: name.as_str().into() };
-                match cluster.budget(&key) {
-                    Some(budget) if cooldown.allows(&budget.uid, event.reason) => {
-                        reference("policy/v1", "PodDisruptionBudget", Some(namespace), name, &budget.uid)
-                    }
-                    _ => continue,
-                }
-            }
+        let regarding = match &event.subject {
+            Subject::Plan => plan.as_ref().map(|plan| plan.object_ref(&())),
+            Subject::Node { .. } => reference_to(cluster, &event.subject),
+            Subject::Pod { .. } | Subject::Budget { .. } => reference_to(cluster, &event.subject)
+                .filter(|object| cooldown.allows(object.uid.as_deref().unwrap_or_default(), event.reason)),
         };
-        publisher.publish(regarding, event);
+        if let Some(regarding) = regarding {
+            publisher.publish(regarding, event);
+        }
     }
+}
+
+/// Returns the reference to a node, or to a pod or a budget that exists.
+pub fn reference_to(cluster: &Cluster, subject: &Subject) -> Option<ObjectReference> {
+    Some(match subject {
+        Subject::Plan => return None,
+        Subject::Node { name, uid } => reference("v1", "Node", None, name, uid),
+        Subject::Pod { namespace, name } => {
+            let key = PodKey { namespace: namespace.as_str().into(), name: name.as_str().into() };
+            reference("v1", "Pod", Some(namespace), name, &cluster.pod(&key)?.uid)
+        }
+        Subject::Budget { namespace, name } => {
+            let key = BudgetKey { namespace: namespace.as_str().into(), name: name.as_str().into() };
+            reference("policy/v1", "PodDisruptionBudget", Some(namespace), name, &cluster.budget(&key)?.uid)
+        }
+    })
+}
+
+/// Publishes that a controller with `--read-only` does not run a plan.
+pub fn publish_not_run(publisher: &Publisher, plan: &DrainPlan) {
+    let note = "This plan does not run, because the controller is read-only (--read-only). Install drainplan without readOnly to run \
+                plans.";
+    let (subject, severity) = (Subject::Plan, Severity::Warning);
+    let event = PlanEvent { subject, severity, reason: "ReadOnly", action: "Wait", note: note.to_owned() };
+    publisher.publish(plan.object_ref(&()), event);
 }
 
 /// Publishes or renews an event about a lasting problem of a budget.

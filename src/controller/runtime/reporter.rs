@@ -1,14 +1,18 @@
-//! The events and metrics that follow from decisions, and from the review of budgets.
+//! The events and metrics that follow from decisions, from the review of budgets, and from the survey of other drains.
 
 use std::time::Duration;
 
 use foldhash::HashSet;
+use kube::ResourceExt as _;
 
 use super::budget_review::{BudgetReview, DueEvent};
 use super::events::Publisher;
+use super::notifications::Notifier;
+use super::other_drains::Told;
 use super::plan_events::{self, EventCooldown};
 use crate::cluster::Cluster;
 use crate::controller::process::metrics::Metrics;
+use crate::other_drains::Survey;
 use crate::planner::{Decisions, UnreadablePlan};
 use crate::reconciler::{EventBatch, Now, Reconciler};
 
@@ -20,6 +24,10 @@ pub struct Reporter {
     reported: HashSet<(String, String)>,
     /// `None` when it is switched off.
     budget_review: Option<BudgetReview>,
+    /// `None` when it is switched off.
+    other_drains: Option<(Survey, Told, Notifier)>,
+    /// The uids of the plans that have their event about `--read-only`.
+    not_run: HashSet<String>,
     metrics: Metrics,
 }
 
@@ -30,6 +38,8 @@ impl Reporter {
             event_cooldown: EventCooldown::default(),
             reported: HashSet::default(),
             budget_review: None,
+            other_drains: None,
+            not_run: HashSet::default(),
             metrics,
         }
     }
@@ -37,6 +47,11 @@ impl Reporter {
     /// Switches on the review of budgets, unless `interval` is zero.
     pub fn review_budgets(&mut self, interval: Duration) {
         self.budget_review = BudgetReview::every(interval);
+    }
+
+    /// Switches on the reports about the drains of others.
+    pub fn explain_other_drains(&mut self, notifier: Notifier) {
+        self.other_drains = Some((Survey::default(), Told::default(), notifier));
     }
 
     /// Reports a decision, before the reconciler follows it.
@@ -61,9 +76,44 @@ impl Reporter {
         reconciler.read_scales(reviewed.scales, now);
         if let Some(result) = reviewed.result {
             self.metrics.set_budget_problems(result.problems);
+            self.metrics.set_held_nodes(result.held_nodes);
             for DueEvent { uid, event, series } in result.events {
                 plan_events::renew_on_budget(&self.publisher, &uid, event, series);
             }
+        }
+    }
+
+    /// Looks at some more of the nodes that others drain.
+    pub fn step_other_drains(&mut self, reconciler: &mut Reconciler, now: Now) {
+        let Some((survey, told, notifier)) = &mut self.other_drains else { return };
+        let surveyed = survey.step(reconciler.cluster(), now);
+        self.metrics.marked_nodes_visited(surveyed.visited);
+        if let Some(at) = survey.next_step(reconciler.cluster(), now) {
+            reconciler.decide_by(at, now);
+        }
+        reconciler.read_scales(surveyed.scales, now);
+        let Some(stuck) = surveyed.result else { return };
+        for (object, event, series) in told.due_events(reconciler.cluster(), &stuck, now.steady) {
+            self.publisher.renew(object, event, series);
+        }
+        if let Some((title, sentence)) = told.due_message(&stuck, now.steady) {
+            tracing::info!("{title}. {sentence}");
+            notifier.say(&title, &sentence);
+        }
+        self.metrics.set_other_drains(stuck);
+    }
+
+    /// Publishes one event on each plan that has not ended: a read-only controller does not run it.
+    pub fn report_not_run(&mut self, reconciler: &Reconciler) {
+        let before = std::mem::take(&mut self.not_run);
+        for plan in reconciler.plans().view().readable {
+            let uid = plan.uid().unwrap_or_default();
+            if !before.contains(&uid)
+                && plan.status.as_ref().is_none_or(|status| status.finished_at.is_none())
+            {
+                plan_events::publish_not_run(&self.publisher, &plan);
+            }
+            self.not_run.insert(uid);
         }
     }
 

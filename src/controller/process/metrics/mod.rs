@@ -28,6 +28,7 @@ use prometheus_client::registry::{Registry, Unit};
 
 use crate::api::{DrainPlan, Finding};
 use crate::cluster::BudgetKey;
+use crate::other_drains::Stuck;
 use crate::planner::Waits;
 use plans::PlanSeries;
 pub use plans::drain_durations;
@@ -52,6 +53,7 @@ pub struct Metrics {
     lease_writes: Counters,
     leader: Gauge,
     leader_transitions: Counter,
+    marked_node_visits: Counter,
     plans: PlanSeries,
     api_requests: Family<TwoLabels, Counter>,
     api_request: Family<Label, Histogram, fn() -> Histogram>,
@@ -88,6 +90,7 @@ impl Metrics {
             lease_writes: write_results(&mut registry, LEASE_WRITES),
             leader: Gauge::default(),
             leader_transitions: Counter::default(),
+            marked_node_visits: Counter::default(),
             plans: PlanSeries::default(),
             api_requests: Family::default(),
             api_request: Family::new_with_constructor(latency),
@@ -98,6 +101,11 @@ impl Metrics {
             "leader_transitions",
             "Times this replica became the leader",
             metrics.leader_transitions.clone(),
+        );
+        registry.register(
+            "marked_node_visits",
+            "Times a node was looked at because somebody else may be draining it",
+            metrics.marked_node_visits.clone(),
         );
         registry.register_collector(Box::new(metrics.plans.clone()));
         registry.register(
@@ -195,6 +203,21 @@ impl Metrics {
     /// Replaces the problems of budgets that would block the next drain.
     pub fn set_budget_problems(&self, problems: Vec<(BudgetKey, Finding)>) {
         self.plans.set_budget_problems(problems);
+    }
+
+    /// Replaces the numbers of nodes that budgets keep from ever being drained.
+    pub fn set_held_nodes(&self, held: Vec<(BudgetKey, usize)>) {
+        self.plans.set_held_nodes(held);
+    }
+
+    /// Replaces the waits in drains that others perform.
+    pub fn set_other_drains(&self, stuck: Vec<Stuck>) {
+        self.plans.set_other_drains(stuck);
+    }
+
+    /// Counts nodes that the survey of other drains has looked at.
+    pub fn marked_nodes_visited(&self, nodes: usize) {
+        self.marked_node_visits.inc_by(u64::try_from(nodes).unwrap_or_default());
     }
 
     /// Counts a request to the API server. Without a response, `code` is `None`.

@@ -1,4 +1,4 @@
-//! Metrics of plans and of what their pods wait for.
+//! Metrics of plans, and of what pods wait for in any drain.
 //!
 //! They are computed at each scrape, because the age of a wait grows without any event. A decision only stores shared
 //! pointers to the plans here.
@@ -23,6 +23,7 @@ use crate::api::{
     StallReason, WaitingPod, condition,
 };
 use crate::cluster::BudgetKey;
+use crate::other_drains::{Blocker, Stuck};
 use crate::planner::Waits;
 
 /// Maximum number of budgets that metrics name. A cluster may have any number of them.
@@ -45,6 +46,8 @@ const PLAN_PHASES: [PlanPhase; 9] = [
 pub struct PlanSeries {
     plans: Arc<Mutex<Vec<PlanSample>>>,
     budget_problems: Arc<Mutex<Vec<(BudgetKey, Finding)>>>,
+    held_nodes: Arc<Mutex<Vec<(BudgetKey, usize)>>>,
+    other_drains: Arc<Mutex<Vec<Stuck>>>,
     is_leader: Arc<AtomicBool>,
 }
 
@@ -83,26 +86,43 @@ impl PlanSeries {
         *self.budget_problems.lock().unwrap_or_else(PoisonError::into_inner) = problems;
     }
 
+    /// Keeps the budgets that hold the most nodes; see [`super::Metrics::set_held_nodes`].
+    pub fn set_held_nodes(&self, mut held: Vec<(BudgetKey, usize)>) {
+        held.sort_by_key(|(_, nodes)| std::cmp::Reverse(*nodes));
+        held.truncate(MAX_BUDGETS);
+        *self.held_nodes.lock().unwrap_or_else(PoisonError::into_inner) = held;
+    }
+
+    /// Replaces the waits in other drains; see [`super::Metrics::set_other_drains`].
+    pub fn set_other_drains(&self, stuck: Vec<Stuck>) {
+        *self.other_drains.lock().unwrap_or_else(PoisonError::into_inner) = stuck;
+    }
+
     /// Forgets everything when this replica is no longer the leader.
     pub fn set_leader(&self, is_leader: bool) {
         self.is_leader.store(is_leader, Ordering::Relaxed);
         if !is_leader {
             self.plans.lock().unwrap_or_else(PoisonError::into_inner).clear();
             self.set_budget_problems(Vec::new());
+            self.set_held_nodes(Vec::new());
+            self.set_other_drains(Vec::new());
         }
     }
 
     fn encode_at(&self, now: Timestamp, encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
         let plans = self.plans.lock().unwrap_or_else(PoisonError::into_inner);
         // A decision that was in progress when the lease was lost may have stored plans since.
-        let plans = if self.is_leader.load(Ordering::Relaxed) { plans.as_slice() } else { &[] };
+        let others = self.other_drains.lock().unwrap_or_else(PoisonError::into_inner);
+        let (plans, others): (&[_], &[_]) =
+            if self.is_leader.load(Ordering::Relaxed) { (&plans, &others) } else { (&[], &[]) };
         encode_phases(plans, encoder)?;
         encode_not_back(plans, encoder)?;
         encode_needs(plans, now, encoder)?;
         encode_nodes(plans, encoder)?;
-        encode_waits(plans, encoder)?;
-        encode_oldest(plans, now, encoder)?;
-        encode_budgets(plans, now, encoder)?;
+        encode_waits(plans, others, encoder)?;
+        encode_oldest(plans, others, now, encoder)?;
+        encode_budgets(plans, others, now, encoder)?;
+        encode_held_nodes(&self.held_nodes.lock().unwrap_or_else(PoisonError::into_inner), encoder)?;
         let problems = self.budget_problems.lock().unwrap_or_else(PoisonError::into_inner);
         encode_budget_problems(&problems, encoder)
     }
@@ -189,12 +209,20 @@ fn encode_nodes(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) -> Re
     Ok(())
 }
 
-fn encode_waits(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
-    let help = "Waiting pods on nodes of a plan that are in progress or blocked, by reason and outlook.";
+fn encode_waits(
+    plans: &[PlanSample],
+    others: &[Stuck],
+    encoder: &mut DescriptorEncoder<'_>,
+) -> Result<(), fmt::Error> {
+    let help = "Waiting pods on nodes of a plan that are in progress or blocked, by reason and outlook. Drains of others have no plan.";
     let mut pods = encoder.encode_descriptor("pods_waiting", help, None, MetricType::Gauge)?;
-    for sample in plans {
-        let name = sample.plan.name_any();
-        for ((reason, outlook), count) in &sample.waits {
+    let mut without_plan = Waits::new();
+    for (why, count) in others.iter().flat_map(|stuck| &stuck.waits) {
+        *without_plan.entry(*why).or_default() += count;
+    }
+    let of_plans = plans.iter().map(|sample| (sample.plan.name_any(), &sample.waits));
+    for (name, waits) in of_plans.chain([(String::new(), &without_plan)]) {
+        for ((reason, outlook), count) in waits {
             let labels =
                 [("plan", name.clone()), ("reason", reason.to_string()), ("outlook", format!("{outlook:?}"))];
             gauge(*count).encode(pods.encode_family(&labels)?)?;
@@ -205,13 +233,18 @@ fn encode_waits(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) -> Re
 
 fn encode_oldest(
     plans: &[PlanSample],
+    others: &[Stuck],
     now: Timestamp,
     encoder: &mut DescriptorEncoder<'_>,
 ) -> Result<(), fmt::Error> {
     let mut oldest: BTreeMap<(&str, Outlook), Timestamp> = BTreeMap::new();
-    for pod in plans.iter().flat_map(|sample| waiting_pods(&sample.plan)) {
-        let since = oldest.entry((reason(pod), pod.outlook)).or_insert(pod.since.0);
-        *since = (*since).min(pod.since.0);
+    let of_plans = plans.iter().flat_map(|sample| waiting_pods(&sample.plan));
+    let of_others = others.iter().flat_map(|stuck| {
+        stuck.waits.keys().map(|(reason, outlook)| ((reason.as_str(), *outlook), stuck.since))
+    });
+    for (why, since) in of_plans.map(|pod| ((reason(pod), pod.outlook), pod.since.0)).chain(of_others) {
+        let first = oldest.entry(why).or_insert(since);
+        *first = (*first).min(since);
     }
     let help = "How long the oldest waiting pod has waited for this reason.";
     let unit = Some(&Unit::Seconds);
@@ -225,6 +258,7 @@ fn encode_oldest(
 
 fn encode_budgets(
     plans: &[PlanSample],
+    others: &[Stuck],
     now: Timestamp,
     encoder: &mut DescriptorEncoder<'_>,
 ) -> Result<(), fmt::Error> {
@@ -232,15 +266,34 @@ fn encode_budgets(
     let unit = Some(&Unit::Seconds);
     let mut blocking = encoder.encode_descriptor("budget_blocking", help, unit, MetricType::Gauge)?;
     let mut budgets: BTreeMap<(&str, &str), Timestamp> = BTreeMap::new();
-    for ((namespace, budget, _), since) in plans.iter().flat_map(|sample| &sample.blocked) {
-        let first = budgets.entry((namespace, budget)).or_insert(*since);
-        *first = (*first).min(*since);
+    let of_plans = plans.iter().flat_map(|sample| &sample.blocked);
+    let of_plans = of_plans.map(|((namespace, budget, _), since)| ((&**namespace, &**budget), *since));
+    let of_others = others.iter().filter_map(|stuck| match &stuck.blocker {
+        Blocker::Budget(budget) => Some(((&*budget.namespace, &*budget.name), stuck.since)),
+        Blocker::Node(_) => None,
+    });
+    for (budget, since) in of_plans.chain(of_others) {
+        let first = budgets.entry(budget).or_insert(since);
+        *first = (*first).min(since);
     }
     let mut longest: Vec<_> = budgets.into_iter().collect();
     longest.sort_by_key(|(_, since)| *since);
     for ((namespace, budget), since) in longest.into_iter().take(MAX_BUDGETS) {
         let labels = [("namespace", namespace), ("budget", budget)];
         ConstGauge::new(age(since, now)).encode(blocking.encode_family(&labels)?)?;
+    }
+    Ok(())
+}
+
+fn encode_held_nodes(
+    held: &[(BudgetKey, usize)],
+    encoder: &mut DescriptorEncoder<'_>,
+) -> Result<(), fmt::Error> {
+    let help = "Nodes that a budget keeps from ever being drained; only the 50 budgets with the most.";
+    let mut family = encoder.encode_descriptor("budget_held_nodes", help, None, MetricType::Gauge)?;
+    for (budget, nodes) in held {
+        let labels = [("namespace", &*budget.namespace), ("budget", &*budget.name)];
+        gauge(*nodes).encode(family.encode_family(&labels)?)?;
     }
     Ok(())
 }

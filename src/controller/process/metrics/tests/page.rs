@@ -19,6 +19,7 @@ fn registered() -> Described {
     std::sync::Arc::make_mut(&mut plan).status.as_mut().unwrap().needs = Some(crate::api::Needs::default());
     metrics.set_plans(vec![plan], &HashMap::from_iter([("uid-a", &waits)]));
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
+    metrics.set_held_nodes(vec![(budget.clone(), 1)]);
     metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
     metrics.api_request(&Method::OPTIONS, None, Duration::ZERO);
     let text = metrics.encode().unwrap();

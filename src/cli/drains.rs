@@ -1,0 +1,292 @@
+//! `kubectl drainplan status` without a name: all drains in progress, whoever performs them.
+
+use std::collections::BTreeMap;
+
+use jiff::Timestamp;
+use kube::Api;
+use kube::api::ListParams;
+use serde::Serialize;
+
+use super::args::{Global, Scope};
+use super::output::{Exit, Outcome, warn};
+use super::plans::{self, Plan};
+use super::source::Source;
+use super::status;
+use super::table::{self, Table};
+use crate::api::words::{count, list, plural};
+use crate::api::{DrainPlan, Outlook, PlanPhase};
+use crate::cluster::Cluster;
+use crate::explain::{Clock, Explainer, Thresholds};
+use crate::memory::Memory;
+use crate::other_drains::{Blocker, MarkedNode, Stuck};
+use crate::planner::Claim;
+
+/// How many nodes and how many blockers the text shows.
+const MAX_NODES: usize = 20;
+const MAX_BLOCKERS: usize = 12;
+
+/// The report. Scripts read its JSON, so its keys stay.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub(super) struct DrainsReport {
+    /// The plans that are running, or that hold a node.
+    plans: Vec<Plan>,
+    nodes: Vec<NodeReport>,
+    #[serde(skip)]
+    stuck: Vec<Stuck>,
+}
+
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+struct NodeReport {
+    name: String,
+    state: State,
+    /// What was seen on the node: `plan kernel`, `kubectl drainplan drain`, `cordon`, `taint KEY` or `condition TYPE`.
+    sign: String,
+    /// The pods that wait on a node which somebody else drains.
+    waiting: Vec<PodReport>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+enum State {
+    /// Somebody else seems to drain the node, and pods wait.
+    Waiting,
+    /// drainplan has claimed the node, or somebody else drains it and no pod waits.
+    InProgress,
+    /// The node has only the pods that stay.
+    Empty,
+    /// The node has pods that could be evicted now, and no sign that anybody does so.
+    Cordoned,
+}
+
+#[derive(Debug, Serialize)]
+struct PodReport {
+    namespace: String,
+    name: String,
+    budgets: Vec<String>,
+    reason: &'static str,
+    outlook: Outlook,
+    message: String,
+    remedy: String,
+}
+
+pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
+    let source = Source::open(global).await?;
+    let cluster = source.read(&Scope::All).await?;
+    anyhow::ensure!(
+        cluster.node_count() > 0,
+        "no node was found, so it is not known which ones are being drained: status needs the permission to list nodes, or files \
+         that have them"
+    );
+    let mut running = plans_of(&source).await?;
+    let holds_node = |plan: &DrainPlan| {
+        let mut claims = cluster.marked_nodes().filter_map(|node| Claim::on(node));
+        claims.any(|claim| plan.metadata.uid.as_deref() == Some(claim.uid))
+    };
+    running.retain(|plan| {
+        plan.status.as_ref().is_some_and(|status| status.phase == Some(PlanPhase::Running))
+            || holds_node(plan)
+    });
+    let report = DrainsReport::new(&cluster, &running, Timestamp::now());
+    let is_blocked = report.is_blocked() || running.iter().any(status::is_blocked);
+    let exit = if is_blocked { Exit::Blocked } else { Exit::Success };
+    Outcome::of(global.output, &report, exit, || report.text(table::width()))
+}
+
+/// Returns the plans of a cluster. It has none without the controller.
+async fn plans_of(source: &Source) -> anyhow::Result<Vec<DrainPlan>> {
+    let live = match source {
+        Source::Live(live) => live,
+        Source::Files { plans, .. } => {
+            return Ok(plans.iter().map(|json| serde_json::from_str(json)).collect::<Result<_, _>>()?);
+        }
+    };
+    match Api::<DrainPlan>::all(live.reader()).list(&ListParams::default()).await {
+        Ok(plans) => Ok(plans.items),
+        Err(kube::Error::Api(status)) if status.code == 404 => Ok(Vec::new()),
+        Err(kube::Error::Api(status)) if status.code == 403 => {
+            warn("you may not list DrainPlans, so plans show only by the nodes that they hold");
+            Ok(Vec::new())
+        }
+        Err(error) => Err(status::missing("", error)),
+    }
+}
+
+impl DrainsReport {
+    pub(super) fn new(cluster: &Cluster, plans: &[DrainPlan], now: Timestamp) -> Self {
+        let ours = cluster.marked_nodes().filter_map(|node| {
+            let claim = Claim::on(node)?;
+            let sign = match claim.expires {
+                None => format!("plan {}", claim.plan),
+                Some(expires) if expires > now => "kubectl drainplan drain".to_owned(),
+                Some(_) => "kubectl drainplan drain, which has ended".to_owned(),
+            };
+            Some(NodeReport {
+                name: node.name.to_string(),
+                state: State::InProgress,
+                sign,
+                waiting: Vec::new(),
+            })
+        });
+        let mut nodes: Vec<NodeReport> = ours.collect();
+        let (memory, thresholds, clock) = (Memory::default(), Thresholds::default(), Clock::new(now));
+        let explainer = Explainer::new(cluster, &memory, &clock, &thresholds).with_jobs_in(None);
+        let mut stuck = BTreeMap::new();
+        for marked in
+            cluster.nodes_with_drain_sign().filter_map(|node| MarkedNode::of(cluster, &explainer, node))
+        {
+            for (pod, wait) in marked.waits() {
+                for blocker in Blocker::all_of(marked.node, pod, wait) {
+                    let stuck = stuck.entry(blocker.clone()).or_insert_with(|| Stuck::new(blocker, now));
+                    stuck.add(marked.node, &marked.sign, pod, wait);
+                }
+            }
+            nodes.push(NodeReport::of(&marked));
+        }
+        nodes.sort_by_key(|node| node.state);
+        let mut stuck: Vec<Stuck> = stuck.into_values().collect();
+        stuck.sort_by_key(|stuck| std::cmp::Reverse(stuck.first.first().map(|held| held.wait.outlook)));
+        Self { plans: plans.iter().map(Plan::of).collect(), nodes, stuck }
+    }
+
+    /// Whether a pod waits for more than time.
+    pub(super) fn is_blocked(&self) -> bool {
+        self.nodes.iter().flat_map(|node| &node.waiting).any(|pod| pod.outlook != Outlook::WillClear)
+    }
+
+    pub(super) fn text(&self, width: usize) -> String {
+        let plans = (!self.plans.is_empty()).then(|| {
+            let hint = "`kubectl drainplan status PLAN` shows what the pods of a plan wait for.";
+            plans::table(&self.plans, width) + &paragraph(hint, width)
+        });
+        let parts: Vec<String> =
+            [plans, self.nodes_text(width), self.waits_text(width)].into_iter().flatten().collect();
+        if parts.is_empty() {
+            let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain. \
+                           `kubectl drainplan doctor` finds the budgets that will block the next one.";
+            return paragraph(nothing, width);
+        }
+        parts.join("\n")
+    }
+
+    fn nodes_text(&self, width: usize) -> Option<String> {
+        let (cordoned, shown): (Vec<_>, Vec<_>) =
+            self.nodes.iter().partition(|node| node.state == State::Cordoned);
+        let mut table = Table::new(&["NODE", "STATE", "SIGN", "WAITING"], width);
+        for node in shown.iter().take(MAX_NODES) {
+            let waiting =
+                if node.waiting.is_empty() { "-".to_owned() } else { count(node.waiting.len(), "pod") };
+            table.row(vec![node.name.clone(), format!("{:?}", node.state), node.sign.clone(), waiting]);
+        }
+        if shown.len() > MAX_NODES {
+            table.sentence(&format!("and {} more", shown.len() - MAX_NODES));
+        }
+        let mut text = table.render();
+        if !cordoned.is_empty() {
+            let names: Vec<&str> = cordoned.iter().map(|node| &*node.name).collect();
+            let sentence = format!(
+                "{} {} cordoned, with pods that could be evicted now: {}. `kubectl drainplan explain node NODE` judges the pods of a \
+                 node.",
+                count(names.len(), "node"),
+                plural(names.len(), "is", "are"),
+                list(&names),
+            );
+            text += &paragraph(&sentence, width);
+        }
+        (!self.nodes.is_empty()).then_some(text)
+    }
+
+    fn waits_text(&self, width: usize) -> Option<String> {
+        let mut table = Table::new(&["WAITING", "REASON", "BUDGET", "OUTLOOK"], width);
+        for stuck in self.stuck.iter().take(MAX_BLOCKERS) {
+            let Some(first) = stuck.first.first() else { continue };
+            let budget = match &stuck.blocker {
+                Blocker::Budget(budget) => format!("{}/{}", budget.namespace, budget.name),
+                Blocker::Node(_) => "-".to_owned(),
+            };
+            let (pod, wait) = (&first.pod, &first.wait);
+            table.row(vec![
+                count(stuck.pods, "pod"),
+                wait.reason.to_string(),
+                budget,
+                format!("{:?}", wait.outlook),
+            ]);
+            table.sentence(&format!(
+                "{}/{} on {}: {}",
+                pod.namespace, pod.name, first.node.name, wait.message
+            ));
+            table.remedy(&wait.remedy);
+        }
+        if self.stuck.len() > MAX_BLOCKERS {
+            table.sentence(&format!("and {} more; -o json lists all pods", self.stuck.len() - MAX_BLOCKERS));
+        }
+        (!self.stuck.is_empty()).then(|| table.render())
+    }
+}
+
+fn paragraph(text: &str, width: usize) -> String {
+    table::lines_of(text, width).join("\n") + "\n"
+}
+
+impl NodeReport {
+    fn of(marked: &MarkedNode<'_>) -> Self {
+        let waiting = marked.waits().map(|(pod, wait)| PodReport {
+            namespace: pod.namespace.to_string(),
+            name: pod.name.to_string(),
+            budgets: wait.budgets.iter().map(ToString::to_string).collect(),
+            reason: wait.reason.as_str(),
+            outlook: wait.outlook,
+            message: wait.message.clone(),
+            remedy: wait.remedy.clone(),
+        });
+        let state = match (marked.looks_drained(), marked.waiting.is_empty(), marked.has_evictable) {
+            (false, ..) => State::Cordoned,
+            (true, false, _) => State::Waiting,
+            (true, true, true) => State::InProgress,
+            (true, true, false) => State::Empty,
+        };
+        Self {
+            name: marked.node.name.to_string(),
+            state,
+            sign: marked.sign.to_string(),
+            waiting: waiting.collect(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::api::names;
+    use crate::other_drains::tests::{Fleet, cordon, taint};
+
+    #[test]
+    fn lists_the_drains_of_everybody() {
+        let mut fleet = Fleet::default();
+        let report = |fleet: &Fleet| DrainsReport::new(&fleet.cluster, &[], fleet.clock().wall);
+        fleet.node("well", &json!({})).held("queue", "well");
+        assert!(
+            report(&fleet).text(200).starts_with("No drain is in progress") && !report(&fleet).is_blocked()
+        );
+
+        let claim = json!({"metadata": {"annotations": {names::CLAIM: "kernel/uid/1/2027-01-01T00:00:00Z"}}});
+        fleet.node("a", &claim).node("b", &cordon()).node("c", &cordon()).pod("web", 0, "c", &json!({}));
+        fleet.node("d", &taint("karpenter.sh/disrupted")).held("db", "d");
+        let text = report(&fleet).text(200).split_whitespace().collect::<Vec<_>>().join(" ");
+        let expected = "NODE STATE SIGN WAITING d Waiting taint karpenter.sh/disrupted 1 pod a InProgress plan kernel - b Empty cordon - \
+                        1 node is cordoned, with pods that could be evicted now: c.";
+        assert!(text.starts_with(expected), "{text}");
+        assert!(
+            text.contains("1 pod BudgetNeverAllows shop/db NeverClears shop/db-0 on d: Budget shop/db"),
+            "{text}"
+        );
+        assert!(
+            text.contains("maxUnavailable: 1") && !text.contains("queue") && report(&fleet).is_blocked(),
+            "{text}"
+        );
+        let json = serde_json::to_value(report(&fleet)).unwrap();
+        assert_eq!(json["nodes"][0]["waiting"][0]["budgets"], json!(["db"]));
+    }
+}

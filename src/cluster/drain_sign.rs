@@ -1,0 +1,69 @@
+//! The signs by which other programs show that they take a node out of service.
+
+use std::fmt;
+
+use super::{Node, Taint, Text};
+use crate::api::names;
+
+/// Taints that a program sets only on a node that it empties.
+const DRAIN_TAINTS: [&str; 4] = [
+    "karpenter.sh/disrupted",
+    "ToBeDeletedByClusterAutoscaler",
+    "medik8s.io/drain",
+    "cloud.google.com/impending-node-termination",
+];
+const DRAIN_CONDITION: &str = "DrainInProgress";
+
+/// A sign that somebody else than drainplan drains a node, or is going to.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum DrainSign {
+    /// A taint that means a drain, by its key.
+    DrainTaint(Text),
+    /// The condition `DrainInProgress`.
+    Condition,
+    /// A taint that only keeps new pods away, as a cordon does, by its key.
+    Taint(Text),
+    Cordon,
+}
+
+impl DrainSign {
+    /// Returns the clearest sign on a node that no plan or command has claimed.
+    #[must_use]
+    pub fn on(node: &Node) -> Option<Self> {
+        if node.annotations.contains_key(names::CLAIM) {
+            return None;
+        }
+        let taint =
+            |is_sign: fn(&Taint) -> bool| Some(node.taints.iter().find(|it| is_sign(it))?.key.clone());
+        let is_cordoned = node.is_out_of_use() && !node.annotations.contains_key(names::KEPT_CORDONED);
+        taint(|taint| DRAIN_TAINTS.contains(&&*taint.key))
+            .map(Self::DrainTaint)
+            .or_else(|| (node.maintenance.get(DRAIN_CONDITION) == Some(&false)).then_some(Self::Condition))
+            .or_else(|| taint(is_like_cordon).map(Self::Taint))
+            .or_else(|| is_cordoned.then_some(Self::Cordon))
+    }
+
+    /// Whether the sign alone proves a drain. EKS cordons all old nodes at once, and drains them one after the other.
+    #[must_use]
+    pub fn means_drain(&self) -> bool {
+        matches!(self, Self::DrainTaint(_) | Self::Condition)
+    }
+}
+
+fn is_like_cordon(taint: &Taint) -> bool {
+    match &*taint.key {
+        "eks.amazonaws.com/nodegroup" => &*taint.value == "unschedulable",
+        "remediator.kubernetes.azure.com/unschedulable" => true,
+        key => key.starts_with("aws-node-termination-handler/"),
+    }
+}
+
+impl fmt::Display for DrainSign {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::DrainTaint(key) | Self::Taint(key) => write!(f, "taint {key}"),
+            Self::Condition => write!(f, "condition {DRAIN_CONDITION}"),
+            Self::Cordon => f.write_str("cordon"),
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! Decides which events and chat messages are due about the drains that others perform.
+
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use foldhash::HashMap;
+use k8s_openapi::api::core::v1::ObjectReference;
+
+use super::events::{RENEWAL, Series};
+use super::plan_events::reference_to;
+use crate::api::Reason;
+use crate::api::words::{count, list, plural};
+use crate::cluster::Cluster;
+use crate::other_drains::{Blocker, Stuck};
+use crate::planner::PlanEvent;
+
+/// How many events one round of the survey publishes or renews.
+const MAX_EVENTS: usize = 20;
+/// The shortest time between two messages. What begins meanwhile shares the next one.
+const MESSAGE_PAUSE: Duration = Duration::from_mins(5);
+/// A wait that has ended gets a new message only if it returns later than this.
+const FORGET: Duration = Duration::from_mins(30);
+
+/// What this process has told about the waits.
+#[derive(Default)]
+pub struct Told {
+    /// The last write of an event, by the uid of its object and its reason.
+    events: HashMap<(String, &'static str), (Duration, Series)>,
+    /// When each wait that has had its message was last seen.
+    messages: BTreeMap<(Blocker, Reason), Duration>,
+    last_message: Option<Duration>,
+}
+
+impl Told {
+    /// Returns the events to publish or to renew now. Each object has one for each reason.
+    pub fn due_events(
+        &mut self,
+        cluster: &Cluster,
+        stuck: &[Stuck],
+        now: Duration,
+    ) -> Vec<(ObjectReference, PlanEvent, Series)> {
+        self.events.retain(|_, (at, _)| now < *at + 2 * RENEWAL);
+        let mut due = Vec::new();
+        // Each budget gets its event before any gets those on its pods. New events come before renewals.
+        let mut all: Vec<_> = stuck.iter().flat_map(|stuck| stuck.events().enumerate()).collect();
+        all.sort_by_key(|(rank, _)| *rank);
+        for renews in [false, true] {
+            for (_, event) in &all {
+                if due.len() == MAX_EVENTS {
+                    return due;
+                }
+                let Some(object) = reference_to(cluster, &event.subject) else { continue };
+                let key = (object.uid.clone().unwrap_or_default(), event.reason);
+                let last = self.events.get(&key).copied();
+                if last.is_none_or(|(at, _)| renews && at + RENEWAL <= now) {
+                    let series = Series::next(&(&key, &event.note), last.map(|(_, series)| series));
+                    self.events.insert(key, (now, series));
+                    due.push((object, event.clone(), series));
+                }
+            }
+        }
+        due
+    }
+
+    /// Returns the title and the text of a message about the waits that have had none.
+    pub fn due_message(&mut self, stuck: &[Stuck], now: Duration) -> Option<(String, String)> {
+        let key = |stuck: &Stuck| Some((stuck.blocker.clone(), stuck.first.first()?.wait.reason));
+        let mut new = Vec::new();
+        for (key, stuck) in stuck.iter().filter_map(|stuck| Some((key(stuck)?, stuck))) {
+            match self.messages.get_mut(&key) {
+                Some(seen) => *seen = now,
+                None => new.push((key, stuck)),
+            }
+        }
+        self.messages.retain(|_, seen| now < *seen + FORGET);
+        if self.last_message.is_some_and(|last| now < last + MESSAGE_PAUSE) {
+            return None;
+        }
+        new.sort_by_key(|(_, stuck)| !stuck.is_lasting());
+        let ((_, first), more) = new.split_first()?;
+        let mut title = format!("A drain waits for {}", name(&first.blocker));
+        if !more.is_empty() {
+            let names: Vec<String> = more.iter().map(|(_, stuck)| name(&stuck.blocker)).collect();
+            let (others, verb) = (count(more.len(), "other thing"), plural(more.len(), "holds", "hold"));
+            title = format!("{title}. {others} {verb} drains too: {}", list(&names));
+        }
+        let text = first.sentence()?;
+        self.last_message = Some(now);
+        self.messages.extend(new.into_iter().map(|(key, _)| (key, now)));
+        Some((title, text))
+    }
+}
+
+fn name(blocker: &Blocker) -> String {
+    match blocker {
+        Blocker::Budget(budget) => format!("budget {}/{}", budget.namespace, budget.name),
+        Blocker::Node(node) => format!("pods on node {node}"),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::other_drains::tests::{Fleet, taint};
+
+    /// Lets rounds pass. Returns the kinds of the objects of each round's events, and the titles of the messages.
+    fn run(fleet: &mut Fleet, told: &mut Told, minutes: u64) -> (Vec<Vec<String>>, Vec<String>) {
+        let (mut events, mut messages) = (Vec::new(), Vec::new());
+        for _ in 0..6 * minutes {
+            fleet.after(10);
+            let due = told.due_events(&fleet.cluster, &fleet.stuck, fleet.now);
+            events.push(due.into_iter().map(|(object, ..)| object.kind.unwrap()).collect::<Vec<_>>());
+            messages.extend(told.due_message(&fleet.stuck, fleet.now).map(|(title, _)| title));
+        }
+        events.retain(|round| !round.is_empty());
+        (events, messages)
+    }
+
+    #[test]
+    fn a_node_that_stays_stuck_has_one_message_and_events_that_never_expire() {
+        let (mut fleet, mut told) = (Fleet::default(), Told::default());
+        fleet.node("a", &taint("karpenter.sh/disrupted")).held("db", "a");
+        let (events, messages) = run(&mut fleet, &mut told, 24 * 60);
+        assert_eq!(events, vec![["PodDisruptionBudget", "Node", "Pod"]; 24 * 3]);
+        assert_eq!(messages, ["A drain waits for budget shop/db"]);
+        assert!(told.events.values().all(|(_, series)| series.count == 24 * 3), "each is one event object");
+
+        // An autoscaler gives up, and tries again.
+        for (pause, expected) in [(10, 0), (31, 1)] {
+            fleet.node("a", &json!({}));
+            assert_eq!(run(&mut fleet, &mut told, pause), (vec![], vec![]));
+            fleet.node("a", &taint("karpenter.sh/disrupted"));
+            assert_eq!(run(&mut fleet, &mut told, 1).1.len(), expected);
+        }
+    }
+
+    #[test]
+    fn many_budgets_take_turns_and_share_messages() {
+        let (mut fleet, mut told) = (Fleet::default(), Told::default());
+        fleet.node("a", &taint("karpenter.sh/disrupted"));
+        for number in 10..40 {
+            fleet.held(&format!("app{number}"), "a");
+        }
+        let (events, messages) = run(&mut fleet, &mut told, 1);
+        assert_eq!(events.iter().map(Vec::len).collect::<Vec<_>>(), [20, 20, 20, 1]);
+        assert_eq!(events[0], ["PodDisruptionBudget"; 20]);
+        let title =
+            "A drain waits for budget shop/app10. 29 other things hold drains too: budget shop/app11, ";
+        assert!(messages.len() == 1 && messages[0].starts_with(title), "{messages:?}");
+        fleet.held("late", "a");
+        assert_eq!(run(&mut fleet, &mut told, 3).1, [""; 0]);
+        assert_eq!(run(&mut fleet, &mut told, 2).1, ["A drain waits for budget shop/late"]);
+    }
+}
