@@ -76,6 +76,20 @@ fn permissions_are_exactly_the_used_ones() {
     }
 }
 
+#[test]
+fn the_read_only_role_reads_the_same_and_writes_only_events() {
+    let rules = |file| object::<ClusterRole>(file).rules.unwrap();
+    let (full, read_only) = (rules("cluster-role.yaml"), rules("../overlays/read-only/cluster-role.yaml"));
+    for verb in read_only.iter().flat_map(|rule| &rule.verbs) {
+        let expected = match verb.as_str() {
+            "get" | "list" | "watch" => with_verb(&full, verb),
+            "create" | "patch" => ["events.k8s.io/events".to_owned()].into(),
+            _ => BTreeSet::new(),
+        };
+        assert_eq!(with_verb(&read_only, verb), expected, "{verb}");
+    }
+}
+
 const AGGREGATE_TO_CHECKS: &str = "drainplan.dev/aggregate-to-checks";
 
 #[test]

@@ -13,6 +13,10 @@ imagePullSecrets: []
 # One replica drains nodes; the others take over when it fails.
 replicas: 2
 
+# Runs no DrainPlan, and has no permission to evict a pod or to change a node. The controller then only explains the drains of other
+# programs, and reports budgets that would block a drain.
+readOnly: false
+
 # Maximum number of nodes that all plans together keep cordoned: a number, or a percentage of all nodes such as 20%.
 # Default: no limit
 maxCordonedNodes: ""

@@ -13,6 +13,8 @@
 {{- $_ := set $object.metadata "labels" (merge $labels ($object.metadata.labels | default dict)) }}
 {{- if eq $object.kind "Deployment" }}
 {{- include "drainplan.configure" (list $root $object) }}
+{{- else if and $root.Values.readOnly (eq $object.kind "ClusterRole") (eq $object.metadata.name "drainplan-controller") }}
+{{- $_ := set $object "rules" ($root.Files.Get "read-only-role.yaml" | fromYaml).rules }}
 {{- else if eq $object.kind "DaemonSet" }}
 {{- include "drainplan.configureReboot" (list $root $object.spec.template.spec) }}
 {{- else if has $object.kind (list "PodMonitor" "PrometheusRule") }}
@@ -67,6 +69,9 @@
 {{- end }}
 {{- with $values.logLevel }}
 {{- $args = append $args (printf "--log=%s" .) }}
+{{- end }}
+{{- if $values.readOnly }}
+{{- $args = append $args "--read-only" }}
 {{- end }}
 {{- if $values.components.jobs }}
 {{- $args = append $args "--jobs-namespace=drainplan-jobs" }}

@@ -1,6 +1,9 @@
 {{- /* Optional manifests: `components` has one value for each folder of manifests/components. */}}
 {{- range $name, $enabled := .Values.components }}
 {{- if $enabled }}
+{{- if $.Values.readOnly }}
+{{- fail (printf "components.%s has permissions to change the cluster: switch it off, or set readOnly=false" $name) }}
+{{- end }}
 {{- $folder := printf "manifests/components/%s/" (kebabcase $name) }}
 {{- range ($.Files.Get (print $folder "kustomization.yaml") | fromYaml).resources }}
 {{- include "drainplan.manifest" (list $ (print $folder .)) }}

@@ -1,0 +1,1 @@
+../../overlays/read-only/cluster-role.yaml
