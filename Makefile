@@ -209,7 +209,7 @@ bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5
 bench-fleet: testbed # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large" SEED=1]
 	@$(STAGE) "fleets" cargo bench --locked --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large)) --seed $(or $(SEED),1) --real
 
-bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing]
+bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing,others]
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "large clusters" cargo bench --locked --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(if $(ONLY),--only $(ONLY)) $(NODES)
 

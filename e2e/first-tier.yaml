@@ -31,6 +31,7 @@ what the next node waits for: 400
 exclusions: 70
 repeated runs: 100
 standing plans: 402
+drains of others, and the read-only install: 403
 preflight: 101
 spare capacity: 350
 resource claims: 393

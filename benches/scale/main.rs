@@ -1,10 +1,11 @@
 //! Measures the controller on large clusters: with a real etcd, API server and disruption controller, and 30 pods of about
 //! 8 kB for each node. This program does the work of the kubelets and of the ReplicaSet controller.
 //!
-//! `--controller FILE [--churn MINUTES] [--pods PODS] [--only standing] [NODES…]`
+//! `--controller FILE [--churn MINUTES] [--pods PODS] [--only standing,others] [NODES…]`
 
 mod churn;
 mod kubelets;
+mod others;
 mod probe;
 mod process;
 mod requests;
@@ -65,7 +66,7 @@ fn main() -> ExitCode {
 
 async fn run() -> Result<()> {
     let (mut controller, mut minutes, mut pods, mut sizes) = (PathBuf::new(), 0, None, Vec::new());
-    let mut only_standing = false;
+    let mut only = Vec::new();
     let mut words = std::env::args().skip(1);
     while let Some(word) = words.next() {
         match word.as_str() {
@@ -76,8 +77,9 @@ async fn run() -> Result<()> {
                 pods = Some(number.context("--pods wants a number")?);
             }
             "--only" => {
-                ensure!(words.next().as_deref() == Some("standing"), "--only wants the word standing");
-                only_standing = true;
+                only = words.next().unwrap_or_default().split(',').map(str::to_owned).collect();
+                let is_known = |part: &String| matches!(part.as_str(), "standing" | "others");
+                ensure!(only.iter().all(is_known), "--only wants standing, others, or both with a comma");
             }
             // `cargo bench` adds this argument.
             "--bench" => {}
@@ -98,13 +100,13 @@ async fn run() -> Result<()> {
         );
     }
     for size in sizes {
-        let measured = measure(size, minutes, only_standing, &controller).await;
+        let measured = measure(size, minutes, &only, &controller).await;
         measured.with_context(|| format!("with {} nodes", size.nodes))?;
     }
     Ok(())
 }
 
-async fn measure(size: Size, churn_minutes: usize, only_standing: bool, program: &Path) -> Result<()> {
+async fn measure(size: Size, churn_minutes: usize, only: &[String], program: &Path) -> Result<()> {
     let Size { nodes, pods } = size;
     let parts = [
         "--no-scheduler",
@@ -144,8 +146,15 @@ async fn measure(size: Size, churn_minutes: usize, only_standing: bool, program:
     let process = installation.controller.process()?;
     // It checks all budgets once after its start.
     process::until_idle(process).await?;
-    if only_standing {
-        return standing::measure(&installation, &client, size).await;
+    for part in only {
+        if part == "standing" {
+            standing::measure(&installation, &client, size).await?;
+        } else {
+            others::measure(&installation, &client, size).await?;
+        }
+    }
+    if !only.is_empty() {
+        return Ok(());
     }
     let server =
         std::fs::read_to_string(installation.testbed.dir().join("pids/kube-apiserver.pid"))?.parse()?;
@@ -164,6 +173,7 @@ async fn measure(size: Size, churn_minutes: usize, only_standing: bool, program:
     churn::replace_and_update(&client, size, &others, churn_minutes, process).await?;
     wait_for_window(&installation, &client, size).await?;
     standing::measure(&installation, &client, size).await?;
+    others::measure(&installation, &client, size).await?;
 
     probe::start(installation.testbed.kubeconfig().to_owned());
     for (pool, startup) in DRAINS {

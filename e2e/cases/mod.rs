@@ -4,6 +4,7 @@ mod answers;
 mod bounded;
 mod care;
 mod case;
+mod chat;
 mod checks;
 mod command_limits;
 mod dead_nodes;
@@ -26,6 +27,7 @@ mod network;
 mod new_plans;
 mod notifications;
 mod operators;
+mod other_drains;
 mod overnight;
 mod own_pod;
 mod ownership;
@@ -96,6 +98,7 @@ pub fn tests() -> Result<Vec<Test>> {
         versions::cases(),
         windows::cases(),
         maintenance::cases(),
+        other_drains::cases(),
         overnight::cases(),
         quorum::cases(),
         metrics::cases(),

@@ -1,24 +1,21 @@
 //! Messages to a chat.
 
-use anyhow::{Context as _, Result, ensure};
-use axum::Router;
-use axum::http::StatusCode;
-use axum::routing::post;
+use anyhow::{Result, ensure};
 use drainplan::api::PlanPhase;
+use harness::nodes::{DEADLOCK, report_deadlock};
 use harness::{CaseEnv, Template};
-use serde_json::{Value, json};
-use tokio::net::TcpListener;
-use tokio::sync::watch;
-use tokio::time::timeout;
+use serde_json::json;
 
 use super::case::{Case, own};
+use super::chat::{Chat, SECRET};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(373, a_chat_hears_of_each_change_once)]
+    vec![
+        own!(373, a_chat_hears_of_each_change_once),
+        own!(404, a_chat_hears_of_the_breaker_and_of_a_node_that_is_kept_out),
+    ]
 }
-
-const SECRET: &str = "T0K3N-of-the-hook";
 
 async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
     let [a] = env.nodes(["a"], 10).await?;
@@ -28,37 +25,12 @@ async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("db", 1, 0).await?;
     let [spare] = env.nodes(["spare"], 110).await?;
 
-    let (received, mut messages) = watch::channel(Vec::<String>::new());
-    let hook = post(async move |body: String| {
-        let text = serde_json::from_str::<Value>(&body)
-            .ok()
-            .and_then(|json| Some(json["blocks"][0]["text"]["text"].as_str()?.to_owned()));
-        received.send_modify(|all| all.push(text.unwrap_or(body)));
-        StatusCode::OK
-    });
-    let routes = Router::new().route(&format!("/{SECRET}"), hook).fallback(std::future::pending::<()>);
-    let listener = TcpListener::bind("127.0.0.1:0").await?;
-    let address = listener.local_addr()?;
-    let mut servers = tokio::task::JoinSet::new();
-    servers.spawn(axum::serve(listener, routes).into_future());
-    let file = env.installation.testbed.dir().join("url");
-    std::fs::write(&file, format!("http://{address}/{SECRET}\r\n"))?;
-    env.installation.kill_controller().await?;
-    let flags = [
-        "--notify-url-file",
-        &file.display().to_string(),
-        "--cluster-name",
-        "lab",
-        "--log",
-        "debug,drainplan=trace",
-    ];
-    let controller = env.installation.controller.with(&flags)?;
-    controller.start().await?;
+    let flags = ["--cluster-name", "lab", "--log", "debug,drainplan=trace"];
+    let (mut chat, controller) = Chat::with_controller(&env, &flags).await?;
+    let (file, address) = (chat.file.clone(), chat.address);
 
     let mut titles = async |count: usize| -> Result<Vec<String>> {
-        let all = timeout(TIMEOUT, messages.wait_for(|all| all.len() >= count))
-            .await
-            .context("too few messages")??;
+        let all = chat.has(count).await?;
         Ok(all.iter().map(|text| text.replace(&format!("lab: DrainPlan {}-", env.name), "")).collect())
     };
     let mut spec = over(std::slice::from_ref(&a), "15m", "Uncordon");
@@ -104,5 +76,29 @@ async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
     }
     let log = controller.log_tail(usize::MAX);
     ensure!(!log.contains(SECRET) && !log.contains(&address.to_string()), "the log has the address");
+    Ok(())
+}
+
+async fn a_chat_hears_of_the_breaker_and_of_a_node_that_is_kept_out(env: CaseEnv) -> Result<()> {
+    let [a, b] = env.nodes(["a", "b"], 10).await?;
+    for node in [&a, &b] {
+        report_deadlock(env.client(), node, true).await?;
+    }
+    let (mut chat, _controller) = Chat::with_controller(&env, &[]).await?;
+    let spec = json!({
+        "nodes": {"names": [a, b], "when": [{"condition": DEADLOCK, "for": "0s"}]},
+        "repeat": "WhenNeeded", "pace": {"soak": "0s"}, "afterDrain": {"then": "KeepCordoned"},
+    });
+    env.plan("sick", spec).await?;
+    let stalled = chat.has(1).await?.remove(0);
+    ensure!(["is stalled", &a, &b, "maxSignalled"].iter().all(|part| stalled.contains(part)), "{stalled}");
+
+    report_deadlock(env.client(), &b, false).await?;
+    let mut all = chat.has(2).await?;
+    while !all.iter().any(|text| text.contains("has completed")) {
+        all = chat.has(all.len() + 1).await?;
+    }
+    let is_told = |text: &String| text.contains("has completed") && text.contains(&a) && !text.contains(&b);
+    ensure!(all.len() <= 3 && all.last().is_some_and(is_told), "{all:#?}");
     Ok(())
 }

@@ -4,6 +4,7 @@
 
 mod held;
 mod live;
+mod others;
 mod repair;
 mod screen;
 mod server;
@@ -127,6 +128,8 @@ async fn tell(task: Task) -> Result<bool> {
     live::print_report(&installation).await?;
     let mut good = verdict::print(&installation, &story, &status).await?;
     if task == Task::Demo {
+        stages.begin("others", "no plan: somebody else drains a node, and is stuck");
+        good &= others::run(&installation, &story).await?;
         stages.begin(
             "surge",
             "a plan with pods.surge: WhenBlocked moves the blocked services without downtime",

@@ -32,6 +32,9 @@ const MENU: &[(&str, &[(&str, &str)])] = &[
         "A drain is stuck",
         &[
             ("docs/drain-stuck.md", "A PDB blocks a drain or upgrade"),
+            ("docs/other-drains.md", "Drains of other programs"),
+            ("docs/managed-clusters.md", "On EKS, GKE, AKS and Karpenter"),
+            ("docs/k9s.md", "In k9s"),
             ("docs/find-blocking-budgets.md", "Find blocking budgets"),
             ("docs/blocked-pods.md", "Blocked pods"),
             ("docs/careful-evictions.md", "Careful evictions"),
