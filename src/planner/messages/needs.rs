@@ -69,7 +69,10 @@ pub fn too_many_signals(faulty: &[Text], kept_out: &[Text], selected: usize, lim
     let kept = match kept_out {
         [] => String::new(),
         nodes => {
-            format!(". Nodes that are kept out count until they are uncordoned or deleted: {}", list(nodes))
+            format!(
+                ". Nodes that are kept out count until they are deleted, or uncordoned and without a signal: {}",
+                list(nodes)
+            )
         }
     };
     format!(

@@ -66,6 +66,23 @@ impl Survey {
         watched: &Watched,
         now: Timestamp,
     ) -> Self {
+        let judged = |trusts_faults| Self::judged(plan, written, is_preflight, watched, now, trusts_faults);
+        let survey = judged(true);
+        // A false alarm clears node by node. The last nodes that show it must last anew, or they would be drained for it.
+        let limit = number(plan.spec.max_signalled(survey.selected));
+        let before =
+            plan.status.as_ref().and_then(|status| status.needs.as_ref()).map_or(0, |old| old.signalled);
+        if before > limit && survey.status.signalled <= limit { judged(false) } else { survey }
+    }
+
+    fn judged(
+        plan: &DrainPlan,
+        written: &PlanState,
+        is_preflight: bool,
+        watched: &Watched,
+        now: Timestamp,
+        trusts_faults: bool,
+    ) -> Self {
         let (spec, none) = (&plan.spec, Needs::default());
         let old = plan.status.as_ref().and_then(|status| status.needs.as_ref()).unwrap_or(&none);
         let listed: BTreeMap<&str, &NodeNeed> = old.nodes.iter().map(|node| (&*node.name, node)).collect();
@@ -79,7 +96,8 @@ impl Survey {
         let mut survey = Self { selected: watched.selected.len(), ..Self::default() };
         let mut verdicts = Vec::new();
         for (name, node) in &watched.nodes {
-            let verdict = judge.of(node, listed.get(&**name).copied());
+            let verdict =
+                judge.of(node, listed.get(&**name).copied().filter(|_| trusts_faults || !node.has_fault));
             survey.count(is_preflight, &judge, node, verdict.as_ref());
             let Some(mut verdict) = verdict else { continue };
             let state = written.node(name).filter(|_| written.finished.is_none());

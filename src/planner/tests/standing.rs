@@ -158,7 +158,24 @@ fn a_detector_that_reports_all_nodes_stalls_the_plan_and_the_node_in_progress_en
     );
     world.report("c", false);
     world.run(None);
-    assert_eq!((world.in_progress(), world.status("p").stalled_reason()), (vec!["b"], None));
+    assert_eq!((world.need("b"), world.status("p").stalled_reason()), (Some(NeedState::Observed), None));
+    world.after(62);
+    assert_eq!(world.in_progress(), ["b"]);
+}
+
+#[test]
+fn a_false_alarm_that_clears_node_by_node_drains_none() {
+    let mut world = repairing(&json!({}));
+    for node in ["a", "b", "c"] {
+        world.report(node, true);
+    }
+    world.run(None);
+    world.after(HOUR);
+    for node in ["a", "b", "c"] {
+        world.report(node, false);
+        world.after(30);
+    }
+    assert_eq!(["a", "b", "c"].map(|node| world.drains(node)), [0; 3]);
 }
 
 #[test]
@@ -184,9 +201,12 @@ fn a_flapping_signal_drains_once_and_one_that_returns_keeps_the_node_out() {
     // It counts for the breaker although its signal has cleared.
     world.report("a", false);
     world.sicken("b");
-    world.assert_says("Nodes that are kept out count until they are uncordoned or deleted: a");
+    world.assert_says(
+        "Nodes that are kept out count until they are deleted, or uncordoned and without a signal: a",
+    );
     world.cluster.delete_node("a");
     world.run(None);
+    world.after(62);
     assert_eq!(world.in_progress(), ["b"]);
 }
 
