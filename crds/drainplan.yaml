@@ -508,6 +508,9 @@ spec:
                           description: "The value that the taint or the label must have. Default: any value."
                           maxLength: 63
                           type: string
+                          x-kubernetes-validations:
+                          - message: "must be a label value: up to 63 letters, digits, dashes, underscores and dots, with a letter or digit at both ends, such as workers"
+                            rule: self.matches('^([A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?$')
                       type: object
                       x-kubernetes-validations:
                       - message: set exactly one of condition, taint and label
@@ -518,6 +521,10 @@ spec:
                         rule: "!(has(self.condition) && self.condition == 'Ready') && !(has(self.taint) && self.taint in [\"node.kubernetes.io/not-ready\", \"node.kubernetes.io/unreachable\"])"
                       - message: status must be "True", "False" or "Unknown"
                         rule: "!has(self.status) || self.status in ['True', 'False', 'Unknown']"
+                      - message: >-
+                          condition is one type of condition, such as KernelDeadlock; write its status in
+                          the field status
+                        rule: "!has(self.condition) || !self.condition.matches('[=,]')"
                     maxItems: 10
                     type: array
                   whenCordoned:

@@ -45,6 +45,11 @@ pub fn label_key(schema: &mut Schema) {
     add(schema, "", IS_LABEL_KEY, LABEL_KEY);
 }
 
+/// Adds the rule for a string that is a label value.
+pub fn label_value(schema: &mut Schema) {
+    add(schema, "", IS_LABEL_VALUE, LABEL_VALUE);
+}
+
 /// Adds the rule to a list of label values.
 pub fn label_values(schema: &mut Schema) {
     add(schema, "/items", IS_LABEL_VALUE, LABEL_VALUE);

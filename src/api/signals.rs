@@ -16,6 +16,8 @@ const ONLY_CONDITION: &str = "status and contains belong to a condition, and val
 const DEAD: &str =
     "no eviction ends on a node that is not Ready, so a plan cannot repair it: see docs/pod-gc.md";
 const STATUS: &str = "status must be \"True\", \"False\" or \"Unknown\"";
+const ONE_TYPE: &str =
+    "condition is one type of condition, such as KernelDeadlock; write its status in the field status";
 pub(super) const ENDLESS: &str =
     "repeat: WhenNeeded must know which nodes need the plan: set nodes.when or afterDrain.kubeletVersion";
 pub(super) const NO_SIGNALS: &str =
@@ -30,6 +32,7 @@ pub(super) const NO_SIGNALS: &str =
 #[x_kube(validation = Rule::new(format!("!(has(self.condition) && self.condition == 'Ready') && \
     !(has(self.taint) && self.taint in {DEAD_TAINTS:?})")).message(DEAD))]
 #[x_kube(validation = Rule::new("!has(self.status) || self.status in ['True', 'False', 'Unknown']").message(STATUS))]
+#[x_kube(validation = Rule::new("!has(self.condition) || !self.condition.matches('[=,]')").message(ONE_TYPE))]
 pub struct NodeSignal {
     /// Type of a node condition, such as KernelDeadlock.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -53,7 +56,7 @@ pub struct NodeSignal {
     pub label: Option<String>,
     /// The value that the taint or the label must have. Default: any value.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    #[schemars(length(max = 63))]
+    #[schemars(length(max = 63), transform = name_rules::label_value)]
     pub value: Option<String>,
     /// How long the controller must have seen the signal without a break. Default: 5m for a condition or a taint, and 0s for a label.
     #[serde(default, rename = "for", skip_serializing_if = "Option::is_none")]
@@ -95,6 +98,11 @@ impl NodeSignal {
             (is_dead, DEAD),
             (!["True", "False", "Unknown"].contains(&self.status()), STATUS),
             (!is_key, "a taint or a label is named by its key, such as example.com/disk-failing"),
+            (self.condition.as_ref().is_some_and(|kind| kind.contains(['=', ','])), ONE_TYPE),
+            (
+                !self.value.as_deref().is_none_or(syntax::is_label_value),
+                "value is one value of a label or a taint, without an effect, such as failing",
+            ),
         ];
         problems.into_iter().find_map(|(applies, problem)| applies.then_some(problem))
     }

@@ -26,6 +26,8 @@ pub fn wrong_signals() -> Vec<Wrong> {
         signal(&json!({"taint": "node.kubernetes.io/not-ready"}), DEAD),
         signal(&json!({"condition": "Sick", "taint": "sick"}), ONE_KIND),
         signal(&json!({"for": "1m"}), ONE_KIND),
+        signal(&json!({"condition": "Sick=True"}), "one type of condition"),
+        signal(&json!({"taint": "sick", "value": "yes:NoSchedule"}), "must be a label value"),
         signal(&json!({"label": "sick", "contains": "Reboot"}), MISPLACED),
         signal(&json!({"taint": "sick", "status": "True"}), MISPLACED),
         signal(&json!({"condition": "Sick", "value": "yes"}), MISPLACED),
