@@ -11,8 +11,8 @@ use super::limits::{self, Bounded, Limit};
 use super::pod_times::Learner;
 use super::question::Question;
 use crate::api::{
-    Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NodeNames, NodePhase, NodeReason, NodeSignal,
-    NodeStatus, PlanPhase, PlanWarning, Reason, StallReason, WaitFor, condition,
+    Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NeedState, NodeNames, NodePhase, NodeReason,
+    NodeSignal, NodeStatus, PlanPhase, PlanWarning, Reason, StallReason, WaitFor, WarningReason, condition,
 };
 use crate::cluster::{Cluster, Text};
 use crate::explain::has_operator_rule;
@@ -224,13 +224,18 @@ fn world(question: &Question, cluster: Cluster) -> World {
     world
 }
 
-/// Whether the plan does not start before a person corrects it or its nodes. Windows still change its status.
+/// Whether the plan does not start before a person corrects it, or before its nodes change. Windows still change its status.
 fn cannot_start(status: &DrainPlanStatus) -> bool {
     let is_invalid =
         status.started_at.is_none() && matches!(status.phase, Some(PlanPhase::Invalid | PlanPhase::NoNodes));
     let reason = status.stalled_reason().and_then(StallReason::parse);
     let is_busy = status.nodes.iter().any(|node| node.phase.is_in_progress());
+    let is_not_needed = status
+        .condition(condition::READY)
+        .is_some_and(|ready| ready.reason == condition::NOTHING_NEEDED)
+        && status.needs.iter().flat_map(|needs| &needs.nodes).all(|node| node.state == NeedState::KeptOut);
     is_invalid
+        || is_not_needed
         || reason == Some(StallReason::NodeNotBack)
         || (reason == Some(StallReason::TooManySignals) && !is_busy)
 }
@@ -296,6 +301,8 @@ impl Course {
     fn record(&mut self, status: &DrainPlanStatus, now: Timestamp) {
         self.started_at = self.started_at.or(status.started_at.as_ref().map(|at| at.0));
         self.warnings.clone_from(&status.warnings);
+        // A simulated maintenance removes no label.
+        self.warnings.retain(|warning| warning.reason != WarningReason::NeedRemains.as_str());
         let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
         self.most_nodes = self.most_nodes.max(in_progress);
         let is_idle = in_progress == 0;

@@ -47,3 +47,13 @@ fn a_standing_plan_takes_the_nodes_that_need_it_now() {
     let all = with_sick(2);
     assert!(all.ends_at.is_none() && all.message.unwrap().contains("nodes.maxSignalled allows 1"));
 }
+
+#[test]
+fn a_label_that_the_simulation_does_not_remove_is_no_warning() {
+    let spec = json!({"nodes": {"names": ["a", "b", "c"], "when": [{"label": "reboot"}]}, "repeat": "WhenNeeded",
+        "afterDrain": {"waitFor": "Reboot"}});
+    let mut objects = Objects::nodes(&["a", "b", "c"]);
+    objects.0.iter_mut().for_each(|node| node["metadata"]["labels"]["reboot"] = json!("yes"));
+    let answer = forecast(&objects.ask(&spec)).unwrap();
+    assert!(answer.nodes.len() == 3 && answer.warnings.is_empty(), "{:?}", answer.warnings);
+}
