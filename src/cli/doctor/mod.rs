@@ -63,7 +63,8 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     let changes: BTreeMap<&BudgetKey, &Value> =
         found.iter().filter_map(|of| Some((&of.budget, of.patch.as_ref()?))).collect();
     if !arguments.fix || changes.is_empty() {
-        return report_of(&cluster, &found, &budgets, remarks).outcome(global.output, arguments.strict);
+        return report_of(global, &cluster, &found, &budgets, remarks)
+            .outcome(global.output, arguments.strict);
     }
     drop(cluster);
     if !confirm(&changes, &found, &budgets, arguments.yes)? {
@@ -97,11 +98,14 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
         left.iter().any(|left| left.budget == of.budget && left.problem.finding == of.problem.finding)
     };
     let fixed: Vec<Diagnosis> = found.into_iter().filter(|of| !is_left(of)).collect();
-    report_of(&cluster, &left, &budgets, remarks).with_fixed(&fixed).outcome(global.output, arguments.strict)
+    report_of(global, &cluster, &left, &budgets, remarks)
+        .with_fixed(&fixed)
+        .outcome(global.output, arguments.strict)
 }
 
 /// Returns the report about a cluster whose budgets have these mistakes.
 fn report_of(
+    global: &Global,
     cluster: &Cluster,
     found: &[Diagnosis],
     budgets: &Budgets,
@@ -109,6 +113,7 @@ fn report_of(
 ) -> DoctorReport {
     let known = budgets.keys().filter_map(|key| cluster.budget(key));
     let mut report = DoctorReport::default();
+    report.cluster_flags = global.connection.cluster_flags();
     report.budgets = budgets.len();
     report.add(found, Present::of(cluster, known, found, Timestamp::now()), remarks, &BTreeMap::new());
     report

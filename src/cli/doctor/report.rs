@@ -43,6 +43,9 @@ pub struct DoctorReport {
     pub budgets: usize,
     #[serde(skip)]
     pub unreadable: usize,
+    /// The flags that select the cluster, for commands to copy.
+    #[serde(skip)]
+    pub cluster_flags: String,
 }
 
 #[derive(Debug, Serialize)]
@@ -161,10 +164,11 @@ impl DoctorReport {
                 }
                 Some(patch) => {
                     table.command(format!(
-                        "kubectl patch {} -n {} --type merge -p {}",
+                        "kubectl patch {} -n {} --type merge -p {}{}",
                         kubectl_object("pdb", &found.name),
                         shell_word(&found.namespace),
-                        shell_word(&patch.to_string())
+                        shell_word(&patch.to_string()),
+                        self.cluster_flags
                     ));
                 }
                 None if found.is_correctable => {
@@ -220,7 +224,9 @@ impl DoctorReport {
             (0, checked) => format!("none of {} blocks a drain", count(checked, "checked budget")),
         };
         let more = [
-            (fixable > 0).then(|| format!("; `kubectl drainplan doctor --fix` corrects {fixable} of them")),
+            (fixable > 0).then(|| {
+                format!("; `kubectl drainplan doctor --fix{}` corrects {fixable} of them", self.cluster_flags)
+            }),
             (unchecked > 0).then(|| format!("; {} not checked", count(unchecked, "budget"))),
             (self.unreadable > 0)
                 .then(|| format!("; {} in the files (see above)", count(self.unreadable, "error"))),
