@@ -106,7 +106,7 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
     let flags = global.connection.cluster_flags();
     Ok(Outcome::success(if suspend {
         let end = git_tool(&plan).map_or_else(
-            || format!("`kubectl delete drainplan {name}{flags}` uncordons its nodes."),
+            || format!("`kubectl delete drainplan {name}{flags}` uncordons its nodes in progress."),
             |tool| format!("To end it, remove it from git: if you delete it here, {tool} starts it anew."),
         );
         format!(

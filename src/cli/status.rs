@@ -137,7 +137,15 @@ fn headline(plan: &DrainPlan, name: &str, status: &DrainPlanStatus) -> String {
         status.next_window.as_ref().map(|next| format!(", next window {}", instant(next.0))),
         plan.metadata.deletion_timestamp.as_ref().map(|_| ", being deleted".to_owned()),
     ];
-    std::iter::once(format!("{name} is {phase}")).chain(parts.into_iter().flatten()).collect()
+    std::iter::once(format!("{name} is {phase}{}", and_stalled(status)))
+        .chain(parts.into_iter().flatten())
+        .collect()
+}
+
+/// Returns what follows the phase in a headline. `Scheduled` alone would look as if all were well.
+pub(super) fn and_stalled(status: &DrainPlanStatus) -> &'static str {
+    let is_stalled = status.phase == Some(PlanPhase::Scheduled) && status.stalled_reason().is_some();
+    if is_stalled { ", and stalled" } else { "" }
 }
 
 /// Returns the progress of all nodes, with a bar for those that are done.

@@ -12,7 +12,7 @@ use crate::api::{
     DrainPlanStatus, NodePhase, NodeReason, NodeStage, NodeStatus, Outlook, PlanPhase, Reason, RemedyKind,
     condition, visible_line,
 };
-use crate::cli::status::{WaitingGroup, bar};
+use crate::cli::status::{WaitingGroup, and_stalled, bar};
 use crate::cli::table::{instant, lines_of, padded};
 
 /// What a frame shows.
@@ -100,7 +100,7 @@ fn headline(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<String> 
     let status = subject.status;
     let phase = status.phase.unwrap_or(PlanPhase::Pending);
     let title = match (subject.plan, phase) {
-        (Some(plan), _) => format!("{plan} is {phase:?}"),
+        (Some(plan), _) => format!("{plan} is {phase:?}{}", and_stalled(status)),
         (None, PlanPhase::Completed) => "Drained".to_owned(),
         (None, PlanPhase::Failed) => "Not drained".to_owned(),
         (None, _) if subject.is_interrupted => "Interrupted".to_owned(),
@@ -109,6 +109,7 @@ fn headline(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<String> 
     let colour = match phase {
         PlanPhase::Completed => Style::new().green(),
         PlanPhase::Failed | PlanPhase::Invalid | PlanPhase::NoNodes => Style::new().red(),
+        _ if status.stalled_reason().is_some() => Style::new().red(),
         _ => Style::new().cyan(),
     };
     let counts = status.node_counts.clone().unwrap_or_default();
@@ -126,9 +127,11 @@ fn headline(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<String> 
         (None, _) => (phase == PlanPhase::Running).then(|| "end unknown".to_owned()),
     };
     let parts = [
-        elapsed.map(
-            |elapsed| if ended.is_some() { format!("took {elapsed}") } else { format!("for {elapsed}") },
-        ),
+        elapsed.map(|elapsed| match (&status.finished_at, ended) {
+            (Some(_), _) => format!("took {elapsed}"),
+            (None, Some(_)) => format!("last run took {elapsed}"),
+            (None, None) => format!("for {elapsed}"),
+        }),
         (counts.total > 0).then(|| format!("{}/{} nodes done", counts.done, counts.total)),
         (counts.failed > 0).then(|| format!("{} failed", counts.failed)),
         Some(format!("{evicted} {} evicted", if evicted == 1 { "pod" } else { "pods" })),
@@ -210,8 +213,14 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
     let next = next_node(status, is_idle).map(|(head, text)| note(Style::new().yellow(), &head, &text));
     // Nothing else says what a preflight or a closed window waits for. A controller of an earlier version writes no `waitingFor`.
     let ready = status.condition(condition::READY).filter(|_| is_idle && next.is_none());
-    if let Some(ready) = ready.filter(|_| groups.is_empty() && !status.run_has_ended()) {
-        blocks.push(note(Style::new().yellow(), &ready.reason, &ready.message));
+    let is_standing_by = status.needs.is_some() && status.finished_at.is_none() && status.run_has_ended();
+    if let Some(ready) = ready.filter(|_| is_standing_by || (groups.is_empty() && !status.run_has_ended())) {
+        let style = match (status.stalled_reason(), ready.status.as_str()) {
+            (Some(_), _) => Style::new().red(),
+            (None, "True") => Style::new().green(),
+            (None, _) => Style::new().yellow(),
+        };
+        blocks.push(note(style, &ready.reason, &ready.message));
     }
     let mut with_command = BTreeSet::new();
     for group in &groups {
@@ -362,6 +371,20 @@ BudgetExhausted shop/web · 1 pod for 40s · waiting helps";
         };
         let lines = frame(&subject, "2026-12-05T22:00:00Z".parse().unwrap(), (160, 50));
         lines.iter().map(|line| console::strip_ansi_codes(line).trim().to_owned()).collect()
+    }
+
+    #[test]
+    fn says_why_a_standing_plan_starts_no_run() {
+        let time = "2026-12-05T21:00:00Z";
+        let condition = |kind, status| json!({"type": kind, "status": status, "reason": "TooManySignals", "message": "3 of 3 nodes", "lastTransitionTime": time});
+        let counts = json!({"total": 1, "pending": 0, "draining": 0, "maintenance": 0, "done": 1, "failed": 0, "skipped": 0, "blocked": 0});
+        let lines = lines_of_status(
+            json!({"phase": "Scheduled", "run": 1, "startedAt": time, "nodeCounts": counts, "needs": {"needed": 3},
+            "lastRun": {"run": 1, "phase": "Completed", "startedAt": time, "finishedAt": time, "nodeCounts": counts},
+            "conditions": [condition("Ready", "False"), condition("Stalled", "True")]}),
+        );
+        assert!(lines[0].starts_with("p is Scheduled, and stalled · last run took"), "{lines:?}");
+        assert_eq!(lines[2..], ["TooManySignals", "3 of 3 nodes"]);
     }
 
     /// A controller of an earlier version writes only the message.
