@@ -313,8 +313,9 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
     }
     let problem = match &cli.command {
         Command::Drain(_) => "drain needs a cluster: remove --from",
-        Command::Status(Status { plan: None, .. }) => return Ok(cli),
-        Command::Status(_) => "status reads the plan from a cluster: remove --from",
+        Command::Status(Status { plan: Some(_), .. }) => {
+            "status reads the plan from a cluster: remove --from"
+        }
         Command::Windows(_) => "windows reads only the file of the plan: use -f FILE instead of --from",
         Command::Crd => "crd reads no objects: remove --from",
         Command::List
@@ -324,6 +325,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         | Command::Resume { .. } => "plans are in a cluster: remove --from",
         Command::Completion { .. } | Command::Man { .. } => "the command reads no objects: remove --from",
         Command::Budgets
+        | Command::Status(_)
         | Command::Explain(_)
         | Command::Doctor(_)
         | Command::Forecast(_)

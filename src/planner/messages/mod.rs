@@ -464,6 +464,7 @@ pub fn remedy(wait: &Wait, node_has_ended: bool) -> (RemedyKind, String) {
 }
 
 /// Joins the message and the remedy of a pod.
+#[must_use]
 pub fn pod_message(wait: &Wait, node_has_ended: bool) -> String {
     let (message, (_, remedy)) = (wait.message.trim_end_matches('.'), remedy(wait, node_has_ended));
     if remedy.is_empty() { message.to_owned() } else { format!("{message}. {remedy}") }
