@@ -105,7 +105,7 @@ controller_up() {
     echo "{resources: [manifests], components: [$components], replicas: [{name: drainplan-controller, count: 0}]}" \
         >"$WORK/install/kustomization.yaml"
     kubectl apply --server-side --kustomize "$WORK/install" >/dev/null
-    kubectl wait --for=condition=Established crd --all >/dev/null
+    await kubectl wait --for condition=Established crd --all
     cp "$KUBECONFIG" "$kubeconfig"
     kubectl --kubeconfig "$kubeconfig" config set-credentials controller \
         --token "$(kubectl -n drainplan-system create token drainplan-controller --duration 6h)" >/dev/null
