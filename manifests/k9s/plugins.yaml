@@ -1,0 +1,46 @@
+# Keys for k9s that run `kubectl drainplan`. Copy this file to ~/.config/k9s/plugins/drainplan.yaml; see docs/k9s.md.
+#
+# The shell only keeps the output on the screen. Names are its arguments, and never a part of its script.
+# The kubeconfig is passed as a variable, because it may be empty or a list of files.
+plugins:
+  drainplan-explain-node:
+    shortCut: x
+    description: Explain drain
+    scopes: [nodes]
+    command: env
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, &run 'kubectl drainplan "$@"; printf "\nPress Enter to return to k9s. "; read -r _', sh,
+      explain, node, $NAME, --context=$CONTEXT, --cluster=$CLUSTER]
+  drainplan-explain-pod:
+    shortCut: x
+    description: Explain eviction
+    scopes: [pods]
+    command: env
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, explain, pod, $NAME, --namespace=$NAMESPACE, --context=$CONTEXT, --cluster=$CLUSTER]
+  drainplan-doctor:
+    shortCut: x
+    description: Doctor
+    scopes: [poddisruptionbudgets]
+    command: env
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, doctor, --namespace=$NAMESPACE, --context=$CONTEXT, --cluster=$CLUSTER]
+  drainplan-watch:
+    shortCut: x
+    description: Watch plan
+    scopes: [drainplans]
+    command: env
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, status, $NAME, --watch, --context=$CONTEXT, --cluster=$CLUSTER]
+  drainplan-stop:
+    shortCut: s
+    description: Stop plan
+    scopes: [drainplans]
+    dangerous: true
+    confirm: true
+    command: env
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, stop, $NAME, --context=$CONTEXT, --cluster=$CLUSTER]
+  drainplan-resume:
+    shortCut: r
+    description: Resume plan
+    scopes: [drainplans]
+    dangerous: true
+    confirm: true
+    command: env
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, *run, sh, resume, $NAME, --context=$CONTEXT, --cluster=$CLUSTER]
