@@ -17,6 +17,8 @@ spec:
     automated:
       # A plan that is removed from git is deleted, and its nodes are uncordoned.
       prune: true
+      # Without this, Argo CD does not prune the last plan of the folder.
+      allowEmpty: true
       selfHeal: true
     syncOptions:
     - ServerSideApply=true

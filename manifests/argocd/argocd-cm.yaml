@@ -1,7 +1,8 @@
-# The health check for DrainPlans. Merge it into the ConfigMap of your Argo CD:
+# The health check and the actions for DrainPlans. Merge them into the ConfigMap of your Argo CD:
 #   kubectl -n argocd patch configmap argocd-cm --patch-file manifests/argocd/argocd-cm.yaml
 # Healthy: the plan has completed, or no node needs a standing plan. Degraded: somebody has to change something. Suspended: the plan
 # waits for a window, a standing plan may not take its nodes yet, or spec.suspend is true.
+# The actions stop and resume set spec.suspend, as `kubectl drainplan stop` and `resume` do.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -38,3 +39,20 @@ data:
       health.status = "Suspended"
     end
     return health
+  resource.customizations.actions.drainplan.dev_DrainPlan: |
+    discovery.lua: |
+      local ended = obj.status ~= nil and obj.status.finishedAt ~= nil
+      local stopped = obj.spec.suspend == true
+      return {
+        stop = {disabled = ended or stopped, iconClass = "fa fa-fw fa-pause"},
+        resume = {disabled = ended or not stopped, iconClass = "fa fa-fw fa-play"},
+      }
+    definitions:
+    - name: stop
+      action.lua: |
+        obj.spec.suspend = true
+        return obj
+    - name: resume
+      action.lua: |
+        obj.spec.suspend = false
+        return obj

@@ -1,5 +1,6 @@
-# A Flux Kustomization for plans in a git repository. With `current`, a plan that waits for its window counts as ready. Otherwise the
-# health check would time out before the weekend.
+# A Flux Kustomization for plans in a git repository. By default Flux applies no commit while it waits for a health check, so these
+# checks wait only for a plan that works. A plan that waits for its window, or has passed its preflight, counts as ready. One that is
+# stopped, or has not passed its preflight, counts as failed. See docs/gitops.md.
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
 metadata:
@@ -19,10 +20,11 @@ spec:
     kind: DrainPlan
     current: >-
       status.observedGeneration == metadata.generation &&
-      (status.phase == 'Scheduled' || status.conditions.exists(c, c.type == 'Ready' && c.status == 'True'))
+      (status.phase == 'Scheduled' || status.conditions.exists(c, c.type in ['Ready', 'PreflightPassed'] && c.status == 'True'))
     inProgress: >-
       status.observedGeneration != metadata.generation ||
       status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True')
     failed: >-
       status.observedGeneration == metadata.generation &&
-      status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')
+      (status.phase == 'Suspended' ||
+      status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True' || c.type == 'PreflightPassed' && c.status == 'False'))
