@@ -1,4 +1,4 @@
-# Seven commands to remember: check, test, test-extended, test-nodes, test-slow, bench, demo. `make steps` lists the single steps they consist of.
+# Eight commands to remember: check, test, test-extended, test-nodes, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -23,9 +23,9 @@ SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed
 
 # ── Commands: a comment after ## is shown by `make help`
 
-.PHONY: help check test test-extended test-nodes test-slow bench demo
+.PHONY: help check test test-extended test-nodes test-neighbours test-slow bench demo
 help:
-	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-13s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 check: fmt-check clippy-quick unit ## Checks the format, and runs clippy and the unit tests. For each commit.
 
@@ -39,6 +39,9 @@ test-nodes: ## Runs the image, the chart and the reboot component on real kubele
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
 	@$(STAGE) "cases on real nodes" cargo test --locked --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+
+test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter and k9s; needs micromamba. [ONLY="argocd flux karpenter k9s"]
+	@$(STAGE) "real neighbours" e2e/neighbours/run $(DEBUG) $(ONLY)
 
 test-slow: $(SLOW) ## Runs make test-extended, and the tests that take hours together. For each night.
 

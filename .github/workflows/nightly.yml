@@ -1,4 +1,5 @@
-# The parts of `make test-slow`, side by side, and each version of Kubernetes that the README calls tested. Seeds are new in each run.
+# The parts of `make test-slow`, side by side, the real neighbours, and each version of Kubernetes that the README calls tested.
+# Seeds are new in each run.
 name: nightly
 on:
   schedule:
@@ -48,6 +49,26 @@ jobs:
     - run: make "$PART"
       env:
         PART: ${{ matrix.part }}
+
+  neighbours:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+    - uses: actions/cache/restore@v5
+      with:
+        path: |
+          ~/.cache/drainplan
+          ~/.cache/go-build
+        key: tools-cases-${{ runner.arch }}-${{ hashFiles('e2e/**/go.sum', 'hack/**/go.sum', 'hack/cargo-tool') }}
+    - uses: Swatinem/rust-cache@v2.8.1
+      with: {shared-key: cases, save-if: false}
+    - uses: mamba-org/setup-micromamba@v2.0.5
+    # The neighbours run in a user namespace, which Ubuntu forbids by default.
+    - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+    - run: make test-neighbours
 
   conformance:
     strategy:
