@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use anyhow::Context as _;
 use jiff::Timestamp;
 use kube::Api;
 use kube::api::ListParams;
@@ -10,7 +11,7 @@ use serde::Serialize;
 use super::args::{Global, Scope};
 use super::output::{Exit, Outcome, warn};
 use super::plans::{self, Plan};
-use super::source::Source;
+use super::source::{DUMP, Source};
 use super::status;
 use super::table::{self, Table};
 use crate::api::words::{count, list, plural};
@@ -72,7 +73,12 @@ struct PodReport {
 
 pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
-    let cluster = source.read(&Scope::All).await?;
+    let cluster = source.read(&Scope::All).await.context(
+        "status reads all namespaces, whatever -n says (for one namespace: kubectl drainplan explain node NODE -n NAMESPACE)",
+    )?;
+    if matches!(source, Source::Files { .. }) && cluster.budgets().next().is_none() {
+        warn(&format!("the files have no budgets, so no pod counts as held; {DUMP}"));
+    }
     anyhow::ensure!(
         cluster.node_count() > 0,
         "no node was found, so it is not known which ones are being drained: status needs the permission to list nodes, or files \
@@ -144,7 +150,8 @@ impl DrainsReport {
             nodes.push(NodeReport::of(&marked));
         }
         nodes.sort_by_key(|node| node.state);
-        let mut stuck: Vec<Stuck> = stuck.into_values().collect();
+        // A pod with several budgets is listed under the first one.
+        let mut stuck: Vec<Stuck> = stuck.into_values().filter(|stuck| !stuck.waits.is_empty()).collect();
         stuck.sort_by_key(|stuck| std::cmp::Reverse(stuck.first.first().map(|held| held.wait.outlook)));
         Self { plans: plans.iter().map(Plan::of).collect(), nodes, stuck }
     }
@@ -185,8 +192,8 @@ impl DrainsReport {
         if !cordoned.is_empty() {
             let names: Vec<&str> = cordoned.iter().map(|node| &*node.name).collect();
             let sentence = format!(
-                "{} {} cordoned, with pods that could be evicted now: {}. `kubectl drainplan explain node NODE` judges the pods of a \
-                 node.",
+                "{} {} cordoned, with pods that could be evicted now: {}. Budgets may still block them when it is their turn: \
+                 `kubectl drainplan doctor` finds these.",
                 count(names.len(), "node"),
                 plural(names.len(), "is", "are"),
                 list(&names),
@@ -286,6 +293,7 @@ mod tests {
             text.contains("maxUnavailable: 1") && !text.contains("queue") && report(&fleet).is_blocked(),
             "{text}"
         );
+        assert!(text.contains("kubectl drainplan doctor"), "{text}");
         let json = serde_json::to_value(report(&fleet)).unwrap();
         assert_eq!(json["nodes"][0]["waiting"][0]["budgets"], json!(["db"]));
     }

@@ -10,7 +10,7 @@ use super::output::warn;
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes};
 
 /// How to create a complete dump.
-const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,nodes,namespaces,pv,volumeattachments,crd -A -o \
+pub(super) const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,nodes,namespaces,pv,volumeattachments,crd -A -o \
      json --show-managed-fields, and the custom resources that own pods";
 
 /// Returns warnings about kinds that the files lack although their objects refer to them. These objects may be deleted, or

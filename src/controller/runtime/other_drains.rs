@@ -82,7 +82,10 @@ impl Told {
         if !more.is_empty() {
             let names: Vec<String> = more.iter().map(|(_, stuck)| name(&stuck.blocker)).collect();
             let (others, verb) = (count(more.len(), "other thing"), plural(more.len(), "holds", "hold"));
-            title = format!("{title}. {others} {verb} drains too: {}", list(&names));
+            title = format!(
+                "{title}. {others} {verb} drains too: {}. kubectl drainplan status explains them",
+                list(&names)
+            );
         }
         let text = first.sentence()?;
         self.last_message = Some(now);
