@@ -6,6 +6,8 @@ use anyhow::Context as _;
 use jiff::Timestamp;
 use kube::Api;
 use kube::api::ListParams;
+use kube::core::DeserializeGuard;
+use kube::core::error_boundary::InvalidObject;
 use serde::Serialize;
 
 use super::args::{Global, Scope};
@@ -13,7 +15,7 @@ use super::output::{Exit, Outcome, warn};
 use super::plans::{self, Plan};
 use super::source::{DUMP, Source};
 use super::status;
-use super::table::{self, Table};
+use super::table::{self, Table, paragraph};
 use crate::api::words::{count, list, plural};
 use crate::api::{DrainPlan, Outlook, PlanPhase};
 use crate::cluster::Cluster;
@@ -99,15 +101,27 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
     Outcome::of(global.output, &report, exit, || report.text(table::width()))
 }
 
-/// Returns the plans of a cluster. It has none without the controller.
+/// Returns the plans that can be read, and warns of the others. A plan of a newer version must not hide all drains.
 async fn plans_of(source: &Source) -> anyhow::Result<Vec<DrainPlan>> {
+    let readable = |DeserializeGuard(plan)| {
+        plan.map_err(|InvalidObject { metadata, error }| {
+            let name = metadata.name.unwrap_or_default();
+            warn(&format!("cannot read plan {name} ({error}), so it shows only by the nodes that it holds"));
+        })
+        .ok()
+    };
+    Ok(stored_plans(source).await?.into_iter().filter_map(readable).collect())
+}
+
+/// Returns the plans of a cluster. It has none without the controller.
+async fn stored_plans(source: &Source) -> anyhow::Result<Vec<DeserializeGuard<DrainPlan>>> {
     let live = match source {
         Source::Live(live) => live,
         Source::Files { plans, .. } => {
             return Ok(plans.iter().map(|json| serde_json::from_str(json)).collect::<Result<_, _>>()?);
         }
     };
-    match Api::<DrainPlan>::all(live.reader()).list(&ListParams::default()).await {
+    match Api::<DeserializeGuard<DrainPlan>>::all(live.reader()).list(&ListParams::default()).await {
         Ok(plans) => Ok(plans.items),
         Err(kube::Error::Api(status)) if status.code == 404 => Ok(Vec::new()),
         Err(kube::Error::Api(status)) if status.code == 403 => {
@@ -229,10 +243,6 @@ impl DrainsReport {
         }
         (!self.stuck.is_empty()).then(|| table.render())
     }
-}
-
-fn paragraph(text: &str, width: usize) -> String {
-    table::lines_of(text, width).join("\n") + "\n"
 }
 
 impl NodeReport {

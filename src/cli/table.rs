@@ -155,6 +155,11 @@ pub(super) fn first(mut lines: Vec<String>, most: usize, whole: &str) -> Vec<Str
     lines
 }
 
+/// Wraps a text like [`lines_of`], and ends its last line.
+pub(super) fn paragraph(text: &str, width: usize) -> String {
+    lines_of(text, width).join("\n") + "\n"
+}
+
 /// Wraps a text at words. A word that is too long is broken, and a backslash marks the break.
 pub(super) fn lines_of(text: &str, width: usize) -> Vec<String> {
     let width = width.max(3);

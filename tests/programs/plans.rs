@@ -54,3 +54,27 @@ fn create_warns_of_a_spec_that_means_something_else() {
     assert!(warnings(&["--concurrency=201"]).contains("at most 200 nodes"));
     assert_eq!([window("0 22 * * SAT#1"), warnings(&["--concurrency=200"])], ["", ""]);
 }
+
+#[test]
+fn status_lists_the_other_plans_if_one_cannot_be_read() {
+    let good = plan("good", &json!({"phase": "Running"}));
+    let mut bad = good.clone();
+    json_patch::merge(
+        &mut bad,
+        &json!({"metadata": {"name": "newer"}, "spec": {"pace": {"order": "Random"}}}),
+    );
+    let node = json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": "a", "uid": "a"}});
+    let server = Server::start(move |request| match request.path.rsplit('/').next() {
+        Some("drainplans") => (200, list(&[bad.clone(), good.clone()])),
+        Some("nodes") => (200, list(std::slice::from_ref(&node))),
+        _ => (200, list(&[])),
+    });
+    let home = Home::new("unreadable-plan");
+    home.write(".kube/config", &kubeconfig(&[("a", &server.url, "t")]));
+    let ended = home.plugin(&["status"]);
+    assert!(ended.code == Some(0) && ended.stdout.contains("Running"), "{ended:#?}");
+    assert!(
+        ended.stderr.contains("warning: cannot read plan newer (") && ended.stderr.contains("Random"),
+        "{ended:#?}"
+    );
+}

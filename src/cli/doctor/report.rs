@@ -197,7 +197,7 @@ impl DoctorReport {
             format!("Budgets do not show {NOT_FORESEEN}. `kubectl drainplan forecast` checks that replacements find room.")
         });
         let texts = self.notes.iter().chain(&others).chain(&unknown);
-        texts.map(|text| table::lines_of(&visible_line(text), width).join("\n") + "\n").collect()
+        texts.map(|text| table::paragraph(&visible_line(text), width)).collect()
     }
 
     /// Returns the last lines: what was corrected, and how many budgets block.
