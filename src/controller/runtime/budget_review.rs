@@ -55,8 +55,6 @@ struct Sent {
 /// An event to publish or to renew.
 #[derive(Debug)]
 pub struct DueEvent {
-    /// The uid of the budget.
-    pub uid: Text,
     pub event: PlanEvent,
     pub series: Series,
 }
@@ -157,7 +155,7 @@ impl BudgetReview {
             let event = event(&budget.key(), problem);
             let series = Series::next(&(&budget.uid, period, &event.note), sent.map(|sent| sent.series));
             self.sent.insert(budget.uid.clone(), Sent { at: now.steady, period, series });
-            events.push(DueEvent { uid: budget.uid.clone(), event, series });
+            events.push(DueEvent { event, series });
         }
         ReviewResult { problems, held_nodes, events }
     }
@@ -315,7 +313,7 @@ mod tests {
         for minute in (0..=90).step_by(5) {
             let events = events_at(&mut review, &cluster, minute);
             assert!(events.len() <= MAX_EVENTS, "{}", events.len());
-            written.extend(events.into_iter().map(|event| (event.uid, minute)));
+            written.extend(events.into_iter().map(|event| (format!("{:?}", event.event.subject), minute)));
         }
         assert_eq!(written.values().filter(|minute| **minute > 60).count(), BUDGETS);
     }

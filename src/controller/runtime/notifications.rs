@@ -83,16 +83,17 @@ impl Notifier {
                 sent.insert((run.clone(), reason), Instant::now());
             }
             let run = status.run.map(|run| format!(", run {run},")).unwrap_or_default();
-            self.say(&format!("DrainPlan {}{run} {verb}", before.name_any()), &sentence);
+            let plan = before.name_any();
+            self.say(Some(&plan), &format!("DrainPlan {plan}{run} {verb}"), &sentence);
         }
     }
 
-    /// Queues a message.
-    pub fn say(&self, title: &str, sentence: &str) {
+    /// Queues a message, which may be about a plan.
+    pub fn say(&self, plan: Option<&str>, title: &str, sentence: &str) {
         let Some(queue) = &self.queue else { return };
         let cluster = self.cluster_name.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
         if queue.try_send(payload(&format!("{cluster}{title}"), sentence)).is_err() {
-            tracing::warn!(title, "a notification is dropped: {MAX_QUEUED} wait for the receiver");
+            tracing::warn!(plan, title, "a notification is dropped: {MAX_QUEUED} wait for the receiver");
         }
     }
 }
@@ -224,6 +225,7 @@ async fn send(file: &Path, message: &Value) -> Result<(), (String, bool)> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::api::NodeCounts;
     use crate::planner::events_between;
 
     #[test]
@@ -273,5 +275,27 @@ mod tests {
             )
             .is_empty()
         );
+    }
+
+    #[test]
+    fn the_log_names_the_plan_of_a_dropped_message() {
+        let file = std::env::temp_dir().join(format!("drainplan-dropped-{}.log", std::process::id()));
+        let log =
+            tracing_subscriber::fmt().json().with_writer(std::fs::File::create(&file).unwrap()).finish();
+        let nodes = NodeCounts { total: 1, pending: 1, ..NodeCounts::default() };
+        let plan = json!({"metadata": {"name": "kernel"}, "spec": {"nodes": {"names": ["a"]}}});
+        let status = json!({"phase": "Running", "startedAt": "2026-12-05T22:00:00Z", "nodeCounts": nodes});
+        let (queue, _unread) = sync_channel(0);
+        let notifier = Notifier { queue: Some(queue), ..Notifier::default() };
+        tracing::subscriber::with_default(log, || {
+            notifier.written(
+                &serde_json::from_value(plan).unwrap(),
+                &serde_json::from_value(status).unwrap(),
+                &[],
+            );
+        });
+        let line = std::fs::read_to_string(&file).unwrap();
+        std::fs::remove_file(file).unwrap();
+        assert!(line.contains("is dropped") && line.contains(r#""plan":"kernel""#), "{line}");
     }
 }

@@ -9,7 +9,7 @@ use k8s_openapi::api::core::v1::ObjectReference;
 use super::events::{RENEWAL, Series};
 use super::plan_events::reference_to;
 use crate::api::Reason;
-use crate::api::words::{count, list, plural};
+use crate::api::words::{count, list};
 use crate::cluster::Cluster;
 use crate::other_drains::{Blocker, Stuck};
 use crate::planner::PlanEvent;
@@ -81,9 +81,13 @@ impl Told {
         let mut title = format!("A drain waits for {}", name(&first.blocker));
         if !more.is_empty() {
             let names: Vec<String> = more.iter().map(|(_, stuck)| name(&stuck.blocker)).collect();
-            let (others, verb) = (count(more.len(), "other thing"), plural(more.len(), "holds", "hold"));
+            let budgets =
+                more.iter().filter(|(_, stuck)| matches!(stuck.blocker, Blocker::Budget(_))).count();
+            let kinds = [(budgets, "more budget"), (more.len() - budgets, "more node")];
+            let kinds = kinds.into_iter().filter(|(number, _)| *number > 0);
+            let others = list(&kinds.map(|(number, kind)| count(number, kind)).collect::<Vec<_>>());
             title = format!(
-                "{title}. {others} {verb} drains too: {}. kubectl drainplan status explains them",
+                "{title}. Drains also wait for {others}: {}. kubectl drainplan status explains them",
                 list(&names)
             );
         }
@@ -150,10 +154,23 @@ mod tests {
         assert_eq!(events.iter().map(Vec::len).collect::<Vec<_>>(), [20, 20, 20, 1]);
         assert_eq!(events[0], ["PodDisruptionBudget"; 20]);
         let title =
-            "A drain waits for budget shop/app10. 29 other things hold drains too: budget shop/app11, ";
+            "A drain waits for budget shop/app10. Drains also wait for 29 more budgets: budget shop/app11, ";
         assert!(messages.len() == 1 && messages[0].starts_with(title), "{messages:?}");
         fleet.held("late", "a");
         assert_eq!(run(&mut fleet, &mut told, 3).1, [""; 0]);
         assert_eq!(run(&mut fleet, &mut told, 2).1, ["A drain waits for budget shop/late"]);
+    }
+
+    #[test]
+    fn a_message_counts_budgets_and_nodes() {
+        let mut fleet = Fleet::default();
+        fleet.node("a", &taint("karpenter.sh/disrupted")).held("db", "a").held("web", "a");
+        run(&mut fleet, &mut Told::default(), 1);
+        let mut stuck = fleet.stuck.clone();
+        stuck.push(stuck[0].clone());
+        stuck[2].blocker = Blocker::Node("b".into());
+        let (title, _) = Told::default().due_message(&stuck, fleet.now).unwrap();
+        let more = "Drains also wait for 1 more budget and 1 more node: budget shop/web and pods on node b.";
+        assert!(title.contains(more), "{title}");
     }
 }

@@ -86,9 +86,8 @@ pub fn publish_not_run(publisher: &Publisher, plan: &DrainPlan) {
 }
 
 /// Publishes or renews an event about a lasting problem of a budget.
-pub fn renew_on_budget(publisher: &Publisher, uid: &str, event: PlanEvent, series: Series) {
-    if let Subject::Budget { namespace, name } = &event.subject {
-        let regarding = reference("policy/v1", "PodDisruptionBudget", Some(namespace), name, uid);
+pub fn renew_on_budget(publisher: &Publisher, cluster: &Cluster, event: PlanEvent, series: Series) {
+    if let Some(regarding) = reference_to(cluster, &event.subject) {
         publisher.renew(regarding, event, series);
     }
 }

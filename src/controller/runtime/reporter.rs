@@ -77,8 +77,8 @@ impl Reporter {
         if let Some(result) = reviewed.result {
             self.metrics.set_budget_problems(result.problems);
             self.metrics.set_held_nodes(result.held_nodes);
-            for DueEvent { uid, event, series } in result.events {
-                plan_events::renew_on_budget(&self.publisher, &uid, event, series);
+            for DueEvent { event, series } in result.events {
+                plan_events::renew_on_budget(&self.publisher, reconciler.cluster(), event, series);
             }
         }
     }
@@ -98,7 +98,7 @@ impl Reporter {
         }
         if let Some((title, sentence)) = told.due_message(&stuck, now.steady) {
             tracing::info!("{title}. {sentence}");
-            notifier.say(&title, &sentence);
+            notifier.say(None, &title, &sentence);
         }
         self.metrics.set_other_drains(stuck);
     }
