@@ -4,6 +4,7 @@ use clap::{Args, ValueEnum};
 
 use super::pod_labels::PodLabels;
 use super::timeout::Timeout;
+use crate::api::IntOrPercent;
 use crate::cli::go_flags::Switch as _;
 
 /// Arguments of `drain`.
@@ -46,9 +47,10 @@ pub struct Drain {
     /// Uncordon each node when it is empty, or when the command ends before that. An earlier cordon stays.
     #[arg(long, switch = ())]
     pub uncordon: bool,
-    /// Drain so many nodes at once, at most 200 [default: all]. The others stay in service until it is their turn.
-    #[arg(long, value_name = "N", value_parser = clap::value_parser!(i32).range(1..))]
-    pub concurrency: Option<i32>,
+    /// How many nodes at once: a number, or a percentage such as 25%; at most 200 nodes [default: all]. The others stay in service until
+    /// it is their turn.
+    #[arg(long, value_name = "N", value_parser = concurrency, allow_negative_numbers = true)]
+    pub concurrency: Option<IntOrPercent>,
     /// All commands read in pages of a good size.
     #[arg(long = "chunk-size", hide = true, allow_negative_numbers = true)]
     _chunk_size: Option<i64>,
@@ -78,6 +80,13 @@ impl Drain {
             _ => Ok(()),
         }
     }
+}
+
+fn concurrency(text: &str) -> Result<IntOrPercent, &'static str> {
+    let limit = text.parse::<IntOrPercent>().ok().filter(|limit| limit.of(100) > Some(0));
+    limit.ok_or(
+        "write a number of nodes from 1 on, such as 2, or a whole percentage from 1% to 100%, such as 25%",
+    )
 }
 
 /// Returns the name of a node, which may be written as `node/NAME`.

@@ -26,7 +26,7 @@ use super::live::{Live, USER_AGENT};
 use super::output::{Outcome, say, warn};
 use super::table;
 use super::view::screen::{Screen, Spinner};
-use crate::api::{DrainPlanSpec, DrainPlanStatus, names};
+use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, names};
 use crate::cluster::ObjectKind;
 use crate::controller::command::{Command, News, on_interrupt};
 use crate::controller::process::health::Health;
@@ -94,7 +94,7 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     if arguments.disable_eviction {
         warn(&losses::broken_budgets(command.cluster(), &nodes, &policy, knows_budgets));
     }
-    let at_once = nodes_at_once(arguments.concurrency, nodes.len());
+    let at_once = nodes_at_once(arguments.concurrency.as_ref(), nodes.len());
     if arguments.dry_run != DryRun::None {
         let how = (global.output, arguments.dry_run);
         return dry_run::run(how, &live, command.cluster(), &nodes, &policy, refused.is_empty()).await;
@@ -132,9 +132,9 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
 }
 
 /// Returns how many nodes are drained at once, and warns if that is less than the user has asked for.
-fn nodes_at_once(concurrency: Option<i32>, nodes: usize) -> usize {
+fn nodes_at_once(concurrency: Option<&IntOrPercent>, nodes: usize) -> usize {
     let most = DrainPlanSpec::MAX_CONCURRENT_NODES;
-    let asked = concurrency.and_then(|asked| usize::try_from(asked).ok()).unwrap_or(nodes);
+    let asked = concurrency.and_then(|asked| asked.of(nodes)).unwrap_or(nodes).max(1);
     if asked > most {
         warn(&format!(
             "at most {most} nodes are drained at once, not {asked}; the others stay in service until it is their turn"
@@ -236,4 +236,29 @@ async fn show(
     }
     progress.end(Timestamp::now());
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cli::args::{self, parse};
+
+    /// Returns how many of ten nodes the command says it drains at once. Its plan must agree.
+    fn of_ten(concurrency: &str) -> Result<usize, String> {
+        let words = ["kubectl-drainplan", "drain", "a", "--concurrency", concurrency];
+        let parsed = parse(words.into_iter().map(Into::into)).map_err(|error| error.to_string())?;
+        let args::Command::Drain(arguments) = parsed.command else { panic!() };
+        let said = nodes_at_once(arguments.concurrency.as_ref(), 10);
+        assert_eq!(said, plan::of(&arguments).spec.max_concurrent_nodes(10));
+        Ok(said)
+    }
+
+    #[test]
+    fn concurrency_is_a_number_or_a_percentage() {
+        assert_eq!(["3", "25%", "1%", "100%"].map(of_ten), [3, 2, 1, 10].map(Ok));
+        for wrong in ["0", "0%", "-1", "101%", "2.5%", "%", "half"] {
+            let error = of_ten(wrong).unwrap_err();
+            assert!(error.contains("--concurrency") && error.contains("from 1% to 100%"), "{wrong}: {error}");
+        }
+    }
 }

@@ -26,7 +26,7 @@ pub fn of(arguments: &Drain) -> DrainPlan {
         preflight_only: false,
         repeat: None,
         pace: Some(Pace {
-            max_concurrent_nodes: Some(arguments.concurrency.map_or_else(all, IntOrPercent::Int)),
+            max_concurrent_nodes: Some(arguments.concurrency.clone().unwrap_or_else(all)),
             max_unhealthy_nodes: Some(all()),
             await_replacements: Some(false),
             ..Pace::default()
