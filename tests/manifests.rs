@@ -106,6 +106,7 @@ fn ready_checks_only_look_and_may_list_only_their_kind() {
     let plans: Vec<_> = documents.iter().filter(|(_, written)| written["kind"] == "DrainPlan").collect();
     for (file, written) in &plans {
         let plan: DrainPlan = serde_json::from_value(written.clone()).unwrap();
+        assert!(plan.spec.max_concurrent_nodes(100) == 1 || plan.spec.is_fastest(), "{file}");
         assert_eq!(&serde_json::to_value(plan).unwrap(), written, "{file}");
         assert_eq!(written["spec"]["preflightOnly"], true, "{file}");
 

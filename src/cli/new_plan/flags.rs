@@ -81,7 +81,10 @@ pub struct SpecFlags {
     /// How many nodes at once: a number, or a percentage such as 25%; at most 200 nodes [default: 1].
     #[arg(long, value_name = "N")]
     concurrency: Option<IntOrPercent>,
-    /// Let the budgets choose the next node, instead of the names.
+    /// Which node is next [default: Fastest with --selector and more than one node at once, or else ByName].
+    #[arg(long, value_enum, ignore_case = true, value_name = "ORDER", conflicts_with = "fastest")]
+    order: Option<Order>,
+    /// Let the budgets choose the next node, instead of the names. The same as --order Fastest.
     #[arg(long)]
     fastest: bool,
     /// How long each node may take until it is empty [default: 15m].
@@ -131,6 +134,14 @@ enum Then {
     KeepCordoned,
 }
 
+#[derive(Debug, Clone, Copy, ValueEnum)]
+#[value(rename_all = "verbatim")]
+enum Order {
+    #[value(alias = "by-name")]
+    ByName,
+    Fastest,
+}
+
 fn plan_name(name: &str) -> Result<String, &'static str> {
     const RULE: &str = "a name has lower-case letters, digits, dashes and dots, with a letter or digit at both ends, such as kernel-patch";
     syntax::is_subdomain(name).then(|| name.to_owned()).ok_or(RULE)
@@ -177,7 +188,7 @@ impl SpecFlags {
         self.selector.is_some() || !self.nodes.is_empty()
     }
 
-    /// Returns the spec, with only the fields that the flags set. `then` applies if they do not say what happens to an empty node.
+    /// Returns the spec, with only the fields that the flags set or imply. `then` applies if they do not say what happens to an empty node.
     pub fn to_spec(&self, then: Option<&str>) -> anyhow::Result<Value> {
         let name = |value: &dyn std::fmt::Debug| json!(format!("{value:?}"));
         let if_set = |is_set: bool, value: Value| is_set.then_some(value);
@@ -192,6 +203,7 @@ impl SpecFlags {
             ("afterDrain.kubeletVersion", self.kubelet_version.as_ref().map(|version| json!(version))),
             ("afterDrain.then", self.then.map(|what| name(&what))),
             ("pace.maxConcurrentNodes", self.concurrency.as_ref().map(|limit| json!(limit))),
+            ("pace.order", self.order.map(|order| name(&order))),
             ("pace.order", if_set(self.fastest, json!("Fastest"))),
             ("timeouts.node", self.timeout.as_ref().map(|timeout| json!(timeout))),
             ("windows", window),
@@ -214,6 +226,13 @@ impl SpecFlags {
         }
         let limit = spec.pointer("/pace/maxConcurrentNodes");
         ensure!(limit.is_none_or(|limit| limit != 0 && limit != "0%"), "--concurrency must be at least 1");
+        let takes_several = limit.is_some_and(|limit| limit.is_string() || limit.as_i64() > Some(1));
+        // A list of names is an order too, and `--set pace.order=null` asks for the default of the API.
+        let has_order = spec.pointer("/pace/order").or(spec.pointer("/nodes/names")).is_some()
+            || self.set.iter().any(|field| field.path == "pace.order");
+        if takes_several && !has_order {
+            json_patch::merge(&mut spec, &json!({"pace": {"order": "Fastest"}}));
+        }
         Ok(spec)
     }
 
@@ -298,6 +317,25 @@ mod tests {
     }
 
     #[test]
+    fn several_nodes_at_once_go_in_the_fastest_order() {
+        for (flags, expected) in [
+            ("-l|a=b|--concurrency|2", Some("Fastest")),
+            ("-l|a=b|--concurrency|10%", Some("Fastest")),
+            ("-l|a=b|--set|pace={maxConcurrentNodes: 3}", Some("Fastest")),
+            ("-l|a=b", None),
+            ("-l|a=b|--concurrency|1", None),
+            ("-l|a=b|--concurrency|2|--order|ByName", Some("ByName")),
+            ("-l|a=b|--concurrency|2|--set|pace.order=ByName", Some("ByName")),
+            ("-l|a=b|--concurrency|2|--set|pace.order=null", None),
+            ("--nodes|b,a,c|--concurrency|2", None),
+            ("--nodes|b,a,c|--order|fastest", Some("Fastest")),
+        ] {
+            let spec = spec(&format!("{flags}|--then|Uncordon")).unwrap();
+            assert_eq!(spec["pace"]["order"].as_str(), expected, "{flags}");
+        }
+    }
+
+    #[test]
     fn flags_become_signals() {
         let flags = "--nodes|a|--then|KeepCordoned|--when-needed|--when-condition|GpuHealthy=False|--when-taint|disk|--when-label|patch=now";
         let spec = spec(flags).unwrap();
@@ -313,6 +351,7 @@ mod tests {
             ("-l||--then|Uncordon", "would select every node"),
             ("--nodes|A|--then|Uncordon", "\"A\" cannot be the name of a node"),
             ("--nodes|a|--then|Uncordon|--concurrency|0", "at least 1"),
+            ("--nodes|a|--then|Uncordon|--order|ByName|--fastest", "cannot be used with"),
             ("--nodes|a|--then|Uncordon|--set|pace.sook=1m", "spec.pace.sook"),
             ("--nodes|a|--then|Uncordon|--set|timeouts.node=30", "timeouts.node: invalid type"),
             ("--nodes|a|--then|Uncordon|--window|22:00|--window-duration|6h", "22:00"),
