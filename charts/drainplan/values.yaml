@@ -125,4 +125,5 @@ reboot:
     enabled: false
     # Fields of the plan's spec, over the defaults in docs/kured.md. Without windows, nodes are rebooted at any time. Example:
     # {windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}], pods: {emptyDir: Evict}}
+    # With a pace.maxConcurrentNodes above 1, or a percentage, pace.order is Fastest unless you set it or nodes.names.
     spec: {}

@@ -18,6 +18,12 @@
 {{- if $spec.nodes.names }}
 {{- $_ := unset $spec.nodes "selector" }}
 {{- end }}
+{{- /* Several nodes at once go in the fastest order, unless the values have an order or a list of names. */}}
+{{- $pace := $spec.pace | default dict }}
+{{- $atOnce := $pace.maxConcurrentNodes | default 1 }}
+{{- if and (or (kindIs "string" $atOnce) (gt (int $atOnce) 1)) (not $pace.order) (not $spec.nodes.names) }}
+{{- $_ := set $pace "order" "Fastest" }}
+{{- end }}
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:
