@@ -11,15 +11,17 @@ use super::args::{self, Format, Global, Scope};
 use super::doctor::manifests;
 use super::dry_run;
 use super::new_plan::create::manifest;
-use super::output::{Exit, Outcome, warn};
+use super::output::{Exit, Outcome, say, warn};
 use super::source::{self, Source};
-use super::table::{self, Table, instant};
+use super::table::{self, Table, instant, paragraph};
+use super::threads::Threads;
 use super::view::screen::Spinner;
 use crate::api::{DrainPlan, visible_line};
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes, only_plan};
 use crate::controller::transport::intermediaries;
 use crate::forecast::{
-    Assumptions, Forecast, NodeForecast, NotChecked, Question, forecast, lay_over, new_plan, page, span,
+    Assumptions, Forecast, NodeForecast, NotChecked, Progress, Question, forecast_on, lay_over, new_plan,
+    page, span,
 };
 use crate::planner::Settings;
 
@@ -96,9 +98,7 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         ..Assumptions::default()
     };
     let question = Question { cluster, plans, plan: name, now, settings: Settings::default(), assumptions };
-    let spinner = Spinner::start("simulating the plan");
-    let mut report = forecast(&question)?;
-    drop(spinner);
+    let mut report = simulate(&question, global.output)?;
     if let Source::Files { warnings, .. } = source {
         report.not_checked.extend(warnings.into_iter().map(|message| NotChecked {
             reason: "Files",
@@ -112,7 +112,20 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
     if global.output == Format::Html {
         return Ok(Outcome::page(page(&report), exit));
     }
-    Outcome::of(global.output, &report, exit, || text(&report, table::width()))
+    Outcome::of(global.output, &report, exit, || advice(&report, table::width()))
+}
+
+/// Computes the forecast on all cores. If the output is a table, its first part is printed as soon as it is known.
+fn simulate(question: &Question, format: Format) -> anyhow::Result<Forecast> {
+    let spinner = Spinner::start("simulating the plan");
+    let show = |progress: Progress| spinner.say(&progress.to_string());
+    let threads = Threads::for_pods(question.cluster.pod_count_of_all(), show);
+    let print = |first: &Forecast| {
+        if format == Format::Table {
+            say(format, &first_answer(first, table::width()));
+        }
+    };
+    Ok(forecast_on(question, &threads, print)?)
 }
 
 /// Reads a cluster with all that a forecast needs, and its plans.
@@ -166,7 +179,8 @@ fn lay_file_over(cluster: &mut Cluster, file: &str, objects: &[Manifest]) -> any
     Ok(())
 }
 
-pub(super) fn text(forecast: &Forecast, width: usize) -> String {
+/// Returns the first part of the text, which needs no advice: the end, the warnings and the nodes.
+pub(super) fn first_answer(forecast: &Forecast, width: usize) -> String {
     let length = forecast.starts_at.zip(forecast.ends_at).map(|(start, end)| end.duration_since(start));
     let format = if length.is_some_and(|length| length.as_hours() < 24) { "%H:%M:%S" } else { "%b %d %H:%M" };
     let mut nodes = Table::new(&["NODE", "STARTS", "ENDS", "TAKES", "WAITS FOR"], width);
@@ -193,6 +207,17 @@ pub(super) fn text(forecast: &Forecast, width: usize) -> String {
     if let Some(more) = forecast.nodes.len().checked_sub(MAX_NODES).filter(|more| *more > 0) {
         nodes.sentence(&format!("and {more} more nodes (-o json lists all)"));
     }
+    let warnings = forecast
+        .warnings
+        .iter()
+        .map(|warning| paragraph(&format!("Warning: {}.", visible_line(&warning.message)), width));
+    let nodes = Some(nodes.render()).filter(|table| !table.is_empty());
+    let texts = [paragraph(&headline(forecast), width)].into_iter().chain(warnings).chain(nodes);
+    texts.collect::<Vec<_>>().join("\n")
+}
+
+/// Returns the rest of the text: what would save time, and what is assumed.
+pub(super) fn advice(forecast: &Forecast, width: usize) -> String {
     let mut budgets = Table::new(&["BUDGET", "NODES WAIT", "FASTER WITH", "SAVES"], width);
     for budget in &forecast.budgets {
         let faster = budget.faster_by.first();
@@ -211,27 +236,20 @@ pub(super) fn text(forecast: &Forecast, width: usize) -> String {
             pods.how_long(),
         ]);
     }
-    let tables = [nodes.render(), budgets.render(), room.render()];
+    let tables = [budgets.render(), room.render()];
     let tables = tables.into_iter().filter(|table| !table.is_empty());
     let mut assumption = forecast.assumed.describe();
     if forecast.assumed.termination_seconds.is_none() {
         assumption += " Write --termination 20s if your pods take that long.";
     }
-    let wrapped = |text: &str| table::lines_of(text, width).join("\n") + "\n";
-    let warnings = forecast
-        .warnings
-        .iter()
-        .map(|warning| wrapped(&format!("Warning: {}.", visible_line(&warning.message))));
-    let texts = [wrapped(&headline(forecast))]
-        .into_iter()
-        .chain(warnings)
-        .chain(tables)
+    let wrapped = |text: &str| paragraph(text, width);
+    let texts = tables
         .chain(forecast.describe_pace().map(|advice| wrapped(&advice)))
         .chain(
             forecast.not_checked.iter().map(|gap| wrapped(&format!("Note: {}.", visible_line(&gap.message)))),
         )
         .chain([wrapped(&assumption)]);
-    texts.collect::<Vec<_>>().join("\n")
+    texts.flat_map(|text| ["\n".to_owned(), text]).collect()
 }
 
 /// Says when the plan will be done, and whether that is in its window.

@@ -28,6 +28,7 @@ mod status;
 mod table;
 #[cfg(test)]
 mod tests;
+mod threads;
 mod verify;
 mod view;
 mod waits;

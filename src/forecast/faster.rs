@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::course::{self, Course};
+use super::course::Course;
 use super::question::Question;
-use crate::api::{DrainPlan, NodePhase};
+use super::trials::{Trial, Trials};
+use super::workers::Workers;
+use crate::api::NodePhase;
 use crate::budget;
 use crate::cluster::{Amount, BudgetKey, Cluster, Pdb};
 
@@ -23,16 +25,19 @@ pub struct Cost {
     pub faster_by: Option<(String, i64)>,
 }
 
+/// Returns the trials that [`changes`] needs.
+pub fn trials(question: &Question, course: &Course) -> Vec<Trial> {
+    let tried = costs(course).into_iter().take(MAX_TRIED).filter(|_| course.ended_at.is_some());
+    tried.filter_map(|cost| Some(looser(question, &cost.budget)?.1)).collect()
+}
+
 /// Returns the budgets that pods waited on, those that cost the most time first, and what would save time.
-pub fn changes(question: &Question, plan: &DrainPlan, course: &Course) -> Vec<Cost> {
+pub fn changes(question: &Question, course: &Course, trials: &mut Trials<'_, impl Workers>) -> Vec<Cost> {
     let mut costs = costs(course);
     let Some(end) = course.ended_at else { return costs };
     for cost in costs.iter_mut().take(MAX_TRIED) {
-        cost.faster_by = question.cluster.budget(&cost.budget).and_then(|budget| {
-            let (change, changed) = looser(question, budget)?;
-            let mut changed_question = question.clone();
-            changed_question.cluster.apply_budget(changed);
-            let saved = end.duration_since(course::run(&changed_question, plan).ok()?.ended_at?).as_secs();
+        cost.faster_by = looser(question, &cost.budget).and_then(|(change, trial)| {
+            let saved = end.duration_since(trials.get(&trial)?.ended_at?).as_secs();
             (saved > 0).then_some((change, saved))
         });
     }
@@ -67,10 +72,13 @@ fn seconds_of(mut times: Vec<(Timestamp, Timestamp)>) -> i64 {
     seconds
 }
 
-/// Returns the budget with room for one more eviction, and the field to write for that. It still keeps one pod.
-fn looser(question: &Question, budget: &Pdb) -> Option<(String, Pdb)> {
+/// Returns the field that gives a budget room for one more eviction, and its trial. The budget still keeps one pod.
+fn looser(question: &Question, budget: &BudgetKey) -> Option<(String, Trial)> {
+    let budget = question.cluster.budget(budget)?;
     let unavailable = Unavailable::of(&question.cluster, budget, question.now)?;
-    (unavailable.allowed < unavailable.pods - 1).then(|| unavailable.allow(budget, unavailable.allowed + 1))
+    let (change, changed) = (unavailable.allowed < unavailable.pods - 1)
+        .then(|| unavailable.allow(budget, unavailable.allowed + 1))?;
+    Some((change, Trial::Budget(Box::new(changed))))
 }
 
 /// How many pods of a budget may be unavailable at once.

@@ -11,6 +11,8 @@
 //! | `course.rs` | runs the simulation, and records when each node starts and ends and what it waits for |
 //! | `faster.rs` | which change of a budget would save time |
 //! | `pace.rs` | which change of the plan would save time |
+//! | `trials.rs` | simulates such changes, several at once |
+//! | `workers.rs` | who runs the simulations, and their progress |
 //! | `gaps.rs` | what the cluster has that the simulation does not know |
 //! | `overlay.rs` | lays manifests over the cluster, for "what if" |
 //! | `page.rs` `page.css` | the answer as a page with a timeline |
@@ -28,8 +30,11 @@ mod question;
 mod report;
 #[cfg(test)]
 mod tests;
+mod trials;
+mod workers;
 
 use std::ops::ControlFlow;
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use jiff::Timestamp;
@@ -37,6 +42,9 @@ use kube::ResourceExt as _;
 
 use crate::api::DrainPlan;
 use crate::memory::ExpectedCourse;
+use crate::simulate::TraceEvent;
+use course::Course;
+use trials::{Summary, Trials};
 
 pub use course::Watch;
 pub use faster::Unavailable;
@@ -46,6 +54,7 @@ pub use overlay::{lay_over, new_plan};
 pub use page::{body, page};
 pub use question::{Assumptions, Question};
 pub use report::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait, span};
+pub use workers::{OneByOne, Progress, Workers};
 
 /// Why there is no forecast.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -60,32 +69,91 @@ pub enum NoForecast {
 
 /// Answers when the plan will be done, and what holds it up.
 pub fn forecast(question: &Question) -> Result<Forecast, NoForecast> {
+    forecast_on(question, &OneByOne, |_| ())
+}
+
+/// Answers like [`forecast`], with any number of workers. `first` gets the answer before it has budgets and advice.
+pub fn forecast_on(
+    question: &Question,
+    workers: &impl Workers,
+    first: impl FnOnce(&Forecast),
+) -> Result<Forecast, NoForecast> {
     let plan = find(question)?;
-    let course = course::run(question, plan).map_err(|limit| beyond(question, limit))?;
-    let faster = faster::changes(question, plan, &course);
-    let pace::Advice { faster_by, enough_nodes } = pace::advice(question, plan, &course);
-    let expected = Forecast { faster_by, enough_nodes, ..report::report(plan, question, course, faster) };
-    if question.assumptions.termination.is_some() || expected.ends_at.is_none() {
-        return Ok(expected);
+    let (course, slowest) = range(question, plan, workers);
+    let course = course.map_err(|limit| beyond(question, limit))?;
+    let mut answer = report::report(plan, question, course.clone(), Vec::new());
+    match slowest.filter(|_| answer.ends_at.is_some()) {
+        Some(Ok(slow)) => {
+            answer.slowest = Some(slowest_of(&report::report(plan, question, slow, Vec::new())));
+        }
+        Some(Err(limit)) => answer.slowest_declined = Some(limit.to_string()),
+        None => {}
     }
-    Ok(match slowest(question, plan) {
-        Ok(slowest) => Forecast { slowest: Some(slowest), ..expected },
-        Err(limit) => Forecast { slowest_declined: Some(limit.to_string()), ..expected },
+    first(&answer);
+    let mut trials = Trials::new(question, plan, workers);
+    trials.prepare([pace::trials(plan, &course), faster::trials(question, &course)].concat());
+    let budgets = faster::changes(question, &course, &mut trials).into_iter().map(report::budget).collect();
+    let pace::Advice { faster_by, enough_nodes } = pace::advice(question, plan, &course, &mut trials);
+    Ok(Forecast { budgets, faster_by, enough_nodes, ..answer })
+}
+
+type Simulated = Result<Course, Limit>;
+
+/// Simulates the plan as expected, and with pods that use their whole grace period. The second simulation is left out if the question
+/// says how long pods take, and given up if the first one has no end.
+fn range(question: &Question, plan: &DrainPlan, workers: &impl Workers) -> (Simulated, Option<Simulated>) {
+    if question.assumptions.termination.is_some() {
+        return (expected(question, plan, workers), None);
+    }
+    let is_needed = AtomicBool::new(true);
+    let mut courses = workers.map(&[false, true], |is_slowest| {
+        if *is_slowest {
+            return slowest(question, plan, &is_needed);
+        }
+        let course = expected(question, plan, workers);
+        if course.as_ref().is_ok_and(|course| course.ended_at.is_some()) {
+            workers.report(Progress::Slowest);
+        } else {
+            is_needed.store(false, Ordering::Relaxed);
+        }
+        course
+    });
+    (courses.remove(0), courses.pop())
+}
+
+/// Simulates the plan, and reports how many of its nodes have ended.
+fn expected(question: &Question, plan: &DrainPlan, workers: &impl Workers) -> Simulated {
+    course::run_watched(question, plan, &mut |_, trace| {
+        for event in trace {
+            if let TraceEvent::StatusWritten { plan, .. } = event
+                && plan.metadata.name.as_ref() == Some(&question.plan)
+                && let Some(nodes) = plan.status.as_ref().and_then(|status| status.node_counts.as_ref())
+            {
+                let ended = nodes.done.saturating_add(nodes.failed).saturating_add(nodes.skipped);
+                workers.report(Progress::Plan { ended, total: nodes.total });
+            }
+        }
+        ControlFlow::Continue(())
     })
 }
 
-/// Simulates the plan once more, with pods that use their whole grace period.
-fn slowest(question: &Question, plan: &DrainPlan) -> Result<Slowest, Limit> {
+/// Simulates the plan with pods that use their whole grace period, as long as that is needed.
+fn slowest(question: &Question, plan: &DrainPlan, is_needed: &AtomicBool) -> Simulated {
     let mut question = question.clone();
     // No pod takes longer than its grace period.
     question.assumptions.termination = Some(Duration::MAX);
-    let slow = report::report(plan, &question, course::run(&question, plan)?, Vec::new());
-    Ok(Slowest {
+    course::run_watched(&question, plan, &mut |_, _| {
+        if is_needed.load(Ordering::Relaxed) { ControlFlow::Continue(()) } else { ControlFlow::Break(()) }
+    })
+}
+
+fn slowest_of(slow: &Forecast) -> Slowest {
+    Slowest {
         ends_at: slow.ends_at,
         seconds: slow.seconds,
         fits_window: slow.fits_window,
         blocked_nodes: slow.blocked_nodes(),
-    })
+    }
 }
 
 /// Answers like [`forecast`], but without the slowest course and what would make the plan faster. `watch` may look at each step.

@@ -1,11 +1,13 @@
 //! Which change of the plan's `pace` would save time. Each change is simulated.
 
-use kube::ResourceExt as _;
+use std::collections::VecDeque;
 
-use super::course::{self, Course};
+use super::course::Course;
 use super::question::Question;
 use super::report::FasterBy;
-use crate::api::{DrainPlan, IntOrPercent, NodeOrder, NodePhase};
+use super::trials::{Summary, Trial, Trials};
+use super::workers::Workers;
+use crate::api::DrainPlan;
 
 /// So many nodes at once are tried, or twice as many as the plan allows.
 const MANY: usize = 50;
@@ -22,33 +24,42 @@ pub struct Advice {
     pub enough_nodes: Option<usize>,
 }
 
+/// Returns the trials that [`advice`] will probably begin with, the longest one first.
+pub fn trials(plan: &DrainPlan, course: &Course) -> Vec<Trial> {
+    let total = course.nodes.len();
+    if total <= 1 || course.ended_at.is_none() {
+        return Vec::new();
+    }
+    let limit = plan.spec.max_concurrent_nodes(total);
+    let is_limited = may_take_more(plan) && limit < total && course.most_nodes >= limit;
+    let nodes = [is_limited.then(|| many(limit)), (!plan.spec.is_fastest()).then_some(limit)];
+    nodes.into_iter().flatten().map(Trial::Fastest).collect()
+}
+
 /// Tries the fastest order, and then more nodes at once. A change counts only if no node and no pod is worse off.
-pub fn advice(question: &Question, plan: &DrainPlan, course: &Course) -> Advice {
+pub fn advice(
+    question: &Question,
+    plan: &DrainPlan,
+    course: &Course,
+    trials: &mut Trials<'_, impl Workers>,
+) -> Advice {
     let (mut advice, total) = (Advice::default(), course.nodes.len());
     let Some((start, end)) = course.started_at.zip(course.ended_at).filter(|_| total > 1) else {
         return advice;
     };
     let worth = (end.duration_since(start.max(question.now)).as_secs() * WORTH_PERCENT / 100).max(1);
-    let saving = |other: &Course| {
-        let is_safe = done(other) >= done(course) && without_room(other) <= without_room(course);
-        Some(end.duration_since(other.ended_at?).as_secs()).filter(|_| is_safe)
-    };
+    let own = Summary::of(course);
+    let saving = |other: Summary| other.saving_over(own);
     let limit = plan.spec.max_concurrent_nodes(total);
-    let tried = if plan.spec.is_fastest() { None } else { run_fastest(question, plan, limit) };
-    let fastest = if plan.spec.is_fastest() { Some(course) } else { tried.as_ref() };
+    let fastest = if plan.spec.is_fastest() { Some(own) } else { trials.get(&Trial::Fastest(limit)) };
     let saved = fastest.and_then(saving).unwrap_or(0).max(0);
     if saved > worth {
         advice.faster_by.push(FasterBy { change: FASTEST.to_owned(), seconds: saved });
     }
-    // A plan that does not wait for room would only take it from the pods.
-    if plan.spec.pace.as_ref().and_then(|pace| pace.await_capacity) == Some(false) {
-        return advice;
-    }
-    let Some(fastest) = fastest else { return advice };
-    let many = MANY.max(2 * limit);
+    let Some(fastest) = fastest.filter(|_| may_take_more(plan)) else { return advice };
+    let many = many(limit);
     let is_limited = limit < total && fastest.most_nodes >= limit;
-    let wider = is_limited.then(|| run_fastest(question, plan, many));
-    let widest = wider.as_ref().map_or(Some(fastest), Option::as_ref);
+    let widest = if is_limited { trials.get(&Trial::Fastest(many)) } else { Some(fastest) };
     let Some((mut nodes, most)) = widest.and_then(|widest| Some((widest.most_nodes, saving(widest)?))) else {
         return advice;
     };
@@ -61,7 +72,10 @@ pub fn advice(question: &Question, plan: &DrainPlan, course: &Course) -> Advice 
     }
     while nodes > fewer + 1 && question.cluster.pod_count_of_all() <= MAX_SEARCHED_PODS {
         let middle = fewer.midpoint(nodes);
-        match run_fastest(question, plan, middle).as_ref().and_then(saving).filter(is_as_fast) {
+        if !trials.has(&Trial::Fastest(middle)) {
+            trials.prepare(next_middles(fewer, nodes, trials.at_once()));
+        }
+        match trials.get(&Trial::Fastest(middle)).and_then(saving).filter(is_as_fast) {
             Some(its) => (nodes, seconds) = (middle, its),
             None => fewer = middle,
         }
@@ -76,22 +90,24 @@ pub fn advice(question: &Question, plan: &DrainPlan, course: &Course) -> Advice 
     advice
 }
 
-/// Simulates the plan in the fastest order, with so many nodes at once.
-fn run_fastest(question: &Question, plan: &DrainPlan, nodes: usize) -> Option<Course> {
-    let mut plan = plan.clone();
-    let pace = plan.spec.pace.get_or_insert_default();
-    pace.order = Some(NodeOrder::Fastest);
-    pace.max_concurrent_nodes = Some(IntOrPercent::Int(i32::try_from(nodes).ok()?));
-    let mut question = question.clone();
-    *question.plans.iter_mut().find(|other| other.name_any() == plan.name_any())? = plan.clone();
-    course::run(&question, &plan).ok()
+/// Whether more nodes at once are tried. A plan that does not wait for room would only take it from the pods.
+fn may_take_more(plan: &DrainPlan) -> bool {
+    plan.spec.pace.as_ref().and_then(|pace| pace.await_capacity) != Some(false)
 }
 
-fn done(course: &Course) -> usize {
-    course.nodes.values().filter(|node| node.phase == Some(NodePhase::Done)).count()
+fn many(limit: usize) -> usize {
+    MANY.max(2 * limit)
 }
 
-/// Returns how many pods wait for a node at some time.
-fn without_room(course: &Course) -> usize {
-    course.without_room.values().map(|unplaced| unplaced.pods).sum()
+/// Returns the first numbers that a bisection may try, whichever way it goes: 8, 4, 12, 2 and so on between 0 and 16.
+fn next_middles(fewer: usize, more: usize, count: usize) -> Vec<Trial> {
+    let (mut ranges, mut middles) = (VecDeque::from([(fewer, more)]), Vec::new());
+    while let Some((fewer, more)) = ranges.pop_front().filter(|_| middles.len() < count) {
+        if more > fewer + 1 {
+            let middle = fewer.midpoint(more);
+            middles.push(Trial::Fastest(middle));
+            ranges.extend([(fewer, middle), (middle, more)]);
+        }
+    }
+    middles
 }

@@ -299,7 +299,7 @@ fn wait(of: WaitCourse, plan_ends: Option<Timestamp>) -> Wait {
     }
 }
 
-fn budget(cost: Cost) -> BudgetForecast {
+pub fn budget(cost: Cost) -> BudgetForecast {
     BudgetForecast {
         namespace: cost.budget.namespace.to_string(),
         name: cost.budget.name.to_string(),

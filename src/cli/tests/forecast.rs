@@ -2,13 +2,20 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::cli::forecast::{objects, text};
+use crate::cli::forecast::{advice, first_answer, objects};
 use crate::forecast::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait};
 
 const START: Timestamp = Timestamp::constant(1_798_322_400, 0);
 
 fn at(seconds: i64) -> Timestamp {
     START + SignedDuration::from_secs(seconds)
+}
+
+fn text(forecast: &Forecast, width: usize) -> String {
+    // The first answer is printed before these are known.
+    let first =
+        Forecast { budgets: Vec::new(), faster_by: Vec::new(), enough_nodes: None, ..forecast.clone() };
+    first_answer(&first, width) + &advice(forecast, width)
 }
 
 fn forecast() -> Forecast {

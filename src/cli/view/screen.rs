@@ -2,7 +2,7 @@
 //! process leaves the terminal in order.
 
 use std::sync::mpsc::{self, RecvTimeoutError};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::Duration;
 
@@ -10,6 +10,7 @@ use console::Term;
 use indicatif::{ProgressBar, ProgressDrawTarget, ProgressStyle};
 use tracing::level_filters::LevelFilter;
 
+use crate::api::visible_line;
 use crate::cli::args::Format;
 
 /// Work that takes less time gets no spinner.
@@ -98,35 +99,46 @@ impl Drop for Screen {
 }
 
 /// Says on the standard error what takes long, and for how long. It is removed with this value.
-pub struct Spinner(Option<(mpsc::Sender<()>, JoinHandle<()>)>);
+pub struct Spinner {
+    what: Arc<Mutex<String>>,
+    thread: Option<(mpsc::Sender<()>, JoinHandle<()>)>,
+}
 
 impl Spinner {
     /// Starts a spinner if the standard error is a terminal. It has a thread, because the work may block this one.
     pub fn start(what: &'static str) -> Self {
-        let term = Term::buffered_stderr();
+        let (term, what) = (Term::buffered_stderr(), Arc::new(Mutex::new(what.to_owned())));
         if !can_redraw(&term) {
-            return Self(None);
+            return Self { what, thread: None };
         }
+        let shared = Arc::clone(&what);
+        let message = move || shared.lock().unwrap_or_else(PoisonError::into_inner).clone();
         let (running, ended) = mpsc::channel();
         let thread = std::thread::Builder::new().spawn(move || {
             if ended.recv_timeout(SPINNER_DELAY) != Err(RecvTimeoutError::Timeout) {
                 return;
             }
-            let line = lines_on(&term, "{spinner} {msg} for {elapsed}").with_message(what);
+            let line = lines_on(&term, "{spinner} {msg} ({elapsed})").with_message(message());
             show(Some(line.clone()));
             while ended.recv_timeout(Duration::from_millis(100)) == Err(RecvTimeoutError::Timeout) {
+                line.set_message(message());
                 line.tick();
             }
             show(None);
             line.finish_and_clear();
         });
-        Self(thread.ok().map(|thread| (running, thread)))
+        Self { what, thread: thread.ok().map(|thread| (running, thread)) }
+    }
+
+    /// Replaces the text. The next drawing shows it, so any number of calls is cheap.
+    pub fn say(&self, what: &str) {
+        *self.what.lock().unwrap_or_else(PoisonError::into_inner) = visible_line(what).into_owned();
     }
 }
 
 impl Drop for Spinner {
     fn drop(&mut self) {
-        if let Some((running, thread)) = self.0.take() {
+        if let Some((running, thread)) = self.thread.take() {
             drop(running);
             drop(thread.join());
         }

@@ -1,5 +1,6 @@
 //! Forecasts of small clusters.
 
+mod advice;
 mod selection;
 
 use serde_json::{Value, json};

@@ -1,0 +1,76 @@
+//! Advice from several workers.
+
+use std::sync::Mutex;
+
+use serde_json::{Value, json};
+
+use super::{Objects, over};
+use crate::forecast::{Progress, Question, Workers, forecast, forecast_on};
+
+/// Workers that only pretend to be many. They record the size of each batch, and the progress.
+#[derive(Default)]
+struct Recorder {
+    count: usize,
+    batches: Mutex<Vec<usize>>,
+    said: Mutex<Vec<String>>,
+}
+
+impl Workers for Recorder {
+    fn count(&self) -> usize {
+        self.count
+    }
+
+    fn map<T: Sync, R: Send>(&self, items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
+        self.batches.lock().unwrap().push(items.len());
+        items.iter().map(work).collect()
+    }
+
+    fn report(&self, progress: Progress) {
+        self.said.lock().unwrap().push(progress.to_string());
+    }
+}
+
+/// Four services with a pod on each of two neighbouring nodes. Their pods start in so many seconds.
+fn fleet(startup: i64, pace: Value) -> Question {
+    let nodes = ["a", "b", "c", "d", "e", "f", "g", "h"];
+    let mut objects = Objects::nodes(&[&nodes[..], &["spare"]].concat());
+    for (name, on) in ["api", "db", "mail", "web"].into_iter().zip(nodes.chunks(2)) {
+        objects = objects.service(name, on, startup).budget(name, &json!({"maxUnavailable": 1}));
+    }
+    let mut spec = over(&nodes);
+    spec["pace"] = pace;
+    objects.ask(&spec)
+}
+
+#[test]
+fn the_answer_does_not_depend_on_the_number_of_workers() {
+    for pace in
+        [json!({}), json!({"maxConcurrentNodes": 2}), json!({"order": "Fastest", "maxConcurrentNodes": 8})]
+    {
+        let question = fleet(100, pace);
+        let alone = forecast(&question).unwrap();
+        assert!(alone.enough_nodes.is_some(), "{alone:#?}");
+        let batches = [1, 2, 8].map(|count| {
+            let workers = Recorder { count, ..Recorder::default() };
+            assert_eq!(forecast_on(&question, &workers, |_| ()).unwrap(), alone, "{count} workers");
+            workers.batches.into_inner().unwrap()
+        });
+        assert!(batches[0][1..].iter().all(|size| *size == 1), "one worker does not guess: {batches:?}");
+        assert!(batches[2].len() < batches[0].len(), "{batches:?}");
+    }
+}
+
+#[test]
+fn the_first_answer_comes_before_the_advice() {
+    let (workers, mut first) = (Recorder { count: 2, ..Recorder::default() }, None);
+    let whole = forecast_on(&fleet(100, json!({})), &workers, |answer| {
+        first = Some((answer.clone(), std::mem::take(&mut *workers.said.lock().unwrap())));
+    });
+    let (whole, (first, before), after) =
+        (whole.unwrap(), first.unwrap(), workers.said.into_inner().unwrap());
+    assert_eq!((&first.nodes, first.ends_at, &first.slowest), (&whole.nodes, whole.ends_at, &whole.slowest));
+    assert!(first.slowest.is_some() && first.faster_by.is_empty() && !whole.faster_by.is_empty());
+    assert!(before.contains(&"simulating the plan: 3 of 8 nodes".to_owned()), "{before:?}");
+    assert_eq!(before.last().unwrap(), "simulating pods that use their whole grace period");
+    assert_eq!(after[0], "trying Fastest with 50 nodes and Fastest with 1 node");
+}
