@@ -170,3 +170,17 @@ fn each_tested_version_of_kubernetes_is_tested_every_night() {
     let versions: Vec<&str> = claim.split(", ").collect();
     assert_eq!(nightly["jobs"]["conformance"]["strategy"]["matrix"]["k8s"], serde_json::json!(versions));
 }
+
+#[test]
+fn examples_with_several_nodes_at_once_have_the_fastest_order() {
+    let mut examples = 0;
+    for (path, page) in pages() {
+        for block in page.split("```").skip(1).step_by(2).filter(|block| block.starts_with("yaml")) {
+            let Some((_, rest)) = block.split_once("maxConcurrentNodes: ") else { continue };
+            let is_one = rest.split([',', '}', ' ', '\n']).next() == Some("1");
+            assert!(is_one || block.contains("order: Fastest"), "{}:\n{block}", path.display());
+            examples += 1;
+        }
+    }
+    assert!(examples >= 3, "only {examples} examples");
+}

@@ -11,7 +11,7 @@ use kube::api::{Patch, PatchParams};
 use serde_json::json;
 
 use super::case::{Case, own};
-use super::support::TIMEOUT;
+use super::support::{TIMEOUT, over};
 
 /// The argument of `prlimit` that limits the memory of a process to 512 MB.
 const MEMORY_CAP: &str = "--data=536870912";
@@ -20,6 +20,7 @@ pub fn cases() -> Vec<Case> {
     vec![
         own!(270, drains_beside_a_deployment_with_millions_of_replicas),
         own!(271, writes_no_status_that_changes_nothing),
+        own!(410, a_plan_by_name_says_what_the_fastest_order_saves),
     ]
 }
 
@@ -137,5 +138,37 @@ async fn writes_no_status_that_changes_nothing(env: CaseEnv) -> Result<()> {
     let late =
         statuses.iter().find(|status| status.expected_end.as_ref().is_some_and(|end| end.0 >= deadline.0));
     ensure!(late.is_none(), "the ETA is the deadline of the maintenance: {:?}", late.map(describe_status));
+    Ok(())
+}
+
+async fn a_plan_by_name_says_what_the_fastest_order_saves(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a", "b", "c", "d", "e", "f", "g", "h", "i", "j"], 1).await?;
+    let apps: Vec<String> = (0..nodes.len()).map(|number| format!("app{number}")).collect();
+    for app in &apps {
+        env.namespace.deployment(app, 1, &Template::new().sim("ready-after", "15s")).await?;
+    }
+    for app in &apps {
+        env.namespace.all_ready(app, 1).await?;
+    }
+    env.nodes(["spare"], 110).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
+    plan.shows("the hint", TIMEOUT, |status| {
+        let hint = "with pace.order: Fastest the plan would end";
+        status.warnings.iter().any(|of| of.reason == "FasterOrder") && ready_message(status).contains(hint)
+    })
+    .await?;
+
+    plan.change(json!({"pace": {"order": "Fastest"}})).await?;
+    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure!(status.warnings.is_empty(), "{:?}", status.warnings);
+    let query = [
+        "get",
+        "events",
+        "--all-namespaces",
+        "--field-selector=reason=FasterOrder",
+        "--output=jsonpath={.items[*].type}",
+    ];
+    let types = env.installation.testbed.kubectl(&query).await?;
+    ensure!(types.trim() == "Normal", "the events have the types {types}");
     Ok(())
 }

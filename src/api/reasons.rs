@@ -344,6 +344,8 @@ reasons! {
         NeedRemains,
         /// `nodes.maxSignalled` can never be exceeded.
         NoSignalLimit,
+        /// The run would end much sooner with `pace.order: Fastest`. This is a hint, and its event has the type Normal.
+        FasterOrder,
     }
 }
 

@@ -40,8 +40,8 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::DrainPlan;
-use crate::memory::ExpectedCourse;
+use crate::api::{DrainPlan, DrainPlanStatus};
+use crate::memory::{ExpectedCourse, Saving};
 use crate::simulate::TraceEvent;
 use course::Course;
 use trials::{Summary, Trials};
@@ -55,6 +55,10 @@ pub use page::{body, page};
 pub use question::{Assumptions, Question};
 pub use report::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait, span};
 pub use workers::{OneByOne, Progress, Workers};
+
+/// A plan by name mentions the fastest order if that saves more than this share of its remaining time, and at least so many seconds.
+const HINT_PERCENT: i64 = 20;
+const HINT_SECONDS: i64 = 60;
 
 /// Why there is no forecast.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -172,18 +176,49 @@ pub fn expected_course(question: &Question) -> Option<ExpectedCourse> {
 
 /// Answers like [`expected_course`]. `watch` may look at each step.
 pub fn watch_expected_course(question: &Question, watch: Watch<'_>) -> Option<ExpectedCourse> {
+    watch_compared_course(question, watch, None)
+}
+
+/// Answers like [`watch_expected_course`]. With `fastest`, a plan that ends is simulated once more, in the fastest order.
+pub fn watch_compared_course(
+    question: &Question,
+    watch: Watch<'_>,
+    fastest: Option<Watch<'_>>,
+) -> Option<ExpectedCourse> {
     let plan = find(question).ok()?;
-    let forecast = match course::run_watched(question, plan, watch) {
-        Ok(course) => report::report(plan, question, course, Vec::new()),
+    let course = match course::run_watched(question, plan, watch) {
+        Ok(course) => course,
         Err(limit) => return Some(ExpectedCourse::declined(limit.to_string())),
     };
+    let fastest_saves = fastest.and_then(|watch| saving_of_fastest(question, plan, &course, watch));
+    let forecast = report::report(plan, question, course, Vec::new());
     let blocked = forecast.nodes.into_iter().filter(|node| node.blocked).map(|node| node.name);
     Some(ExpectedCourse {
         ends_at: forecast.ends_at,
         fits_window: forecast.fits_window,
         blocked: blocked.collect(),
         declined: None,
+        fastest_saves,
     })
+}
+
+/// Returns what the fastest order saves, if that is worth a hint and no node or pod is worse off.
+fn saving_of_fastest(
+    question: &Question,
+    plan: &DrainPlan,
+    course: &Course,
+    watch: Watch<'_>,
+) -> Option<Saving> {
+    let remaining = course.ended_at?.duration_since(course.started_at?.max(question.now)).as_secs();
+    if remaining <= HINT_SECONDS {
+        return None;
+    }
+    let (question, changed) = trials::in_fastest_order(question, plan, None);
+    let fastest = course::run_watched(&question, &changed, watch).ok()?;
+    let seconds = Summary::of(&fastest).saving_over(Summary::of(course))?;
+    let run = plan.status.as_ref().map_or(1, DrainPlanStatus::current_run);
+    let is_large = seconds >= HINT_SECONDS && seconds * 100 > remaining * HINT_PERCENT;
+    is_large.then_some(Saving { run, seconds, remaining })
 }
 
 fn beyond(question: &Question, limit: Limit) -> NoForecast {

@@ -8,7 +8,7 @@ use super::course::{Course, NodeCourse, WaitCourse, maintenance};
 use super::faster::Cost;
 use super::gaps::{self, NotChecked};
 use super::question::Question;
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning};
+use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning, WarningReason};
 use crate::explain::NOT_FORESEEN;
 use crate::planner::Calendar;
 
@@ -231,13 +231,16 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
     let mut nodes: Vec<NodeForecast> =
         course.nodes.into_iter().map(|(name, course)| node(name, course, ends_at)).collect();
     nodes.sort_by(|a, b| (a.blocked, a.starts_at, &a.name).cmp(&(b.blocked, b.starts_at, &b.name)));
+    let mut warnings = course.warnings;
+    // `faster_by` has the present saving.
+    warnings.retain(|warning| warning.reason != WarningReason::FasterOrder.as_str());
     Forecast {
         plan: plan.name_any(),
         now: question.now,
         starts_at,
         ends_at,
         message: course.message,
-        warnings: course.warnings,
+        warnings,
         not_checked,
         seconds: ends_at.zip(starts_at).map(|(end, start)| end.duration_since(start).as_secs()),
         fits_window: window.map(|_| closes_at.is_none_or(|closes| ends_at.is_some_and(|end| end <= closes))),

@@ -21,6 +21,18 @@ pub struct ExpectedCourse {
     pub blocked: Vec<String>,
     /// Why the plan was not simulated to its end, as a sentence.
     pub declined: Option<String>,
+    /// What `pace.order: Fastest` would save, if that was simulated and is worth a hint.
+    pub fastest_saves: Option<Saving>,
+}
+
+/// How much sooner a run would end.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct Saving {
+    /// The number of the run.
+    pub run: i32,
+    pub seconds: i64,
+    /// The seconds that the run still took at the time of the simulation.
+    pub remaining: i64,
 }
 
 impl ExpectedCourse {

@@ -17,7 +17,7 @@ pub use checks::{
 };
 pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample, Template};
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
-pub use expectations::{ExpectedCourse, Terminations};
+pub use expectations::{ExpectedCourse, Saving, Terminations};
 pub use jobs::{JobView, JobViews};
 pub use permissions::{Permission, Permissions, Right};
 pub use watch_gaps::WatchGaps;

@@ -2,16 +2,17 @@
 
 use std::ops::ControlFlow;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::sync::Arc;
 use std::time::Duration;
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 use tokio::sync::oneshot;
 use tokio::time::Instant;
 
-use crate::api::DrainPlan;
-use crate::forecast::{Assumptions, Question, watch_expected_course};
+use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, WarningReason};
+use crate::forecast::{Assumptions, Question, Watch, watch_compared_course};
 use crate::memory::ExpectedCourse;
 use crate::planner::Settings;
 use crate::reconciler::Reconciler;
@@ -37,11 +38,19 @@ pub struct Forecaster {
     next: Instant,
     /// How long the youngest run had lasted when the last simulation began.
     youngest_run: Duration,
+    /// The last run of each plan, by its uid, that was also simulated in the fastest order.
+    compared: HashMap<String, i32>,
 }
 
 impl Forecaster {
     pub fn new(settings: Settings) -> Self {
-        Self { settings, running: None, next: Instant::now(), youngest_run: Duration::MAX }
+        Self {
+            settings,
+            running: None,
+            next: Instant::now(),
+            youngest_run: Duration::MAX,
+            compared: HashMap::default(),
+        }
     }
 
     /// Starts a simulation if plans have work to do and the last one was long enough ago.
@@ -70,6 +79,7 @@ impl Forecaster {
             let courses = asked.into_iter().map(|(uid, _)| (uid, ExpectedCourse::declined(why.clone())));
             return drop(done.send((courses.collect(), Duration::ZERO)));
         }
+        let compared = self.take_comparisons(&plans);
         let mut question = Question {
             cluster: reconciler.cluster().clone(),
             plans: plans.iter().map(|plan| DrainPlan::clone(plan)).collect(),
@@ -83,13 +93,27 @@ impl Forecaster {
         };
         let simulate = move |plan| {
             question.plan = plan;
-            course_within(&question, MAX_DURATION)
+            course_within(&question, MAX_DURATION, compared.contains(&question.plan))
         };
         // A thread of its own does not keep the process from ending, as a task of the runtime would.
         let thread = std::thread::Builder::new().name("forecast".to_owned());
         if let Err(error) = thread.spawn(move || drop(done.send(simulate_each(asked, simulate)))) {
             tracing::warn!(%error, "cannot start a thread for the forecast; plans go on without an ETA");
         }
+    }
+
+    /// Returns the names of the plans to simulate in the fastest order too. Each run gets one such simulation.
+    fn take_comparisons(&mut self, plans: &[Arc<DrainPlan>]) -> HashSet<String> {
+        self.compared.retain(|uid, _| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid)));
+        let mut names = HashSet::default();
+        for plan in plans.iter().filter(|plan| is_interesting(plan) && !plan.spec.is_fastest()) {
+            let Some(status) = plan.status.as_ref().filter(|status| may_need_hint(status)) else { continue };
+            let run = status.current_run();
+            if self.compared.insert(plan.uid().unwrap_or_default(), run) != Some(run) {
+                names.insert(plan.name_any());
+            }
+        }
+        names
     }
 
     /// Returns the result of the simulation, or waits for ever if none is running. Without a result no plan has a course, so
@@ -113,6 +137,13 @@ fn is_interesting(plan: &DrainPlan) -> bool {
     is_active && !stands_by && !plan.spec.suspend && !plan.spec.preflight_only
 }
 
+/// Whether the order of a run still matters, and no leader has said so yet.
+fn may_need_hint(status: &DrainPlanStatus) -> bool {
+    status.phase == Some(PlanPhase::Running)
+        && status.node_counts.as_ref().is_some_and(|nodes| nodes.total > 1 && nodes.pending > 0)
+        && status.warnings.iter().all(|warning| warning.reason != WarningReason::FasterOrder.as_str())
+}
+
 /// Simulates plans, which are given by uid and name. A panic costs one plan its forecast, and nothing else.
 fn simulate_each(
     plans: Vec<(String, String)>,
@@ -127,24 +158,27 @@ fn simulate_each(
     (plans.into_iter().filter_map(course).collect(), started.elapsed())
 }
 
-/// Simulates a plan, unless that takes longer than `limit`.
-fn course_within(question: &Question, limit: Duration) -> Option<ExpectedCourse> {
+/// Simulates a plan, unless that takes longer than `limit`. With `compares`, the fastest order gets the rest of that time.
+fn course_within(question: &Question, limit: Duration, compares: bool) -> Option<ExpectedCourse> {
     let (until, mut is_late) = (Instant::now() + limit, false);
-    let course = watch_expected_course(question, &mut |_, _| {
-        is_late = Instant::now() >= until;
-        if is_late { ControlFlow::Break(()) } else { ControlFlow::Continue(()) }
-    });
+    let go_on = || if Instant::now() < until { ControlFlow::Continue(()) } else { ControlFlow::Break(()) };
+    let fastest: Watch<'_> = &mut |_, _| go_on();
+    let own: Watch<'_> = &mut |_, _| {
+        let flow = go_on();
+        is_late = flow.is_break();
+        flow
+    };
+    let course = watch_compared_course(question, own, compares.then_some(fastest));
     let why = || format!("its simulation takes longer than {} s", limit.as_secs());
     if is_late { Some(ExpectedCourse::declined(why())) } else { course }
 }
 
 #[cfg(test)]
 mod tests {
-    use std::sync::Arc;
-
     use serde_json::json;
 
     use super::*;
+    use crate::api::NodeCounts;
     use crate::cluster::{Cluster, Files, Pod};
     use crate::reconciler::{Now, ObservedPlan, PlanChange};
 
@@ -192,6 +226,30 @@ mod tests {
     }
 
     #[test]
+    fn each_run_by_name_is_simulated_once_in_the_fastest_order() {
+        let compares = |forecaster: &mut Forecaster, change: serde_json::Value| {
+            let mut plan = json!(plan(false));
+            let nodes = NodeCounts { total: 3, pending: 2, ..NodeCounts::default() };
+            json_patch::merge(&mut plan, &json!({"status": {"nodeCounts": nodes}}));
+            json_patch::merge(&mut plan, &change);
+            forecaster.take_comparisons(&[Arc::new(serde_json::from_value(plan).unwrap())]).contains("p")
+        };
+        let mut forecaster = Forecaster::new(Settings::default());
+        for needless in [
+            json!({"spec": {"pace": {"order": "Fastest"}}}),
+            json!({"status": {"phase": "Scheduled"}}),
+            json!({"status": {"nodeCounts": {"total": 1, "pending": 1}}}),
+            json!({"status": {"nodeCounts": {"pending": 0}}}),
+            json!({"status": {"warnings": [{"reason": "FasterOrder", "message": "from the last leader"}]}}),
+        ] {
+            assert!(!compares(&mut forecaster, needless.clone()), "{needless}");
+        }
+        let rounds = [1, 1, 2, 2].map(|run| compares(&mut forecaster, json!({"status": {"run": run}})));
+        assert_eq!(rounds, [true, false, true, false]);
+        assert!(forecaster.take_comparisons(&[]).is_empty() && forecaster.compared.is_empty());
+    }
+
+    #[test]
     fn a_panic_costs_one_plan_its_forecast() {
         let plans = ["bad", "good"].map(|name| (name.to_owned(), name.to_owned()));
         let (courses, _) = simulate_each(plans.to_vec(), |name| {
@@ -212,7 +270,7 @@ mod tests {
             settings: Settings::default(),
             assumptions: Assumptions::default(),
         };
-        let declined = |limit| course_within(&question, limit).unwrap().declined;
+        let declined = |limit| course_within(&question, limit, true).unwrap().declined;
         assert_eq!(declined(Duration::ZERO).as_deref(), Some("its simulation takes longer than 0 s"));
         assert_eq!(declined(Duration::from_hours(1)), None);
     }

@@ -1,11 +1,12 @@
-//! Advice from several workers.
+//! Advice from several workers, and the comparison of the orders for the controller.
 
+use std::ops::ControlFlow;
 use std::sync::Mutex;
 
 use serde_json::{Value, json};
 
 use super::{Objects, over};
-use crate::forecast::{Progress, Question, Workers, forecast, forecast_on};
+use crate::forecast::{Progress, Question, Workers, forecast, forecast_on, watch_compared_course};
 
 /// Workers that only pretend to be many. They record the size of each batch, and the progress.
 #[derive(Default)]
@@ -73,4 +74,29 @@ fn the_first_answer_comes_before_the_advice() {
     assert!(before.contains(&"simulating the plan: 3 of 8 nodes".to_owned()), "{before:?}");
     assert_eq!(before.last().unwrap(), "simulating pods that use their whole grace period");
     assert_eq!(after[0], "trying Fastest with 50 nodes and Fastest with 1 node");
+}
+
+#[test]
+fn only_a_large_saving_of_the_fastest_order_is_worth_a_hint() {
+    let saving = |question: &Question| {
+        let (mut own, mut fastest) =
+            (|_: &_, _: &_| ControlFlow::Continue(()), |_: &_, _: &_| ControlFlow::Continue(()));
+        watch_compared_course(question, &mut own, Some(&mut fastest)).unwrap().fastest_saves
+    };
+    let slow = fleet(100, json!({}));
+    assert_eq!(saving(&slow).unwrap().seconds, forecast(&slow).unwrap().faster_by[0].seconds);
+    assert_eq!(saving(&fleet(6, json!({}))), None, "less than a minute");
+
+    let long_soak = fleet(100, json!({"soak": "80s"}));
+    let answer = forecast(&long_soak).unwrap();
+    assert!((60..answer.seconds.unwrap() / 5).contains(&answer.faster_by[0].seconds), "{answer:#?}");
+    assert_eq!(saving(&long_soak), None, "less than a fifth");
+}
+
+#[test]
+fn a_forecast_does_not_repeat_the_hint_of_the_status() {
+    let mut question = fleet(100, json!({}));
+    let status = json!({"phase": "Running", "startedAt": super::time(0), "warnings": [{"reason": "FasterOrder", "message": "old"}]});
+    question.plans[0].status = serde_json::from_value(status).unwrap();
+    assert_eq!(forecast(&question).unwrap().warnings, []);
 }

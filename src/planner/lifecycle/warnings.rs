@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::versions;
-use crate::api::{DrainPlanSpec, IntOrPercent, WaitFor, WarningReason, names};
+use crate::api::{DrainPlanSpec, IntOrPercent, PlanWarning, WaitFor, WarningReason, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -58,6 +58,23 @@ pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     });
     for (reason, warning) in warnings {
         draft.state.warn(reason, warning);
+    }
+    check_order(draft, ctx);
+}
+
+/// Says once in a run what the fastest order would save. The status keeps the hint, until the plan has that order.
+fn check_order(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let (uid, state) = (draft.uid(), &mut draft.state);
+    let is_hint = |warning: &PlanWarning| warning.reason == WarningReason::FasterOrder.as_str();
+    if draft.plan.spec.is_fastest() {
+        state.warnings.retain(|warning| !is_hint(warning));
+    } else if let Some(saving) = ctx.memory.expected.get(uid).and_then(|course| course.fastest_saves)
+        && saving.run == state.run
+        && state.started_at.is_some()
+        && state.finished.is_none()
+        && !state.warnings.iter().any(is_hint)
+    {
+        state.warn(WarningReason::FasterOrder, messages::faster_order(saving));
     }
 }
 

@@ -27,7 +27,7 @@ use crate::api::{
 };
 use crate::cluster::{Pdb, Pod};
 use crate::explain::Wait;
-use crate::memory::ExpectedCourse;
+use crate::memory::{ExpectedCourse, Saving};
 
 // --- plans ---
 
@@ -79,6 +79,15 @@ pub fn expected_course(course: &ExpectedCourse) -> Option<String> {
     } else {
         format!("{fits}, and will not drain {} (kubectl drainplan forecast says why)", list(&course.blocked))
     })
+}
+
+/// The run would end sooner in the fastest order.
+pub fn faster_order(saving: Saving) -> String {
+    let [sooner, remaining] =
+        [saving.seconds, saving.remaining].map(|seconds| span(SignedDuration::from_secs(seconds)));
+    format!(
+        "with pace.order: Fastest the plan would end {sooner} sooner, of {remaining} that were left; you can set it while the plan runs"
+    )
 }
 
 /// The rest of the window is too short for a node.

@@ -99,7 +99,10 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     }
     for warning in new.warnings.iter().filter(|warning| !old.warnings.contains(warning)) {
         if let Some(reason) = WarningReason::parse(&warning.reason) {
-            add(Severity::Warning, reason.as_str(), "Drain", warning.message.clone());
+            // Warning events are forwarded as alerts, and a slower order is no fault.
+            let severity =
+                if reason == WarningReason::FasterOrder { Severity::Normal } else { Severity::Warning };
+            add(severity, reason.as_str(), "Drain", warning.message.clone());
         }
     }
     let stalled = |status: &DrainPlanStatus| {

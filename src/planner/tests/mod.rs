@@ -13,6 +13,7 @@ mod daemon_budgets;
 mod deadlock;
 mod deletions;
 mod endings;
+mod faster_order;
 mod fastest;
 mod gates;
 mod health;
