@@ -9,7 +9,7 @@ use super::avoiding_pods::AvoidingPods;
 use super::interner::Interner;
 use super::list_progress::ListProgress;
 use super::node_indexes::NodeIndexes;
-use super::pod_indexes::{PodsByBudget, PodsByNode, PodsByOwner, remove, sorted};
+use super::pod_indexes::{PodsByBudget, PodsByNode, PodsByOwner, PodsOfOwner, remove, sorted};
 use super::revisions::Revisions;
 use super::surge_index::SurgeIndex;
 use super::{
@@ -311,7 +311,7 @@ impl Cluster {
     }
 
     fn room_changed(&mut self, node: Option<&Text>) {
-        let known = node.filter(|name| self.nodes.contains_key(*name));
+        let known = node.filter(|name| self.node(name).is_some());
         self.room_revisions.changed(&known.cloned().unwrap_or_default());
     }
 
@@ -414,7 +414,7 @@ impl Cluster {
     /// Returns the node of that name.
     #[must_use]
     pub fn node(&self, name: &str) -> Option<&Arc<Node>> {
-        self.nodes.get(name)
+        self.node_indexes.all.get(name)
     }
     /// Whether the pod's node is known and not Ready, so that the pod cannot become Ready either.
     #[must_use]
@@ -468,6 +468,11 @@ impl Cluster {
     /// Returns the pods of an owner by its uid, and those of a Deployment's ReplicaSets.
     pub fn pods_of<'a>(&'a self, owner: &str) -> impl Iterator<Item = &'a Arc<Pod>> {
         self.pods_by_owner.pods_of(owner)
+    }
+    /// Counts [`Self::pods_of`], without looking at them.
+    #[must_use]
+    pub fn count_pods_of(&self, owner: &str) -> PodsOfOwner {
+        self.pods_by_owner.count(owner)
     }
     /// Returns the pods that a budget selects, by name. The budget need not be in the cluster.
     pub fn pods_selected_by<'a>(&'a self, budget: &'a Pdb) -> impl Iterator<Item = &'a Arc<Pod>> {

@@ -35,6 +35,18 @@ impl<T: ?Sized> Hash for SameAs<T> {
     }
 }
 
+/// Returns the value of a key in pairs that are sorted by key.
+pub(crate) fn value_of<'p, T>(pairs: &'p [(Text, T)], key: &str) -> Option<&'p T> {
+    // Most keys differ in their length. So a short list is faster to read through than to bisect.
+    const SHORT: usize = 32;
+    let found = if pairs.len() <= SHORT {
+        pairs.iter().find(|(other, _)| **other == *key)
+    } else {
+        pairs.get(pairs.binary_search_by(|(other, _)| (**other).cmp(key)).ok()?)
+    };
+    found.map(|(_, value)| value)
+}
+
 /// Labels, sorted by key. All pods of a template share one copy.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub struct Labels(Arc<LabelPairs>);
@@ -74,8 +86,7 @@ impl Labels {
     /// Returns the value of a label.
     #[must_use]
     pub fn get(&self, key: &str) -> Option<&Text> {
-        let at = self.0.binary_search_by(|(k, _)| (**k).cmp(key)).ok()?;
-        self.0.get(at).map(|(_, value)| value)
+        value_of(&self.0, key)
     }
     /// Returns all pairs, sorted by key.
     pub fn iter(&self) -> impl Iterator<Item = (&Text, &Text)> {

@@ -44,6 +44,7 @@ pub use files::{
 pub use index::{Cluster, News};
 pub use intermediaries::{Intermediaries, Webhook};
 pub use kind::ObjectKind;
+pub(crate) use labels::value_of;
 pub use labels::{Labels, Operator, Requirement, SameAs, Selector, Text};
 pub use list_progress::BadObject;
 pub use node::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, OUT_OF_SERVICE, Taint};
@@ -55,6 +56,7 @@ pub use pod::{
     ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy, Running,
     Start,
 };
+pub use pod_indexes::PodsOfOwner;
 pub use resources::{Resources, quantity};
 pub use startup::Startup;
 pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};

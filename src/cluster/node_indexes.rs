@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
+use foldhash::HashMap;
+
 use super::{DrainSign, Node, Text};
 use crate::api::names;
 
@@ -15,6 +17,8 @@ type Nodes = BTreeMap<Text, Arc<Node>>;
 /// The nodes that every decision has to look at.
 #[derive(Debug, Default, Clone)]
 pub(super) struct NodeIndexes {
+    /// A node is found faster here than among the sorted ones.
+    pub(super) all: HashMap<Text, Arc<Node>>,
     /// Nodes with an annotation, a label, a taint or a condition of drainplan. The result of a standing plan is on all its nodes, and
     /// does not count.
     pub(super) marked: Nodes,
@@ -38,6 +42,7 @@ impl NodeIndexes {
                     .iter()
                     .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
                 || node.maintenance.values().any(|is_ours| *is_ours);
+        self.all.insert(node.name.clone(), Arc::clone(node));
         set(&mut self.marked, node, is_marked);
         set(&mut self.with_drain_sign, node, DrainSign::on(node).is_some());
         set(&mut self.unhealthy, node, node.is_unhealthy());
@@ -61,6 +66,7 @@ impl NodeIndexes {
 
     /// Removes a node.
     pub(super) fn remove(&mut self, name: &str) {
+        self.all.remove(name);
         for nodes in
             [&mut self.marked, &mut self.with_drain_sign, &mut self.unhealthy, &mut self.control_plane]
         {

@@ -41,6 +41,37 @@ impl PodsByNode {
 pub(super) struct PodsByOwner {
     pods: HashMap<Text, BTreeMap<PodKey, Arc<Pod>>>,
     replica_sets: HashMap<Text, BTreeSet<Text>>,
+    /// Each decision asks for the numbers of up to a thousand owners.
+    counts: HashMap<Text, PodsOfOwner>,
+}
+
+/// How many pods of an owner are in each state.
+#[derive(Debug, Default, Clone, Copy, PartialEq, Eq)]
+pub struct PodsOfOwner {
+    /// Ready, and not terminating.
+    pub ready: i32,
+    /// On a node, and neither terminating nor finished.
+    pub placed: i32,
+    /// Without a node.
+    pub unbound: i32,
+}
+
+impl PodsOfOwner {
+    fn of(pod: &Pod) -> Self {
+        Self {
+            ready: (pod.ready && !pod.terminating()).into(),
+            placed: (pod.node.is_some() && !pod.terminating() && !pod.finished()).into(),
+            unbound: pod.node.is_none().into(),
+        }
+    }
+
+    fn plus(self, sign: i32, other: Self) -> Self {
+        Self {
+            ready: self.ready + sign * other.ready,
+            placed: self.placed + sign * other.placed,
+            unbound: self.unbound + sign * other.unbound,
+        }
+    }
 }
 
 impl PodsByOwner {
@@ -52,6 +83,13 @@ impl PodsByOwner {
         direct.into_iter().chain(replica_sets.filter_map(|uid| self.pods.get(uid))).flat_map(BTreeMap::values)
     }
 
+    /// Counts [`Self::pods_of`].
+    pub(super) fn count(&self, owner: &str) -> PodsOfOwner {
+        let replica_sets = self.replica_sets_of(owner).map(AsRef::as_ref).filter(|uid| *uid != owner);
+        let counts = replica_sets.chain([owner]).filter_map(|uid| self.counts.get(uid));
+        counts.fold(PodsOfOwner::default(), |sum, counts| sum.plus(1, *counts))
+    }
+
     /// Returns the uids of a Deployment's ReplicaSets.
     pub(super) fn replica_sets_of(&self, owner: &str) -> impl Iterator<Item = &Text> {
         self.replica_sets.get(owner).into_iter().flatten()
@@ -60,6 +98,16 @@ impl PodsByOwner {
     /// Replaces the old state of a pod by the new one.
     pub(super) fn update_pod(&mut self, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
         replace_pod(&mut self.pods, |pod| pod.owner.as_ref().map(|owner| &owner.uid), old, new);
+        for (pod, sign) in [(new.map(AsRef::as_ref), 1), (old, -1)] {
+            let Some((pod, owner)) = pod.and_then(|pod| Some((pod, &pod.owner.as_ref()?.uid))) else {
+                continue;
+            };
+            let counts = self.counts.entry(owner.clone()).or_default();
+            *counts = counts.plus(sign, PodsOfOwner::of(pod));
+            if *counts == PodsOfOwner::default() {
+                self.counts.remove(owner);
+            }
+        }
     }
 
     /// Replaces the old state of a workload by the new one.
@@ -230,7 +278,33 @@ impl BudgetsByLabels {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::cluster::Cluster;
+    use crate::cluster::{Cluster, OwnerRef};
+
+    #[test]
+    fn counts_the_pods_of_an_owner_as_they_change() {
+        let mut cluster = Cluster::new();
+        let pod = |name: &str, owner: &str, node: Option<&str>, ready| {
+            let (api_version, kind) = ("apps/v1".into(), "ReplicaSet".into());
+            let owner = Some(Arc::new(OwnerRef { api_version, kind, name: owner.into(), uid: owner.into() }));
+            Pod { name: name.into(), owner, node: node.map(Text::from), ready, ..Pod::default() }
+        };
+        let changes = [
+            (pod("a", "web", None, false), (0, 0, 1)),
+            (pod("a", "web", Some("n"), false), (0, 1, 0)),
+            (pod("a", "web", Some("n"), true), (1, 1, 0)),
+            (pod("a", "web", Some("n"), true), (1, 1, 0)),
+            (pod("b", "web", Some("n"), true), (2, 2, 0)),
+            (pod("a", "db", Some("n"), true), (1, 1, 0)),
+        ];
+        for (pod, (ready, placed, unbound)) in changes {
+            cluster.apply_pod(pod);
+            assert_eq!(cluster.count_pods_of("web"), PodsOfOwner { ready, placed, unbound });
+        }
+        for name in ["a", "b"] {
+            cluster.delete_pod(&pod(name, "web", None, false).key());
+        }
+        assert_eq!(cluster.count_pods_of("web"), PodsOfOwner::default());
+    }
 
     #[test]
     fn keeps_nothing_of_namespaces_without_pods() {

@@ -1,6 +1,7 @@
 //! Amounts of resources: what pods request, and what nodes have for them.
 
 use super::Text;
+use super::labels::value_of;
 
 /// Amounts by the name of the resource, such as `cpu`, in thousandths.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
@@ -17,8 +18,7 @@ impl Resources {
     /// Returns the amount of a resource; 0 if it is absent.
     #[must_use]
     pub fn amount(&self, resource: &str) -> i64 {
-        let at = self.0.binary_search_by(|(name, _)| (**name).cmp(resource)).ok();
-        at.and_then(|at| self.0.get(at)).map_or(0, |(_, amount)| *amount)
+        value_of(&self.0, resource).copied().unwrap_or(0)
     }
 
     /// Returns all amounts, by name.
