@@ -113,6 +113,9 @@ pub(super) fn sync_budget(world: &mut WorldState, key: &BudgetKey) {
 
 /// Returns the pods that were evicted and are not terminating yet (`buildDisruptedPodMap`).
 fn evicted_pods(world: &WorldState, budget: &Pdb) -> BTreeMap<Text, Timestamp> {
+    if budget.status.disrupted_pods.is_empty() {
+        return BTreeMap::new();
+    }
     let kept = |pod: &Pod| {
         let since = budget.status.disrupted_pods.get(&pod.name)?;
         let believed = since.saturating_add(DELETION_TIMEOUT).is_ok_and(|until| until >= world.now);

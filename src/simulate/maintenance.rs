@@ -112,7 +112,7 @@ fn begin_work(world: &mut WorldState, node: &Node, plan: &str, done: Duration) {
             let back = as_new(node);
             apply_node_step(world, NodeStep::Delete(name));
             if let Delay::After(wait) = setup.well {
-                world.after(wait, Event::Node(NodeStep::Add(back)));
+                world.after(wait, Event::Node(Box::new(NodeStep::Add(back))));
             }
         }
         Work::Release => {

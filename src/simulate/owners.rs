@@ -25,7 +25,7 @@ pub(super) fn is_migrated(world: &WorldState, workload: &str, pod: &Pod) -> bool
 pub(super) fn owner_objects(world: &WorldState) -> Vec<Object> {
     let cluster = world.store.cluster();
     let mut objects = Vec::new();
-    for owner in world.owners.values() {
+    for (_, owner) in world.sorted_owners() {
         let uids = owner.deployment.iter().chain(owner.reference.as_ref().map(|reference| &reference.uid));
         for uid in uids {
             let workload = cluster.workload(uid).map(|workload| Object::Workload((**workload).clone()));
@@ -50,7 +50,7 @@ pub(super) fn wake_daemon_sets(world: &mut WorldState) {
         // The pods of a DaemonSet stay on their nodes there.
         return;
     }
-    let sets = world.owners.iter().filter(|(_, owner)| owner.setup.kind == OwnerKind::DaemonSet);
+    let sets = world.sorted_owners().filter(|(_, owner)| owner.setup.kind == OwnerKind::DaemonSet);
     let keys: Vec<String> = sets.map(|(key, _)| key.clone()).collect();
     for key in keys {
         wake_owner(world, &key);
@@ -58,7 +58,7 @@ pub(super) fn wake_daemon_sets(world: &mut WorldState) {
 }
 
 pub(super) fn wake_all_owners(world: &mut WorldState) {
-    let keys: Vec<String> = world.owners.keys().cloned().collect();
+    let keys: Vec<String> = world.sorted_owners().map(|(key, _)| key.clone()).collect();
     for key in keys {
         wake_owner(world, &key);
     }

@@ -4,6 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
+use foldhash::{HashMap, HashSet};
 use jiff::{SignedDuration, Timestamp};
 
 use super::call::{Call, Response};
@@ -25,7 +26,7 @@ pub(super) enum Event {
     #[cfg(feature = "faults")]
     Fault(super::faults::FaultEvent),
     /// A maintenance changes a node.
-    Node(NodeStep),
+    Node(Box<NodeStep>),
     /// The next event of a watch arrives at a process.
     Deliver {
         process: usize,
@@ -127,11 +128,11 @@ pub(super) struct WorldState {
     pub(super) sequence: u64,
     pub(super) seed: Random,
     pub(super) chance: BTreeMap<&'static str, Random>,
-    pub(super) owners: BTreeMap<String, Owner>,
+    pub(super) owners: HashMap<String, Owner>,
     /// The operators, by workload.
     pub(super) operators: BTreeMap<String, Operator>,
     pub(super) kubelets: BTreeMap<Text, Kubelet>,
-    pub(super) pods: BTreeMap<Text, PodState>,
+    pub(super) pods: HashMap<Text, PodState>,
     pub(super) manager_up: bool,
     /// Whether the controller may evict pods.
     pub(super) permission: Permission,
@@ -143,10 +144,10 @@ pub(super) struct WorldState {
     /// The pods that the scheduler has to place.
     pub(super) unbound: BTreeSet<PodKey>,
     pub(super) origin: Origin,
-    pub(super) budgets_due: BTreeSet<BudgetKey>,
+    pub(super) budgets_due: HashSet<BudgetKey>,
     /// How many writes in a row had a conflict, by budget.
     pub(super) conflicts: BTreeMap<BudgetKey, u32>,
-    pub(super) owners_due: BTreeSet<String>,
+    pub(super) owners_due: HashSet<String>,
     pub(super) operators_due: BTreeSet<String>,
     pub(super) processes: Vec<Process>,
     /// The workload whose pods run the processes.
@@ -181,10 +182,10 @@ impl WorldState {
             sequence: 0,
             seed: Random::new(seed),
             chance: BTreeMap::new(),
-            owners: BTreeMap::new(),
+            owners: HashMap::default(),
             operators: BTreeMap::new(),
             kubelets: BTreeMap::new(),
-            pods: BTreeMap::new(),
+            pods: HashMap::default(),
             manager_up: true,
             permission: Permission::Granted,
             scheduler_up: true,
@@ -193,9 +194,9 @@ impl WorldState {
             room: Room::default(),
             unbound: BTreeSet::new(),
             origin: Origin::Empty,
-            budgets_due: BTreeSet::new(),
+            budgets_due: HashSet::default(),
             conflicts: BTreeMap::new(),
-            owners_due: BTreeSet::new(),
+            owners_due: HashSet::default(),
             operators_due: BTreeSet::new(),
             processes: Vec::new(),
             controller_workload: None,
@@ -352,6 +353,11 @@ impl WorldState {
         let since = self.lease.since.filter(|_| self.leader() == Some(process));
         let watches = self.processes.get(process).into_iter().flat_map(|process| process.watches.values());
         watches.filter_map(|watch| watch.caught_up_at).fold(since.unwrap_or(Timestamp::MAX), Timestamp::max)
+    }
+
+    /// Returns the workloads by their keys, in order.
+    pub(super) fn sorted_owners(&self) -> impl Iterator<Item = (&String, &Owner)> {
+        self.owners.iter().collect::<BTreeMap<_, _>>().into_iter()
     }
 
     /// Returns the operator of a workload.

@@ -154,7 +154,9 @@ pub(super) fn sync_owner(world: &mut WorldState, key: &str) {
         world.store.edit_workload(&uid, |set| set.replicas = replicas);
     }
     let mut pods = world.pods_of(key);
-    pods.retain(|pod| !is_migrated(world, key, pod));
+    if world.operator_of(key).is_some() {
+        pods.retain(|pod| !is_migrated(world, key, pod));
+    }
     match kind {
         OwnerKind::Deployment | OwnerKind::ReplicaSet | OwnerKind::Custom { .. } => {
             keep_count(world, key, &pods, replicas);
@@ -174,9 +176,9 @@ fn keep_count(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i3
     for _ in active.len()..wanted {
         create_pod(world, key, None, None);
     }
+    let Some(surplus) = active.len().checked_sub(wanted).filter(|surplus| *surplus > 0) else { return };
     // Pods that are not Ready are deleted first, then those with a low deletion cost.
-    active.sort_by_key(|pod| (pod.ready, pod.node.is_some(), !pod.is_deleted_first(), pod.name.clone()));
-    let surplus = active.len().saturating_sub(wanted);
+    active.sort_by_key(|pod| (pod.ready, pod.node.is_some(), !pod.is_deleted_first(), &pod.name));
     for pod in active.into_iter().take(surplus) {
         remove_pod(world, pod);
     }

@@ -179,7 +179,7 @@ fn handle(world: &mut WorldState, event: Event) {
     match event {
         #[cfg(feature = "faults")]
         Event::Fault(event) => faults::handle(world, event),
-        Event::Node(step) => nodes::apply_node_step(world, step),
+        Event::Node(step) => nodes::apply_node_step(world, *step),
         Event::Deliver { process, life, stream } => watches::deliver(world, process, life, stream),
         Event::Relist { process, life, stream } => watches::relist(world, process, life, stream),
         Event::Decide { process, life } => process_start::decide(world, process, life),

@@ -42,7 +42,7 @@ pub fn update_machine(
         world.faults.broken.insert(node.name.clone(), after);
     }
     update.deletes_node.then(|| {
-        world.after(setup.takes / 2, Event::Node(NodeStep::Delete(node.name.to_string())));
+        world.after(setup.takes / 2, Event::Node(Box::new(NodeStep::Delete(node.name.to_string()))));
         setup.takes
     })
 }
