@@ -128,6 +128,13 @@ impl<'a> Explainer<'a> {
         Judgement { changes_at, ..judgement }
     }
 
+    /// Returns what a drain with this policy does with a pod now.
+    #[must_use]
+    pub fn treatment(&self, pod: &Pod, policy: &PodPolicy) -> Treatment {
+        let (action, _) = rules::action(self.snapshot, pod, policy);
+        rules::treatment(self.snapshot.cluster, pod, policy, action, self.snapshot.clock)
+    }
+
     fn judge_now(&self, pod: &Pod, policy: &PodPolicy) -> Judgement {
         let Snapshot { cluster, memory, clock, .. } = self.snapshot;
         let verdict = if policy.deletes_pods {

@@ -1,8 +1,6 @@
 //! What the pods of a node use together.
 
-use foldhash::HashMap;
-
-use crate::cluster::{HostPort, Node, Pod, Resources, Text};
+use crate::cluster::{HostPort, Node, Pod, Resources, Text, value_of};
 
 /// The resources that decide which node has the most room (`noderesources: LeastAllocated`).
 const WEIGHED: [&str; 2] = ["cpu", "memory"];
@@ -15,8 +13,8 @@ pub type Rank = (usize, i64);
 /// What some pods use together.
 #[derive(Debug, Clone, Default)]
 pub struct Load {
-    /// A single request may be the largest 64-bit number.
-    used: HashMap<Text, i128>,
+    /// By name. A single request may be the largest 64-bit number.
+    used: Vec<(Text, i128)>,
     pods: i64,
     ports: Vec<HostPort>,
 }
@@ -34,7 +32,12 @@ impl Load {
         self.pods += i64::from(sign);
         let Some(placement) = &pod.placement else { return };
         for (name, amount) in placement.requests.iter() {
-            *self.used.entry(name.clone()).or_default() += i128::from(sign) * i128::from(amount);
+            let change = i128::from(sign) * i128::from(amount);
+            let at = self.used.partition_point(|(other, _)| other < name);
+            match self.used.get_mut(at).filter(|(other, _)| other == name) {
+                Some((_, used)) => *used += change,
+                None => self.used.insert(at, (name.clone(), change)),
+            }
         }
         for port in &placement.ports {
             if sign > 0 {
@@ -62,7 +65,12 @@ impl Load {
 
     /// Returns how much of a resource is left.
     pub(super) fn left(&self, allocatable: &Resources, name: &str) -> i128 {
-        i128::from(allocatable.amount(name)) - self.used.get(name).copied().unwrap_or(0)
+        i128::from(allocatable.amount(name)) - self.used(name)
+    }
+
+    /// Returns how much of a resource the pods request.
+    pub(super) fn used(&self, name: &str) -> i128 {
+        value_of(&self.used, name).copied().unwrap_or(0)
     }
 
     /// Returns the rank of a node with this load.
@@ -74,12 +82,10 @@ impl Load {
     /// Returns how full a node is, in thousandths. Without amounts it is the number of pods.
     #[must_use]
     pub fn share(&self, allocatable: &Resources) -> i64 {
-        let share = |name: &&str| {
-            let used = self.used.get(*name).copied().unwrap_or(0);
-            (used * 1000).checked_div(i128::from(allocatable.amount(name)))
-        };
-        let shares: Vec<i128> = WEIGHED.iter().filter_map(share).collect();
-        let mean = shares.iter().sum::<i128>().checked_div(i128::try_from(shares.len()).unwrap_or(1));
+        let share = |name: &&str| (self.used(name) * 1000).checked_div(i128::from(allocatable.amount(name)));
+        let shares = WEIGHED.iter().filter_map(share);
+        let (sum, count) = shares.fold((0_i128, 0), |(sum, count), share| (sum + share, count + 1));
+        let mean = sum.checked_div(count);
         mean.and_then(|mean| i64::try_from(mean).ok()).unwrap_or(self.pods)
     }
 }

@@ -32,4 +32,4 @@ pub use neighbours::{Moves, Scene};
 pub use reach::{Reach, is_tied_to};
 pub use replacements::without_other_node;
 pub use unknown::unmodelled;
-pub use vacancies::{Loads, Vacancies};
+pub use vacancies::{Loads, Scarce, Shortage, Vacancies};

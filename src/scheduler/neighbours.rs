@@ -43,6 +43,18 @@ impl<'a> Scene<'a> {
         term.pods.matches(&other.labels) && self.covers(term, &of.namespace, &other.namespace)
     }
 
+    /// Returns the terms of anti-affinity that keep two pods apart, whichever of them has the term.
+    fn terms_between<'p>(
+        &'p self,
+        pod: &'p Pod,
+        placement: &'p Placement,
+        other: &'p Pod,
+    ) -> impl Iterator<Item = &'p PodTerm> {
+        let own = placement.apart.iter().filter(|term| self.matches(term, pod, other));
+        let its = other.placement.iter().flat_map(|its| &its.apart);
+        own.chain(its.filter(|term| self.matches(term, other, pod)))
+    }
+
     /// Returns the namespaces whose pods the terms of a pod are about.
     fn namespaces(&self, pod: &'a Pod, placement: &'a Placement) -> BTreeSet<&'a Text> {
         let mut namespaces: BTreeSet<&Text> = placement.spread.iter().map(|_| &pod.namespace).collect();
@@ -113,7 +125,11 @@ impl<'a> Neighbours<'a> {
             .pods_that_may_avoid(&pod.namespace)
             .filter(|of| !namespaces.contains(&of.namespace));
         let others = namespaces.iter().flat_map(|namespace| scene.cluster.pods_in(namespace)).chain(avoiding);
+        let is_only_apart = placement.near.is_empty() && placement.spread.is_empty();
         for other in others.filter(|other| other.uid != pod.uid) {
+            if is_only_apart && scene.terms_between(pod, placement, other).next().is_none() {
+                continue;
+            }
             if let Some(node) = scene.node_of(other).and_then(|name| scene.cluster.node(name)) {
                 found.count_without_minimum(other, node, 1);
             }
@@ -135,10 +151,9 @@ impl<'a> Neighbours<'a> {
         if placement.near.iter().all(|term| scene.matches(term, pod, other)) {
             placement.near.iter().for_each(|term| self.near.count(node, &term.topology_key, sign));
         }
-        let own = placement.apart.iter().filter(|term| scene.matches(term, pod, other));
-        let its =
-            other.placement.iter().flat_map(|its| &its.apart).filter(|term| scene.matches(term, other, pod));
-        own.chain(its).for_each(|term| self.apart.count(node, &term.topology_key, sign));
+        for term in scene.terms_between(pod, placement, other) {
+            self.apart.count(node, &term.topology_key, sign);
+        }
         let mut is_counted = false;
         for (index, spread) in placement.spread.iter().enumerate() {
             // An empty selector counts no pod here.

@@ -9,7 +9,7 @@ use super::fit::Fit;
 use super::load::{Load, Rank};
 use super::neighbours::{Moves, Scene};
 use super::reach::{ANYWHERE, Reach};
-use crate::cluster::{Cluster, Node, Placement, Pod, Resources, Text};
+use crate::cluster::{Cluster, Node, Pod, Resources, Text};
 
 /// Checking a pod against other orders of arrival costs a look at each node and at each pod that moves. There are so many looks.
 const MAX_LOOKS: usize = 100_000;
@@ -31,6 +31,26 @@ impl Loads {
         self.0.insert(node.name.clone(), (revision, rank, Arc::clone(&load)));
         (rank, load)
     }
+}
+
+/// A pod that may find no node.
+#[derive(Debug, Clone)]
+pub struct Shortage {
+    pub pod: Arc<Pod>,
+    /// `None` if the pod lacks something else than a resource, such as a host port or a node that it selects.
+    pub scarce: Option<Scarce>,
+}
+
+/// The amounts of a resource, in thousandths.
+#[derive(Debug, Clone)]
+pub struct Scarce {
+    pub resource: Text,
+    /// What the pod requests.
+    pub size: i128,
+    /// What is free on the nodes that the pod can use.
+    pub free: i128,
+    /// What the other pods that move to these nodes request.
+    pub arriving: i128,
 }
 
 /// A node that takes pods.
@@ -58,6 +78,8 @@ pub struct Vacancies<'a> {
     moves: Moves,
     /// The pods that have found a node, with its index.
     placed: BTreeMap<BySize, (Arc<Pod>, usize)>,
+    /// What these pods request together.
+    arriving: Load,
     /// The nodes that are away, as they will be when they are back.
     returning: Vec<(Node, Load)>,
     /// What a node has, to compare the sizes of pods.
@@ -87,6 +109,7 @@ impl<'a> Vacancies<'a> {
             nodes,
             moves: pods.iter().map(|pod| (pod.uid.clone(), None)).collect(),
             placed: BTreeMap::new(),
+            arriving: Load::default(),
             returning: Vec::new(),
             measure: returning.first().map(|node| node.allocatable.clone()).unwrap_or_default(),
         };
@@ -103,11 +126,17 @@ impl<'a> Vacancies<'a> {
     ///
     /// Budgets decide in which order pods arrive. With `in_any_order` a pod also counts if the others could use up all its gaps.
     pub fn lacking(&mut self, node: &Node, pods: &[Arc<Pod>], in_any_order: bool) -> Option<Arc<Pod>> {
+        self.shortage(node, pods, in_any_order).map(|shortage| shortage.pod)
+    }
+
+    /// Answers like [`Self::lacking`], with the amounts.
+    pub fn shortage(&mut self, node: &Node, pods: &[Arc<Pod>], in_any_order: bool) -> Option<Shortage> {
         let lifted = self.close(node, pods);
         let arriving = self.smallest_first(pods.iter().chain(lifted.iter().map(|(pod, _)| pod)));
         let had_room = |pod: &Pod| lifted.iter().any(|(other, _)| other.uid == pod.uid);
         let lacking = arriving.iter().find(|pod| !self.place(pod) && (had_room(pod) || self.fits_later(pod)));
-        let lacking = lacking.or_else(|| in_any_order.then(|| self.at_risk()).flatten()).cloned();
+        let lacking = lacking.map(|pod| Shortage { pod: Arc::clone(pod), scarce: self.scarce(pod) });
+        let lacking = lacking.or_else(|| in_any_order.then(|| self.at_risk()).flatten());
 
         for pod in &arriving {
             self.lift(pod);
@@ -148,9 +177,15 @@ impl<'a> Vacancies<'a> {
     }
 
     /// Returns a pod that has found a node, but might not if it came last.
-    fn at_risk(&self) -> Option<&Arc<Pod>> {
+    fn at_risk(&self) -> Option<Shortage> {
         let checked = (MAX_LOOKS / (self.nodes.len() + self.placed.len()).max(1)).max(MIN_CHECKED);
-        self.unlike_pods().take(checked).find(|pod| !self.keeps_a_gap(pod) && self.fits_later(pod))
+        // The largest pod is the first of the unlike ones, and mostly the answer.
+        let largest = self.placed.values().next_back().map(|(pod, _)| pod);
+        let others = std::iter::once_with(|| self.unlike_pods().take(checked).skip(1)).flatten();
+        largest.into_iter().chain(others).find_map(|pod| {
+            let scarce = self.scarce(pod).filter(|_| self.fits_later(pod))?;
+            Some(Shortage { pod: Arc::clone(pod), scarce: Some(scarce) })
+        })
     }
 
     /// Returns one of each kind of the placed pods. Of those that can use the same nodes the largest comes first, and all such
@@ -175,20 +210,36 @@ impl<'a> Vacancies<'a> {
         unlike.into_iter().map(|(_, pod)| pod)
     }
 
-    /// Whether a gap is left for a pod, however the other pods spread over the nodes that it can use.
-    fn keeps_a_gap(&self, pod: &Pod) -> bool {
+    /// Returns a resource of which no gap may be left for a pod, if the other pods spread badly over the nodes that it can use.
+    fn scarce(&self, pod: &Pod) -> Option<Scarce> {
         let (fit, empty) = (self.fit(pod), Load::default());
-        let open = self.order.iter().filter_map(|(_, index)| Some((*index, self.nodes.get(*index)?)));
-        let usable: HashMap<usize, &Open<'_>> =
-            open.filter(|(_, open)| fit.misfit(open.node, &empty).is_none()).collect();
-        let others =
-            self.placed.values().filter(|(other, at)| other.uid != pod.uid && usable.contains_key(at));
-        let others: Vec<&Placement> = others.filter_map(|(other, _)| other.placement.as_deref()).collect();
-        let requests = pod.placement.iter().flat_map(|placement| placement.requests.iter());
-        requests.filter(|(_, size)| *size > 0).all(|(name, size)| {
-            let free = usable.values().map(|open| open.present.left(&open.node.allocatable, name));
-            let arriving = others.iter().map(|other| i128::from(other.requests.amount(name)));
-            outlasts(size.into(), free, arriving)
+        let mut requests = pod.placement.iter().flat_map(|placement| placement.requests.iter());
+        requests.find_map(|(name, size)| {
+            let size = Some(i128::from(size)).filter(|size| *size > 0)?;
+            let (mut room, mut is_usable) = (Room::for_pod(size), vec![false; self.nodes.len()]);
+            let of_all = self.arriving.used(name);
+            for (index, open) in self.order.iter().filter_map(|(_, at)| Some((*at, self.nodes.get(*at)?))) {
+                if fit.misfit(open.node, &empty).is_none() {
+                    *is_usable.get_mut(index)? = true;
+                    room.add_node(open.present.left(&open.node.allocatable, name));
+                    // The roomiest nodes come first, so a large cluster is seldom read to its end.
+                    if room.beyond >= of_all {
+                        return None;
+                    }
+                }
+            }
+            let others = self.placed.values();
+            let others =
+                others.filter(|(other, at)| is_usable.get(*at) == Some(&true) && other.uid != pod.uid);
+            for placement in others.filter_map(|(other, _)| other.placement.as_deref()) {
+                room.add_pod(placement.requests.amount(name).into());
+            }
+            (!room.keeps_a_gap()).then(|| Scarce {
+                resource: name.clone(),
+                size,
+                free: room.free,
+                arriving: room.arriving,
+            })
         })
     }
 
@@ -235,6 +286,7 @@ impl<'a> Vacancies<'a> {
 
     fn count(&mut self, pod: &Pod, index: usize, sign: i32) {
         let Some(open) = self.nodes.get_mut(index) else { return };
+        self.arriving.count(pod, sign);
         self.order.remove(&(open.rank, index));
         Arc::make_mut(&mut open.load).count(pod, sign);
         open.rank = open.load.rank(open.node);
@@ -262,18 +314,43 @@ impl<'a> Vacancies<'a> {
     }
 }
 
-/// Whether one of the `free` amounts is still as large as `size` when the `arriving` amounts have been taken from any of them.
-///
-/// That is so if they cannot cut all of them down to `size`, or if there are more gaps of that size than they can spoil.
-fn outlasts(size: i128, free: impl Iterator<Item = i128>, arriving: impl Iterator<Item = i128>) -> bool {
-    let (mut beyond, mut gaps) = (0, 0);
-    for free in free.filter(|free| *free >= size) {
-        beyond += free - size;
-        gaps += free / size;
+/// How much of one resource some nodes have for a pod, and how much other pods take of it.
+#[derive(Default)]
+struct Room {
+    /// The request of the pod.
+    size: i128,
+    free: i128,
+    /// How much can be taken from the nodes before the first gap for the pod is lost on each of them.
+    beyond: i128,
+    /// How many such pods would fit, without those that the arriving pods may keep out.
+    gaps: i128,
+    arriving: i128,
+}
+
+impl Room {
+    fn for_pod(size: i128) -> Self {
+        Self { size, ..Self::default() }
     }
-    for amount in arriving.filter(|amount| *amount > 0) {
-        beyond -= amount;
-        gaps -= (amount + size - 1) / size;
+
+    fn add_node(&mut self, free: i128) {
+        self.free += free.max(0);
+        if free >= self.size {
+            self.beyond += free - self.size;
+            self.gaps += free / self.size;
+        }
     }
-    beyond >= 0 || gaps > 0
+
+    fn add_pod(&mut self, request: i128) {
+        if request > 0 {
+            self.arriving += request;
+            self.gaps -= (request + self.size - 1) / self.size;
+        }
+    }
+
+    /// Whether the pod still fits a node, wherever the other pods go.
+    ///
+    /// That is so if they cannot cut all nodes down to its size, or if there are more gaps of that size than they can spoil.
+    fn keeps_a_gap(&self) -> bool {
+        self.beyond >= self.arriving || self.gaps > 0
+    }
 }

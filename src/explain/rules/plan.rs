@@ -45,6 +45,9 @@ pub fn has_operator_rule(cluster: &Cluster, pod: &Pod, policy: &PodPolicy) -> bo
 
 /// Returns the first rule that matches a pod.
 fn rule<'p>(cluster: &Cluster, pod: &Pod, policy: &'p PodPolicy) -> Option<&'p PodRule> {
+    if policy.rules.is_empty() {
+        return None;
+    }
     let none = Labels::default();
     let namespace = cluster.namespace(&pod.namespace).map_or(&none, |namespace| &namespace.labels);
     policy.rules.iter().find(|rule| {

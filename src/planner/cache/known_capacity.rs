@@ -6,7 +6,7 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use crate::cluster::{Pod, Text};
-use crate::scheduler::{Loads, VolumeCounts};
+use crate::scheduler::{Loads, Shortage, VolumeCounts};
 
 /// The loads of the nodes, and the nodes that the cluster could not spare.
 #[derive(Debug, Default)]
@@ -35,18 +35,12 @@ pub struct Away {
 pub struct Refusals {
     away: Away,
     /// The pods that would leave each node, and the one without room.
-    nodes: HashMap<Text, (Vec<Arc<Pod>>, Arc<Pod>)>,
+    nodes: HashMap<Text, (Vec<Arc<Pod>>, Shortage)>,
 }
 
 impl Refusals {
-    /// Returns the pod that lacks room if `pods` leave a node. Calls `find` unless that is known.
-    pub fn get_or_find(
-        &mut self,
-        away: &Away,
-        node: &Text,
-        pods: &[Arc<Pod>],
-        find: impl FnOnce() -> Option<Arc<Pod>>,
-    ) -> Option<Arc<Pod>> {
+    /// Forgets the answers, unless the same nodes and pods are away as when they were found.
+    pub fn keep_for(&mut self, away: &Away) {
         let known = &self.away;
         if (known.revision, &known.nodes, &known.returning) != (away.revision, &away.nodes, &away.returning)
             || known.counts_risks != away.counts_risks
@@ -54,12 +48,21 @@ impl Refusals {
         {
             *self = Self { away: away.clone(), nodes: HashMap::default() };
         }
-        if let Some((_, lacking)) = self.nodes.get(node).filter(|(known, _)| are_same(known, pods)) {
-            return Some(Arc::clone(lacking));
+    }
+
+    /// Returns the pod that lacks room if `pods` leave a node. Calls `find` unless that is known.
+    pub fn get_or_find(
+        &mut self,
+        node: &Text,
+        pods: &[Arc<Pod>],
+        find: impl FnOnce() -> Option<Shortage>,
+    ) -> Option<Shortage> {
+        if let Some((_, shortage)) = self.nodes.get(node).filter(|(known, _)| are_same(known, pods)) {
+            return Some(shortage.clone());
         }
-        let lacking = find()?;
-        self.nodes.insert(node.clone(), (pods.to_vec(), Arc::clone(&lacking)));
-        Some(lacking)
+        let shortage = find()?;
+        self.nodes.insert(node.clone(), (pods.to_vec(), shortage.clone()));
+        Some(shortage)
     }
 }
 

@@ -17,10 +17,10 @@ use crate::planner::cache::known_capacity::{Away, Refusals};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
-use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way};
-use crate::planner::pods::{judge, stranded};
+use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way, would_leave};
+use crate::planner::pods::stranded;
 use crate::planner::state::plan_state::NodeState;
-use crate::scheduler::Vacancies;
+use crate::scheduler::{Shortage, Vacancies};
 
 /// Each node that is refused costs a look at all nodes. After so many looks, the other nodes wait unexamined.
 const MAX_LOOKS: usize = 20_000;
@@ -55,13 +55,15 @@ impl<'a> Capacity<'a> {
         };
         let is_examined = self.answers.len() * ctx.cluster.node_count() < MAX_LOOKS || self.refusal.is_none();
         if is_examined && !self.answers.contains_key(&node.name) {
-            if let Some(why) = self.unmodelled.awaited(draft, ctx, node) {
+            let pods = would_leave(draft, ctx, node);
+            if let Some(why) = self.unmodelled.awaited(draft, ctx, node, &pods) {
                 return Some(hold(why));
             }
-            let lacking = self.lacking(draft, ctx, node);
-            self.answers.insert(node.name.clone(), lacking.is_none());
-            let message = lacking.map(|pod| messages::awaiting_capacity(&node.name, &pod));
-            self.refusal = self.refusal.take().or(message.map(hold));
+            let shortage = self.shortage(draft, ctx, node, &pods);
+            self.answers.insert(node.name.clone(), shortage.is_none());
+            if let Some(shortage) = shortage {
+                self.refusal.get_or_insert_with(|| hold(messages::awaiting_capacity(&node.name, &shortage)));
+            }
         }
         self.refusal.clone().filter(|_| self.answers.get(&node.name) != Some(&true))
     }
@@ -78,18 +80,19 @@ impl<'a> Capacity<'a> {
 
     /// Counts a node that is about to be started. Warns if the plan does not wait for room that it lacks.
     pub fn take(&mut self, draft: &mut PlanDraft<'_>, ctx: &Context<'a>, node: &Node) {
-        self.unmodelled.take(draft, ctx, node);
+        let pods = would_leave(draft, ctx, node);
+        self.unmodelled.take(draft, ctx, node, &pods);
         // A node that has ended is uncordoned before the pods of this one look for room.
         let is_in_progress = |name: &Text| draft.state.nodes.get(name).is_some_and(NodeState::is_in_progress);
         if needs_warning(draft, ctx)
             && held(draft, ctx).all(is_in_progress)
-            && let Some(pod) = self.lacking(draft, ctx, node)
+            && let Some(Shortage { pod, .. }) = self.shortage(draft, ctx, node, &pods)
         {
             let nodes = draft.state.in_progress().count() + 1;
             draft.state.warn(WarningReason::CapacityExceeded, messages::capacity_exceeded(nodes, &pod));
         }
         if let Some(vacancies) = &mut self.vacancies {
-            vacancies.take(node, &leaving(&judge::pods_of(node, ctx, draft)));
+            vacancies.take(node, &pods);
         } else {
             self.away = None;
         }
@@ -98,12 +101,18 @@ impl<'a> Capacity<'a> {
     }
 
     /// Returns a pod that would have to wait for a node if this one was started.
-    fn lacking(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<Arc<Pod>> {
+    fn shortage(
+        &mut self,
+        draft: &PlanDraft<'_>,
+        ctx: &Context<'a>,
+        node: &Node,
+        pods: &[Arc<Pod>],
+    ) -> Option<Shortage> {
+        let is_first = self.away.is_none();
         let away = self.away.get_or_insert_with(|| away(draft, ctx));
         if away.returning.is_empty() {
             return None;
         }
-        let pods = leaving(&judge::pods_of(node, ctx, draft));
         let known = &mut *ctx.known_capacity.borrow_mut();
         let mut unshared = Refusals::default();
         let refusals = if self.has_taken {
@@ -111,13 +120,16 @@ impl<'a> Capacity<'a> {
         } else {
             known.refusals.entry(draft.uid().into()).or_default()
         };
-        refusals.get_or_find(away, &node.name, &pods, || {
+        if is_first && !self.has_taken {
+            refusals.keep_for(away);
+        }
+        refusals.get_or_find(&node.name, pods, || {
             let vacancies = self.vacancies.get_or_insert_with(|| {
                 let returning = away.returning.iter().filter_map(|name| ctx.cluster.node(name));
                 let returning: Vec<&Node> = returning.map(AsRef::as_ref).collect();
                 Vacancies::new(ctx.cluster, &mut known.loads, &away.nodes, &returning, &away.pods)
             });
-            vacancies.lacking(node, &pods, away.counts_risks)
+            vacancies.shortage(node, pods, away.counts_risks)
         })
     }
 }
@@ -137,7 +149,7 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         let domain = draft.plan.spec.topology_key().map_or("", |key| domain::domain_of(node, key));
         domains.entry(domain).or_default().push(node);
     }
-    let pods_of = |node: &Node| leaving(&judge::pods_of(node, ctx, draft));
+    let pods_of = |node: &Node| would_leave(draft, ctx, node);
     let lacking = |nodes: &[&Node]| {
         let (first, others) = nodes.split_first().filter(|(_, others)| !others.is_empty())?;
         let (loads, away) =

@@ -10,6 +10,7 @@
 
 use std::cell::OnceCell;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 use std::sync::Arc;
 
 use foldhash::HashMap;
@@ -34,8 +35,16 @@ pub struct Replacements {
     all: Option<String>,
     /// Whether the awaited pods are starting, once a hold has needed to know.
     are_starting: OnceCell<bool>,
-    /// An owner that holds back the node, and how many available pods it needs.
-    nodes: HashMap<Text, (Arc<MovedOwner>, i32)>,
+    nodes: HashMap<Text, Rc<ShortOwner>>,
+}
+
+/// An owner that holds back nodes.
+#[derive(Debug)]
+struct ShortOwner {
+    owner: Arc<MovedOwner>,
+    /// How many available pods it needs.
+    awaited: i32,
+    message: OnceCell<String>,
 }
 
 impl Replacements {
@@ -61,8 +70,9 @@ impl Replacements {
             is_too_new |= !are_older;
             let only_pods_wait = are_older && pods.are_proven(draft, ctx, awaited);
             let holding = pods.starting.iter().chain(pods.available.iter().filter(|_| !only_pods_wait));
+            let short = Rc::new(ShortOwner { owner: Arc::clone(owner), awaited, message: OnceCell::new() });
             for node in holding.filter_map(|pod| pod.node.clone()) {
-                held.nodes.entry(node).or_insert_with(|| (Arc::clone(owner), awaited));
+                held.nodes.entry(node).or_insert_with(|| Rc::clone(&short));
             }
         }
         if is_too_new {
@@ -78,7 +88,10 @@ impl Replacements {
 
     /// Holds a node for the replacements of an owner.
     pub fn hold(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-        let own = || self.nodes.get(&node.name).map(|(owner, awaited)| describe(ctx, owner, *awaited));
+        let own = || {
+            let ShortOwner { owner, awaited, message } = &**self.nodes.get(&node.name)?;
+            Some(message.get_or_init(|| describe(ctx, owner, *awaited)).clone())
+        };
         self.all.clone().or_else(own).map(|message| self.waiting(draft, ctx, message))
     }
 
@@ -184,8 +197,9 @@ pub fn hold_back_pods(draft: &PlanDraft<'_>, ctx: &Context<'_>, since: Timestamp
         let Some(owner) = owner.and_then(|owner| draft.state.moved.get(&owner.uid)) else { continue };
         let is_awaited =
             |pod: &&Pod| is_older(pod, since) && pod.node.is_some() && pod.node != judged.pod.node;
-        let awaited = Pods::of(draft, ctx, owner).starting.into_iter().find(is_awaited);
-        if let Some(awaited) = awaited.filter(|_| moved_owners::awaited_pods(ctx, owner).is_some()) {
+        let awaited = moved_owners::awaited_pods(ctx, owner)
+            .and_then(|_| Pods::of(draft, ctx, owner).starting.into_iter().find(is_awaited));
+        if let Some(awaited) = awaited {
             judged.set_wait(ctx.explainer.behind_replacement(&judged.pod, awaited));
         }
     }
@@ -233,6 +247,9 @@ fn waits_for_this_plan(
     owner: &MovedOwner,
     awaited: i32,
 ) -> bool {
+    if ctx.cluster.count_pods_of(&owner.uid).unbound == 0 {
+        return false;
+    }
     let missing = awaited.saturating_sub(moved_owners::available(ctx, &owner.uid));
     let is_unscheduled = |pod: &&Pod| pod.finds_no_node() && !pod.terminating();
     let pods = ctx.cluster.pods_of(&owner.uid).map(AsRef::as_ref).filter(is_unscheduled);

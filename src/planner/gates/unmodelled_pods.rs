@@ -19,8 +19,8 @@ use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
-use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way};
-use crate::planner::pods::{judge, stranded};
+use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
+use crate::planner::pods::stranded;
 use crate::planner::state::plan_state::KnownPlan;
 use crate::scheduler::{AttachLimits, Reach, unmodelled};
 
@@ -36,10 +36,16 @@ pub struct UnmodelledPods<'a> {
 }
 
 impl<'a> UnmodelledPods<'a> {
-    /// Returns why a node has to wait.
-    pub fn awaited(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> Option<String> {
+    /// Returns why a node has to wait, which `pods` would leave.
+    pub fn awaited(
+        &mut self,
+        draft: &PlanDraft<'_>,
+        ctx: &Context<'a>,
+        node: &Node,
+        pods: &[Arc<Pod>],
+    ) -> Option<String> {
         let moves = self.moves.get_or_insert_with(|| Moves::of(draft, ctx));
-        let (own, others) = moves.unknown(ctx, node, &pods_of(draft, ctx, node));
+        let (own, others) = moves.unknown(ctx, node, pods);
         let describe = |(pod, what): &Unknown| messages::unknown_room(pod, *what);
 
         if let Some((unknown, away)) = own.iter().find_map(|of| Some((of, moves.awaited_node(ctx, &of.0)?))) {
@@ -61,21 +67,20 @@ impl<'a> UnmodelledPods<'a> {
     }
 
     /// Counts a node that is about to be started. A plan that does not wait for room is warned where it would have waited.
-    pub fn take(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) {
+    pub fn take(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node, pods: &[Arc<Pod>]) {
         let awaits = draft.plan.spec.awaits_capacity();
         if !awaits {
             let is_first = draft.state.in_progress().next().is_none();
             if is_first || self.warning.is_some() || has_warned(draft) || !stranded::is_searched(ctx) {
                 return;
             }
-            self.awaited(draft, ctx, node);
+            self.awaited(draft, ctx, node, pods);
         }
         let Some(moves) = &mut self.moves else { return };
-        let pods = pods_of(draft, ctx, node);
         if awaits && self.warning.is_none() {
-            self.warning = moves.unknown(ctx, node, &pods).0.into_iter().next();
+            self.warning = moves.unknown(ctx, node, pods).0.into_iter().next();
         }
-        moves.take(draft, ctx, node, &pods);
+        moves.take(draft, ctx, node, pods);
     }
 
     /// Warns once in a run.
@@ -97,7 +102,7 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limi
         if position >= limit && !ctx.cluster.pods_on(&node.name).any(is_unknown) {
             return None;
         }
-        let pods = leaving(&judge::pods_of(node, ctx, draft));
+        let pods = would_leave(draft, ctx, node);
         if position >= limit {
             return pods.iter().find_map(|pod| with_unknown(ctx, pod));
         }
@@ -120,10 +125,6 @@ fn warn(draft: &mut PlanDraft<'_>, (pod, what): &Unknown) {
 
 fn has_warned(draft: &PlanDraft<'_>) -> bool {
     draft.state.warnings.iter().any(|warning| warning.reason == WarningReason::CapacityUnknown.as_str())
-}
-
-fn pods_of(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Vec<Arc<Pod>> {
-    draft.pods.get(&node.name).map_or_else(|| leaving(&judge::pods_of(node, ctx, draft)), leaving)
 }
 
 fn with_unknown(ctx: &Context<'_>, pod: &Arc<Pod>) -> Option<Unknown> {

@@ -107,11 +107,13 @@ fn start_candidates<'c>(
         let has_slot = free > 0 && !round.is_incomplete;
         let is_open = has_slot && !round.is_closed();
         let starts_now = is_open && too_short.is_none();
+        // A node that is known to wait has its pods judged in its turn.
+        let is_in_turn = is_open && !candidates.is_first_waiting();
         let Some(node) = (if starts_now { candidates.best(draft, ctx, round) } else { candidates.first() })
         else {
             break;
         };
-        if is_open && !draft.pods.contains_key(&node.name) && !is_candidate(draft, ctx, &node) {
+        if is_in_turn && !draft.pods.contains_key(&node.name) && !is_candidate(draft, ctx, &node) {
             continue;
         }
         let (hold, _) =

@@ -2,6 +2,7 @@
 
 use crate::api::MovedOwner;
 use crate::cluster::{Pod, Unmodelled};
+use crate::scheduler::{Scarce, Shortage};
 
 /// A preflight finds that a node would fail.
 pub fn never_empty(why: &str) -> String {
@@ -14,11 +15,39 @@ pub fn no_room_for_surge(pod: &Pod) -> String {
 }
 
 /// The cluster cannot spare one more node.
-pub fn awaiting_capacity(node: &str, pod: &Pod) -> String {
+pub fn awaiting_capacity(node: &str, Shortage { pod, scarce }: &Shortage) -> String {
+    let why = match scarce {
+        Some(Scarce { resource, size, free, arriving }) => format!(
+            "it requests {resource} {}, other pods that move request {}, and the nodes that it can use have {} free, \
+             which may end up in smaller pieces",
+            amount(resource, *size),
+            amount(resource, *arriving),
+            amount(resource, *free)
+        ),
+        None => {
+            "the other nodes are full, or its selectors, volumes, ports or affinity rule them out".to_owned()
+        }
+    };
     format!(
-        "no room until a node in progress is back (pace.awaitCapacity): without {node}, pod {}/{} may find no node",
+        "no room until a node in progress is back (pace.awaitCapacity): without {node}, pod {}/{} may find no node: {why}. \
+         To drain more nodes at once, add a node that the pod can use, or lower the requests",
         pod.namespace, pod.name
     )
+}
+
+/// Formats thousandths of a resource as a quantity. It is rounded, so that the message seldom changes.
+fn amount(resource: &str, thousandths: i128) -> String {
+    let is_bytes = matches!(resource, "memory" | "ephemeral-storage") || resource.starts_with("hugepages-");
+    let units = [("Ti", 1 << 40), ("Gi", 1 << 30), ("Mi", 1 << 20), ("Ki", 1 << 10)];
+    let unit = units.into_iter().find(|(_, bytes)| is_bytes && thousandths / 1000 >= *bytes);
+    let (suffix, divisor) = unit.unwrap_or(("", 1));
+    let exact = thousandths.max(0) / divisor;
+    let step = 10_i128.pow(exact.checked_ilog10().unwrap_or(0).saturating_sub(1).min(3));
+    match if exact < 1000 { exact } else { (exact + step / 2) / step * step } {
+        rounded @ 1..1000 => format!("{rounded}m"),
+        rounded if rounded % 1000 == 0 => format!("{}{suffix}", rounded / 1000),
+        rounded => format!("{}.{}{suffix}", rounded / 1000, rounded % 1000 / 100),
+    }
 }
 
 /// The plan takes more nodes than the cluster can spare.
@@ -55,5 +84,27 @@ pub fn capacity_unknown(unknown: &str, awaits_capacity: bool) -> String {
         format!("{unknown}; nodes with such pods go one at a time (pace.awaitCapacity)")
     } else {
         format!("{unknown}; set pace.awaitCapacity: true to take nodes with such pods one at a time")
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::cluster::quantity;
+
+    #[test]
+    fn writes_amounts_as_rounded_quantities() {
+        for (resource, exact, written) in [
+            ("cpu", "0", "0"),
+            ("cpu", "250m", "250m"),
+            ("cpu", "1549m", "1.5"),
+            ("cpu", "9960m", "10"),
+            ("cpu", "134400m", "134"),
+            ("memory", "512Mi", "512Mi"),
+            ("memory", "1536Mi", "1.5Gi"),
+            ("example.com/gpu", "2048", "2048"),
+        ] {
+            assert_eq!(amount(resource, quantity(exact).unwrap().into()), written);
+        }
     }
 }

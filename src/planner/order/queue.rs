@@ -27,6 +27,11 @@ impl Queue {
         Self { nodes: nodes.into(), choice, waiting: 0 }
     }
 
+    /// Whether the first node is known not to start.
+    pub fn is_first_waiting(&self) -> bool {
+        self.waiting > 0
+    }
+
     /// Takes the first node.
     pub fn first(&mut self) -> Option<Arc<Node>> {
         self.waiting = self.waiting.saturating_sub(1);

@@ -34,12 +34,7 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
         is_deleted_at_deadline: false,
     };
     let judged: Vec<JudgedPod> = ctx.cluster.pods_on(&node.name).map(judge).collect();
-    // Without another node, only these pods can go on with the plan after the maintenance.
-    let keeps_controller = ctx.cluster.node_count() == 1 && draft.plan.spec.allows_control_plane_outage();
-    let stays = |pod: &Pod| {
-        (keeps_controller && controller_pod::is_replica(ctx, pod))
-            || accepted_returns::is_accepted(draft, ctx, pod)
-    };
+    let stays = |pod: &Pod| may_stay(draft, ctx, pod);
     let leaving =
         judged.iter().filter(|judged| judged.judgement.treatment != Treatment::Ignore && !stays(&judged.pod));
     let mut pods = EvictablePods::new(leaving.cloned().collect());
@@ -54,6 +49,14 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
         ctx.known_pods.borrow_mut().insert(plan, &node.name, &judged, &pods, &ctx.explainer);
     }
     pods
+}
+
+/// Whether a node counts as empty with a pod that the policy would evict.
+pub fn may_stay(draft: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool {
+    // Without another node, only these pods can go on with the plan after the maintenance.
+    let keeps_controller = ctx.cluster.node_count() == 1 && draft.plan.spec.allows_control_plane_outage();
+    (keeps_controller && controller_pod::is_replica(ctx, pod))
+        || accepted_returns::is_accepted(draft, ctx, pod)
 }
 
 /// Returns the policy for a node on which rules have waited for their `atMost`. These rules then evict their pods.

@@ -70,8 +70,7 @@ pub fn reference(owner: &MovedOwner) -> OwnerRef {
 
 /// Returns how many pods of an owner are Ready and not terminating.
 pub fn ready(cluster: &Cluster, uid: &str) -> i32 {
-    let ready = cluster.pods_of(uid).filter(|pod| pod.ready && !pod.terminating());
-    i32::try_from(ready.count()).unwrap_or(i32::MAX)
+    cluster.count_pods_of(uid).ready
 }
 
 /// Returns the `minReadySeconds` of an owner.
@@ -160,8 +159,8 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     draft.state.moved.retain(|uid, owner| {
         let is_on_node = |pod: &Arc<Pod>| pod.node.as_ref().is_some_and(|node| in_progress.contains(node));
         on_nodes.contains(uid)
-            || ctx.cluster.pods_of(uid).any(is_on_node)
             || !(awaited_pods(ctx, owner).is_none() || is_untouched(ctx.cluster, owner, started))
+            || ctx.cluster.pods_of(uid).any(is_on_node)
     });
 }
 
@@ -259,13 +258,14 @@ pub fn fit(draft: &PlanDraft<'_>, node: &Node, used: usize, is_first: bool) -> b
 ///
 /// The age of the pods shows evictions that a crash has kept from being counted.
 fn is_untouched(cluster: &Cluster, owner: &MovedOwner, started: Option<Timestamp>) -> bool {
+    if owner.evicted != 0 {
+        return false;
+    }
     let DesiredReplicas::Known(wanted) = desired(cluster, owner) else { return false };
     let mut pods = 0;
     let is_old = |pod: &Arc<Pod>| {
         pods += 1;
         !pod.terminating() && pod.created < started
     };
-    owner.evicted == 0
-        && cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself()).all(is_old)
-        && pods >= wanted
+    cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself()).all(is_old) && pods >= wanted
 }

@@ -3,10 +3,12 @@
 use std::sync::Arc;
 
 use super::evictable_pods::EvictablePods;
-use super::moved_owners;
+use super::{judge, moved_owners};
 use crate::api::{DrainPlanSpec, MovedOwner, Then, WaitFor};
-use crate::cluster::Pod;
+use crate::cluster::{Node, Pod};
+use crate::explain::Treatment;
 use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
 
 /// How many missing pods of one owner are counted.
 const MAX_STAND_INS: usize = 1000;
@@ -21,6 +23,17 @@ pub fn leaving(pods: &EvictablePods) -> Vec<Arc<Pod>> {
     pods.to_evict().map(|judged| &judged.pod).filter(|pod| is_replaced(pod)).cloned().collect()
 }
 
+/// Returns [`leaving`] for a pending node. It does not find out why the pods wait, which takes most of the time.
+pub fn would_leave(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Vec<Arc<Pod>> {
+    let leaves = |pod: &&Arc<Pod>| {
+        !pod.terminating()
+            && is_replaced(pod)
+            && ctx.explainer.treatment(pod, &draft.policy) == Treatment::Evict
+            && !judge::may_stay(draft, ctx, pod)
+    };
+    ctx.cluster.pods_on(&node.name).filter(leaves).cloned().collect()
+}
+
 /// Whether another pod follows this one.
 pub fn is_replaced(pod: &Pod) -> bool {
     pod.owner.is_some() && !pod.finished()
@@ -31,6 +44,10 @@ pub fn is_replaced(pod: &Pod) -> bool {
 /// `None` if some are missing, and the owner has no pod that could stand in.
 pub fn on_their_way(ctx: &Context<'_>, owner: &MovedOwner) -> Option<Vec<Arc<Pod>>> {
     let Some(awaited) = moved_owners::awaited_pods(ctx, owner) else { return Some(Vec::new()) };
+    let counts = ctx.cluster.count_pods_of(&owner.uid);
+    if counts.unbound == 0 && counts.placed >= awaited {
+        return Some(Vec::new());
+    }
     let pods = ctx.cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself());
     let (ending, present): (Vec<&Arc<Pod>>, Vec<&Arc<Pod>>) = pods.partition(|pod| pod.terminating());
     if ending.is_empty() && present.is_empty() {

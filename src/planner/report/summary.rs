@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Then};
+use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, PlanWarning, Then, WarningReason};
 use crate::cluster::Text;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::checks;
@@ -46,7 +46,11 @@ pub fn pending(draft: &PlanDraft<'_>) -> String {
 /// Says which risks the plan takes.
 pub fn warnings(draft: &PlanDraft<'_>) -> String {
     let warnings = draft.state.warnings.iter().take(MAX_GROUPS);
-    warnings.map(|warning| format!("warning: {}", warning.message)).collect::<Vec<_>>().join("; ")
+    let describe = |warning: &PlanWarning| {
+        let is_hint = warning.reason == WarningReason::FasterOrder.as_str();
+        format!("{}: {}", if is_hint { "hint" } else { "warning" }, warning.message)
+    };
+    warnings.map(describe).collect::<Vec<_>>().join("; ")
 }
 
 /// Names the nodes that this run of a standing plan has drained and keeps cordoned, as its spec says.

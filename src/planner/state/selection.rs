@@ -23,8 +23,7 @@ pub struct Selection {
 impl Selection {
     /// Selects the nodes of a plan. A node that was created after the start of the run does not join the run.
     fn of(nodes: &Nodes, cluster: &Cluster, started_at: Option<Timestamp>) -> Self {
-        let joins =
-            |node: &Node| node.created.is_none_or(|created| started_at.is_none_or(|at| created <= at));
+        let joins = |node: &Node| joins(node, started_at);
         if let Some(selector) = &nodes.selector {
             let selector = compile(selector);
             let matching = cluster.nodes().filter(|node| selector.matches(&node.labels) && joins(node));
@@ -44,6 +43,25 @@ impl Selection {
         selection
     }
 
+    /// Whether none of the `changed` nodes has joined or left.
+    fn is_unchanged<'n>(
+        &self,
+        nodes: &Nodes,
+        cluster: &Cluster,
+        started_at: Option<Timestamp>,
+        mut changed: impl Iterator<Item = &'n Text>,
+    ) -> bool {
+        let selector = nodes.selector.as_ref().map(compile);
+        let matches = |node: &Node| match &selector {
+            Some(selector) => selector.matches(&node.labels),
+            None => self.positions.contains_key(&node.name),
+        };
+        changed.all(|name| {
+            self.contains(name)
+                == cluster.node(name).is_some_and(|node| matches(node) && joins(node, started_at))
+        })
+    }
+
     pub fn is_empty(&self) -> bool {
         self.nodes.is_empty()
     }
@@ -56,6 +74,10 @@ impl Selection {
     pub fn position(&self, node: &Text) -> Option<usize> {
         self.positions.get(node).copied()
     }
+}
+
+fn joins(node: &Node, started_at: Option<Timestamp>) -> bool {
+    node.created.is_none_or(|created| started_at.is_none_or(|at| created <= at))
 }
 
 /// The selected nodes without those of which the status has only the names: these have ended.
@@ -116,6 +138,8 @@ pub struct Selections {
 struct KnownSelection {
     generation: Option<i64>,
     node_revision: u64,
+    /// The [`Cluster::last_node_change`] at that revision.
+    node_change: u64,
     started_at: Option<Timestamp>,
     selection: Arc<Selection>,
     /// The nodes that remained in the last decision.
@@ -132,11 +156,15 @@ impl Selections {
     ) -> Arc<Selection> {
         let (generation, node_revision) = (plan.metadata.generation, cluster.node_revision());
         let uid = plan.metadata.uid.as_deref().unwrap_or_default();
-        let known = self.by_plan.get(uid).filter(|known| {
-            (known.generation, known.node_revision, known.started_at)
-                == (generation, node_revision, started_at)
-        });
-        if let Some(known) = known {
+        let node_change = cluster.last_node_change();
+        if let Some(known) = self.by_plan.get_mut(uid)
+            && (known.generation, known.started_at) == (generation, started_at)
+            && (known.node_revision == node_revision
+                || cluster.nodes_changed_since(known.node_change).is_some_and(|changed| {
+                    known.selection.is_unchanged(&plan.spec.nodes, cluster, started_at, changed)
+                }))
+        {
+            (known.node_revision, known.node_change) = (node_revision, node_change);
             return Arc::clone(&known.selection);
         }
         self.visited += cluster.node_count();
@@ -144,6 +172,7 @@ impl Selections {
         let known = KnownSelection {
             generation,
             node_revision,
+            node_change,
             started_at,
             selection: Arc::clone(&selection),
             remaining: None,
@@ -207,4 +236,41 @@ fn compile(selector: &NodeSelector) -> Selector {
 /// Whether a node has the version that a plan upgrades to, or a newer one.
 pub fn is_up_to_date(spec: &DrainPlanSpec, node: &Node) -> bool {
     spec.target_version().is_some_and(|target| target.is_reached_by(&node.kubelet_version))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+    use crate::cluster::Labels;
+
+    #[test]
+    fn selects_again_only_when_a_node_joins_or_leaves() {
+        let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "p", "uid": "p"},
+            "spec": {"nodes": {"selector": {"matchLabels": {"pool": "x"}}}}});
+        let plan: DrainPlan = serde_json::from_value(plan).unwrap();
+        let (mut cluster, mut selections) = (Cluster::new(), Selections::default());
+        // A node, its pool and its state; then the selected nodes, and how many nodes were visited so far.
+        let changes = [
+            ("a", Some(("x", "")), &["a"][..], 1),
+            ("a", Some(("x", "drained")), &["a"], 1),
+            ("b", Some(("y", "")), &["a"], 1),
+            ("b", Some(("x", "")), &["a", "b"], 3),
+            ("a", Some(("y", "")), &["b"], 5),
+            ("b", None, &[], 6),
+        ];
+        for (name, labels, selected, visited) in changes {
+            match labels {
+                Some((pool, state)) => {
+                    let labels = Labels::new([("pool".into(), pool.into()), ("state".into(), state.into())]);
+                    cluster.apply_node(Node { name: name.into(), labels, ..Node::default() });
+                }
+                None => cluster.delete_node(name),
+            }
+            let selection = selections.select(&plan, &cluster, None);
+            assert_eq!(selection.nodes.iter().map(AsRef::as_ref).collect::<Vec<&str>>(), selected);
+            assert_eq!(selections.visited, visited);
+        }
+    }
 }

@@ -98,6 +98,9 @@ fn a_large_pod_must_fit_after_the_small_ones_have_spread() {
     let mut world = fleet(&nodes).plan("p", &spec(&["a", "b"], true));
     world.step();
     assert_eq!(in_progress(&world), ["a"]);
+    let said = &world.status("p").waiting_for.as_ref().unwrap().message;
+    let amounts = "pod shop/a0 may find no node: it requests cpu 3, other pods that move request 2, and the nodes that it can use have 6 free";
+    assert!(said.contains(amounts) && said.contains("add a node"), "{said}");
 }
 
 #[test]

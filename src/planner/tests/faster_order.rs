@@ -26,6 +26,7 @@ fn a_run_by_name_says_once_what_the_fastest_order_saves() {
     }
     let hint = "with pace.order: Fastest the plan would end 23m sooner, of 1h that were left; you can set it while the plan runs";
     assert_eq!(step(&mut world, 1, 1380), [(Severity::Normal, hint.to_owned())]);
+    assert!(super::fastest::ready_message(&world).ends_with(&format!("; hint: {hint}")));
 
     // A new leader has no forecast at first, and then another one.
     world.memory.expected.clear();
