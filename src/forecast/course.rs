@@ -54,7 +54,7 @@ pub struct Course {
     pub warnings: Vec<PlanWarning>,
     /// The pods that have waited for an operator or an extra replica: reason, namespace and name.
     pub awaited: BTreeSet<(Reason, String, String)>,
-    /// Why no node was in progress since the last one, one reason after the other.
+    /// Why the next node has not started yet, one reason after the other: no node was in progress, or the cluster had no room.
     pauses: Vec<WaitCourse>,
     /// The nodes of which the last status had only the names: done, failed and skipped ones.
     names: [NodeNames; 3],
@@ -322,8 +322,10 @@ impl Course {
                 ))
             }));
         }
-        let pause = pause(status, now).filter(|_| is_idle);
-        if self.pauses.last().map(|last| &last.cause) != pause.as_ref().map(|pause| &pause.cause) {
+        let lacks_room = |pause: &WaitCourse| pause.cause.reason == NodeReason::AwaitingCapacity.as_str();
+        let pause = pause(status, now).filter(|pause| is_idle || lacks_room(pause));
+        let present = self.pauses.last().filter(|last| last.until.is_none());
+        if present.map(|present| &present.cause) != pause.as_ref().map(|pause| &pause.cause) {
             for last in self.pauses.iter_mut().filter(|last| last.until.is_none()) {
                 last.until = Some(now);
             }

@@ -1,6 +1,7 @@
 //! Forecasts of small clusters.
 
 mod advice;
+mod room;
 mod selection;
 
 use serde_json::{Value, json};
