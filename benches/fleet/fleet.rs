@@ -5,6 +5,8 @@ use drainplan::reconciler::Random;
 /// The seconds in which a pod stops, and in which a node reboots.
 pub const STOP: u32 = 10;
 pub const REBOOT: u32 = 300;
+/// The least seconds for which a node takes no pods.
+const NODE_TIME: u32 = STOP + REBOOT;
 /// The CPU of a node in thousandths, and the percentage that the pods request.
 pub const NODE_CPU: u32 = 16_000;
 pub const USED_PERCENT: u32 = 70;
@@ -18,12 +20,19 @@ pub struct Shape {
     pub name: &'static str,
     pub nodes: u32,
     pub stateful_sets: u32,
+    /// How many such fleets are drawn.
+    pub seeds: u64,
+    /// For each of [`PERCENTS`], the highest time ÷ tight bound of `Fastest` that passes.
+    pub limits: [f64; 4],
 }
 
+/// The percentages of the nodes that may be in progress.
+pub const PERCENTS: [u32; 4] = [5, 10, 20, 50];
+
 pub static SHAPES: [Shape; 3] = [
-    Shape { name: "mixed", nodes: 60, stateful_sets: 10 },
-    Shape { name: "stateful", nodes: 60, stateful_sets: 60 },
-    Shape { name: "large", nodes: 500, stateful_sets: 83 },
+    Shape { name: "mixed", nodes: 60, stateful_sets: 10, seeds: 10, limits: [1.05, 1.17, 1.33, 1.20] },
+    Shape { name: "stateful", nodes: 60, stateful_sets: 60, seeds: 10, limits: [1.05, 1.13, 1.27, 1.30] },
+    Shape { name: "large", nodes: 500, stateful_sets: 83, seeds: 2, limits: [1.10, 1.15, 1.20, 1.15] },
 ];
 
 /// A Deployment, or a StatefulSet whose pods avoid each other. Each has a budget.
@@ -49,7 +58,20 @@ impl Service {
 
     /// Returns the seconds in which its budget lets all pods move.
     fn chain(&self) -> u32 {
-        self.replicas.div_ceil(self.spare()) * (self.startup + if self.is_stateful { STOP } else { 0 })
+        self.replicas.div_ceil(self.spare()) * self.turn()
+    }
+
+    /// Returns the seconds until all its pods are on rebooted nodes, and the node of the last one is back.
+    ///
+    /// A pod that moves before the first node is back has to move again. So the first turn that counts ends one startup after that.
+    fn chain_between_reboots(&self) -> u32 {
+        let further_turns = self.replicas.div_ceil(self.spare()).checked_sub(2);
+        2 * NODE_TIME + further_turns.map_or(0, |turns| self.startup + turns * self.turn())
+    }
+
+    /// Returns the seconds from an eviction until the replacement is Ready.
+    fn turn(&self) -> u32 {
+        self.startup + if self.is_stateful { STOP } else { 0 }
     }
 }
 
@@ -108,6 +130,19 @@ impl Fleet {
     /// Returns the longer of the rounds of nodes and the chain of the slowest budget, in seconds.
     pub fn bound(&self, at_once: u32) -> u32 {
         let chain = self.services.iter().map(Service::chain).max().unwrap_or(0);
-        chain.max(self.nodes.div_ceil(at_once) * (STOP + REBOOT))
+        chain.max(self.nodes.div_ceil(at_once) * NODE_TIME)
+    }
+
+    /// Returns that bound if no more nodes are out than the requests allow.
+    pub fn bound_with_room(&self, at_once: u32) -> u32 {
+        let requested: u32 = self.services.iter().map(|service| service.replicas * service.cpu).sum();
+        let spare = self.nodes.saturating_sub(requested.div_ceil(NODE_CPU)).max(1);
+        self.bound(at_once.min(spare))
+    }
+
+    /// Returns the bound with room if the pods must also end on rebooted nodes.
+    pub fn tight_bound(&self, at_once: u32) -> u32 {
+        let chains = self.services.iter().map(Service::chain_between_reboots);
+        chains.fold(self.bound_with_room(at_once), u32::max)
     }
 }

@@ -1,13 +1,14 @@
 //! Reboots all nodes of a fleet without spare nodes, and compares the time with a lower bound and with loops of `kubectl drain`.
 //!
-//! `[--shape mixed|stateful|large] [--seed FIRST] [--real]`: a shape is simulated, and `--real` reboots a small fleet on a real
-//! control plane. Exits 0 when all goals hold, 1 when one does not, and 2 after an error.
+//! `[--shape mixed|stateful|large] [--seed FIRST] [--real] [--time NODES:AT_ONCE,…]`: a shape is simulated, `--real` reboots a small
+//! fleet on a real control plane, and `--time` measures simulations. Exits 0 when all limits hold, 1 when one does not, and 2 after an error.
 
 mod fleet;
 mod objects;
 mod real;
 mod simulated;
 
+use std::num::NonZero;
 use std::path::Path;
 use std::process::ExitCode;
 
@@ -15,6 +16,9 @@ use anyhow::{Context as _, Result, bail};
 use harness::unless_interrupted;
 
 use fleet::SHAPES;
+
+/// The order `Fastest` was tuned on the seeds before this one.
+const FIRST_SEED: u64 = 11;
 
 fn main() -> ExitCode {
     match run() {
@@ -28,7 +32,8 @@ fn main() -> ExitCode {
 }
 
 fn run() -> Result<bool> {
-    let (mut shapes, mut seed, mut is_real) = (Vec::new(), 1, false);
+    let (mut shapes, mut seed, mut is_real) = (Vec::new(), FIRST_SEED, false);
+    let mut timed = Vec::new();
     let mut words = std::env::args().skip(1);
     while let Some(word) = words.next() {
         let mut value = || words.next().with_context(|| format!("{word} wants a value"));
@@ -40,10 +45,23 @@ fn run() -> Result<bool> {
                 let shape = SHAPES.iter().find(|shape| shape.name == name);
                 shapes.push(shape.with_context(|| format!("there is no shape {name}"))?);
             }
+            "--time" => {
+                let numbers = |pair: &str| {
+                    let (nodes, at_once) = pair.split_once(':')?;
+                    Some((nodes.parse::<NonZero<u32>>().ok()?, at_once.parse::<NonZero<u32>>().ok()?))
+                };
+                let pairs: Option<Vec<_>> = value()?.split(',').map(numbers).collect();
+                timed = pairs
+                    .context("--time wants numbers of nodes and of nodes at once, such as 120:1,120:12")?;
+            }
             // `cargo bench` adds this argument.
             "--bench" => {}
             other => bail!("{other} is not known"),
         }
+    }
+    let [mixed, ..] = &SHAPES;
+    for (nodes, at_once) in timed {
+        simulated::time(mixed, nodes.get(), at_once.get(), seed)?;
     }
     let mut holds = shapes.is_empty() || simulated::compare(&shapes, seed)?;
     if is_real {

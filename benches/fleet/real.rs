@@ -14,9 +14,9 @@ use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::{Api, ResourceExt as _};
 use serde_json::{Map, json};
 
-use super::fleet::{Fleet, REBOOT, STOP, Shape, USED_PERCENT};
+use super::fleet::{Fleet, REBOOT, SHAPES, STOP, Shape, USED_PERCENT};
 
-const SHAPE: Shape = Shape { name: "real", nodes: 18, stateful_sets: 3 };
+const SHAPE: Shape = Shape { name: "real", nodes: 18, stateful_sets: 3, ..SHAPES[0] };
 const AT_ONCE: usize = 4;
 const SEED: u64 = 1;
 /// The goal for the time of the plan ÷ that of the loops.

@@ -1,7 +1,8 @@
 //! Forecasts the reboot of fleets, by name and in the fastest order.
 
 use std::ops::ControlFlow;
-use std::time::Duration;
+use std::time::{Duration, Instant};
+use std::{panic, thread};
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::cluster::{Cluster, Files};
@@ -10,78 +11,101 @@ use drainplan::planner::Settings;
 use drainplan::simulate::TraceEvent;
 use serde_json::json;
 
-use super::fleet::{Fleet, REBOOT, STOP, Shape};
+use super::fleet::{Fleet, PERCENTS, REBOOT, STOP, Shape};
 use super::objects::{self, NOW};
 
-const SEEDS: u64 = 3;
-/// The percentage of the nodes that may be in progress, and the goal for time ÷ bound in the mixed fleet.
-const GOALS: [(u32, f64); 4] = [(5, 1.10), (10, 1.10), (20, 1.30), (50, 1.30)];
-/// A row with 250 nodes at once takes more than ten minutes.
-const MOST_AT_ONCE: u32 = 100;
-/// The goal for the evictions of a pod in that fleet, with this percentage.
+/// The limit for the evictions of a pod, with this percentage of the nodes at once.
 const EVICTIONS: (u32, f64) = (20, 1.3);
 
 /// One reboot of all nodes.
 struct Night {
-    /// Its time ÷ the bound.
-    time: f64,
+    /// Its time ÷ the plain bound, ÷ the bound with room, and ÷ the tight bound.
+    times: [f64; 3],
     evictions_a_pod: f64,
     /// Workloads with pods that found no node for a while.
     without_room: usize,
     failed: usize,
 }
 
-/// Prints the table. Returns whether the goals hold.
+/// Prints the table. Returns whether the limits hold.
 pub fn compare(shapes: &[&Shape], first_seed: u64) -> Result<bool> {
     println!(
-        "| fleet | nodes at once | `ByName`: time ÷ bound | without room | `Fastest`: time ÷ bound | without room | evictions a pod |"
+        "| fleet | nodes at once | `ByName` ÷ tight bound | without room | `Fastest` ÷ plain bound | ÷ bound with room | ÷ tight bound | limit \
+         | without room | evictions a pod |"
     );
-    println!("| --- | --- | --- | --- | --- | --- | --- |");
+    println!("|{}", " --- |".repeat(10));
     let mut missed = Vec::new();
     for shape in shapes {
-        let fleets =
-            (0..SEEDS).map(|more| load(shape, first_seed.wrapping_add(more))).collect::<Result<Vec<_>>>()?;
-        for (percent, goal) in
-            GOALS.into_iter().filter(|(percent, _)| shape.nodes * percent / 100 <= MOST_AT_ONCE)
-        {
+        let fleets = (0..shape.seeds).map(|more| load(shape, first_seed.wrapping_add(more)));
+        let fleets = fleets.collect::<Result<Vec<_>>>()?;
+        for (percent, limit) in PERCENTS.into_iter().zip(shape.limits) {
             let at_once = shape.nodes * percent / 100;
-            let nights = |order| -> Result<Vec<Night>> {
-                fleets.iter().map(|(fleet, cluster)| night(fleet, cluster, at_once, order)).collect()
-            };
-            let (by_name, fastest) = (nights("ByName")?, nights("Fastest")?);
+            let (by_name, fastest) =
+                (nights(&fleets, at_once, "ByName")?, nights(&fleets, at_once, "Fastest")?);
             let evictions = fastest.iter().map(|night| night.evictions_a_pod).fold(0.0, f64::max);
+            let ([.., by_name_time], [plain, with_room, tight]) = (times(&by_name), times(&fastest));
             println!(
-                "| {} | {at_once} | {} | {} | {evictions:.2} |",
+                "| {} | {at_once} | {by_name_time} | {} | {plain} | {with_room} | {tight} | {limit:.2} | {} | {evictions:.2} |",
                 shape.name,
-                cells(&by_name),
-                cells(&fastest)
+                harm(&by_name),
+                harm(&fastest)
             );
-            let is_slow = fastest.iter().any(|night| night.time > goal);
+            let is_slow = fastest.iter().any(|Night { times: [.., tight], .. }| *tight > limit);
             let is_wasteful = percent == EVICTIONS.0 && evictions > EVICTIONS.1;
             let is_harmful = fastest.iter().any(|night| night.without_room + night.failed > 0);
-            if is_harmful || (shape.name == "mixed" && (is_slow || is_wasteful)) {
+            if is_harmful || is_slow || is_wasteful {
                 missed.push(format!("{} at {at_once}", shape.name));
             }
         }
     }
-    println!(
-        "\n{}",
-        if missed.is_empty() {
-            "All goals hold.".to_owned()
-        } else {
-            format!("MISSED: {}", missed.join(", "))
-        }
-    );
+    if missed.is_empty() {
+        println!("\nAll limits hold.");
+    } else {
+        println!("\nMISSED: {}", missed.join(", "));
+    }
     Ok(missed.is_empty())
 }
 
-/// Returns the time of each seed, and the worst harm.
-fn cells(nights: &[Night]) -> String {
-    let times: Vec<String> = nights.iter().map(|night| format!("{:.2}", night.time)).collect();
+/// Prints how long one simulation of a mixed fleet takes in the fastest order.
+pub fn time(mixed: &Shape, nodes: u32, at_once: u32, seed: u64) -> Result<()> {
+    let stateful_sets = mixed.stateful_sets * nodes / mixed.nodes;
+    let (fleet, cluster) = load(&Shape { nodes, stateful_sets, ..*mixed }, seed)?;
+    let start = Instant::now();
+    night(&fleet, &cluster, at_once, "Fastest")?;
+    let seconds = start.elapsed().as_secs_f64();
+    println!("{nodes} nodes, {} pods, {at_once} at once: simulated in {seconds:.1} s", fleet.pods());
+    Ok(())
+}
+
+/// Simulates the fleets side by side. The results do not depend on the load of the machine.
+fn nights(fleets: &[(Fleet, Cluster)], at_once: u32, order: &str) -> Result<Vec<Night>> {
+    thread::scope(|scope| {
+        let threads =
+            fleets.iter().map(|(fleet, cluster)| scope.spawn(move || night(fleet, cluster, at_once, order)));
+        let threads: Vec<_> = threads.collect();
+        threads
+            .into_iter()
+            .map(|thread| thread.join().unwrap_or_else(|why| panic::resume_unwind(why)))
+            .collect()
+    })
+}
+
+/// Returns the mean and the highest time for each bound.
+fn times(nights: &[Night]) -> [String; 3] {
+    std::array::from_fn(|bound| {
+        let times = nights.iter().filter_map(|night| night.times.get(bound).copied());
+        let (count, sum, most) = times
+            .fold((0.0, 0.0, 0.0_f64), |(count, sum, most), time| (count + 1.0, sum + time, most.max(time)));
+        format!("{:.2} / {most:.2}", sum / count)
+    })
+}
+
+/// Returns the most workloads without room in one night, and the most failed nodes.
+fn harm(nights: &[Night]) -> String {
     let most = |of: fn(&Night) -> usize| nights.iter().map(of).max().unwrap_or(0);
     let failed = Some(most(|night| night.failed)).filter(|failed| *failed > 0);
     let failed = failed.map(|failed| format!(", {failed} failed")).unwrap_or_default();
-    format!("{}{failed} | {}", times.join(" "), most(|night| night.without_room))
+    format!("{}{failed}", most(|night| night.without_room))
 }
 
 fn load(shape: &Shape, seed: u64) -> Result<(Fleet, Cluster)> {
@@ -119,7 +143,8 @@ fn night(fleet: &Fleet, cluster: &Cluster, at_once: u32, order: &str) -> Result<
     })?;
     let seconds = u32::try_from(forecast.seconds.context("the plan does not end")?)?;
     Ok(Night {
-        time: f64::from(seconds) / f64::from(fleet.bound(at_once)),
+        times: [Fleet::bound, Fleet::bound_with_room, Fleet::tight_bound]
+            .map(|bound| f64::from(seconds) / f64::from(bound(fleet, at_once))),
         evictions_a_pod: f64::from(u32::try_from(evictions)?) / f64::from(fleet.pods()),
         without_room: forecast.no_room_for.len(),
         failed: forecast.blocked_nodes(),
