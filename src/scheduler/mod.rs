@@ -11,6 +11,7 @@
 //! | `neighbours.rs` | affinity, anti-affinity and topology spread |
 //! | `reach.rs` | the nodes that a pod can use, whatever runs there |
 //! | `replacements.rs` | which pods of a node would find no other |
+//! | `shortage.rs` | why a pod may find no node, with the amounts |
 //! | `unknown.rs` | what the real scheduler checks for a pod, and this model does not |
 //! | `vacancies.rs` | whether the cluster can spare one more node while others are away |
 
@@ -20,6 +21,7 @@ mod load;
 mod neighbours;
 mod reach;
 mod replacements;
+mod shortage;
 #[cfg(test)]
 mod tests;
 mod unknown;
@@ -31,5 +33,6 @@ pub use load::{Load, Rank};
 pub use neighbours::{Moves, Scene};
 pub use reach::{Reach, is_tied_to};
 pub use replacements::without_other_node;
+pub use shortage::{Lack, Scarce, Shortage};
 pub use unknown::unmodelled;
-pub use vacancies::{Loads, Scarce, Shortage, Vacancies};
+pub use vacancies::{Loads, Vacancies};

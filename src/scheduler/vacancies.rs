@@ -5,10 +5,11 @@ use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
 
-use super::fit::Fit;
+use super::fit::{Fit, Misfit};
 use super::load::{Load, Rank};
 use super::neighbours::{Moves, Scene};
 use super::reach::{ANYWHERE, Reach};
+use super::shortage::{Lack, Room, Scarce, Shortage};
 use crate::cluster::{Cluster, Node, Pod, Resources, Text};
 
 /// Checking a pod against other orders of arrival costs a look at each node and at each pod that moves. There are so many looks.
@@ -31,26 +32,6 @@ impl Loads {
         self.0.insert(node.name.clone(), (revision, rank, Arc::clone(&load)));
         (rank, load)
     }
-}
-
-/// A pod that may find no node.
-#[derive(Debug, Clone)]
-pub struct Shortage {
-    pub pod: Arc<Pod>,
-    /// `None` if the pod lacks something else than a resource, such as a host port or a node that it selects.
-    pub scarce: Option<Scarce>,
-}
-
-/// The amounts of a resource, in thousandths.
-#[derive(Debug, Clone)]
-pub struct Scarce {
-    pub resource: Text,
-    /// What the pod requests.
-    pub size: i128,
-    /// What is free on the nodes that the pod can use.
-    pub free: i128,
-    /// What the other pods that move to these nodes request.
-    pub arriving: i128,
 }
 
 /// A node that takes pods.
@@ -135,7 +116,7 @@ impl<'a> Vacancies<'a> {
         let arriving = self.smallest_first(pods.iter().chain(lifted.iter().map(|(pod, _)| pod)));
         let had_room = |pod: &Pod| lifted.iter().any(|(other, _)| other.uid == pod.uid);
         let lacking = arriving.iter().find(|pod| !self.place(pod) && (had_room(pod) || self.fits_later(pod)));
-        let lacking = lacking.map(|pod| Shortage { pod: Arc::clone(pod), scarce: self.scarce(pod) });
+        let lacking = lacking.map(|pod| Shortage { pod: Arc::clone(pod), lack: self.lack(pod, &arriving) });
         let lacking = lacking.or_else(|| in_any_order.then(|| self.at_risk()).flatten());
 
         for pod in &arriving {
@@ -184,7 +165,7 @@ impl<'a> Vacancies<'a> {
         let others = std::iter::once_with(|| self.unlike_pods().take(checked).skip(1)).flatten();
         largest.into_iter().chain(others).find_map(|pod| {
             let scarce = self.scarce(pod).filter(|_| self.fits_later(pod))?;
-            Some(Shortage { pod: Arc::clone(pod), scarce: Some(scarce) })
+            Some(Shortage { pod: Arc::clone(pod), lack: Lack::Resource(scarce) })
         })
     }
 
@@ -212,42 +193,71 @@ impl<'a> Vacancies<'a> {
 
     /// Returns a resource of which no gap may be left for a pod, if the other pods spread badly over the nodes that it can use.
     fn scarce(&self, pod: &Pod) -> Option<Scarce> {
-        let (fit, empty) = (self.fit(pod), Load::default());
-        let mut requests = pod.placement.iter().flat_map(|placement| placement.requests.iter());
-        requests.find_map(|(name, size)| {
-            let size = Some(i128::from(size)).filter(|size| *size > 0)?;
-            let (mut room, mut is_usable) = (Room::for_pod(size), vec![false; self.nodes.len()]);
-            let of_all = self.arriving.used(name);
-            for (index, open) in self.order.iter().filter_map(|(_, at)| Some((*at, self.nodes.get(*at)?))) {
-                if fit.misfit(open.node, &empty).is_none() {
-                    *is_usable.get_mut(index)? = true;
-                    room.add_node(open.present.left(&open.node.allocatable, name));
-                    // The roomiest nodes come first, so a large cluster is seldom read to its end.
-                    if room.beyond >= of_all {
-                        return None;
-                    }
-                }
-            }
-            let others = self.placed.values();
-            let others =
-                others.filter(|(other, at)| is_usable.get(*at) == Some(&true) && other.uid != pod.uid);
-            for placement in others.filter_map(|(other, _)| other.placement.as_deref()) {
-                room.add_pod(placement.requests.amount(name).into());
-            }
-            (!room.keeps_a_gap()).then(|| Scarce {
-                resource: name.clone(),
-                size,
-                free: room.free,
-                arriving: room.arriving,
-            })
+        let fit = self.fit(pod);
+        requests(pod).find_map(|(name, size)| {
+            // The roomiest nodes come first, so a large cluster is seldom read to its end.
+            let room = self.room(&fit, pod, (name, size), self.arriving.used(name))?;
+            (!room.keeps_a_gap()).then(|| room.amounts(name))
         })
+    }
+
+    /// Returns why a pod has found no node. It is one of the `arriving` ones.
+    fn lack(&self, pod: &Pod, arriving: &[Arc<Pod>]) -> Lack {
+        let (fit, empty) = (self.fit(pod), Load::default());
+        let usable = self.open().map(|(_, open)| open).filter(|open| fit.misfit(open.node, &empty).is_none());
+        let usable: Vec<&Open<'_>> = usable.collect();
+        if usable.is_empty() {
+            let closest = self.open().filter_map(|(_, open)| fit.misfit(open.node, &empty)).max();
+            return Lack::Node(closest.unwrap_or(Misfit::Cordon));
+        }
+        let is_scarce = |(name, size): &(&Text, i128)| {
+            usable.iter().all(|open| open.load.left(&open.node.allocatable, name) < *size)
+        };
+        let scarce = requests(pod).find(is_scarce).and_then(|(name, size)| {
+            let mut room = self.room(&fit, pod, (name, size), i128::MAX)?;
+            let later = arriving
+                .iter()
+                .filter(|other| other.uid != pod.uid && !self.placed.contains_key(&self.size(other)));
+            later.for_each(|other| room.add_pod(request(other, name)));
+            Some(room.amounts(name))
+        });
+        let closest = || usable.iter().filter_map(|open| fit.misfit(open.node, &open.load)).max();
+        scarce.map_or_else(|| Lack::Node(closest().unwrap_or(Misfit::Resources)), Lack::Resource)
+    }
+
+    /// Counts a resource on the nodes that a pod can use; `None` as soon as they can give up `enough` and still take the pod.
+    fn room(&self, fit: &Fit<'_>, pod: &Pod, (name, size): (&Text, i128), enough: i128) -> Option<Room> {
+        let (mut room, empty) = (Room::for_pod(size), Load::default());
+        let mut is_usable = vec![false; self.nodes.len()];
+        for (index, open) in self.open().filter(|(_, open)| fit.misfit(open.node, &empty).is_none()) {
+            *is_usable.get_mut(index)? = true;
+            room.add_node(open.present.left(&open.node.allocatable, name));
+            if room.beyond >= enough {
+                return None;
+            }
+        }
+        let others = self
+            .placed
+            .values()
+            .filter(|(other, at)| is_usable.get(*at) == Some(&true) && other.uid != pod.uid);
+        others.for_each(|(other, _)| room.add_pod(request(other, name)));
+        Some(room)
+    }
+
+    /// Returns the nodes that are not away with their indexes, the roomiest first.
+    fn open(&self) -> impl Iterator<Item = (usize, &Open<'a>)> {
+        self.order.iter().filter_map(|(_, index)| Some((*index, self.nodes.get(*index)?)))
     }
 
     fn expect_back(&mut self, node: &Node) {
         let mut back = Node { unschedulable: false, ready: "True".into(), ..node.clone() };
         // Kubernetes sets these for a cordon, and for a machine that is down.
         back.taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
-        let stays = |pod: &&Pod| !pod.terminating() && !self.moves.contains_key(&pod.uid);
+        // A terminating pod is gone by then, and keeps no pod away by its anti-affinity.
+        for pod in self.cluster.pods_on(&node.name).filter(|pod| pod.terminating()) {
+            self.moves.entry(pod.uid.clone()).or_default();
+        }
+        let stays = |pod: &&Pod| !self.moves.contains_key(&pod.uid);
         let load = Load::of(self.cluster.pods_on(&node.name).map(AsRef::as_ref).filter(stays));
         self.returning.push((back, load));
     }
@@ -314,43 +324,12 @@ impl<'a> Vacancies<'a> {
     }
 }
 
-/// How much of one resource some nodes have for a pod, and how much other pods take of it.
-#[derive(Default)]
-struct Room {
-    /// The request of the pod.
-    size: i128,
-    free: i128,
-    /// How much can be taken from the nodes before the first gap for the pod is lost on each of them.
-    beyond: i128,
-    /// How many such pods would fit, without those that the arriving pods may keep out.
-    gaps: i128,
-    arriving: i128,
+/// Returns the resources that a pod needs, with their amounts.
+fn requests(pod: &Pod) -> impl Iterator<Item = (&Text, i128)> {
+    let requests = pod.placement.iter().flat_map(|placement| placement.requests.iter());
+    requests.filter(|(_, amount)| *amount > 0).map(|(name, amount)| (name, amount.into()))
 }
 
-impl Room {
-    fn for_pod(size: i128) -> Self {
-        Self { size, ..Self::default() }
-    }
-
-    fn add_node(&mut self, free: i128) {
-        self.free += free.max(0);
-        if free >= self.size {
-            self.beyond += free - self.size;
-            self.gaps += free / self.size;
-        }
-    }
-
-    fn add_pod(&mut self, request: i128) {
-        if request > 0 {
-            self.arriving += request;
-            self.gaps -= (request + self.size - 1) / self.size;
-        }
-    }
-
-    /// Whether the pod still fits a node, wherever the other pods go.
-    ///
-    /// That is so if they cannot cut all nodes down to its size, or if there are more gaps of that size than they can spoil.
-    fn keeps_a_gap(&self) -> bool {
-        self.beyond >= self.arriving || self.gaps > 0
-    }
+fn request(pod: &Pod, resource: &str) -> i128 {
+    pod.placement.as_ref().map_or(0, |placement| placement.requests.amount(resource).into())
 }

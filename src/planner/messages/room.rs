@@ -2,7 +2,7 @@
 
 use crate::api::MovedOwner;
 use crate::cluster::{Pod, Unmodelled};
-use crate::scheduler::{Scarce, Shortage};
+use crate::scheduler::{Lack, Misfit, Scarce, Shortage};
 
 /// A preflight finds that a node would fail.
 pub fn never_empty(why: &str) -> String {
@@ -15,31 +15,69 @@ pub fn no_room_for_surge(pod: &Pod) -> String {
 }
 
 /// The cluster cannot spare one more node.
-pub fn awaiting_capacity(node: &str, Shortage { pod, scarce }: &Shortage) -> String {
-    let why = match scarce {
-        Some(Scarce { resource, size, free, arriving }) => format!(
-            "it requests {resource} {}, other pods that move request {}, and the nodes that it can use have {} free, \
-             which may end up in smaller pieces",
-            amount(resource, *size),
-            amount(resource, *arriving),
-            amount(resource, *free)
-        ),
-        None => {
-            "the other nodes are full, or its selectors, volumes, ports or affinity rule them out".to_owned()
+pub fn awaiting_capacity(node: &str, Shortage { pod, lack }: &Shortage) -> String {
+    let (why, remedy) = match lack {
+        Lack::Resource(scarce) => (amounts(scarce), "lower the requests"),
+        Lack::Node(misfit) => {
+            let (why, remedy) = match misfit {
+                Misfit::Cordon => ("all other nodes are cordoned", "uncordon one"),
+                Misfit::Taint => (
+                    "the other nodes are not Ready, or have taints that it does not tolerate",
+                    "give it a toleration",
+                ),
+                Misfit::Selector => ("its node selector or node affinity matches no other node", "label one"),
+                Misfit::HostPort => ("its host port is in use on the other nodes", "drop the host port"),
+                Misfit::Resources => ("the other nodes are full, or too small", "lower the requests"),
+                Misfit::Volume => ("its volume is available on no other node", "move the volume"),
+                Misfit::Spread => ("its topology spread constraint allows no other node", "raise maxSkew"),
+                Misfit::Affinity => {
+                    ("pod affinity or anti-affinity allows no other node", "make that rule a preference")
+                }
+            };
+            (why.to_owned(), remedy)
         }
     };
     format!(
         "no room until a node in progress is back (pace.awaitCapacity): without {node}, pod {}/{} may find no node: {why}. \
-         To drain more nodes at once, add a node that the pod can use, or lower the requests",
+         To drain more nodes at once, add a node that the pod can use, or {remedy}",
         pod.namespace, pod.name
     )
 }
 
+fn amounts(Scarce { resource, size, free, arriving }: &Scarce) -> String {
+    let pieces = if size + arriving <= *free { ", which may end up in smaller pieces" } else { "" };
+    format!(
+        "it requests {resource} {}, other pods that move request {}, and the nodes that it can use have {} free{pieces}",
+        exact_amount(resource, *size),
+        amount(resource, *arriving),
+        amount(resource, *free)
+    )
+}
+
+/// Formats thousandths of a resource as a manifest would have them, such as `1250m` or `2500Mi`.
+fn exact_amount(resource: &str, thousandths: i128) -> String {
+    let decimal = [("G", 1_000_000_000), ("M", 1_000_000)].into_iter().filter(|_| is_bytes(resource));
+    let mut units = binary_units(resource).chain(decimal).chain([("", 1)]);
+    let unit = units.find(|(_, size)| thousandths % (size * 1000) == 0);
+    unit.map_or_else(
+        || format!("{thousandths}m"),
+        |(suffix, size)| format!("{}{suffix}", thousandths / 1000 / size),
+    )
+}
+
+fn is_bytes(resource: &str) -> bool {
+    matches!(resource, "memory" | "ephemeral-storage") || resource.starts_with("hugepages-")
+}
+
+/// Returns the suffixes for amounts of a resource, the largest first.
+fn binary_units(resource: &str) -> impl Iterator<Item = (&'static str, i128)> {
+    let units = [("Ti", 1 << 40), ("Gi", 1 << 30), ("Mi", 1 << 20)];
+    units.into_iter().filter(move |_| is_bytes(resource))
+}
+
 /// Formats thousandths of a resource as a quantity. It is rounded, so that the message seldom changes.
 fn amount(resource: &str, thousandths: i128) -> String {
-    let is_bytes = matches!(resource, "memory" | "ephemeral-storage") || resource.starts_with("hugepages-");
-    let units = [("Ti", 1 << 40), ("Gi", 1 << 30), ("Mi", 1 << 20), ("Ki", 1 << 10)];
-    let unit = units.into_iter().find(|(_, bytes)| is_bytes && thousandths / 1000 >= *bytes);
+    let unit = binary_units(resource).find(|(_, bytes)| thousandths / 1000 >= *bytes);
     let (suffix, divisor) = unit.unwrap_or(("", 1));
     let exact = thousandths.max(0) / divisor;
     let step = 10_i128.pow(exact.checked_ilog10().unwrap_or(0).saturating_sub(1).min(3));
@@ -91,6 +129,15 @@ pub fn capacity_unknown(unknown: &str, awaits_capacity: bool) -> String {
 mod tests {
     use super::*;
     use crate::cluster::quantity;
+
+    #[test]
+    fn writes_a_request_as_its_manifest_has_it() {
+        for (resource, written) in
+            [("cpu", "1250m"), ("cpu", "2"), ("memory", "2500Mi"), ("memory", "4Gi"), ("memory", "500M")]
+        {
+            assert_eq!(exact_amount(resource, quantity(written).unwrap().into()), written);
+        }
+    }
 
     #[test]
     fn writes_amounts_as_rounded_quantities() {

@@ -104,6 +104,25 @@ fn a_large_pod_must_fit_after_the_small_ones_have_spread() {
 }
 
 #[test]
+fn the_message_names_what_the_pod_lacks() {
+    let said = |mut world: World| {
+        world.step();
+        world.status("p").waiting_for.as_ref().unwrap().message.clone()
+    };
+    let full = said(
+        fleet(&[("a", 4, &[]), ("b", 6, &[2, 2, 2]), ("c", 4, &[3])]).plan("p", &spec(&["a", "b"], true)),
+    );
+    let amounts = "it requests cpu 2, other pods that move request 4, and the nodes that it can use have 1 free. To drain";
+    assert!(full.contains(amounts) && full.ends_with("lower the requests"), "{full}");
+
+    let mut tied = fleet(&[("a", 4, &[]), ("b", 4, &[1]), ("c", 4, &[])]).plan("p", &spec(&["a", "b"], true));
+    set_zone(&mut tied, "a", "x");
+    edit_pod(&mut tied, "b0", |pod| Arc::make_mut(pod.placement.as_mut().unwrap()).labels = in_zone("x"));
+    let tied = said(tied);
+    assert!(tied.contains("its node selector or node affinity matches no other node"), "{tied}");
+}
+
+#[test]
 fn without_the_field_a_plan_and_its_preflight_warn() {
     for preflight in [false, true] {
         for (at_once, warnings) in [(2, 0), (4, 1)] {
