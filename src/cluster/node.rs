@@ -118,15 +118,8 @@ impl Node {
     }
     /// Whether the two say the same about which plans they need, and who has them.
     pub(super) fn tells_the_same(&self, other: &Self) -> bool {
-        (&self.uid, self.created, &self.labels, &self.annotations, &self.taints, &self.conditions)
-            == (
-                &other.uid,
-                other.created,
-                &other.labels,
-                &other.annotations,
-                &other.taints,
-                &other.conditions,
-            )
+        (&self.uid, &self.labels, &self.annotations, &self.taints, &self.conditions)
+            == (&other.uid, &other.labels, &other.annotations, &other.taints, &other.conditions)
             && (self.created, self.unschedulable, self.cordon, &self.ready, &self.kubelet_version)
                 == (other.created, other.unschedulable, other.cordon, &other.ready, &other.kubelet_version)
     }

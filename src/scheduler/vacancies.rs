@@ -274,10 +274,8 @@ impl<'a> Vacancies<'a> {
     /// Puts a pod on the best node that it fits. Returns whether there is one.
     fn place(&mut self, pod: &Arc<Pod>) -> bool {
         let fit = self.fit(pod);
-        let fits = |index: &usize| {
-            self.nodes.get(*index).is_some_and(|open| fit.misfit(open.node, &open.load).is_none())
-        };
-        let found = self.order.iter().map(|(_, index)| *index).find(fits);
+        let found = self.open().find(|(_, open)| fit.misfit(open.node, &open.load).is_none());
+        let found = found.map(|(index, _)| index);
         found.inspect(|index| self.put(pod, *index)).is_some()
     }
 

@@ -84,7 +84,7 @@ pub struct SpecFlags {
     /// Which node is next [default: Fastest with --selector and more than one node at once, or else ByName].
     #[arg(long, value_enum, ignore_case = true, value_name = "ORDER", conflicts_with = "fastest")]
     order: Option<Order>,
-    /// Let the budgets choose the next node, instead of the names. The same as --order Fastest.
+    /// Let the budgets choose the next node, instead of the names. This flag is short for --order Fastest.
     #[arg(long)]
     fastest: bool,
     /// How long each node may take until it is empty [default: 15m].

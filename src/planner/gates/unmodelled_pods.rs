@@ -36,7 +36,7 @@ pub struct UnmodelledPods<'a> {
 }
 
 impl<'a> UnmodelledPods<'a> {
-    /// Returns why a node has to wait, which `pods` would leave.
+    /// Returns why a node has to wait. `pods` are the pods that would leave the node.
     pub fn awaited(
         &mut self,
         draft: &PlanDraft<'_>,

@@ -107,7 +107,7 @@ fn start_candidates<'c>(
         let has_slot = free > 0 && !round.is_incomplete;
         let is_open = has_slot && !round.is_closed();
         let starts_now = is_open && too_short.is_none();
-        // A node that is known to wait has its pods judged in its turn.
+        // Judging pods is slow, and not needed for a node that a gate is known to hold.
         let is_in_turn = is_open && !candidates.is_first_waiting();
         let Some(node) = (if starts_now { candidates.best(draft, ctx, round) } else { candidates.first() })
         else {
