@@ -58,7 +58,7 @@ pub async fn compare(installation: &Arc<Installation>) -> Result<bool> {
 }
 
 /// Drains 40 nodes, and compares the end that the controller expects with the real one, once a quarter of them is done.
-async fn eta(installation: &Arc<Installation>) -> Result<bool> {
+pub async fn eta(installation: &Arc<Installation>) -> Result<bool> {
     let env = CaseEnv::new(Arc::clone(installation), "fore-eta").await?;
     let names: [String; NODES] = std::array::from_fn(|number| format!("n{number:02}"));
     env.nodes(names.each_ref().map(String::as_str), 1).await?;
@@ -82,6 +82,14 @@ async fn eta(installation: &Arc<Installation>) -> Result<bool> {
     let off = expected.map(|end| end.0.duration_since(times.1.0).as_secs_f64().abs() / took);
     let off = off.max_by(f64::total_cmp).context("no status has an expected end")?;
     println!("ETA of {NODES} nodes in {took:.0} s: at most {:.1}% off", off * 100.0);
+    let mut changes: Vec<_> = statuses
+        .iter()
+        .filter_map(|status| status.expected_end.as_ref().zip(status.progress.as_ref()))
+        .collect();
+    changes.dedup_by_key(|(end, _)| end.0);
+    for (end, progress) in changes {
+        println!("    from {progress} nodes on: {:+} s", end.0.duration_since(times.1.0).as_secs());
+    }
     Ok(off <= ETA_OFF)
 }
 

@@ -1,6 +1,6 @@
 //! Compares simulated drains, and forecasts, with the same drains on a real control plane.
 //!
-//! `make fidelity [ONLY="1 demo" or ONLY=forecasts]`. The nodes must end in the same way, the same pods must be moved, by owner and node, and
+//! `make fidelity [ONLY="1 demo", ONLY=forecasts or ONLY=eta]`. The nodes must end in the same way, the same pods must be moved, by owner and node, and
 //! waiting pods must have the same reasons. The median difference of the durations must be at most 15%. Exits 1
 //! otherwise.
 
@@ -47,6 +47,9 @@ async fn compare(only: &[String]) -> Result<bool> {
     // By now the control plane is as fast as it will be.
     if only == ["forecasts"] {
         return forecasts::compare(&installation).await;
+    }
+    if only == ["eta"] {
+        return forecasts::eta(&installation).await;
     }
     println!(
         "a deleted pod is replaced in {} ms, virtually in {} ms: virtual pods start later by the difference",
