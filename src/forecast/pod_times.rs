@@ -49,7 +49,7 @@ impl<'a> Learner<'a> {
                 stops_slowly: cluster.pods_of(uid).any(|pod| self.stops_slowly(pod)),
             }),
         };
-        let seen = workload.and_then(|uid| assumptions.seen.longest(uid));
+        let seen = workload.and_then(|uid| assumptions.seen.mean(uid));
         let grace = Duration::from_secs(u64::from(pod.grace_seconds));
         let expected = if learnt.stops_slowly { grace } else { usual_termination(pod) };
         let termination = assumptions.termination.or(seen).unwrap_or(expected);

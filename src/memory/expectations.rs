@@ -9,6 +9,8 @@ use crate::cluster::Text;
 
 /// How many workloads are remembered.
 const MAX_WORKLOADS: usize = 20_000;
+/// How many pods of a workload are remembered. A new version of a workload may stop faster or more slowly.
+const MAX_PODS: usize = 8;
 
 /// How a plan will go if nothing changes.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -43,23 +45,31 @@ impl ExpectedCourse {
     }
 }
 
-/// How long deleted pods took to be gone, by the uid of their workload.
+/// How long the last deleted pods took to stop, by the uid of their workload.
 #[derive(Debug, Clone, Default)]
-pub struct Terminations(HashMap<Text, Duration>);
+pub struct Terminations(HashMap<Text, Vec<Duration>>);
 
 impl Terminations {
-    /// Records that a pod of a workload is gone. The longest time of a workload counts.
+    /// Records that a pod of a workload has stopped.
     pub fn record(&mut self, owner: &Text, took: Duration) {
         if self.0.len() >= MAX_WORKLOADS && !self.0.contains_key(owner) {
             self.0.clear();
         }
-        let longest = self.0.entry(owner.clone()).or_default();
-        *longest = took.max(*longest);
+        let times = self.0.entry(owner.clone()).or_default();
+        times.truncate(MAX_PODS - 1);
+        times.insert(0, took);
+    }
+
+    /// Returns the mean time of a workload, if pods of it were seen.
+    #[must_use]
+    pub fn mean(&self, owner: &str) -> Option<Duration> {
+        let times = self.0.get(owner)?;
+        times.iter().sum::<Duration>().checked_div(times.len().try_into().ok()?)
     }
 
     /// Returns the longest time of a workload, if pods of it were seen.
     #[must_use]
     pub fn longest(&self, owner: &str) -> Option<Duration> {
-        self.0.get(owner).copied()
+        self.0.get(owner)?.iter().max().copied()
     }
 }

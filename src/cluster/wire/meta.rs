@@ -93,7 +93,7 @@ pub(crate) struct Meta {
     pub(super) creation_timestamp: Option<Timestamp>,
     #[serde(deserialize_with = "time")]
     pub(super) deletion_timestamp: Option<Timestamp>,
-    pub(super) deletion_grace_period_seconds: Option<i64>,
+    pub(crate) deletion_grace_period_seconds: Option<i64>,
     #[serde(deserialize_with = "or_default")]
     pub(super) labels: BTreeMap<SmolStr, SmolStr>,
     #[serde(deserialize_with = "or_default")]

@@ -189,14 +189,16 @@ fn learns_how_long_pods_take_to_stop() {
     let with = |more: Value| slow_to_stop(&more, &over(&["a"]));
     let hook = |hook: Value| with(json!({"spec": {"containers": [{"lifecycle": {"preStop": hook}}]}}));
     let mut seen = with(json!({}));
-    seen.assumptions.seen.record(&"web".into(), Duration::from_secs(20));
+    for seconds in [300, 10, 10, 10, 90, 10, 10, 10, 10] {
+        seen.assumptions.seen.record(&"web".into(), Duration::from_secs(seconds));
+    }
     let deaf = json!({"metadata": {"deletionTimestamp": time(250), "deletionGracePeriodSeconds": 300}});
     for (what, question, expected) in [
         ("a moment", with(json!({})), 2),
         ("its pause", hook(json!({"sleep": {"seconds": 40}})), 42),
         ("no more than its grace period", hook(json!({"sleep": {"seconds": 4000}})), 300),
         ("another hook", hook(json!({"httpGet": {"port": 80}})), 12),
-        ("what was seen", seen, 20),
+        ("the mean of the last eight pods", seen, 20),
         ("the rest of the grace period", with(deaf), 250),
     ] {
         assert!((expected..expected + 8).contains(&seconds(&question)), "{what}: {}", seconds(&question));
