@@ -7,9 +7,10 @@ use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
 
 use super::connection_flags::Connection;
-use super::drain::flags::Drain;
+use super::drain::flags::{Drain, node_limit};
 use super::go_flags::with_dashes;
 use super::new_plan::flags::{Create, Retry, SpecFlags};
+use crate::api::IntOrPercent;
 
 /// Drain Kubernetes nodes, and see which PodDisruptionBudget blocks which pod.
 ///
@@ -213,6 +214,9 @@ pub struct Forecast {
     /// How long the maintenance of a node takes [default: as for the nodes that are done, or 5m].
     #[arg(long, value_name = "DURATION")]
     pub maintenance: Option<Estimate>,
+    /// Assume that the controller runs with this value of its flag --max-cordoned-nodes, such as 3 or 20%.
+    #[arg(long, value_name = "NODES", default_value = "100%", value_parser = node_limit)]
+    pub max_cordoned_nodes: IntOrPercent,
     #[command(flatten)]
     pub spec: SpecFlags,
 }

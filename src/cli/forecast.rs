@@ -97,7 +97,9 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         maintenance: arguments.maintenance.as_ref().map(|text| text.0),
         ..Assumptions::default()
     };
-    let question = Question { cluster, plans, plan: name, now, settings: Settings::default(), assumptions };
+    let settings =
+        Settings { max_cordoned_nodes: arguments.max_cordoned_nodes.clone(), ..Settings::default() };
+    let question = Question { cluster, plans, plan: name, now, settings, assumptions };
     let mut report = simulate(&question, global.output)?;
     if let Source::Files { warnings, .. } = source {
         report.not_checked.extend(warnings.into_iter().map(|message| NotChecked {

@@ -78,3 +78,26 @@ fn status_lists_the_other_plans_if_one_cannot_be_read() {
         "{ended:#?}"
     );
 }
+
+#[test]
+fn forecast_respects_the_limit_of_the_controller() {
+    let home = Home::new("forecast-limit");
+    let nodes = ["a", "b", "c", "d"].map(|name| {
+        json!({"apiVersion": "v1", "kind": "Node", "metadata": {"name": name, "uid": name},
+            "status": {"conditions": [{"type": "Ready", "status": "True"}], "nodeInfo": {"bootID": name}}})
+    });
+    home.write("nodes.json", &json!({"apiVersion": "v1", "kind": "List", "items": nodes}));
+    home.write("pod.yaml", "{apiVersion: v1, kind: Pod, metadata: {name: done, namespace: shop, uid: done}, status: {phase: Succeeded}}");
+    let forecast = |limit: &str| {
+        let line = format!(
+            "forecast --nodes=a,b,c,d --concurrency=4 --wait-for=Reboot -o json --from nodes.json pod.yaml {limit}"
+        );
+        home.plugin(&line.split_whitespace().collect::<Vec<_>>())
+    };
+    for (limit, minutes) in [("", 5), ("--max-cordoned-nodes=2", 10), ("--max-cordoned-nodes=20%", 20)] {
+        let ended = forecast(limit);
+        let answer: Value = serde_json::from_str(&ended.stdout).unwrap();
+        assert_eq!(answer["seconds"].as_i64().map(|seconds| seconds / 60), Some(minutes), "{ended:#?}");
+    }
+    assert_eq!(forecast("--max-cordoned-nodes=0").code, Some(2));
+}

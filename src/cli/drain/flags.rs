@@ -49,7 +49,7 @@ pub struct Drain {
     pub uncordon: bool,
     /// How many nodes at once: a number, or a percentage such as 25%; at most 200 nodes [default: all]. The others stay in service until
     /// it is their turn.
-    #[arg(long, value_name = "N", value_parser = concurrency, allow_negative_numbers = true)]
+    #[arg(long, value_name = "N", value_parser = node_limit, allow_negative_numbers = true)]
     pub concurrency: Option<IntOrPercent>,
     /// All commands read in pages of a good size.
     #[arg(long = "chunk-size", hide = true, allow_negative_numbers = true)]
@@ -82,7 +82,7 @@ impl Drain {
     }
 }
 
-fn concurrency(text: &str) -> Result<IntOrPercent, &'static str> {
+pub(in crate::cli) fn node_limit(text: &str) -> Result<IntOrPercent, &'static str> {
     let limit = text.parse::<IntOrPercent>().ok().filter(|limit| limit.of(100) > Some(0));
     limit.ok_or(
         "write a number of nodes from 1 on, such as 2, or a whole percentage from 1% to 100%, such as 25%",
