@@ -18,15 +18,29 @@ use drainplan::controller::{self, HookOptions, NotifyOptions, OwnPod, evaluator}
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
-/// Drain Kubernetes nodes as DrainPlans describe.
+const EXAMPLES: &str = "\
+Examples:
+  # Run in a pod, and let all plans together cordon at most 10% of the nodes.
+  drainplan-controller --listen '[::]:8080' --max-cordoned-nodes 10%
+
+  # Drain nothing, and send a chat message when the drain of another program is stuck.
+  drainplan-controller --read-only --notify-url-file webhook-url.txt --cluster-name production";
+
+const REBOOT_AGENT_EXAMPLES: &str = "\
+Examples:
+  # Run the agent for worker-1. The directory /shared is mounted from that machine.
+  drainplan-controller reboot-agent --node worker-1 --directory /shared";
+
+/// Run the controller that drains Kubernetes nodes as DrainPlans describe.
 ///
-/// If a flag is given twice, the last value counts.
+/// If you give a flag twice, the controller uses the last value.
 #[derive(Parser)]
 #[command(
     name = "drainplan-controller",
     version,
     args_conflicts_with_subcommands = true,
-    args_override_self = true
+    args_override_self = true,
+    after_help = EXAMPLES
 )]
 struct Arguments {
     #[command(subcommand)]
@@ -37,10 +51,11 @@ struct Arguments {
     /// The context of the kubeconfig. Default: its current context
     #[arg(long, value_name = "NAME", global = true)]
     context: Option<String>,
-    /// The address for /livez, /readyz and /metrics.
+    /// Serve /livez, /readyz and /metrics on this address.
     ///
-    /// In a pod use [::]:8080, so that the kubelet and Prometheus can connect. It means all addresses of IPv6 and IPv4, and
-    /// also works where IPv6 is switched off. 0.0.0.0:8080 means IPv4 only.
+    /// In a pod, use [::]:8080, so that the kubelet and Prometheus can connect.
+    ///
+    /// That value covers all IPv6 and IPv4 addresses, and also works without IPv6. 0.0.0.0:8080 covers only IPv4.
     #[arg(long, value_name = "ADDRESS", default_value = "127.0.0.1:8080")]
     listen: SocketAddr,
     /// The namespace of the Lease for leader election. Only one replica, the leader, drains nodes
@@ -49,16 +64,22 @@ struct Arguments {
     /// The name of the Lease for leader election
     #[arg(long, value_name = "NAME", default_value = "drainplan-controller", value_parser = object_name)]
     lease_name: String,
-    /// The name of this replica in the Lease. Each replica needs its own. Default: --pod-name, or the name of the host.
+    /// The name of this replica in the Lease. Default: --pod-name, or the name of the host.
     ///
-    /// A random part is added, by which a replica recognizes another process with the same name. It then ends with an error.
-    /// After a crash, a restarted replica waits 15 s until its old Lease has expired; with --pod-name and without --identity,
-    /// it waits only 4 s.
+    /// Each replica needs its own name. The controller adds a random part to the name, to detect duplicates.
+    ///
+    /// A replica exits with an error when it detects another process with its name.
+    ///
+    /// After a crash, a restarted replica waits 15 s until its old Lease has expired.
+    ///
+    /// If you set --pod-name and do not set --identity, the replica waits only 4 s.
     #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     identity: Option<String>,
     /// The name of the pod that this replica runs in.
     ///
-    /// When the node of this pod is drained, this pod is evicted last, by another replica if one is Ready on another node.
+    /// When a plan drains the node of this pod, the plan evicts this pod last.
+    ///
+    /// If another replica is Ready on another node, that replica takes over and evicts this pod.
     #[arg(long, value_name = "NAME", env = "POD_NAME", value_parser = object_name)]
     pod_name: Option<String>,
     /// The namespace of the pod that this replica runs in. Default: --lease-namespace
@@ -66,59 +87,64 @@ struct Arguments {
     pod_namespace: Option<String>,
     /// Maximum number of nodes that all plans together keep cordoned: a number, or a percentage of all nodes.
     ///
-    /// The default, 100%, is no limit. A percentage is rounded down, to at least 1. Nodes that a plan has left cordoned
-    /// count until they are uncordoned.
+    /// A percentage is rounded down, but allows at least 1 node: 10% of 25 nodes is 2 nodes. 100% means no limit.
+    ///
+    /// A node that a plan has left cordoned counts toward the limit until somebody uncordons the node.
     #[arg(long, value_name = "NODES", default_value = "100%", value_parser = cordoned_nodes)]
     max_cordoned_nodes: IntOrPercent,
-    /// Maximum number of requests per second to the API server, with bursts of twice as many.
+    /// Maximum number of requests per second to the API server. A short burst may have twice as many requests.
     ///
-    /// An eviction needs one or two requests. Watches and the Lease do not count.
+    /// An eviction needs one or two requests. Watches and requests for the Lease do not count toward the limit.
     #[arg(long, value_name = "REQUESTS", default_value_t = 100, value_parser = clap::value_parser!(u32).range(1..=100_000))]
     kube_api_qps: u32,
-    /// Time between two new events on a PodDisruptionBudget that would block the next drain.
+    /// How often to create a new Event on a PodDisruptionBudget (PDB) that would block the next drain.
     ///
-    /// In between, the event is renewed, so that it does not expire. Such budgets are reported whether there is a plan or not.
-    /// 0s switches off these events, and the metrics drainplan_budget_problems and drainplan_budget_held_nodes.
+    /// In between, the controller renews the Event so that it does not expire. PDBs get these Events even without a plan.
+    ///
+    /// 0s switches off these Events, and the metrics drainplan_budget_problems and drainplan_budget_held_nodes.
     #[arg(long, value_name = "DURATION", default_value = "24h")]
     budget_events: DurationOrZero,
-    /// Whether to report what holds the drains that other programs perform, such as kubectl drain, Karpenter or a cloud provider.
+    /// Report what blocks the drains of other programs, such as kubectl drain, Karpenter or a cloud provider.
     ///
-    /// The reports are events, metrics and chat messages. --explain-other-drains=false switches them off.
+    /// The reports are Events, metrics and chat messages. --explain-other-drains=false switches the reports off.
     #[arg(long, value_name = "BOOL", default_value_t = true, num_args = 0..=1, require_equals = true, default_missing_value = "true", action = ArgAction::Set)]
     explain_other_drains: bool,
-    /// Run no DrainPlan: only explain the drains of other programs, and report budgets that would block a drain.
+    /// Do not run DrainPlans. Only report the drains of other programs, and PodDisruptionBudgets that would block a drain.
     ///
-    /// The controller then writes nothing but events and its Lease, and needs no permission to evict a pod or to change a node.
+    /// The controller then writes only Events and its Lease. It needs no RBAC right to evict a pod or to change a node.
     #[arg(long)]
     read_only: bool,
-    /// The address of Prometheus, for the checks of plans. Example: `http://prometheus.monitoring:9090`
+    /// The URL of Prometheus, for the queries in spec.checks. Example: `http://prometheus.monitoring:9090`
     ///
-    /// It may have a path prefix, and parameters that are sent with each query.
+    /// The URL may have a path prefix and query parameters. The controller sends these parameters with each query.
     #[arg(long, value_name = "URL")]
     prometheus_url: Option<String>,
-    /// The certificate authority of Prometheus, as PEM. Default: the public authorities
+    /// A PEM file with the certificate authority (CA) of Prometheus. Default: the public CAs
     #[arg(long, value_name = "FILE", requires = "prometheus_url")]
     prometheus_ca_file: Option<PathBuf>,
-    /// A bearer token for Prometheus. The file is read again for each query
+    /// A file with a bearer token for Prometheus. The controller reads the file for each query
     #[arg(long, value_name = "FILE", requires = "prometheus_url")]
     prometheus_token_file: Option<PathBuf>,
-    /// The user name for basic authentication with Prometheus. The file is read again for each query
+    /// A file with the user name for basic authentication with Prometheus. The controller reads the file for each query
     #[arg(long, value_name = "FILE", requires = "prometheus_url")]
     prometheus_username_file: Option<PathBuf>,
-    /// The password for basic authentication with Prometheus. The file is read again for each query
+    /// A file with the password for basic authentication with Prometheus. The controller reads the file for each query
     #[arg(long, value_name = "FILE", requires = "prometheus_url")]
     prometheus_password_file: Option<PathBuf>,
-    /// The tenant of Mimir or Cortex. It is sent as the header X-Scope-OrgID
+    /// The tenant of Mimir or Cortex. The controller sends this name in the header X-Scope-OrgID
     #[arg(long, value_name = "NAME", requires = "prometheus_url", value_parser = NonEmptyStringValueParser::new())]
     prometheus_tenant: Option<String>,
-    /// The namespace of the Jobs of plans, and of their templates. Without it no plan can run a Job
+    /// The namespace for the Jobs of spec.jobs and for their CronJob templates. Without this flag, no plan can run a Job
     #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
     jobs_namespace: Option<String>,
-    /// A file with the address of a webhook of Slack, or of a chat like it. It gets a message when a run starts, is blocked, stalls,
-    /// fails or completes, and when the drain of another program is stuck
+    /// A file with the URL of a Slack webhook, or of a compatible webhook of another chat.
+    ///
+    /// The controller sends a message when a plan starts, is blocked, stalls, fails or completes.
+    ///
+    /// The controller also sends a message when the drain of another program is stuck.
     #[arg(long, value_name = "FILE")]
     notify_url_file: Option<PathBuf>,
-    /// The name of the cluster in these messages
+    /// The name of the cluster in chat messages
     #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
     cluster_name: Option<String>,
     /// The format of log lines
@@ -137,15 +163,17 @@ struct Arguments {
 
 #[derive(Subcommand)]
 enum Role {
-    /// Mark a node when its machine needs a reboot, and ask for the reboot when a plan has drained the node.
+    /// Label a node when its machine needs a reboot, and request the reboot when a plan has drained the node.
     ///
-    /// The DaemonSet of manifests/components/reboot runs this on each node.
+    /// The DaemonSet of manifests/components/reboot runs this command on each node.
+    #[command(after_help = REBOOT_AGENT_EXAMPLES)]
     RebootAgent {
         /// The name of the node
         #[arg(long, value_name = "NAME", env = "NODE_NAME", value_parser = object_name)]
         node: String,
-        /// The directory where the file `required` exists while the machine needs a reboot, and where the agent creates the
-        /// files `reboot` and `agent`
+        /// The directory that the agent shares with the machine.
+        ///
+        /// The file `required` exists there while the machine needs a reboot. The agent creates the files `reboot` and `agent`.
         #[arg(long, value_name = "DIRECTORY")]
         directory: PathBuf,
     },

@@ -9,12 +9,11 @@ use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
 use super::connection_flags::Connection;
 use super::drain::flags::{Drain, node_limit};
 use super::go_flags::with_dashes;
+use super::help;
 use super::new_plan::flags::{Create, Retry, SpecFlags};
 use crate::api::IntOrPercent;
 
-/// Drain Kubernetes nodes, and see which PodDisruptionBudget blocks which pod.
-///
-/// Start with `kubectl drainplan drain NODE --ignore-daemonsets`, or find out first what would block it: `kubectl drainplan doctor`.
+/// Drain Kubernetes nodes, and see which PodDisruptionBudget (PDB) blocks which pod.
 #[derive(Debug, Parser)]
 #[command(
     name = "kubectl-drainplan",
@@ -22,8 +21,7 @@ use crate::api::IntOrPercent;
     version,
     subcommand_precedence_over_arg = true,
     args_override_self = true,
-    after_help = "Exit status: 0 nothing is blocked, 1 error, 2 invalid usage, 3 blocked: a pod waits and time may not help, or a budget \
-                  has a problem."
+    after_help = help::PROGRAM
 )]
 pub struct Cli {
     #[command(flatten)]
@@ -39,13 +37,17 @@ pub struct Global {
     /// Output format.
     #[arg(short, long, global = true, value_enum, default_value_t = Format::Table)]
     pub output: Format,
-    /// Namespace to read [default: that of the context; all with --from, `doctor`, `explain --all` and `explain node`].
+    /// Read only this namespace.
+    ///
+    /// The default is the namespace of the kubeconfig context.
+    ///
+    /// With --from, `doctor`, `explain --all` and `explain node`, the default is all namespaces.
     #[arg(short, long, global = true, value_name = "NAME")]
     pub namespace: Option<String>,
     /// Read all namespaces.
     #[arg(short = 'A', long, global = true, conflicts_with = "namespace")]
     pub all_namespaces: bool,
-    /// Read objects from YAML or JSON files and folders instead of a cluster; - reads the standard input.
+    /// Read objects from YAML or JSON files or directories instead of a cluster. Use - for standard input.
     #[arg(long, global = true, value_name = "FILE", num_args = 1.., conflicts_with_all = ["kubeconfig", "context", "impersonate", "server", "cluster"], action = clap::ArgAction::Append)]
     pub from: Vec<PathBuf>,
     #[command(flatten)]
@@ -58,7 +60,7 @@ pub enum Format {
     Table,
     Json,
     Yaml,
-    /// A page with a timeline, only for `forecast`.
+    /// A web page with a timeline. Only `forecast` has this format.
     Html,
 }
 
@@ -81,73 +83,60 @@ impl Scope {
 
 #[derive(Debug, Subcommand)]
 pub enum Command {
-    /// Empty nodes for maintenance, with the flags of `kubectl drain`, and say what each pod waits for. Needs no controller.
-    #[command(after_help = "The nodes stay cordoned, as after `kubectl drain`. Ctrl-C stops the evictions. \
-                      Exit status 3 also means that a node was not drained. -n and -A do not apply.")]
+    /// Drain nodes like `kubectl drain`, and show what each pod waits for.
+    #[command(after_help = help::DRAIN)]
     Drain(Drain),
-    /// Find the budgets that will block the next drain, the worst first, and correct them with --fix.
-    #[command(
-        after_help = "Here --from also takes a directory: it checks manifests without a cluster, and exits with 3 if a node with these pods could \
-                      not be drained. All namespaces are read unless -n selects one."
-    )]
+    /// Find the PodDisruptionBudgets that will block the next drain, and correct them with --fix.
+    #[command(after_help = help::DOCTOR)]
     Doctor(Doctor),
-    /// List PodDisruptionBudgets, their reported and recomputed numbers, and problems.
+    /// List PodDisruptionBudgets with their numbers and their problems.
+    #[command(after_help = help::BUDGETS)]
     Budgets,
-    /// Show whether pods can be evicted now. If not, show why, whether waiting helps, and what to change. A DrainPlan may treat
-    /// some pods differently (`spec.pods`).
+    /// Show why pods cannot be evicted now, whether waiting helps, and what to change.
+    #[command(after_help = help::EXPLAIN)]
     Explain(Explain),
-    /// Show all drains in progress, whoever performs them, or the progress of one plan. Show what their pods wait for.
-    #[command(
-        after_help = "Exit status 3 also means that the plan has ended and some nodes were not drained, or with --watch that it was \
-                      deleted before its end. -n and -A do not apply: a DrainPlan has no namespace."
-    )]
+    /// Show the progress of all drains or of one DrainPlan, and what the pods wait for.
+    #[command(after_help = help::STATUS)]
     Status(Status),
-    /// Say when a plan will be done, which budgets cost the most time, and what would make it faster.
-    #[command(
-        after_help = "Nothing is changed: the plan runs on a simulated copy of the cluster. -o html prints a page with a timeline, to attach to a \
-                      change request. Exit status 3 also means that the plan does not fit its window. -n and -A do not apply."
-    )]
+    /// Predict when a DrainPlan will be done, and what would make the plan faster.
+    #[command(after_help = help::FORECAST)]
     Forecast(Box<Forecast>),
-    /// Open a page in the browser to play with budgets and plans, on a simulated copy of the cluster.
-    #[command(
-        after_help = "Nothing is changed. Only this machine can open the page. -o, -n and -A do not apply."
-    )]
+    /// Try out changes to PodDisruptionBudgets and DrainPlans in your browser.
+    #[command(after_help = help::LAB)]
     Lab(Lab),
-    /// Create a plan for the controller from flags.
-    #[command(
-        after_help = "Example: kubectl drainplan create kernel -l pool=workers --wait-for Reboot --dry-run -o yaml\n\
-                      `forecast` takes the same flags. -n and -A do not apply."
-    )]
+    /// Create a DrainPlan from flags. The controller then performs the drain.
+    #[command(after_help = help::CREATE)]
     Create(Box<Create>),
-    /// Create a new plan for the nodes that a plan has failed on, with the same spec.
+    /// Create a new DrainPlan for the failed nodes of an earlier plan.
+    #[command(after_help = help::RETRY)]
     Retry(Retry),
-    /// List the plans of the controller.
+    /// List the DrainPlans of the cluster.
+    #[command(after_help = help::LIST)]
     List,
-    /// Stop a plan: no more pods are evicted. Its nodes stay cordoned, and their deadlines go on.
+    /// Pause a DrainPlan, so that the plan starts no node and evicts no pod.
+    #[command(after_help = help::STOP)]
     Stop {
         /// Name of the DrainPlan.
         #[arg(value_name = "PLAN")]
         plan: String,
     },
-    /// Continue a plan that was stopped.
+    /// Continue a DrainPlan that was paused with `stop`.
+    #[command(after_help = help::RESUME)]
     Resume {
         /// Name of the DrainPlan.
         #[arg(value_name = "PLAN")]
         plan: String,
     },
-    /// Show when the windows of a plan open and close, from its file and without a cluster.
-    #[command(after_help = "Of the global options, only --output applies.")]
+    /// Show when the maintenance windows of a DrainPlan open and close.
+    #[command(after_help = help::WINDOWS)]
     Windows(Windows),
-    /// Print the CustomResourceDefinition, for `kubectl apply --server-side -f -`.
-    #[command(after_help = "The global options do not apply: the output is always YAML.")]
+    /// Print the CustomResourceDefinition of DrainPlan.
+    #[command(after_help = help::CRD)]
     Crd,
-    /// Print a completion script.
-    #[command(
-        after_help = "For `kubectl drainplan`, put the script for kubectl on your PATH:\n  kubectl drainplan completion kubectl > \
-                      ~/.local/bin/kubectl_complete-drainplan && chmod +x ~/.local/bin/kubectl_complete-drainplan"
-    )]
+    /// Print a script for shell completion.
+    #[command(after_help = help::COMPLETION)]
     Completion {
-        /// kubectl, or the shell in which you call kubectl-drainplan itself.
+        /// Use kubectl to complete `kubectl drainplan`, or the name of your shell to complete `kubectl-drainplan`.
         #[arg(value_enum)]
         shell: CompletionFor,
     },
@@ -174,7 +163,7 @@ pub enum CompletionFor {
 /// Arguments of `lab`.
 #[derive(Debug, Args)]
 pub struct Lab {
-    /// Port on 127.0.0.1; 0 is any free one.
+    /// Serve the page on this port of 127.0.0.1. With 0, the command chooses a free port.
     #[arg(long, value_name = "PORT", default_value_t = 0)]
     pub port: u16,
 }
@@ -182,16 +171,18 @@ pub struct Lab {
 /// Arguments of `doctor`.
 #[derive(Debug, Args)]
 pub struct Doctor {
-    /// Correct the budgets. Shows the changes, asks, and keeps the present budgets in a file.
+    /// Correct the PodDisruptionBudgets.
+    ///
+    /// The command shows the changes, asks for confirmation, and saves a backup file for --restore.
     #[arg(long, conflicts_with = "from")]
     pub fix: bool,
     /// Make the changes of --fix without asking.
     #[arg(long, requires = "fix")]
     pub yes: bool,
-    /// Take back the changes of --fix, with the file that it has written.
+    /// Undo the changes of --fix. FILE is the backup file that --fix has written.
     #[arg(long, value_name = "FILE", conflicts_with_all = ["fix", "from"])]
     pub restore: Option<PathBuf>,
-    /// Exit with 3 also when a budget cannot be checked, for example because its pods are not in the files.
+    /// Also exit with 3 if a PodDisruptionBudget cannot be checked, for example because its pods are not in the files.
     #[arg(long, conflicts_with = "restore")]
     pub strict: bool,
 }
@@ -202,16 +193,20 @@ pub struct Forecast {
     /// Name of the DrainPlan.
     #[arg(value_name = "PLAN", conflicts_with_all = ["file", "spec"])]
     pub plan: Option<String>,
-    /// File with a DrainPlan that need not exist in the cluster; - reads the standard input.
+    /// Read the DrainPlan from this file instead of the cluster. Use - for standard input.
     #[arg(short = 'f', long = "file", value_name = "FILE", conflicts_with = "spec")]
     pub file: Option<PathBuf>,
-    /// Manifests to lay over the cluster first, such as a budget with another maxUnavailable, or more nodes. May be repeated.
+    /// Simulate the cluster as if these manifests were applied. You can repeat this flag.
+    ///
+    /// For example, the file can contain more nodes, or a PodDisruptionBudget with a higher maxUnavailable.
     #[arg(long, value_name = "FILE")]
     pub with: Vec<PathBuf>,
-    /// How long pods take to stop, such as 20s [default: their preStop pause and 2s].
+    /// Assume that each pod takes this long to stop, such as 20s [default: the pod's preStop pause plus 2s].
     #[arg(long, value_name = "DURATION")]
     pub termination: Option<Estimate>,
-    /// How long the maintenance of a node takes [default: as for the nodes that are done, or 5m].
+    /// Assume that the maintenance of each node takes this long, such as 3m.
+    ///
+    /// By default, the forecast uses the time that the finished nodes of the plan took, or 5m if no node is done.
     #[arg(long, value_name = "DURATION")]
     pub maintenance: Option<Estimate>,
     /// Assume that the controller runs with this value of its flag --max-cordoned-nodes, such as 3 or 20%.
@@ -237,10 +232,12 @@ impl std::str::FromStr for Estimate {
 /// Arguments of `status`.
 #[derive(Debug, Args)]
 pub struct Status {
-    /// Name of the DrainPlan [default: all drains in progress, also those of other programs].
+    /// Name of the DrainPlan. Without a name, the command shows all drains, including those of other programs.
     #[arg(value_name = "PLAN")]
     pub plan: Option<String>,
-    /// Follow the plan until it has ended: a live view on a terminal, and otherwise a line for each change.
+    /// Follow the plan until it has ended.
+    ///
+    /// In a terminal, the command shows a live view. Otherwise the command prints one line for each change.
     #[arg(short, long, requires = "plan")]
     pub watch: bool,
 }
@@ -248,10 +245,10 @@ pub struct Status {
 /// Arguments of `windows`.
 #[derive(Debug, Args)]
 pub struct Windows {
-    /// File with the DrainPlan; - reads the standard input.
+    /// Read the DrainPlan from this file. Use - for standard input.
     #[arg(short = 'f', long = "file", value_name = "PLAN")]
     pub file: PathBuf,
-    /// Time to start at, such as 2026-12-05T22:00:00Z [default: now].
+    /// List the windows from this time on, such as 2026-12-05T22:00:00Z [default: now].
     #[arg(long, value_name = "TIME")]
     pub at: Option<jiff::Timestamp>,
     /// Number of upcoming windows to list.
@@ -264,24 +261,28 @@ pub struct Windows {
 pub struct Explain {
     #[command(subcommand)]
     pub which: Option<Which>,
-    /// Explain the pods of all namespaces, or with -n of one. Without a node or a pod, --all is required; -A is not enough.
+    /// Explain all pods of the cluster, or all pods of the namespace that -n selects.
+    ///
+    /// This flag is required if you name no node and no pod. The option -A does not replace this flag.
     #[arg(long)]
     pub all: bool,
-    /// Also send evictions to the API server as dry runs, to include admission webhooks and permissions. Nothing is evicted.
+    /// Also send the evictions as dry runs, to test admission webhooks and your RBAC rights. No pod is evicted.
     #[arg(long, global = true, conflicts_with = "from")]
     pub verify: bool,
 }
 
 #[derive(Debug, Subcommand)]
 pub enum Which {
-    /// Explain the pods of a node; with -n only those of a namespace.
+    /// Explain the pods of one node. Add -n to see only the pods of one namespace.
+    #[command(after_help = help::EXPLAIN_NODE)]
     Node {
         /// Name of the node.
         name: String,
     },
     /// Explain one pod.
+    #[command(after_help = help::EXPLAIN_POD)]
     Pod {
-        /// NAMESPACE/NAME, or a NAME in the namespace of -n or of the context.
+        /// The pod, as NAMESPACE/NAME. If you write only NAME, the namespace comes from -n or from the kubeconfig context.
         name: String,
     },
 }

@@ -19,46 +19,46 @@ pub struct Connection {
     /// Path to the kubeconfig file [default: $KUBECONFIG, ~/.kube/config, or the service account of the pod].
     #[arg(long, global = true, value_name = "FILE")]
     kubeconfig: Option<OsString>,
-    /// Context of the kubeconfig.
+    /// Use this context of the kubeconfig.
     #[arg(long, global = true, value_name = "NAME")]
     context: Option<String>,
-    /// User to act as.
+    /// Impersonate this user.
     #[arg(long = "as", global = true, value_name = "USER")]
     impersonate: Option<String>,
-    /// Group to act as; may be repeated.
+    /// Impersonate this group. You can repeat this flag.
     #[arg(long = "as-group", global = true, value_name = "GROUP", requires = "impersonate")]
     impersonate_groups: Vec<String>,
-    /// UID to act as.
+    /// Impersonate this UID.
     #[arg(long, global = true, hide_short_help = true, value_name = "UID", requires = "impersonate")]
     as_uid: Option<String>,
-    /// More about the user to act as; may be repeated.
+    /// Add an extra field to the impersonated user. You can repeat this flag.
     #[arg(long, global = true, hide_short_help = true, value_name = "KEY=VALUE", requires = "impersonate", value_parser = pair)]
     as_user_extra: Vec<(String, String)>,
-    /// Cluster of the kubeconfig, instead of that of the context.
+    /// Use this cluster of the kubeconfig instead of the context's cluster.
     #[arg(long, global = true, hide_short_help = true, value_name = "NAME")]
     cluster: Option<String>,
-    /// User of the kubeconfig, instead of that of the context.
+    /// Use this user of the kubeconfig instead of the context's user.
     #[arg(long, global = true, hide_short_help = true, value_name = "NAME")]
     user: Option<String>,
     /// Address of the API server.
     #[arg(short, long, global = true, hide_short_help = true, value_name = "URL")]
     server: Option<String>,
-    /// Name in the certificate of the API server, if it is not the host.
+    /// Expect this name in the API server's certificate instead of the host name.
     #[arg(long, global = true, hide_short_help = true, value_name = "NAME")]
     tls_server_name: Option<String>,
-    /// File with the authority of the API server's certificate.
+    /// File with the certificate authority (CA) that has signed the API server's certificate.
     #[arg(long, global = true, hide_short_help = true, value_name = "FILE")]
     certificate_authority: Option<String>,
-    /// Accept any certificate of the API server.
+    /// Do not verify the API server's certificate. This makes the connection insecure.
     #[arg(long, global = true, hide_short_help = true, switch = ())]
     insecure_skip_tls_verify: bool,
-    /// File with your certificate.
+    /// File with your TLS client certificate.
     #[arg(long, global = true, hide_short_help = true, value_name = "FILE")]
     client_certificate: Option<String>,
-    /// File with the key of your certificate.
+    /// File with the private key of your TLS client certificate.
     #[arg(long, global = true, hide_short_help = true, value_name = "FILE")]
     client_key: Option<String>,
-    /// Bearer token.
+    /// Bearer token for authentication with the API server.
     #[arg(long, global = true, hide_short_help = true, allow_hyphen_values = true)]
     token: Option<String>,
     /// User name for basic authentication.
@@ -70,7 +70,7 @@ pub struct Connection {
     /// How long one request may wait for its response, such as 30s.
     #[arg(long, global = true, hide_short_help = true, value_name = "DURATION", value_parser = request_timeout)]
     request_timeout: Option<Duration>,
-    /// Show the log: from 4 on each step, from 6 on each request.
+    /// Print a log. Level 4 shows each step, and level 6 also shows each request.
     #[arg(
         short = 'v',
         long = "v",

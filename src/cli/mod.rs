@@ -16,6 +16,7 @@ mod failure;
 mod folders;
 mod forecast;
 mod go_flags;
+mod help;
 mod history;
 mod lab;
 mod lists;

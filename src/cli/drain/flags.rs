@@ -17,38 +17,43 @@ pub struct Drain {
     /// Drain the nodes with these labels, such as pool=workers.
     #[arg(short = 'l', long, value_name = "SELECTOR")]
     selector: Option<String>,
-    /// Drain nodes with pods of DaemonSets. These pods stay.
+    /// Drain a node even if it has DaemonSet pods. The DaemonSet pods stay on the node.
     #[arg(long, switch = ())]
     pub ignore_daemonsets: bool,
-    /// Evict pods with emptyDir volumes. Their data is deleted.
+    /// Also evict pods with emptyDir volumes. The data in these volumes is lost.
     #[arg(long, switch = ())]
     pub delete_emptydir_data: bool,
-    /// Evict pods without a controller. Nothing creates them again.
+    /// Also evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods.
     #[arg(long, switch = ())]
     pub force: bool,
-    /// Seconds that each pod gets to end; -1 leaves that to the pod.
+    /// Give each pod this many seconds to terminate. With -1, each pod gets its own grace period.
     #[arg(long, value_name = "SECONDS", default_value_t = -1, allow_negative_numbers = true)]
     pub grace_period: i64,
-    /// How long to try for each node, such as 10m; 0s is for ever.
+    /// Give up on a node after this time, such as 10m. With 0s, there is no time limit.
     #[arg(long, value_name = "DURATION", default_value = "0s")]
     pub timeout: Timeout,
-    /// Evict only pods with these labels.
+    /// Evict only the pods with these labels, such as app=web.
     #[arg(long, value_name = "SELECTOR")]
     pub pod_selector: Option<PodLabels>,
-    /// Do not wait for a terminating pod that should have been gone so many seconds ago; 0 waits for all.
+    /// Stop waiting for a pod whose deletionTimestamp is this many seconds old. With 0, the command waits for every pod.
     #[arg(long, value_name = "SECONDS", default_value_t = 0, allow_negative_numbers = true)]
     pub skip_wait_for_delete_timeout: i32,
-    /// Delete the pods instead of evicting them. This breaks PodDisruptionBudgets.
+    /// Delete the pods instead of evicting them. A deletion ignores PodDisruptionBudgets.
     #[arg(long, switch = ())]
     pub disable_eviction: bool,
-    /// Only show what would happen: client only reads the cluster, server also sends dry runs of the evictions.
+    /// Show what would happen, and change nothing.
+    ///
+    /// With client, the command only reads the cluster. With server, the command also sends the evictions as dry runs.
     #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
     pub dry_run: DryRun,
-    /// Uncordon each node when it is empty, or when the command ends before that. An earlier cordon stays.
+    /// Uncordon each node when the node is empty, or when the command ends early.
+    ///
+    /// A node that was already cordoned before the command stays cordoned.
     #[arg(long, switch = ())]
     pub uncordon: bool,
-    /// How many nodes at once: a number, or a percentage such as 25%; at most 200 nodes [default: all]. The others stay in service until
-    /// it is their turn.
+    /// Drain this many nodes at once: a number, or a percentage such as 25% [default: all].
+    ///
+    /// The command drains at most 200 nodes at once. The other nodes stay schedulable until their turn.
     #[arg(long, value_name = "N", value_parser = node_limit, allow_negative_numbers = true)]
     pub concurrency: Option<IntOrPercent>,
     /// All commands read in pages of a good size.

@@ -18,7 +18,9 @@ pub struct Create {
     /// Name of the new DrainPlan.
     #[arg(value_name = "PLAN", value_parser = plan_name)]
     pub name: String,
-    /// Only show the plan: client needs no cluster, and server lets the API server check it. Add -o yaml for a file.
+    /// Show the plan, and do not create it. Add -o yaml to get a manifest.
+    ///
+    /// With client, the command needs no cluster. With server, the API server validates the plan.
     #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
     pub dry_run: DryRun,
     #[command(flatten)]
@@ -31,16 +33,18 @@ pub struct Retry {
     /// Name of the DrainPlan that has failed.
     #[arg(value_name = "PLAN")]
     pub plan: String,
-    /// Also take the nodes that the plan did not start, because it ended early.
+    /// Also include the nodes that the old plan never started because the plan ended early.
     #[arg(long)]
     pub unstarted: bool,
-    /// Change a field of the spec in the new plan, such as timeouts.node=30m. May be repeated.
+    /// Change a field of the spec in the new plan, such as timeouts.node=30m. You can repeat this flag.
     #[arg(long, value_name = "FIELD=VALUE")]
     pub set: Vec<Assignment>,
     /// Name of the new plan [default: PLAN-retry].
     #[arg(long, value_name = "NAME", value_parser = plan_name)]
     pub name: Option<String>,
-    /// Only show the new plan; server lets the API server check it. Add -o yaml for a file.
+    /// Show the new plan, and do not create it. Add -o yaml to get a manifest.
+    ///
+    /// With server, the API server validates the plan.
     #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
     pub dry_run: DryRun,
 }
@@ -57,40 +61,56 @@ pub struct SpecFlags {
     /// Drain these nodes, in this order.
     #[arg(long, value_name = "NODE,…", value_delimiter = ',')]
     nodes: Vec<String>,
-    /// Of these nodes, take only those with this condition, such as KernelDeadlock or GpuHealthy=False. May be repeated.
+    /// Drain a selected node only if it has this condition, such as KernelDeadlock or GpuHealthy=False.
+    ///
+    /// You can repeat and combine --when-condition, --when-taint and --when-label. One match is enough.
     #[arg(long, value_name = "TYPE[=STATUS]")]
     when_condition: Vec<String>,
-    /// Of these nodes, take only those with this taint. May be repeated.
+    /// Drain a selected node only if it has this taint. You can repeat this flag.
     #[arg(long, value_name = "KEY[=VALUE]")]
     when_taint: Vec<String>,
-    /// Of these nodes, take only those with this label. May be repeated.
+    /// Drain a selected node only if it has this label. You can repeat this flag.
     #[arg(long, value_name = "KEY[=VALUE]")]
     when_label: Vec<String>,
-    /// Keep the plan, and run it whenever a node has one of these signals or lacks --kubelet-version.
+    /// Run the plan again whenever a node needs it.
+    ///
+    /// A node needs the plan if it matches --when-condition, --when-taint or --when-label, or lacks --kubelet-version.
     #[arg(long, conflicts_with = "repeat")]
     when_needed: bool,
-    /// The maintenance to wait for on each empty node [default: Nothing].
+    /// Wait for this maintenance on each drained node [default: Nothing].
+    ///
+    /// This flag does not cause a reboot or an upgrade. A Job, the reboot agent or your own tool has to do that.
     #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
     wait_for: Option<WaitFor>,
-    /// Upgrade each kubelet to this version, such as v1.35.2, and leave out the nodes that have it. Implies --wait-for Upgrade.
+    /// Wait until each kubelet is upgraded to this version, such as v1.35.2.
+    ///
+    /// The plan does not drain nodes that already have the version. This flag implies --wait-for Upgrade.
     #[arg(long, value_name = "VERSION")]
     kubelet_version: Option<String>,
-    /// What to do with each node at the end [default: Uncordon; create needs this flag or --wait-for].
+    /// What to do with each node after its drain and maintenance [default: Uncordon].
+    ///
+    /// The command `create` requires this flag if the plan waits for no maintenance (--wait-for).
     #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
     then: Option<Then>,
-    /// How many nodes at once: a number, or a percentage such as 25%; at most 200 nodes [default: 1].
+    /// Work on this many nodes at once: a number, or a percentage such as 25%. The limit is 200 nodes [default: 1].
     #[arg(long, value_name = "N")]
     concurrency: Option<IntOrPercent>,
-    /// Which node is next [default: Fastest with --selector and more than one node at once, or else ByName].
+    /// How the plan chooses the next node.
+    ///
+    /// ByName follows the order of --nodes, or sorts the selected nodes by name.
+    ///
+    /// Fastest chooses the node that PodDisruptionBudgets allow to be drained soonest.
+    ///
+    /// The default is Fastest if you use --selector with more than one node at once. Otherwise the default is ByName.
     #[arg(long, value_enum, ignore_case = true, value_name = "ORDER", conflicts_with = "fastest")]
     order: Option<Order>,
-    /// Let the budgets choose the next node, instead of the names. This flag is short for --order Fastest.
+    /// Short form of --order Fastest.
     #[arg(long)]
     fastest: bool,
-    /// How long each node may take until it is empty [default: 15m].
+    /// How long the drain of each node may take [default: 15m].
     #[arg(long, value_name = "DURATION")]
     timeout: Option<PlanDuration>,
-    /// When a window opens, as five cron fields such as '0 22 * * SAT' [default: work at any time].
+    /// Drain only in a maintenance window that opens on this cron schedule, such as '0 22 * * SAT' [default: at any time].
     #[arg(long, value_name = "CRON", requires = "window_duration")]
     window: Option<String>,
     /// How long the window stays open, such as 6h.
@@ -99,19 +119,19 @@ pub struct SpecFlags {
     /// Time zone of the window, such as Europe/Berlin [default: UTC].
     #[arg(long, value_name = "ZONE", requires = "window")]
     time_zone: Option<String>,
-    /// Run again in each window.
+    /// Run the plan again each time the window opens.
     #[arg(long, requires = "window")]
     repeat: bool,
-    /// Evict pods with emptyDir volumes. Their data is deleted.
+    /// Also evict pods with emptyDir volumes. The data in these volumes is lost.
     #[arg(long)]
     delete_emptydir_data: bool,
-    /// Evict pods without a controller. Nothing creates them again.
+    /// Also evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods.
     #[arg(long)]
     force: bool,
-    /// Only check the nodes, and change nothing.
+    /// Let the plan only check whether the nodes can be drained. The plan cordons no node and evicts no pod.
     #[arg(long)]
     preflight: bool,
-    /// Any other field of the spec, with a value in YAML, such as pace.canary.soak=1h or jobs.maintenance=update. May be repeated.
+    /// Set any field of the spec to a YAML value, such as pace.canary.soak=1h. You can repeat this flag.
     #[arg(long, value_name = "FIELD=VALUE")]
     set: Vec<Assignment>,
 }

@@ -2,6 +2,7 @@
 
 mod doctor;
 mod forecast;
+mod help;
 mod long;
 mod status;
 

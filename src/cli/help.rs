@@ -1,0 +1,197 @@
+//! The ends of the `--help` texts: explanations, examples and exit statuses. clap does not wrap them.
+
+pub const PROGRAM: &str = "\
+The commands create, retry, list, stop and resume work on DrainPlans. A DrainPlan describes a drain that the
+drainplan controller performs. The other commands also work without the controller.
+
+Examples:
+  # Find the PDBs that will block the next drain. This changes nothing.
+  kubectl drainplan doctor
+
+  # Drain a node, and see what each pod waits for.
+  kubectl drainplan drain worker-1 --ignore-daemonsets
+
+  # Find out why a drain or a node upgrade is stuck.
+  kubectl drainplan status
+
+Exit status:
+  0  Nothing is blocked.
+  1  The command has failed.
+  2  The command line is invalid.
+  3  A pod is blocked and waiting may not help, or a PDB has a problem.";
+
+pub const DRAIN: &str = "\
+This command takes the flags of `kubectl drain`, and needs no controller. The nodes stay cordoned unless you
+add --uncordon. Ctrl-C stops the evictions. The options -n and -A do not apply.
+
+Examples:
+  # Show what a drain would do, and change nothing.
+  kubectl drainplan drain worker-1 --ignore-daemonsets --dry-run
+
+  # Drain one node, and give up after 10 minutes.
+  kubectl drainplan drain worker-1 --ignore-daemonsets --timeout 10m
+
+  # Drain all nodes with the label pool=old, two nodes at a time.
+  kubectl drainplan drain -l pool=old --ignore-daemonsets --concurrency 2
+
+The exit status is 3 if a node was not drained.";
+
+pub const DOCTOR: &str = "\
+The PodDisruptionBudget (PDB) with the worst problem is listed first. The command reads all namespaces unless
+you select one with -n. Without --fix or --restore, the command changes nothing.
+
+Examples:
+  # Check all PDBs of the cluster.
+  kubectl drainplan doctor
+
+  # Correct the PDBs of the namespace shop. The command asks before it changes them.
+  kubectl drainplan doctor --fix -n shop
+
+  # Check the manifests in a directory, without a cluster.
+  kubectl drainplan doctor --from manifests/
+
+The exit status is 3 if a PDB blocks a drain now, or will block the next drain.";
+
+pub const BUDGETS: &str = "\
+The command shows the numbers in the status of each PodDisruptionBudget (PDB). It also computes these numbers
+from the pods, so that you can see whether a status is outdated.
+
+Examples:
+  # List the PDBs of all namespaces.
+  kubectl drainplan budgets -A
+
+  # Print all details of the PDBs in the namespace shop.
+  kubectl drainplan budgets -n shop -o yaml";
+
+pub const EXPLAIN: &str = "\
+The command evicts nothing. It does not read your DrainPlans, so a plan that sets spec.pods may treat some
+pods differently.
+
+Examples:
+  # Explain the pods of one node.
+  kubectl drainplan explain node worker-1
+
+  # Explain one pod.
+  kubectl drainplan explain pod shop/web-0
+
+  # Explain all pods of the namespace shop.
+  kubectl drainplan explain --all -n shop";
+
+pub const EXPLAIN_NODE: &str = "\
+Examples:
+  # Show which pods would block a drain of worker-1.
+  kubectl drainplan explain node worker-1
+
+  # Also find out whether an admission webhook would deny an eviction.
+  kubectl drainplan explain node worker-1 --verify";
+
+pub const EXPLAIN_POD: &str = "\
+Examples:
+  # Both commands explain the pod web-0 in the namespace shop.
+  kubectl drainplan explain pod shop/web-0
+  kubectl drainplan explain pod web-0 -n shop";
+
+pub const STATUS: &str = "\
+The options -n and -A do not apply, because a DrainPlan has no namespace.
+
+Examples:
+  # Show all drains in progress, including those of kubectl drain, Karpenter or a cloud provider.
+  kubectl drainplan status
+
+  # Follow the plan kernel until it has ended.
+  kubectl drainplan status kernel --watch
+
+The exit status is 3 if a pod is blocked and waiting may not help, or if the plan is stalled or has failed.
+With --watch, the exit status is also 3 if the plan is deleted before it has ended.";
+
+pub const FORECAST: &str = "\
+The command changes nothing: it runs the plan on a simulated copy of the cluster. The forecast also names the
+PodDisruptionBudgets (PDBs) that cost the most time. The options -n and -A do not apply.
+
+Examples:
+  # Predict a reboot of all workers, if each reboot takes 3 minutes.
+  kubectl drainplan forecast -l pool=workers --wait-for Reboot --maintenance 3m
+
+  # Predict how the existing plan kernel would go with a changed PDB.
+  kubectl drainplan forecast kernel --with pdb.yaml
+
+  # Write a web page with a timeline, for example for a change request.
+  kubectl drainplan forecast -f plan.yaml -o html > forecast.html
+
+The exit status is 3 if a node will not be drained, or if the plan does not fit its maintenance window.";
+
+pub const LAB: &str = "\
+The command changes nothing: the page works on a simulated copy of the cluster. Only a browser on this machine
+can open the page. The options -o, -n and -A do not apply.
+
+Examples:
+  # Experiment with a copy of the current cluster.
+  kubectl drainplan lab
+
+  # Experiment with objects that you have saved with `kubectl get -o json`.
+  kubectl drainplan lab --from dump.json";
+
+pub const CREATE: &str = "\
+`kubectl drainplan forecast` takes the same flags for the plan, and predicts how long the plan will take.
+The options -n and -A do not apply.
+
+Examples:
+  # Print a plan that drains each worker and waits for its reboot. This creates nothing.
+  kubectl drainplan create kernel -l pool=workers --wait-for Reboot --set maxFailedNodes=1 --dry-run -o yaml
+
+  # Drain two nodes and leave them cordoned. The first node that fails ends the plan.
+  kubectl drainplan create retire --nodes worker-1,worker-2 --then KeepCordoned --set maxFailedNodes=0";
+
+pub const RETRY: &str = "\
+The new plan copies the spec of the old plan. Use --set to change a field.
+
+Examples:
+  # Create the plan kernel-retry for the failed nodes of the plan kernel.
+  kubectl drainplan retry kernel
+
+  # Include the nodes that were never started, and give each node 30 minutes.
+  kubectl drainplan retry kernel --unstarted --set timeouts.node=30m";
+
+pub const LIST: &str = "\
+Examples:
+  # Show one line for each plan.
+  kubectl drainplan list";
+
+pub const STOP: &str = "\
+The command sets spec.suspend to true. The nodes in progress stay cordoned, and their deadlines still apply.
+So a node fails if it is not empty at its deadline, even while the plan is paused.
+
+Examples:
+  # Pause the plan kernel. `kubectl drainplan resume kernel` continues the plan.
+  kubectl drainplan stop kernel";
+
+pub const RESUME: &str = "\
+Examples:
+  # Let the plan kernel start nodes and evict pods again.
+  kubectl drainplan resume kernel";
+
+pub const WINDOWS: &str = "\
+The command reads the plan from a file, and needs no cluster. Of the global options, only --output applies.
+
+Examples:
+  # List the next five windows.
+  kubectl drainplan windows -f plan.yaml
+
+  # List the first three windows of the year 2027.
+  kubectl drainplan windows -f plan.yaml --at 2027-01-01T00:00:00Z --next 3";
+
+pub const CRD: &str = "\
+The output is always YAML. The global options do not apply.
+
+Examples:
+  # Install or update the CustomResourceDefinition.
+  kubectl drainplan crd | kubectl apply --server-side -f -";
+
+pub const COMPLETION: &str = "\
+Examples:
+  # Set up completion for `kubectl drainplan`. The directory must be on your PATH.
+  kubectl drainplan completion kubectl > ~/.local/bin/kubectl_complete-drainplan
+  chmod +x ~/.local/bin/kubectl_complete-drainplan
+
+  # Set up completion for `kubectl-drainplan` in the current bash session.
+  source <(kubectl-drainplan completion bash)";

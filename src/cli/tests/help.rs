@@ -1,0 +1,24 @@
+//! The examples in `--help`.
+
+use std::ffi::OsString;
+
+use clap::CommandFactory as _;
+
+use crate::cli::args::{self, Cli};
+
+fn check_examples(command: &clap::Command) {
+    let help = command.get_after_help().map(ToString::to_string).unwrap_or_default();
+    let examples: Vec<&str> = help.lines().filter_map(|line| line.strip_prefix("  kubectl ")).collect();
+    assert!(!examples.is_empty(), "{} has no example", command.get_name());
+    for example in examples {
+        let words = example.split(' ').take_while(|word| !matches!(*word, "|" | ">"));
+        let parsed = args::parse(words.map(OsString::from));
+        assert!(parsed.is_ok(), "{example}: {parsed:?}");
+    }
+    command.get_subcommands().filter(|inner| !inner.is_hide_set()).for_each(check_examples);
+}
+
+#[test]
+fn each_command_has_valid_examples() {
+    check_examples(&Cli::command());
+}
