@@ -16,7 +16,7 @@ spec:
     - jsonPath: .status.phase
       name: Phase
       type: string
-    - description: Nodes that are done, of all nodes of the plan
+    - description: Number of nodes that are done, and number of all nodes of the plan
       jsonPath: .status.progress
       name: Nodes
       type: string
@@ -24,7 +24,7 @@ spec:
       jsonPath: .status.podCounts.waiting
       name: Waiting
       type: integer
-    - description: PodDisruptionBudgets or reasons that these pods wait on
+    - description: PodDisruptionBudgets or reasons that block the waiting pods
       jsonPath: .status.blockedOn
       name: Blocked On
       type: string
@@ -51,35 +51,40 @@ spec:
     schema:
       openAPIV3Schema:
         description: >-
-          Drains nodes for maintenance, and reports for each waiting pod which
-          PodDisruptionBudget it waits on and why.
+          A DrainPlan drains nodes for maintenance. Its status says which
+          PodDisruptionBudget (PDB) blocks which pod, and why.
         properties:
           spec:
-            description: Which nodes to drain, when, how fast, and what happens to them afterwards.
+            description: >-
+              The spec says which nodes to drain, when and how fast, and what happens to the
+              nodes afterwards.
             properties:
               afterDrain:
-                description: What happens to a node when it is empty.
+                description: "What happens to a node after its drain: which maintenance the plan waits for, and whether the plan uncordons the node."
                 properties:
                   awaitNodePods:
                     description: |-
-                      After a reboot, an upgrade or a release, wait until the DaemonSet pods and static pods that were Ready before are Ready
-                      again, and until the node has its extended resources again, such as nvidia.com/gpu. Default: true.
+                      If true, the plan waits for the node's DaemonSet pods and static pods after a reboot, an upgrade or a release. Each of
+                      these pods that was Ready before must be Ready again. The node must also have its extended resources again, such as
+                      nvidia.com/gpu. Default: true.
                     type: boolean
                   awaitVolumesDetached:
                     description: |-
-                      Wait until the node's volumes are detached before it counts as empty. Volumes of pods that stay on the node are
-                      ignored. Default: true.
+                      If true, a node counts as empty only when its volumes are detached. The plan ignores the volumes of pods that stay on the
+                      node, such as DaemonSet pods. Default: true.
                     type: boolean
                   kubeletVersion:
                     description: |-
-                      With waitFor: Upgrade, the version that each kubelet must have, such as v1.35.2. Without a suffix such as +k3s1 it matches any
-                      suffix. A node that has this version, or a newer one, is done without a drain. No default.
+                      The version that each kubelet must have after its upgrade. This field needs waitFor: Upgrade. A version without a suffix
+                      matches any suffix: v1.35.2 matches v1.35.2+k3s1. The plan does not drain a node that already has this version or a newer
+                      version. No default.
                     maxLength: 63
                     type: string
                   leaveLoadBalancers:
                     description: |-
-                      Take the empty node out of external load balancers, and begin its maintenance after this time. The node has the label
-                      node.kubernetes.io/exclude-from-external-load-balancers until its maintenance ends. No default.
+                      How long external load balancers get to remove the empty node before its maintenance begins, such as 30s. The plan sets
+                      the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the maintenance ends. No
+                      default.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -91,7 +96,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   then:
                     description: |-
-                      What to do with the node at the end. Required with waitFor: Nothing; otherwise the default is Uncordon.
+                      What to do with the node after its drain and maintenance. This field is required with waitFor: Nothing. Otherwise the
+                      default is Uncordon.
 
                       Possible enum values:
                        - `KeepCordoned`: Leave the node cordoned. The annotation drainplan.dev/kept-cordoned names the plan.
@@ -102,14 +108,14 @@ spec:
                     type: string
                   waitFor:
                     description: |-
-                      The maintenance to wait for on each empty node. During maintenance the node has the label
-                      drainplan.dev/state=drained. Default: Nothing.
+                      The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot agent or your
+                      own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default: Nothing.
 
                       Possible enum values:
-                       - `Nothing`: No maintenance; a node is done when it is empty.
-                       - `Release`: Wait until somebody annotates the node with drainplan.dev/release=PLAN.
+                       - `Nothing`: Wait for no maintenance. A node is done when it is empty.
+                       - `Release`: Wait until somebody annotates the node with drainplan.dev/release=PLAN, where PLAN is the name of the plan.
                        - `Reboot`: Wait until the node has a new boot ID and is Ready.
-                       - `Upgrade`: Wait until the kubelet has afterDrain.kubeletVersion, or without that field any other version, and the node is Ready.
+                       - `Upgrade`: Wait until the kubelet has afterDrain.kubeletVersion and the node is Ready. If that field is not set, any change of the version counts.
                        - `Deletion`: Wait until the Node object is deleted.
                     enum:
                     - Nothing
@@ -127,9 +133,13 @@ spec:
                 - message: "afterDrain.kubeletVersion must be a whole version: write it like v1.35.2 or v1.35.2+k3s1"
                   rule: "!has(self.kubeletVersion) || self.kubeletVersion.matches('^v?[0-9]{1,9}[.][0-9]{1,9}[.][0-9]{1,9}([-+][-+.0-9A-Za-z]+)?$')"
               checks:
-                description: "Conditions on objects and on Prometheus that must hold before each node, and after the last one. Default: none."
+                description: |-
+                  Health checks on Kubernetes objects or on Prometheus. All checks must pass before the plan starts a node, and again after
+                  the last node. Default: none.
                 items:
-                  description: A condition that must hold before each node, and after the last one.
+                  description: >-
+                    A health check that must pass before the plan starts a node, and again after
+                    the last node.
                   properties:
                     expression:
                       description: >-
@@ -139,7 +149,7 @@ spec:
                       minLength: 1
                       type: string
                     for:
-                      description: "How long the check must have passed, counted from the uncordon of the last node at the earliest. Default: 2m."
+                      description: "How long the check must pass without a break. Time before the uncordon of the previous node does not count. Default: 2m."
                       maxLength: 20
                       type: string
                       x-kubernetes-validations:
@@ -148,14 +158,16 @@ spec:
                           0s for none
                         rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                     name:
-                      description: "Name of the check in messages: lower-case letters, digits and dashes."
+                      description: >-
+                        Name of the check in messages. The name may have lower-case letters, digits and
+                        dashes.
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
                       type: string
                     objects:
                       description: >-
-                        The objects that expression must hold for. Without any such object the check
-                        does not pass.
+                        The Kubernetes objects that the expression tests. If no object matches, the
+                        check does not pass.
                       properties:
                         apiVersion:
                           description: API group and version of the objects, such as ceph.rook.io/v1.
@@ -203,7 +215,9 @@ spec:
                                     - DoesNotExist
                                     type: string
                                   values:
-                                    description: Values to compare with; none for Exists and DoesNotExist.
+                                    description: >-
+                                      Values to compare the label with. Leave this field out with Exists and
+                                      DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -252,8 +266,8 @@ spec:
                       - message: "a check may not read Secrets or ConfigMaps: its result would give away their content"
                         rule: "!(self.apiVersion == 'v1' && self.kind in ['Secret', 'ConfigMap'])"
                     query:
-                      description: >-
-                        A PromQL query whose result must be empty. The controller needs the flag
+                      description: |-
+                        A PromQL query, such as up == 0. The check passes while the query returns nothing. The controller needs the flag
                         --prometheus-url.
                       maxLength: 2048
                       minLength: 1
@@ -271,17 +285,17 @@ spec:
                 x-kubernetes-list-type: map
               exclusions:
                 description: >-
-                  Periods in which no node is started and no pod is evicted, also when a window
-                  is open.
+                  Periods without maintenance, such as holidays. During an exclusion, the plan
+                  behaves as if no window were open.
                 items:
                   description: A period without maintenance, such as a freeze over the holidays.
                   properties:
                     end:
-                      description: When the exclusion ends. This instant is no longer excluded.
+                      description: When the exclusion ends. From exactly this time on, the plan may work again.
                       format: date-time
                       type: string
                     start:
-                      description: When the exclusion begins.
+                      description: When the exclusion begins, such as 2026-12-24T00:00:00Z.
                       format: date-time
                       type: string
                   required:
@@ -328,53 +342,61 @@ spec:
                     type: string
                 type: object
               jobs:
-                description: Jobs that prepare, maintain and test each node. Needs manifests/components/jobs.
+                description: |-
+                  Jobs that prepare, maintain and test each node. Each value is the name of a suspended CronJob, which serves as the
+                  template of the Job. The CronJobs are in the namespace that the controller's flag --jobs-namespace names. This field needs
+                  the component manifests/components/jobs.
                 properties:
                   afterReturn:
                     description: |-
-                      Runs when the node is back, before the uncordon. It also follows each beforeDrain whose node is given up. If it fails,
-                      the plan ends. No default.
-                    maxLength: 52
-                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
-                    type: string
-                  beforeDrain:
-                    description: >-
-                      Runs before the cordon, within timeouts.node. If it fails, the node fails. No
+                      Name of the CronJob whose Job runs after the maintenance, before the plan uncordons the node. The Job also runs when the
+                      plan gives up a node after beforeDrain, so that the Job can undo the preparation. If the Job fails, the plan ends. No
                       default.
                     maxLength: 52
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
+                  beforeDrain:
+                    description: |-
+                      Name of the CronJob whose Job runs before the plan cordons the node. The Job's time counts toward timeouts.node. If the
+                      Job fails, the node fails. No default.
+                    maxLength: 52
+                    pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
+                    type: string
                   maintenance:
-                    description: >-
-                      Runs when the node is empty, within timeouts.maintenance. If it fails, the plan
-                      ends. No default.
+                    description: |-
+                      Name of the CronJob whose Job runs when the node is empty. The Job's time counts toward timeouts.maintenance. If the Job
+                      fails, the plan ends. No default.
                     maxLength: 52
                     pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
                     type: string
                 type: object
               maxFailedNodes:
                 description: |-
-                  How many nodes may fail: a number, or a percentage of the selected nodes, rounded down. One more failed node ends
-                  the plan at once. A node whose maintenance fails always ends the plan. Default: 100%.
+                  How many nodes may fail before the plan gives up. For example, with 1 the second failed node ends the plan at once. The
+                  value is a number, or a percentage of the selected nodes, rounded down. A failed maintenance always ends the plan,
+                  whatever this field says. Default: 100%.
                 maxLength: 4
                 x-kubernetes-int-or-string: true
                 x-kubernetes-validations:
                 - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
                   rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
               nodes:
-                description: "The nodes to drain: set either selector or names."
+                description: The nodes to drain. Set either selector or names.
                 properties:
                   maxSignalled:
                     description: |-
-                      Start no node while more of the selected nodes have a condition or a taint of nodes.when, or are kept out: the detector may be
-                      wrong. A number, or a percentage, rounded up. Default: 20%.
+                      How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a
+                      fault, the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state
+                      KeptOut) count too. The value is a number, or a percentage, rounded up: 20% of 12 nodes is 3 nodes. Default: 20%.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
                     - message: must be a number of nodes, such as 2, or a percentage up to 100%, such as 25%
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   names:
-                    description: Names of the nodes. They are drained in this order.
+                    description: >-
+                      Selects the nodes by name. The plan drains the nodes in this order, unless pace
+                      sets another order.
                     items:
                       maxLength: 253
                       minLength: 1
@@ -387,7 +409,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: set
                   selector:
-                    description: Labels of the nodes. They are drained in the order of their names.
+                    description: >-
+                      Selects the nodes by their labels. The plan drains the nodes in the order of
+                      their names, unless pace sets another order.
                     properties:
                       matchExpressions:
                         description: Requirements that must all match.
@@ -412,7 +436,9 @@ spec:
                               - DoesNotExist
                               type: string
                             values:
-                              description: Values to compare with; none for Exists and DoesNotExist.
+                              description: >-
+                                Values to compare the label with. Leave this field out with Exists and
+                                DoesNotExist.
                               items:
                                 maxLength: 63
                                 type: string
@@ -457,7 +483,9 @@ spec:
                         (has(self.matchLabels) && size(self.matchLabels) > 0) ||
                         (has(self.matchExpressions) && size(self.matchExpressions) > 0)
                   when:
-                    description: "Of these nodes, take only those with one of these conditions, taints or labels. Default: take all of them."
+                    description: |-
+                      The plan drains a selected node only if the node has at least one of these conditions, taints or labels. Default: drain
+                      all selected nodes.
                     items:
                       description: A condition, a taint or a label that says that a node needs the plan.
                       properties:
@@ -474,7 +502,9 @@ spec:
                           minLength: 1
                           type: string
                         for:
-                          description: "How long the controller must have seen the signal without a break. Default: 5m for a condition or a taint, and 0s for a label."
+                          description: |-
+                            How long the controller must see the condition, taint or label without a break before the plan drains the node.
+                            Default: 5m for a condition or a taint, and 0s for a label.
                           maxLength: 20
                           type: string
                           x-kubernetes-validations:
@@ -483,7 +513,7 @@ spec:
                               0s for none
                             rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                         label:
-                          description: Key of a label.
+                          description: Key of a label on the node, such as drainplan.dev/reboot-required.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -492,11 +522,11 @@ spec:
                             rule: >-
                               self.matches('^([a-z0-9]([-a-z0-9]*[a-z0-9])?([.][a-z0-9]([-a-z0-9]*[a-z0-9])?)*/)?[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$') && self.indexOf('/') <= 253
                         status:
-                          description: "The status of the condition that counts: \"True\", \"False\" or \"Unknown\", in quotes. Default: \"True\"."
+                          description: "The status that the condition must have: \"True\", \"False\" or \"Unknown\". Write the value in quotes. Default: \"True\"."
                           maxLength: 7
                           type: string
                         taint:
-                          description: Key of a taint, with any effect.
+                          description: Key of a taint on the node. The effect of the taint does not matter.
                           maxLength: 317
                           minLength: 1
                           type: string
@@ -529,11 +559,12 @@ spec:
                     type: array
                   whenCordoned:
                     description: |-
-                      What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain; Skip with repeat: WhenNeeded.
+                      What to do with a node that somebody else has cordoned, for example for a repair. Default: Drain; Skip with repeat:
+                      WhenNeeded.
 
                       Possible enum values:
-                       - `Drain`: Take it like the other nodes. It stays cordoned afterwards. A plan with maintenance warns.
-                       - `Skip`: Leave it alone. It is Skipped if it is still cordoned when all other nodes have ended.
+                       - `Drain`: Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning.
+                       - `Skip`: Do not drain the node. If the node is still cordoned when all other nodes have ended, it gets the phase Skipped.
                     enum:
                     - Drain
                     - Skip
@@ -543,8 +574,8 @@ spec:
                       What to do if the selector matches no node. Default: Stall.
 
                       Possible enum values:
-                       - `Stall`: Wait until it matches one. The condition Stalled is True meanwhile.
-                       - `Complete`: Complete the plan, or its present run.
+                       - `Stall`: Wait until the selector matches a node. Meanwhile the condition Stalled is True.
+                       - `Complete`: Complete the plan. If the plan repeats, complete only the current run.
                     enum:
                     - Stall
                     - Complete
@@ -561,13 +592,13 @@ spec:
                   rule: "!has(self.maxSignalled) || (has(self.when) && self.when.exists(signal, !has(signal.label)))"
               onNodeTimeout:
                 description: |-
-                  What to do with a node that is not empty at its deadline. Its phase is Failed either way. Default: Uncordon;
-                  KeepCordoned with pods.whenBlocked: EvictOthers, which is meant for a machine that is failing.
+                  What to do with a node that still has pods when timeouts.node has passed. With Uncordon and with KeepCordoned, the node
+                  gets the phase Failed. Default: Uncordon; KeepCordoned if pods.whenBlocked is EvictOthers and repeat is not EachWindow.
 
                   Possible enum values:
                    - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
                    - `KeepCordoned`: Leave the node cordoned.
-                   - `DeletePods`: The last resort: delete the pods that are still there, whatever their PodDisruptionBudgets say, and uncordon the node if that does not help either. Only in namespaces with the label drainplan.dev/allow-delete=true, and never pods that the plan does not evict. Needs manifests/components/delete-pods.
+                   - `DeletePods`: Delete the remaining pods, even if that violates their PodDisruptionBudgets. If the node still does not become empty, uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods.
                    - `Return`: Deprecated name of Uncordon.
                    - `Keep`: Deprecated name of KeepCordoned.
                 enum:
@@ -582,8 +613,8 @@ spec:
                   What to do with nodes that are being drained when a window ends or an exclusion begins. Default: Uncordon.
 
                   Possible enum values:
-                   - `Uncordon`: Uncordon them, and start them again in the next window.
-                   - `Finish`: Go on until they are done, and start no other node.
+                   - `Uncordon`: Uncordon these nodes, and drain them again in the next window.
+                   - `Finish`: Continue until these nodes are done, and start no other node.
                    - `Return`: Deprecated name of Uncordon.
                 enum:
                 - Uncordon
@@ -597,32 +628,35 @@ spec:
                 properties:
                   allowControlPlaneOutage:
                     description: |-
-                      Take the only control-plane node, or one of only two etcd members, although the API server is down during its
-                      maintenance. Default: false.
+                      If true, the plan may maintain the only control-plane node, or one of only two etcd members. The API server is down during
+                      the maintenance of that node. Default: false.
                     type: boolean
                   awaitCapacity:
                     description: |-
-                      Start no node while its pods would find no room, but will when the nodes in progress are back. So maxConcurrentNodes
-                      is only a ceiling. Default: false; with order: Fastest it is true.
+                      If true, a node waits while the cluster has no free capacity for its pods. The node waits only if the nodes in progress
+                      will bring enough capacity back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. Default: false;
+                      true with order: Fastest.
                     type: boolean
                   awaitReplacements:
                     description: |-
-                      Start no node while a Deployment or another owner of pods that the plan evicted has fewer available pods than before.
-                      A pod is available when it has been Ready for minReadySeconds. Default: true.
+                      If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods
+                      as before. A pod is available when it has been Ready for minReadySeconds. Default: true.
                     type: boolean
                   canary:
-                    description: >-
-                      Nodes that go first and alone. The others start when these have stayed well for
-                      a time. No default.
+                    description: |-
+                      Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
+                      for canary.soak. No default.
                     properties:
                       nodes:
-                        description: "How many nodes go first. Default: 1."
+                        description: "How many nodes are canaries. Default: 1."
                         format: int32
                         maximum: 50.0
                         minimum: 1.0
                         type: integer
                       soak:
-                        description: "How long they must stay Ready with their DaemonSet pods and static pods, without a restart. Default: 1h."
+                        description: |-
+                          How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready, and these pods
+                          must not restart. Default: 1h.
                         maxLength: 20
                         type: string
                         x-kubernetes-validations:
@@ -633,8 +667,9 @@ spec:
                     type: object
                   maxConcurrentNodes:
                     description: |-
-                      How many nodes may be in progress at once: a number, or a percentage of the selected nodes, rounded down and at
-                      least 1. More than 200 counts as 200, with a warning. Default: 1.
+                      How many nodes the plan may drain or maintain at once. The value is a number, or a percentage of the selected nodes. A
+                      percentage is rounded down, but allows at least 1 node: 25% of 10 nodes is 2 nodes. If the result is above 200, the plan
+                      uses 200 and reports a warning. Default: 1.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -642,8 +677,9 @@ spec:
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   maxUnhealthyNodes:
                     description: |-
-                      Start no node while more nodes of the cluster than this are unhealthy: not Ready, or with memory, disk or PID
-                      pressure. A number, or a percentage of all nodes, rounded up. Default: 10%.
+                      How many nodes of the whole cluster may be unhealthy. While more nodes are unhealthy, the plan starts no node. A node is
+                      unhealthy if it is not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes,
+                      rounded up: 10% of 25 nodes is 3 nodes. Default: 10%.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -651,18 +687,18 @@ spec:
                       rule: "type(self) == int ? self >= 0 && self <= 2147483647 : self.matches('^(100|[0-9]{1,2})%$')"
                   order:
                     description: |-
-                      Which node is next. Default: ByName.
+                      How the plan chooses the next node. Default: ByName.
 
                       Possible enum values:
-                       - `ByName`: In the order of nodes.names, or of the names that the selector matches.
-                       - `Fastest`: The node that its budgets let become empty soonest. A replacement that starts as usual holds back only its own owner.
+                       - `ByName`: Follow the order of nodes.names. With nodes.selector, sort the nodes by name.
+                       - `Fastest`: Choose the node that PodDisruptionBudgets allow to be drained soonest. A replacement pod that starts normally delays only the nodes with pods of its own workload.
                     enum:
                     - ByName
                     - Fastest
                     type: string
                   soak:
                     description: |-
-                      Minimum time between the end of a node that is done and the start of the next node. Default: 0s; 10m if nodes.when has a
+                      How long the plan pauses after a node is done, before it starts the next node. Default: 0s; 10m if nodes.when has a
                       condition or a taint.
                     maxLength: 20
                     type: string
@@ -673,8 +709,8 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$')
                   topologyKey:
                     description: |-
-                      Key of a node label, such as topology.kubernetes.io/zone. All nodes with one value are finished before nodes with
-                      the next value are started. No default.
+                      Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes
+                      all nodes of one zone before it starts the next zone. No default.
                     maxLength: 317
                     minLength: 1
                     type: string
@@ -691,12 +727,12 @@ spec:
                 properties:
                   daemonSetBudgets:
                     description: |-
-                      Whether a node waits with its maintenance while a PodDisruptionBudget over DaemonSet pods does not allow one more of
-                      these pods to be down. Default: Honor.
+                      Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods. The plan does not evict DaemonSet pods, but a
+                      maintenance such as a reboot stops them. Default: Honor.
 
                       Possible enum values:
-                       - `Honor`: Take only as many nodes as these budgets allow.
-                       - `Ignore`: Take nodes whatever these budgets say.
+                       - `Honor`: Let a node wait until the PDBs allow its DaemonSet pods to be unavailable.
+                       - `Ignore`: Maintain a node even if that violates these PDBs.
                     enum:
                     - Honor
                     - Ignore
@@ -706,16 +742,18 @@ spec:
                       Whether to evict pods with emptyDir volumes. An eviction deletes the data in these volumes. Default: Refuse.
 
                       Possible enum values:
-                       - `Refuse`: Do not evict them.
-                       - `Evict`: Evict them.
-                       - `IfMarkedSafe`: Evict a pod if cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes, or if cluster-autoscaler.kubernetes.io/safe-to-evict is true.
+                       - `Refuse`: Do not evict these pods. They block the drain of their node.
+                       - `Evict`: Evict these pods.
+                       - `IfMarkedSafe`: Evict a pod only if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes, or if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict is true.
                     enum:
                     - Refuse
                     - Evict
                     - IfMarkedSafe
                     type: string
                   gracePeriodSeconds:
-                    description: Grace period for all evicted pods, instead of their own. No default.
+                    description: |-
+                      How many seconds each evicted pod gets to terminate. The value overrides the pod's terminationGracePeriodSeconds. No
+                      default.
                     format: int64
                     minimum: 1.0
                     type: integer
@@ -725,28 +763,28 @@ spec:
                       cluster-autoscaler.kubernetes.io/safe-to-evict=false. Default: Honor.
 
                       Possible enum values:
-                       - `Honor`: Do not evict pods with such an annotation.
-                       - `Ignore`: Evict them like other pods.
+                       - `Honor`: Do not evict a pod that has one of these annotations.
+                       - `Ignore`: Evict the annotated pods like all other pods.
                     enum:
                     - Honor
                     - Ignore
                     type: string
                   rules:
                     description: |-
-                      What to do with which pods. The first rule that matches a pod applies. Without such a rule the pod's label
-                      cluster.x-k8s.io/drain applies, if its value is skip or wait-completed.
+                      Rules that evict, skip or wait for certain pods. The first rule that matches a pod applies. If no rule matches, the plan
+                      follows the pod's label cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
                     items:
                       description: What to do with the pods that match.
                       properties:
                         action:
                           description: |-
-                            What to do with these pods.
+                            What to do with the pods that match the rule.
 
                             Possible enum values:
-                             - `Evict`: Evict them.
-                             - `Skip`: Ignore them. They stay on the node, and the node counts as empty without them.
-                             - `AwaitCompletion`: Wait until they have finished, instead of evicting them.
-                             - `AwaitOperator`: If their PodDisruptionBudget never allows an eviction, cordon the node and wait until their operator has moved them, for timeouts.operator at most. Otherwise evict them.
+                             - `Evict`: Evict these pods.
+                             - `Skip`: Leave these pods on the node. The node counts as empty although they still run.
+                             - `AwaitCompletion`: Wait until these pods have finished, instead of evicting them.
+                             - `AwaitOperator`: Cordon the node, and wait until the operator of these pods has moved them. timeouts.operator limits the wait. This action applies only if the PodDisruptionBudget of the pods never allows an eviction. Otherwise the plan evicts the pods.
                           enum:
                           - Evict
                           - Skip
@@ -755,8 +793,8 @@ spec:
                           type: string
                         atMost:
                           description: |-
-                            With AwaitCompletion, how long to wait from the start of the node. Then the pods are evicted, as their PodDisruptionBudgets
-                            allow. It must be shorter than timeouts.node. No default.
+                            How long the action AwaitCompletion waits, counted from when the plan starts the node. Then the plan evicts the pods, as
+                            their PodDisruptionBudgets allow. The value must be shorter than timeouts.node. No default.
                           maxLength: 20
                           type: string
                           x-kubernetes-validations:
@@ -767,7 +805,7 @@ spec:
                           - message: must be a duration above zero, such as 15m
                             rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                         namespaceSelector:
-                          description: "Labels of the pods' namespaces. Default: all namespaces."
+                          description: "The rule applies to pods in namespaces with these labels. Default: all namespaces."
                           properties:
                             matchExpressions:
                               description: Requirements that must all match.
@@ -792,7 +830,9 @@ spec:
                                     - DoesNotExist
                                     type: string
                                   values:
-                                    description: Values to compare with; none for Exists and DoesNotExist.
+                                    description: >-
+                                      Values to compare the label with. Leave this field out with Exists and
+                                      DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -832,13 +872,15 @@ spec:
                                   key.indexOf('/') <= 253)
                           type: object
                         order:
-                          description: "Pods with a lower order are evicted from a node before pods with a higher order. Default: 0."
+                          description: |-
+                            The order of evictions on a node. For example, pods with order 10 are evicted when the pods with order 0 are gone.
+                            Default: 0.
                           format: int32
                           maximum: 1000.0
                           minimum: -1000.0
                           type: integer
                         podSelector:
-                          description: "Labels of the pods. Default: all pods."
+                          description: "The rule applies to pods with these labels. Default: all pods."
                           properties:
                             matchExpressions:
                               description: Requirements that must all match.
@@ -863,7 +905,9 @@ spec:
                                     - DoesNotExist
                                     type: string
                                   values:
-                                    description: Values to compare with; none for Exists and DoesNotExist.
+                                    description: >-
+                                      Values to compare the label with. Leave this field out with Exists and
+                                      DoesNotExist.
                                     items:
                                       maxLength: 63
                                       type: string
@@ -912,13 +956,14 @@ spec:
                     type: array
                   surge:
                     description: |-
-                      Whether to move pods of a Deployment without an eviction when their PodDisruptionBudget can never allow one: the
-                      Deployment runs an extra replica until the new pod is Ready. Needs manifests/components/surge. Default: Never.
+                      Whether to move a pod by scaling up its Deployment, when a PodDisruptionBudget (PDB) can never allow the eviction. For
+                      example, a Deployment with 1 replica runs 2 replicas until the new pod is Ready. This field needs the component
+                      manifests/components/surge. Default: Never.
 
                       Possible enum values:
                        - `Never`: Do not change any Deployment.
-                       - `WhenBlocked`: Add one replica for a while when the budget of a pod can never allow its eviction. Deployments that never run more pods than they want, such as those with strategy Recreate, are left alone.
-                       - `Singletons`: The same, and also for Deployments with one replica that no budget selects.
+                       - `WhenBlocked`: Add one replica temporarily when the PDB of a pod can never allow its eviction. The plan does not scale a Deployment that forbids extra pods, for example with the strategy Recreate.
+                       - `Singletons`: Work like WhenBlocked, and also add a replica to a Deployment that has only one replica and no PDB.
                     enum:
                     - Never
                     - WhenBlocked
@@ -929,14 +974,16 @@ spec:
                       How to evict pods that no PodDisruptionBudget selects. Default: AllAtOnce.
 
                       Possible enum values:
-                       - `AllAtOnce`: Evict them all at once.
-                       - `OneAtATime`: Evict one pod of an owner at a time, each when the replacement of the previous one is Ready.
+                       - `AllAtOnce`: Evict all these pods at once.
+                       - `OneAtATime`: Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready.
                     enum:
                     - AllAtOnce
                     - OneAtATime
                     type: string
                   unbudgetedWait:
-                    description: "With unbudgeted: OneAtATime, how long to wait for a replacement to be Ready before the next eviction. Default: 2m."
+                    description: |-
+                      How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This
+                      field applies only with unbudgeted: OneAtATime. Default: 2m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -948,11 +995,11 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   unmanaged:
                     description: |-
-                      Whether to evict pods without a controller. Nothing creates such pods again. Default: Refuse.
+                      Whether to evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. Default: Refuse.
 
                       Possible enum values:
-                       - `Refuse`: Do not evict them.
-                       - `Evict`: Evict them.
+                       - `Refuse`: Do not evict these pods. They block the drain of their node.
+                       - `Evict`: Evict these pods.
                     enum:
                     - Refuse
                     - Evict
@@ -962,8 +1009,8 @@ spec:
                       What to do with a node that has a pod which can never be evicted. Default: SkipNode.
 
                       Possible enum values:
-                       - `SkipNode`: Do not touch the node.
-                       - `EvictOthers`: Cordon the node and evict its other pods. Meant for a machine that is failing.
+                       - `SkipNode`: Do not cordon the node, and evict none of its pods.
+                       - `EvictOthers`: Cordon the node and evict its other pods. Use this value for a machine that is failing.
                     enum:
                     - SkipNode
                     - EvictOthers
@@ -971,30 +1018,36 @@ spec:
                 type: object
               preflightOnly:
                 description: |-
-                  Check all nodes and their pods, write the result to the status, and change nothing else. Set it to false to start
-                  the drain. Default: false.
+                  If true, the plan only checks whether its nodes can be drained, and writes the result to the status. The plan cordons no
+                  node and evicts no pod. Set the field to false to start the drain. Default: false.
                 type: boolean
               repeat:
                 description: |-
-                  How often the plan runs. Default: Once.
+                  How often the plan runs. A run is one pass over the nodes of the plan. Default: Once.
 
                   Possible enum values:
-                   - `Once`: Run once; then the plan has ended.
+                   - `Once`: Run once, and then end the plan.
                    - `EachWindow`: Start a new run each time a window opens, if the previous run has ended.
-                   - `WhenNeeded`: Start a run whenever a node needs the plan, as nodes.when and afterDrain.kubeletVersion say, and a window is open.
+                   - `WhenNeeded`: Start a run whenever a node needs the plan. nodes.when and afterDrain.kubeletVersion say which nodes need the plan. If the plan has windows, a window must be open.
                 enum:
                 - Once
                 - EachWindow
                 - WhenNeeded
                 type: string
               suspend:
-                description: "While true, no node is started and no pod is evicted. Deadlines of nodes in progress still apply. Default: false."
+                description: |-
+                  Pauses the plan. While this field is true, the plan starts no node and evicts no pod. The deadlines of the nodes in
+                  progress still apply. Default: false.
                 type: boolean
               timeouts:
-                description: How long nodes, operators, maintenance and the whole plan may take.
+                description: >-
+                  Time limits for the drain of a node, for its maintenance, for other waits, and
+                  for the whole plan.
                 properties:
                   checks:
-                    description: "How long the plan may wait for its checks before a node, or after the last one. Then it fails. Default: 1h."
+                    description: |-
+                      How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the plan
+                      fails. Default: 1h.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1017,8 +1070,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   idle:
                     description: |-
-                      How long the plan may idle, with no node in progress and none that can be started, before its pending nodes fail. Default: the
-                      value of timeouts.node.
+                      How long the plan may be idle before its pending nodes fail. A plan is idle when no node is in progress and no node can
+                      start, for example because a PodDisruptionBudget blocks each remaining node. Default: the value of timeouts.node.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1030,8 +1083,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   maintenance:
                     description: |-
-                      Time from when a node is empty until its maintenance must have ended, as afterDrain.waitFor defines it. Default:
-                      1h.
+                      How long the maintenance of one node may take, such as a reboot, counted from when the node is empty. afterDrain.waitFor
+                      says what ends the maintenance. If the maintenance takes longer, the plan fails. Default: 1h.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1042,7 +1095,9 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   node:
-                    description: "Time from a node's start until the node must be empty. Default: 15m."
+                    description: |-
+                      How long the drain of one node may take, counted from when the plan starts the node. onNodeTimeout says what happens when
+                      this time has passed. Default: 15m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1054,8 +1109,8 @@ spec:
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   operator:
                     description: |-
-                      How long operators that move their own pods may take to react to a node's cordon. Without a reaction the node is
-                      uncordoned. Default: 5m.
+                      How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not
+                      react to the cordon within this time, the plan uncordons the node. Default: 5m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1066,7 +1121,7 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   plan:
-                    description: Time from the plan's start until the plan must have ended. No default.
+                    description: How long the whole plan may take, counted from its start. No default.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1077,7 +1132,9 @@ spec:
                     - message: must be a duration above zero, such as 15m
                       rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                   termination:
-                    description: "With onNodeTimeout: DeletePods, time from the node's deadline until its deleted pods must be gone. Default: 10m."
+                    description: |-
+                      How long deleted pods may take to terminate, counted from the deadline of their node. This field applies only with
+                      onNodeTimeout: DeletePods. Default: 10m.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -1092,13 +1149,15 @@ spec:
                 - message: "timeouts.handOff is the deprecated name of timeouts.maintenance: set only timeouts.maintenance"
                   rule: "!(has(self.maintenance) && has(self.handOff))"
               windows:
-                description: "When nodes may be started and pods evicted. Default: at any time."
+                description: |-
+                  Maintenance windows. The plan starts nodes only while a window is open. onWindowEnd says what happens to a drain when the
+                  window closes. Default: at any time.
                 items:
                   description: A maintenance window that opens on a schedule.
                   properties:
                     duration:
-                      description: >-
-                        How long the window stays open, in elapsed time, also when clocks change
+                      description: |-
+                        How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends
                         meanwhile.
                       maxLength: 20
                       type: string
@@ -1111,8 +1170,8 @@ spec:
                         rule: "!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) > duration('0s')"
                     schedule:
                       description: |-
-                        When the window opens: five cron fields as in a CronJob (minute, hour, day of month, month, day of week), such
-                        as 0 22 * * SAT. SAT#1 is the first Saturday of the month, and SAT#L the last one.
+                        When the window opens, as five cron fields like in a CronJob: minute, hour, day of month, month and day of week. For
+                        example, 0 22 * * SAT is each Saturday at 22:00. SAT#1 is the first Saturday of the month, and SAT#L is the last Saturday.
                       maxLength: 100
                       type: string
                       x-kubernetes-validations:
@@ -1309,65 +1368,70 @@ spec:
                 type: integer
               awaitingChecksSince:
                 description: >-
-                  Since when only checks keep the plan from going on. timeouts.checks counts from
-                  then.
+                  Since when the plan has waited for nothing but its checks. timeouts.checks
+                  counts from this time.
                 format: date-time
                 type: string
               awaitingTurnSince:
                 description: |-
-                  Internal: since when only checks, or plans that share one, keep the plan from going on. Of plans that share a check, the one that
-                  has waited longest goes first.
+                  Internal: since when the plan has waited only for its checks, or for other plans with an identical check. Among these
+                  plans, the plan that has waited longest goes first.
                 format: date-time
                 type: string
               blockedOn:
                 description: |-
-                  PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others. A reason such as LocalData stands
-                  first if it is worse, and so does a check that holds the plan.
+                  What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
+                  The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
+                  the value begins with the check.
                 type: string
               budgets:
-                description: PodDisruptionBudgets that select waiting pods, with recomputed numbers.
+                description: >-
+                  The PodDisruptionBudgets (PDBs) that select waiting pods. The controller
+                  computes their numbers from the pods.
                 items:
                   description: A PodDisruptionBudget that selects waiting pods.
                   properties:
                     currentHealthy:
-                      description: Pods that are healthy now.
+                      description: Number of pods that are healthy now.
                       format: int32
                       type: integer
                     desiredHealthy:
-                      description: Pods that must stay healthy.
+                      description: Number of pods that must stay healthy.
                       format: int32
                       type: integer
                     disruptionsAllowed:
-                      description: Evictions that the budget allows now.
+                      description: Number of evictions that the PodDisruptionBudget allows now.
                       format: int32
                       type: integer
                     expectedPods:
-                      description: Pods that the budget expects.
+                      description: Number of pods that the PodDisruptionBudget expects.
                       format: int32
                       type: integer
                     name:
-                      description: Name of the budget.
+                      description: Name of the PodDisruptionBudget.
                       type: string
                     namespace:
-                      description: Namespace of the budget.
+                      description: Namespace of the PodDisruptionBudget.
                       type: string
                     reported:
-                      description: Numbers in the budget's own status, if they differ.
+                      description: >-
+                        The numbers in the PodDisruptionBudget's own status. The field is present only
+                        if they differ from the computed numbers.
                       properties:
                         currentHealthy:
-                          description: Pods that are healthy now.
+                          description: Number of pods that are healthy now.
                           format: int32
                           type: integer
                         desiredHealthy:
-                          description: Pods that must stay healthy.
+                          description: Number of pods that must stay healthy.
                           format: int32
                           type: integer
                         disruptionsAllowed:
-                          description: Evictions that the budget allows now.
+                          description: Number of evictions that the PodDisruptionBudget allows now.
                           format: int32
                           type: integer
                         expectedPods:
-                          description: Pods that the budget expects.
+                          description: Number of pods that the PodDisruptionBudget expects.
                           format: int32
                           type: integer
                       required:
@@ -1377,7 +1441,7 @@ spec:
                       - expectedPods
                       type: object
                     waitingPods:
-                      description: Number of pods of the plan that wait on the budget.
+                      description: Number of pods on the plan's nodes that wait for this PodDisruptionBudget.
                       format: int32
                       type: integer
                   required:
@@ -1397,20 +1461,22 @@ spec:
                   properties:
                     message:
                       default: ""
-                      description: The result as a sentence. It names objects, and never their values.
+                      description: >-
+                        The result as a sentence. The message names objects, but never shows the values
+                        of their fields.
                       type: string
                     name:
                       description: Name of the check.
                       type: string
                     result:
                       description: |-
-                        The result. Only Passing lets a plan go on.
+                        The result of the check. The plan continues only if the result is Passing.
 
                         Possible enum values:
                          - `Passing`: The expression is true for all objects, or the query returns nothing.
                          - `Failing`: The expression is not true for an object, or the query returns something.
-                         - `NoObjects`: No object matches, or the cluster has no such kind.
-                         - `Forbidden`: The controller may not list the objects, or Prometheus refuses it.
+                         - `NoObjects`: No object matches, or the cluster does not know the kind.
+                         - `Forbidden`: The controller lacks the RBAC right to list the objects, or Prometheus denies access.
                          - `Error`: The check could not be evaluated.
                          - `Invalid`: The expression or the query is wrong.
                          - `Outdated`: The last result is more than two minutes old.
@@ -1435,7 +1501,7 @@ spec:
                   type: object
                 type: array
               checksFrom:
-                description: "Internal: from when on the results of checks count: the uncordon of the last node."
+                description: "Internal: when the previous node was uncordoned. Earlier results of checks do not count."
                 format: date-time
                 type: string
               conditions:
@@ -1490,11 +1556,13 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               controlPlaneMembers:
-                description: "Internal: number of control-plane nodes when the run started. No member is started while there are fewer."
+                description: |-
+                  Internal: number of control-plane nodes when the run started. While the cluster has fewer, the plan starts no
+                  control-plane node.
                 format: int32
                 type: integer
               earlierRuns:
-                description: Up to nine runs before lastRun, the latest first.
+                description: Up to nine runs before lastRun. The latest run is listed first.
                 items:
                   description: A run that has ended.
                   properties:
@@ -1569,15 +1637,15 @@ spec:
                         How the run ended: Completed or Failed.
 
                         Possible enum values:
-                         - `Invalid`: The spec cannot be followed. The message of the condition Ready says what to correct.
+                         - `Invalid`: The spec is invalid. The message of the condition Ready says what to correct.
                          - `NoNodes`: The plan selects no node.
                          - `Pending`: The plan has not started yet.
-                         - `Checked`: All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
-                         - `Scheduled`: The plan waits for a window, and no node is in progress.
-                         - `Running`: Nodes are being drained or in maintenance.
-                         - `Suspended`: spec.suspend is true.
+                         - `Checked`: The plan has preflightOnly, and has checked all nodes. The condition PreflightPassed has the result.
+                         - `Scheduled`: The plan waits for a window or for its next run. No node is in progress.
+                         - `Running`: The plan drains or maintains nodes, or waits until the next node can start.
+                         - `Suspended`: The plan is paused, because spec.suspend is true.
                          - `Completed`: All nodes are done.
-                         - `Failed`: The plan has ended, and some nodes were not drained, or its checks did not pass in time.
+                         - `Failed`: The plan has ended without success. Some nodes were not drained or maintained, or the checks did not pass in time.
                       enum:
                       - Invalid
                       - NoNodes
@@ -1610,20 +1678,21 @@ spec:
                 type: array
               expectedEnd:
                 description: |-
-                  When the plan will end if nothing changes. A simulation on a copy of the cluster says so, and is repeated while the plan runs; absent in clusters
-                  with more than 30,000 pods. `kubectl drainplan forecast` says more.
+                  When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
+                  simulation while the plan runs. The field is absent in clusters with more than 30,000 pods. `kubectl drainplan forecast`
+                  shows the details.
                 format: date-time
                 type: string
               finishedAt:
-                description: When the plan ended. Never set in a plan that repeats.
+                description: When the plan ended. A plan that repeats never has this field.
                 format: date-time
                 type: string
               idleSince:
-                description: Since when no node is in progress and none can be started.
+                description: "Since when the plan has been idle: no node is in progress, and no node can start."
                 format: date-time
                 type: string
               jobAttempts:
-                description: "Internal: number of starts of nodes that have had Jobs, in all runs."
+                description: "Internal: how many times the plan has started a node with Jobs, in all runs."
                 format: int32
                 type: integer
               jobs:
@@ -1634,14 +1703,18 @@ spec:
                     is finished with the node.
                   properties:
                     attempt:
-                      description: "Internal: number of the start of a node that the Job belongs to. All starts of a plan are counted."
+                      description: "Internal: the attempt that the Job belongs to. Each time the plan starts a node, the number grows by one."
                       format: int32
                       type: integer
                     complete:
-                      description: "Whether the Job has succeeded with the termination message \"complete\": its update needs no reboot and no upgrade."
+                      description: |-
+                        Whether the Job has succeeded with the termination message "complete". With this message, a Job says that the node needs
+                        no reboot and no upgrade.
                       type: boolean
                     deadline:
-                      description: When the Job must have ended. After that it is deleted.
+                      description: >-
+                        When the Job must have ended. The controller deletes a Job that still runs at
+                        this time.
                       format: date-time
                       type: string
                     message:
@@ -1664,7 +1737,7 @@ spec:
                          - `Pending`: The Job has not been started.
                          - `Running`: The Job has been started.
                          - `Succeeded`: The Job has succeeded.
-                         - `Interrupted`: A signal or a shutdown ended the Job. That counts as a success if the awaited reboot or upgrade follows.
+                         - `Interrupted`: A Unix signal or a shutdown ended the Job. The Job counts as successful if the awaited reboot or upgrade follows.
                          - `Failed`: The Job has failed, was deleted, or had not ended at its deadline.
                          - `Cancelled`: The plan gave up the node before the Job was started.
                       enum:
@@ -1687,9 +1760,9 @@ spec:
                         When the Job runs.
 
                         Possible enum values:
-                         - `BeforeDrain`: Before the cordon.
-                         - `Maintenance`: When the node is empty.
-                         - `AfterReturn`: When the node is back, or was given up.
+                         - `BeforeDrain`: The Job runs before the plan cordons the node.
+                         - `Maintenance`: The Job runs when the node is empty.
+                         - `AfterReturn`: The Job runs after the maintenance, or after the plan has given up the node.
                       enum:
                       - BeforeDrain
                       - Maintenance
@@ -1704,7 +1777,9 @@ spec:
                         has this field.
                       type: string
                     undoneBy:
-                      description: "Internal: with beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec."
+                      description: |-
+                        Internal: name of the CronJob that undoes this beforeDrain Job. The plan uses that CronJob even if jobs.afterReturn is
+                        removed from the spec.
                       type: string
                   required:
                   - attempt
@@ -1718,7 +1793,7 @@ spec:
                   type: object
                 type: array
               lastRun:
-                description: Last run that has ended. Only in a plan that repeats.
+                description: The last run that has ended. Only a plan that repeats has this field.
                 properties:
                   finishedAt:
                     description: When the run ended.
@@ -1791,15 +1866,15 @@ spec:
                       How the run ended: Completed or Failed.
 
                       Possible enum values:
-                       - `Invalid`: The spec cannot be followed. The message of the condition Ready says what to correct.
+                       - `Invalid`: The spec is invalid. The message of the condition Ready says what to correct.
                        - `NoNodes`: The plan selects no node.
                        - `Pending`: The plan has not started yet.
-                       - `Checked`: All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
-                       - `Scheduled`: The plan waits for a window, and no node is in progress.
-                       - `Running`: Nodes are being drained or in maintenance.
-                       - `Suspended`: spec.suspend is true.
+                       - `Checked`: The plan has preflightOnly, and has checked all nodes. The condition PreflightPassed has the result.
+                       - `Scheduled`: The plan waits for a window or for its next run. No node is in progress.
+                       - `Running`: The plan drains or maintains nodes, or waits until the next node can start.
+                       - `Suspended`: The plan is paused, because spec.suspend is true.
                        - `Completed`: All nodes are done.
-                       - `Failed`: The plan has ended, and some nodes were not drained, or its checks did not pass in time.
+                       - `Failed`: The plan has ended without success. Some nodes were not drained or maintained, or the checks did not pass in time.
                     enum:
                     - Invalid
                     - NoNodes
@@ -1830,9 +1905,9 @@ spec:
                 - run
                 type: object
               lostCanaries:
-                description: >-
-                  Names of the canaries that were deleted before they had passed. After three of
-                  them no node is started.
+                description: |-
+                  Names of the canary nodes that were deleted before the end of pace.canary.soak. After three lost canaries, the plan starts
+                  no more nodes.
                 items:
                   type: string
                 type: array
@@ -1842,11 +1917,11 @@ spec:
                   description: A node that a repeating plan has maintained within the last 24 hours.
                   properties:
                     at:
-                      description: When its last maintenance began.
+                      description: When the last maintenance of the node began.
                       format: date-time
                       type: string
                     before:
-                      description: When the maintenance before that one began.
+                      description: When the second to last maintenance of the node began.
                       format: date-time
                       type: string
                     name:
@@ -1859,8 +1934,8 @@ spec:
                 type: array
               missingNodes:
                 description: >-
-                  Names in spec.nodes.names without a node. The plan waits until they are
-                  corrected or such nodes exist.
+                  Names in spec.nodes.names that match no node. The plan waits until you correct
+                  the names or the nodes exist.
                 items:
                   type: string
                 type: array
@@ -1880,24 +1955,24 @@ spec:
                   type: string
                 type: array
               moved:
-                description: >-
-                  Owners of the pods that this plan evicts, until as many of their pods are
-                  available as were Ready before.
+                description: |-
+                  The workloads whose pods this plan evicts. A workload stays in the list until it has as many available pods as it had
+                  Ready pods before.
                 items:
                   description: >-
-                    An owner of pods that the plan evicts. The status lists it before any of its
-                    pods is evicted.
+                    A workload that owns pods which the plan evicts. The status lists this owner
+                    before any of its pods is evicted.
                   properties:
                     apiVersion:
                       description: API group and version of the owner.
                       type: string
                     budget:
-                      description: PodDisruptionBudget that selects its pods.
+                      description: The PodDisruptionBudget that selects the owner's pods.
                       type: string
                     budgetExpected:
-                      description: >-
-                        Number of pods that this budget expected before, if it is computed from the
-                        scale of the owners.
+                      description: |-
+                        Number of pods that the PodDisruptionBudget expected before the first eviction. The field is present only if that number
+                        is computed from the replicas of workloads.
                       format: int32
                       type: integer
                     controlled:
@@ -1905,15 +1980,17 @@ spec:
                       type: boolean
                     evicted:
                       default: 0
-                      description: Number of its pods that the plan has evicted.
+                      description: Number of the owner's pods that the plan has evicted.
                       format: int32
                       type: integer
                     goneSince:
-                      description: "Internal: since when the owner is deleted. The plan waits for another one with its name."
+                      description: "Internal: when the owner was deleted. The plan waits for a new owner with the same name."
                       format: date-time
                       type: string
                     kind:
-                      description: "Kind of the owner: a Deployment rather than its ReplicaSets."
+                      description: >-
+                        Kind of the owner. For the pods of a Deployment, the kind is Deployment and not
+                        ReplicaSet.
                       type: string
                     name:
                       description: Name of the owner.
@@ -1923,7 +2000,7 @@ spec:
                       type: string
                     readyBefore:
                       default: 0
-                      description: Number of its pods that were Ready before the plan evicted any.
+                      description: Number of the owner's pods that were Ready before the first eviction.
                       format: int32
                       type: integer
                     uid:
@@ -1938,7 +2015,7 @@ spec:
                   type: object
                 type: array
               needs:
-                description: "The nodes that need the plan. Only with nodes.when or repeat: WhenNeeded."
+                description: "The nodes that need the plan. Only a plan with nodes.when or repeat: WhenNeeded has this field."
                 properties:
                   keptOut:
                     default: 0
@@ -1950,27 +2027,25 @@ spec:
                   needed:
                     default: 0
                     description: >-
-                      Number of nodes that need the plan, without those that are kept out and those
-                      whose signal is still being observed.
+                      Number of nodes that need the plan. Nodes in the states KeptOut and Observed do
+                      not count.
                     format: int32
                     type: integer
                   nodes:
-                    description: >-
-                      Up to 100 nodes that need the plan, are kept out, or have a signal that is
-                      being observed.
+                    description: Up to 100 nodes that need the plan, or that have the state KeptOut or Observed.
                     items:
-                      description: A node that needs the plan, or that the plan keeps out.
+                      description: A node that needs the plan, or that the plan keeps cordoned.
                       properties:
                         cause:
-                          description: >-
-                            The entry of nodes.when that the node matches, or the version of its kubelet. A
-                            node that is kept out may have neither.
+                          description: |-
+                            Why the node needs the plan: the matching entry of nodes.when, or the version of the kubelet. The field may be absent in
+                            the state KeptOut.
                           type: string
                         name:
                           description: Name of the node.
                           type: string
                         since:
-                          description: Since when the controller sees this cause, or keeps the node out.
+                          description: Since when the controller has seen this cause, or has kept the node cordoned.
                           format: date-time
                           type: string
                         state:
@@ -1979,12 +2054,12 @@ spec:
 
                             Possible enum values:
                              - `InProgress`: The plan drains or maintains the node now.
-                             - `Due`: The node is taken in its turn.
-                             - `Observed`: The signal has not held for long enough.
-                             - `AwaitingRetry`: The last drain has failed, or the last maintenance has not ended the need. The node is tried again later.
-                             - `UncordonedByHand`: Somebody has uncordoned the node, and the plan respects that.
+                             - `Due`: The plan will drain the node when its turn comes.
+                             - `Observed`: The condition, taint or label has not yet lasted as long as nodes.when requires.
+                             - `AwaitingRetry`: The last drain has failed, or the node still needs the plan after its maintenance. The plan tries the node again later.
+                             - `UncordonedByHand`: Somebody has uncordoned the node, so the plan leaves the node alone for now.
                              - `CordonedByOther`: Somebody else has cordoned the node.
-                             - `NotReady`: The node is not Ready, so no eviction would end on it.
+                             - `NotReady`: The node is not Ready, so evicted pods would never finish terminating.
                              - `KeptOut`: The plan keeps the node cordoned until somebody uncordons or deletes it.
                           enum:
                           - InProgress
@@ -2001,7 +2076,9 @@ spec:
                           format: date-time
                           type: string
                         until:
-                          description: When the node may be taken, if only time is missing.
+                          description: >-
+                            When the plan may start the node. The field is present only if the node waits
+                            for a known time.
                           format: date-time
                           type: string
                       required:
@@ -2011,7 +2088,7 @@ spec:
                       type: object
                     type: array
                   oldestSince:
-                    description: Since when the first of these nodes needs the plan.
+                    description: Since when the node that has waited longest needs the plan.
                     format: date-time
                     type: string
                   recordedRun:
@@ -2020,11 +2097,13 @@ spec:
                     type: integer
                   signalled:
                     default: 0
-                    description: Number of nodes that count for nodes.maxSignalled.
+                    description: Number of nodes that count toward the limit nodes.maxSignalled.
                     format: int32
                     type: integer
                   unlistedSince:
-                    description: "Internal: since when nodes need the plan that are not listed in nodes."
+                    description: |-
+                      Internal: some nodes that need the plan may not fit into the list nodes. This is the earliest time since which one of
+                      these nodes has needed the plan.
                     format: date-time
                     type: string
                 type: object
@@ -2082,8 +2161,8 @@ spec:
                 type: object
               nodes:
                 description: |-
-                  All nodes in progress, and up to 100 others: nodes that have ended, and pending nodes that are blocked or claimed by
-                  another plan or tool.
+                  All nodes in progress, and up to 100 other nodes. The other nodes have ended, are blocked, or wait because another plan or
+                  tool works on them.
                 items:
                   description: A node of the plan.
                   properties:
@@ -2095,11 +2174,13 @@ spec:
                         type: string
                       type: array
                     awaitingOperatorsSince:
-                      description: "Internal: since when only these operators are awaited. timeouts.operator counts from then."
+                      description: "Internal: since when the node has waited only for the pods in awaitingOperators. timeouts.operator counts from this time."
                       format: date-time
                       type: string
                     awaitingRoom:
-                      description: "Internal: PodDisruptionBudgets whose pods leave this node first, because the other nodes have too little room. At most 10, such as shop/db."
+                      description: |-
+                        Internal: up to 10 PodDisruptionBudgets, such as shop/db. Their pods leave this node first, because the other nodes have
+                        too little free capacity for all pods.
                       items:
                         type: string
                       type: array
@@ -2108,33 +2189,33 @@ spec:
                       type: string
                     canary:
                       description: |-
-                        Present if the node is a canary (pace.canary).
+                        The state of a canary, a node on which the plan tests the maintenance first (pace.canary). Other nodes lack this field.
 
                         Possible enum values:
-                         - `Observed`: The other nodes wait for this one.
-                         - `Passed`: The node has stayed well for pace.canary.soak.
+                         - `Observed`: The plan observes this canary, and the other nodes wait.
+                         - `Passed`: The node has stayed healthy for pace.canary.soak.
                       enum:
                       - Observed
                       - Passed
                       type: string
                     deadline:
                       description: >-
-                        When the node must be empty or, during maintenance, when the maintenance must
-                        have ended.
+                        During the drain, the node must be empty by this time. During the maintenance,
+                        the maintenance must end by this time.
                       format: date-time
                       type: string
                     deletingSince:
                       description: |-
-                        Since when the pods are deleted that were left at the deadline (onNodeTimeout: DeletePods). timeouts.termination counts from
-                        then.
+                        When the plan began to delete the pods that remained at the deadline (onNodeTimeout: DeletePods). timeouts.termination
+                        counts from this time.
                       format: date-time
                       type: string
                     drainedAt:
-                      description: When the node was empty. Its maintenance begins then.
+                      description: When the node became empty. The maintenance of the node begins at this time.
                       format: date-time
                       type: string
                     emptySince:
-                      description: "Internal: since when the node has no pods, and waits until such replacements are on other nodes."
+                      description: "Internal: since when the empty node has waited for the replacements of the pods in tolerating to get other nodes."
                       format: date-time
                       type: string
                     finishedAt:
@@ -2145,16 +2226,18 @@ spec:
                       description: Version of the kubelet when the maintenance began.
                       type: string
                     longestWait:
-                      description: The longest of the waits that have ended since the node was started.
+                      description: >-
+                        The longest wait of the node or of one of its pods since the plan started the
+                        node. A wait counts only when it has ended.
                       properties:
                         budget:
                           description: The PodDisruptionBudget that the pod waited on, such as shop/web.
                           type: string
                         reason:
-                          description: The reason of the pod or the node. docs/reasons.md lists all reasons.
+                          description: Why the pod or the node waited, as one word. docs/reasons.md lists all reasons.
                           type: string
                         seconds:
-                          description: The time in seconds.
+                          description: How long the wait lasted, in seconds.
                           format: int64
                           type: integer
                       required:
@@ -2162,10 +2245,10 @@ spec:
                       - seconds
                       type: object
                     maintenance:
-                      description: The course of the maintenance.
+                      description: The progress of the node's maintenance.
                       properties:
                         checksum:
-                          description: "Internal: checksum of these pods at that time. It changes with each restart."
+                          description: "Internal: checksum of the pods in nodePods at the time wellSince. The checksum changes with each restart."
                           format: int64
                           type: integer
                         devices:
@@ -2179,9 +2262,9 @@ spec:
                           format: date-time
                           type: string
                         leftCordoned:
-                          description: >-
-                            Whether the node was left cordoned because it was not back. If it is
-                            schedulable now, somebody has uncordoned it.
+                          description: |-
+                            Whether the plan left the node cordoned because the node was not healthy after its maintenance. If the node is schedulable
+                            now, somebody else has uncordoned it.
                           type: boolean
                         nodePods:
                           additionalProperties:
@@ -2201,23 +2284,25 @@ spec:
                           description: "Internal: whether an autoscaler has announced the removal of the node by a taint."
                           type: boolean
                         replacedBy:
-                          description: Name of the new node that took the place of this deleted one.
+                          description: Name of the new node that has replaced this deleted node.
                           type: string
                         signalReturned:
-                          description: >-
-                            Whether the node gets no maintenance and stays cordoned, because its condition
-                            or taint has come back after the last one.
+                          description: |-
+                            Whether the node's condition or taint has returned after its last maintenance. In that case the node gets no further
+                            maintenance, and stays cordoned.
                           type: boolean
                         targetVersion:
-                          description: "Internal: afterDrain.kubeletVersion when the upgrade began. A standing plan accepts it also after a change of the spec."
+                          description: |-
+                            Internal: the value of afterDrain.kubeletVersion when the upgrade began. A plan with repeat: WhenNeeded accepts this
+                            version even after the spec has changed.
                           type: string
                         uncordonedEarly:
-                          description: >-
-                            Whether the node is uncordoned before these pods are Ready, because evicted
-                            pods find no other node.
+                          description: |-
+                            Whether the plan has uncordoned the node before its DaemonSet pods and static pods were Ready. The plan does so when
+                            evicted pods fit on no other node.
                           type: boolean
                         wellSince:
-                          description: "Internal: since when the node and these pods are Ready without a restart."
+                          description: "Internal: since when the node and the pods in nodePods have been Ready without a restart."
                           format: date-time
                           type: string
                       type: object
@@ -2239,7 +2324,7 @@ spec:
                          - `Pending`: The node has not been started.
                          - `Draining`: The node is cordoned and its pods are being evicted.
                          - `Maintenance`: The node is empty, and the plan waits for its maintenance.
-                         - `Done`: The node was drained and, if the plan waits for it, maintained. Or it had afterDrain.kubeletVersion already.
+                         - `Done`: The node was drained, and its maintenance has ended. A node that already had afterDrain.kubeletVersion is Done without a drain.
                          - `Failed`: The node was not drained, or its maintenance did not end in time. The reason says why.
                          - `Skipped`: The node was deleted before it was done, or somebody else has cordoned it (nodes.whenCordoned: Skip).
                          - `HandedOff`: Deprecated name of Maintenance.
@@ -2254,8 +2339,8 @@ spec:
                       type: string
                     podsEvicted:
                       description: |-
-                        Number of pods that the plan has removed from the node so far: evicted, moved with an extra replica, or deleted at the deadline.
-                        Includes those that are still terminating.
+                        Number of pods of this node that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number
+                        includes pods that are still terminating.
                       format: int32
                       type: integer
                     podsLeft:
@@ -2265,7 +2350,7 @@ spec:
                       format: int32
                       type: integer
                     podsTerminating:
-                      description: Number of these pods that are terminating.
+                      description: Number of pods in podsLeft that are terminating.
                       format: int32
                       type: integer
                     reason:
@@ -2277,7 +2362,7 @@ spec:
                       format: date-time
                       type: string
                     returned:
-                      description: "Internal: pods that were created again on this node although it was cordoned, at most two of an owner."
+                      description: "Internal: pods that were created on this node although the node was cordoned. The list has at most two pods of a workload."
                       items:
                         description: A pod on a node that is being drained, and its controller.
                         properties:
@@ -2295,7 +2380,7 @@ spec:
                     stage:
                       description: >-
                         The step that a node in progress has reached, such as Evicting or
-                        AwaitingReboot. docs/node-life.md lists all stages.
+                        AwaitingReboot. docs/how-a-plan-works.md lists all stages.
                       pattern: ^[A-Z][A-Za-z]{0,63}$
                       type: string
                     startedAt:
@@ -2307,7 +2392,9 @@ spec:
                       format: int32
                       type: integer
                     tolerating:
-                      description: "Internal: pods of this node that tolerate the cordon, at most 20 and mostly one of an owner. Their replacements may come back."
+                      description: |-
+                        Internal: up to 20 pods of this node that tolerate the cordon, usually one for each workload. Their replacements may be
+                        scheduled to this node again.
                       items:
                         description: A pod on a node that is being drained, and its controller.
                         properties:
@@ -2364,11 +2451,13 @@ spec:
                             pattern: ^[A-Z][A-Za-z]{0,63}$
                             type: string
                           remedy:
-                            description: "What to change: the end of the message. Absent if the status would be too large."
+                            description: >-
+                              What to change. This field repeats the end of the message, and is absent if the
+                              status would be too large.
                             type: string
                           remedyKind:
                             description: |-
-                              What the remedy asks for first.
+                              The kind of action that the remedy suggests first.
 
                               Possible enum values:
                                - `Wait`: Nothing has to change.
@@ -2407,18 +2496,18 @@ spec:
                 type: integer
               phase:
                 description: |-
-                  Summary for people. Programs should read the conditions.
+                  The state of the plan in one word, for people. Programs should read the conditions.
 
                   Possible enum values:
-                   - `Invalid`: The spec cannot be followed. The message of the condition Ready says what to correct.
+                   - `Invalid`: The spec is invalid. The message of the condition Ready says what to correct.
                    - `NoNodes`: The plan selects no node.
                    - `Pending`: The plan has not started yet.
-                   - `Checked`: All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
-                   - `Scheduled`: The plan waits for a window, and no node is in progress.
-                   - `Running`: Nodes are being drained or in maintenance.
-                   - `Suspended`: spec.suspend is true.
+                   - `Checked`: The plan has preflightOnly, and has checked all nodes. The condition PreflightPassed has the result.
+                   - `Scheduled`: The plan waits for a window or for its next run. No node is in progress.
+                   - `Running`: The plan drains or maintains nodes, or waits until the next node can start.
+                   - `Suspended`: The plan is paused, because spec.suspend is true.
                    - `Completed`: All nodes are done.
-                   - `Failed`: The plan has ended, and some nodes were not drained, or its checks did not pass in time.
+                   - `Failed`: The plan has ended without success. Some nodes were not drained or maintained, or the checks did not pass in time.
                 enum:
                 - Invalid
                 - NoNodes
@@ -2435,8 +2524,8 @@ spec:
                 properties:
                   evicted:
                     description: |-
-                      Pods that the plan has removed from their nodes: evicted, moved with an extra replica, or deleted at the deadline. Includes those
-                      that are still terminating.
+                      Number of pods that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number includes
+                      pods that are still terminating.
                     format: int32
                     type: integer
                   terminating:
@@ -2453,24 +2542,28 @@ spec:
                 - waiting
                 type: object
               preflightAt:
-                description: "Internal: when all nodes were last checked. Only with preflightOnly and more than 50 nodes."
+                description: "Internal: when all nodes were last checked. Only a plan with preflightOnly and more than 50 nodes has this field."
                 format: date-time
                 type: string
               progress:
-                description: Nodes that are done, of all nodes of the plan, such as 5/12.
+                description: >-
+                  How many nodes are done. For example, 5/12 means that 5 of the plan's 12 nodes
+                  are done.
                 type: string
               run:
-                description: Number of the current run, counted from 1. Only in a plan that repeats.
+                description: >-
+                  Number of the current run, counted from 1. A run is one pass over the nodes.
+                  Only a plan that repeats has this field.
                 format: int32
                 type: integer
               startedAt:
-                description: "When the plan started: from then on it could start nodes."
+                description: When the plan started. From this time on, the plan was allowed to start nodes.
                 format: date-time
                 type: string
               surges:
                 description: |-
-                  Deployments that run an extra replica until one of their pods has moved (pods.surge), or that were left alone after a
-                  failed attempt.
+                  Deployments that run an extra replica until one of their pods has moved (pods.surge). The list also has the Deployments
+                  for which this move has failed.
                 items:
                   description: >-
                     A Deployment that runs an extra replica until one of its pods has moved. The
@@ -2483,8 +2576,8 @@ spec:
                       type: integer
                     failure:
                       description: |-
-                        Why the pod was not moved. It is tried again after 5 minutes, three times in all, unless the Deployment has more
-                        replicas than before. It is also tried again when the spec of the plan changes.
+                        Why the pod was not moved. The plan makes up to three attempts, 5 minutes apart, unless the Deployment has more replicas
+                        than before. The plan also tries again when its spec changes.
                       type: string
                     name:
                       description: Name of the Deployment.
@@ -2503,16 +2596,20 @@ spec:
                       description: UID of the pod that moves.
                       type: string
                     replicas:
-                      description: Number of replicas before. The Deployment gets this number back.
+                      description: >-
+                        The original number of replicas. The plan scales the Deployment back to this
+                        number.
                       format: int32
                       type: integer
                     scaled:
-                      description: "Whether the Deployment has run an extra replica. After a failed attempt: whether the replica is still to be taken back."
+                      description: >-
+                        Whether the plan has added the replica. After a failed attempt, true means that
+                        the plan still has to remove the replica.
                       type: boolean
                     since:
                       description: >-
-                        Since when the plan wants an extra replica or, after a failed attempt, when it
-                        failed.
+                        When the plan decided to add a replica. After a failed attempt, this is the
+                        time of the failure.
                       format: date-time
                       type: string
                     uid:
@@ -2562,8 +2659,8 @@ spec:
                     times:
                       default: 0
                       description: >-
-                        How often this has happened to the node. After three times only a change of the
-                        spec starts it again.
+                        How often the node was uncordoned for this reason. After three times, only a
+                        change of the spec starts the node again.
                       format: int32
                       type: integer
                     uid:
@@ -2576,23 +2673,29 @@ spec:
                   type: object
                 type: array
               waitingFor:
-                description: Why the next pending node does not start. Absent when no node is pending.
+                description: >-
+                  Why the next pending node does not start. The field is absent when no node is
+                  pending.
                 properties:
                   failsAt:
-                    description: >-
-                      When the pending nodes fail if none can start until then (timeouts.idle).
-                      Present when the plan has idled for 30 s.
+                    description: |-
+                      The pending nodes fail at this time, unless a node can start earlier (timeouts.idle). The field appears when the plan has
+                      been idle for 30 s.
                     format: date-time
                     type: string
                   message:
                     description: The cause, as a sentence.
                     type: string
                   reason:
-                    description: The cause, as one word, such as AwaitingSoak. docs/reasons.md lists all causes.
+                    description: >-
+                      The cause, as one word, such as AwaitingSoak. docs/how-a-plan-works.md explains
+                      the causes.
                     pattern: ^[A-Z][A-Za-z]{0,63}$
                     type: string
                   until:
-                    description: When the wait ends if nothing goes wrong. Absent if that is not known.
+                    description: >-
+                      When the wait ends if nothing goes wrong. The field is absent if the time is
+                      not known.
                     format: date-time
                     type: string
                 required:
@@ -2600,7 +2703,9 @@ spec:
                 - reason
                 type: object
               warnings:
-                description: Risks that the run has taken, or that a preflight foresees; at most 10.
+                description: >-
+                  Up to 10 warnings about risks that the plan has taken. With preflightOnly,
+                  these are risks that the plan would take.
                 items:
                   description: A risk that the plan takes in order to go on.
                   properties:
@@ -2638,8 +2743,8 @@ spec:
                       type: integer
                     to:
                       description: >-
-                        Name of the older node. This node is not started while the older one is in
-                        progress.
+                        Name of the other node in the deadlock. The plan does not start this node while
+                        the other node is in progress.
                       type: string
                     uid:
                       description: UID of the node.

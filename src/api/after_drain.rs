@@ -17,28 +17,32 @@ use super::{KubeletVersion, PlanDuration};
         self.kubeletVersion.matches('^v?[0-9]{1,9}[.][0-9]{1,9}[.][0-9]{1,9}([-+][-+.0-9A-Za-z]+)?$')")
     .message(AfterDrain::NO_VERSION))]
 pub struct AfterDrain {
-    /// Wait until the node's volumes are detached before it counts as empty. Volumes of pods that stay on the node are
-    /// ignored. Default: true.
+    /// If true, a node counts as empty only when its volumes are detached. The plan ignores the volumes of pods that stay on the
+    /// node, such as DaemonSet pods. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_volumes_detached: Option<bool>,
-    /// The maintenance to wait for on each empty node. During maintenance the node has the label
-    /// drainplan.dev/state=drained. Default: Nothing.
+    /// The maintenance to wait for on each empty node. This field does not cause the maintenance: a Job, the reboot agent or your
+    /// own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default: Nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait_for: Option<WaitFor>,
-    /// With waitFor: Upgrade, the version that each kubelet must have, such as v1.35.2. Without a suffix such as +k3s1 it matches any
-    /// suffix. A node that has this version, or a newer one, is done without a drain. No default.
+    /// The version that each kubelet must have after its upgrade. This field needs waitFor: Upgrade. A version without a suffix
+    /// matches any suffix: v1.35.2 matches v1.35.2+k3s1. The plan does not drain a node that already has this version or a newer
+    /// version. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 63))]
     pub kubelet_version: Option<String>,
-    /// After a reboot, an upgrade or a release, wait until the DaemonSet pods and static pods that were Ready before are Ready
-    /// again, and until the node has its extended resources again, such as nvidia.com/gpu. Default: true.
+    /// If true, the plan waits for the node's DaemonSet pods and static pods after a reboot, an upgrade or a release. Each of
+    /// these pods that was Ready before must be Ready again. The node must also have its extended resources again, such as
+    /// nvidia.com/gpu. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_node_pods: Option<bool>,
-    /// Take the empty node out of external load balancers, and begin its maintenance after this time. The node has the label
-    /// node.kubernetes.io/exclude-from-external-load-balancers until its maintenance ends. No default.
+    /// How long external load balancers get to remove the empty node before its maintenance begins, such as 30s. The plan sets
+    /// the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the maintenance ends. No
+    /// default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub leave_load_balancers: Option<PlanDuration>,
-    /// What to do with the node at the end. Required with waitFor: Nothing; otherwise the default is Uncordon.
+    /// What to do with the node after its drain and maintenance. This field is required with waitFor: Nothing. Otherwise the
+    /// default is Uncordon.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub then: Option<Then>,
 }
@@ -61,14 +65,15 @@ impl AfterDrain {
 /// Maintenance that a plan can wait for.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum WaitFor {
-    /// No maintenance; a node is done when it is empty.
+    /// Wait for no maintenance. A node is done when it is empty.
     #[default]
     Nothing,
-    /// Wait until somebody annotates the node with drainplan.dev/release=PLAN.
+    /// Wait until somebody annotates the node with drainplan.dev/release=PLAN, where PLAN is the name of the plan.
     Release,
     /// Wait until the node has a new boot ID and is Ready.
     Reboot,
-    /// Wait until the kubelet has afterDrain.kubeletVersion, or without that field any other version, and the node is Ready.
+    /// Wait until the kubelet has afterDrain.kubeletVersion and the node is Ready. If that field is not set, any change of the
+    /// version counts.
     Upgrade,
     /// Wait until the Node object is deleted.
     Deletion,

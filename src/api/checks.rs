@@ -8,27 +8,28 @@ use serde::{Deserialize, Serialize};
 
 use super::{DurationOrZero, PodSelector, lenient};
 
-/// A condition that must hold before each node, and after the last one.
+/// A health check that must pass before the plan starts a node, and again after the last node.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[x_kube(validation = Rule::new("has(self.query) ? !has(self.objects) && !has(self.expression) : has(self.objects) && has(self.expression)")
     .message("a check needs either objects and expression, or query"))]
 pub struct Check {
-    /// Name of the check in messages: lower-case letters, digits and dashes.
+    /// Name of the check in messages. The name may have lower-case letters, digits and dashes.
     #[schemars(length(max = 63), regex(pattern = "^[a-z0-9]([-a-z0-9]*[a-z0-9])?$"))]
     pub name: String,
-    /// The objects that expression must hold for. Without any such object the check does not pass.
+    /// The Kubernetes objects that the expression tests. If no object matches, the check does not pass.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub objects: Option<CheckedObjects>,
     /// A CEL expression that must be true for each object, such as object.status.phase == 'Ready'.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 1024))]
     pub expression: Option<String>,
-    /// A PromQL query whose result must be empty. The controller needs the flag --prometheus-url.
+    /// A PromQL query, such as up == 0. The check passes while the query returns nothing. The controller needs the flag
+    /// --prometheus-url.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 2048))]
     pub query: Option<String>,
-    /// How long the check must have passed, counted from the uncordon of the last node at the earliest. Default: 2m.
+    /// How long the check must pass without a break. Time before the uncordon of the previous node does not count. Default: 2m.
     #[serde(default, rename = "for", skip_serializing_if = "Option::is_none")]
     pub for_: Option<DurationOrZero>,
 }
@@ -74,12 +75,12 @@ pub struct CheckedObjects {
 pub struct CheckStatus {
     /// Name of the check.
     pub name: String,
-    /// The result. Only Passing lets a plan go on.
+    /// The result of the check. The plan continues only if the result is Passing.
     pub result: CheckResult,
     /// Since when the check has this result.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub since: Option<Time>,
-    /// The result as a sentence. It names objects, and never their values.
+    /// The result as a sentence. The message names objects, but never shows the values of their fields.
     #[serde(default)]
     pub message: String,
 }
@@ -91,9 +92,9 @@ pub enum CheckResult {
     Passing,
     /// The expression is not true for an object, or the query returns something.
     Failing,
-    /// No object matches, or the cluster has no such kind.
+    /// No object matches, or the cluster does not know the kind.
     NoObjects,
-    /// The controller may not list the objects, or Prometheus refuses it.
+    /// The controller lacks the RBAC right to list the objects, or Prometheus denies access.
     Forbidden,
     /// The check could not be evaluated.
     Error,

@@ -10,23 +10,23 @@ use super::{NodeCounts, lenient};
 /// Phase of a plan.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize, JsonSchema)]
 pub enum PlanPhase {
-    /// The spec cannot be followed. The message of the condition Ready says what to correct.
+    /// The spec is invalid. The message of the condition Ready says what to correct.
     Invalid,
     /// The plan selects no node.
     NoNodes,
     /// The plan has not started yet.
     Pending,
-    /// All nodes were checked, with preflightOnly. The condition PreflightPassed has the result.
+    /// The plan has preflightOnly, and has checked all nodes. The condition PreflightPassed has the result.
     Checked,
-    /// The plan waits for a window, and no node is in progress.
+    /// The plan waits for a window or for its next run. No node is in progress.
     Scheduled,
-    /// Nodes are being drained or in maintenance.
+    /// The plan drains or maintains nodes, or waits until the next node can start.
     Running,
-    /// spec.suspend is true.
+    /// The plan is paused, because spec.suspend is true.
     Suspended,
     /// All nodes are done.
     Completed,
-    /// The plan has ended, and some nodes were not drained, or its checks did not pass in time.
+    /// The plan has ended without success. Some nodes were not drained or maintained, or the checks did not pass in time.
     Failed,
 }
 
@@ -59,11 +59,11 @@ pub struct LastRun {
 #[derive(KubeSchema, Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LongestWait {
-    /// The reason of the pod or the node. docs/reasons.md lists all reasons.
+    /// Why the pod or the node waited, as one word. docs/reasons.md lists all reasons.
     pub reason: String,
     /// The PodDisruptionBudget that the pod waited on, such as shop/web.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub budget: Option<String>,
-    /// The time in seconds.
+    /// How long the wait lasted, in seconds.
     pub seconds: i64,
 }

@@ -13,16 +13,19 @@ use super::lenient;
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Jobs {
-    /// Runs before the cordon, within timeouts.node. If it fails, the node fails. No default.
+    /// Name of the CronJob whose Job runs before the plan cordons the node. The Job's time counts toward timeouts.node. If the
+    /// Job fails, the node fails. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
     pub before_drain: Option<String>,
-    /// Runs when the node is empty, within timeouts.maintenance. If it fails, the plan ends. No default.
+    /// Name of the CronJob whose Job runs when the node is empty. The Job's time counts toward timeouts.maintenance. If the Job
+    /// fails, the plan ends. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
     pub maintenance: Option<String>,
-    /// Runs when the node is back, before the uncordon. It also follows each beforeDrain whose node is given up. If it fails,
-    /// the plan ends. No default.
+    /// Name of the CronJob whose Job runs after the maintenance, before the plan uncordons the node. The Job also runs when the
+    /// plan gives up a node after beforeDrain, so that the Job can undo the preparation. If the Job fails, the plan ends. No
+    /// default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 52), regex(pattern = "^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$"))]
     pub after_return: Option<String>,
@@ -31,11 +34,11 @@ pub struct Jobs {
 /// When a Job runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize, JsonSchema)]
 pub enum JobStep {
-    /// Before the cordon.
+    /// The Job runs before the plan cordons the node.
     BeforeDrain,
-    /// When the node is empty.
+    /// The Job runs when the node is empty.
     Maintenance,
-    /// When the node is back, or was given up.
+    /// The Job runs after the maintenance, or after the plan has given up the node.
     AfterReturn,
 }
 
@@ -81,11 +84,12 @@ pub struct JobStatus {
     pub node: String,
     /// When the Job runs.
     pub step: JobStep,
-    /// Internal: number of the start of a node that the Job belongs to. All starts of a plan are counted.
+    /// Internal: the attempt that the Job belongs to. Each time the plan starts a node, the number grows by one.
     pub attempt: i32,
     /// Name of the CronJob that the Job is made from.
     pub template: String,
-    /// Internal: with beforeDrain: name of the CronJob that undoes it. It counts even if jobs.afterReturn is removed from the spec.
+    /// Internal: name of the CronJob that undoes this beforeDrain Job. The plan uses that CronJob even if jobs.afterReturn is
+    /// removed from the spec.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub undone_by: Option<String>,
     /// Phase of the Job.
@@ -93,13 +97,14 @@ pub struct JobStatus {
     /// Since when the Job is in this phase.
     #[serde(deserialize_with = "lenient::time")]
     pub since: Time,
-    /// When the Job must have ended. After that it is deleted.
+    /// When the Job must have ended. The controller deletes a Job that still runs at this time.
     #[serde(deserialize_with = "lenient::time")]
     pub deadline: Time,
     /// Why the Job has not succeeded.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub message: String,
-    /// Whether the Job has succeeded with the termination message "complete": its update needs no reboot and no upgrade.
+    /// Whether the Job has succeeded with the termination message "complete". With this message, a Job says that the node needs
+    /// no reboot and no upgrade.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub complete: bool,
     /// Internal: whether the node has failed because of this Job, so that its message names the Job already.
@@ -116,7 +121,7 @@ pub enum JobPhase {
     Running,
     /// The Job has succeeded.
     Succeeded,
-    /// A signal or a shutdown ended the Job. That counts as a success if the awaited reboot or upgrade follows.
+    /// A Unix signal or a shutdown ended the Job. The Job counts as successful if the awaited reboot or upgrade follows.
     Interrupted,
     /// The Job has failed, was deleted, or had not ended at its deadline.
     Failed,

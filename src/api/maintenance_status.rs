@@ -28,13 +28,14 @@ pub struct MaintenanceStatus {
     /// Since when the node is Ready after its reboot, upgrade or release.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub ready_since: Option<Time>,
-    /// Internal: since when the node and these pods are Ready without a restart.
+    /// Internal: since when the node and the pods in nodePods have been Ready without a restart.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub well_since: Option<Time>,
-    /// Internal: checksum of these pods at that time. It changes with each restart.
+    /// Internal: checksum of the pods in nodePods at the time wellSince. The checksum changes with each restart.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub checksum: Option<i64>,
-    /// Whether the node is uncordoned before these pods are Ready, because evicted pods find no other node.
+    /// Whether the plan has uncordoned the node before its DaemonSet pods and static pods were Ready. The plan does so when
+    /// evicted pods fit on no other node.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub uncordoned_early: bool,
     /// Internal: whether an autoscaler has announced the removal of the node by a taint.
@@ -43,16 +44,19 @@ pub struct MaintenanceStatus {
     /// Internal: whether the Node object was deleted, and the machine has registered again under the same name.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub registered_again: bool,
-    /// Name of the new node that took the place of this deleted one.
+    /// Name of the new node that has replaced this deleted node.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub replaced_by: Option<String>,
-    /// Whether the node was left cordoned because it was not back. If it is schedulable now, somebody has uncordoned it.
+    /// Whether the plan left the node cordoned because the node was not healthy after its maintenance. If the node is schedulable
+    /// now, somebody else has uncordoned it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_cordoned: bool,
-    /// Whether the node gets no maintenance and stays cordoned, because its condition or taint has come back after the last one.
+    /// Whether the node's condition or taint has returned after its last maintenance. In that case the node gets no further
+    /// maintenance, and stays cordoned.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub signal_returned: bool,
-    /// Internal: afterDrain.kubeletVersion when the upgrade began. A standing plan accepts it also after a change of the spec.
+    /// Internal: the value of afterDrain.kubeletVersion when the upgrade began. A plan with repeat: WhenNeeded accepts this
+    /// version even after the spec has changed.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub target_version: Option<String>,
 }
@@ -63,9 +67,9 @@ pub struct MaintenanceStatus {
 pub struct MaintainedNode {
     /// Name of the node.
     pub name: String,
-    /// When its last maintenance began.
+    /// When the last maintenance of the node began.
     pub at: Time,
-    /// When the maintenance before that one began.
+    /// When the second to last maintenance of the node began.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub before: Option<Time>,
 }
@@ -73,9 +77,9 @@ pub struct MaintainedNode {
 /// Whether a canary has stayed well for long enough.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum CanaryPhase {
-    /// The other nodes wait for this one.
+    /// The plan observes this canary, and the other nodes wait.
     Observed,
-    /// The node has stayed well for pace.canary.soak.
+    /// The node has stayed healthy for pace.canary.soak.
     Passed,
 }
 

@@ -14,22 +14,23 @@ use super::words::{count, instant, list_first, plural};
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Needs {
-    /// Number of nodes that need the plan, without those that are kept out and those whose signal is still being observed.
+    /// Number of nodes that need the plan. Nodes in the states KeptOut and Observed do not count.
     #[serde(default)]
     pub needed: i32,
-    /// Since when the first of these nodes needs the plan.
+    /// Since when the node that has waited longest needs the plan.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub oldest_since: Option<Time>,
     /// Number of nodes that the plan keeps cordoned until somebody uncordons or deletes them.
     #[serde(default)]
     pub kept_out: i32,
-    /// Number of nodes that count for nodes.maxSignalled.
+    /// Number of nodes that count toward the limit nodes.maxSignalled.
     #[serde(default)]
     pub signalled: i32,
-    /// Up to 100 nodes that need the plan, are kept out, or have a signal that is being observed.
+    /// Up to 100 nodes that need the plan, or that have the state KeptOut or Observed.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<NodeNeed>,
-    /// Internal: since when nodes need the plan that are not listed in nodes.
+    /// Internal: some nodes that need the plan may not fit into the list nodes. This is the earliest time since which one of
+    /// these nodes has needed the plan.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub unlisted_since: Option<Time>,
     /// Internal: the last run whose results are all stored on its nodes.
@@ -37,7 +38,7 @@ pub struct Needs {
     pub recorded_run: Option<i32>,
 }
 
-/// A node that needs the plan, or that the plan keeps out.
+/// A node that needs the plan, or that the plan keeps cordoned.
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct NodeNeed {
@@ -45,12 +46,13 @@ pub struct NodeNeed {
     pub name: String,
     /// What the plan does about the node.
     pub state: NeedState,
-    /// The entry of nodes.when that the node matches, or the version of its kubelet. A node that is kept out may have neither.
+    /// Why the node needs the plan: the matching entry of nodes.when, or the version of the kubelet. The field may be absent in
+    /// the state KeptOut.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub cause: String,
-    /// Since when the controller sees this cause, or keeps the node out.
+    /// Since when the controller has seen this cause, or has kept the node cordoned.
     pub since: Time,
-    /// When the node may be taken, if only time is missing.
+    /// When the plan may start the node. The field is present only if the node waits for a known time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
     /// Internal: lastTransitionTime of the condition. Another value means that the condition has cleared meanwhile.
@@ -63,17 +65,17 @@ pub struct NodeNeed {
 pub enum NeedState {
     /// The plan drains or maintains the node now.
     InProgress,
-    /// The node is taken in its turn.
+    /// The plan will drain the node when its turn comes.
     Due,
-    /// The signal has not held for long enough.
+    /// The condition, taint or label has not yet lasted as long as nodes.when requires.
     Observed,
-    /// The last drain has failed, or the last maintenance has not ended the need. The node is tried again later.
+    /// The last drain has failed, or the node still needs the plan after its maintenance. The plan tries the node again later.
     AwaitingRetry,
-    /// Somebody has uncordoned the node, and the plan respects that.
+    /// Somebody has uncordoned the node, so the plan leaves the node alone for now.
     UncordonedByHand,
     /// Somebody else has cordoned the node.
     CordonedByOther,
-    /// The node is not Ready, so no eviction would end on it.
+    /// The node is not Ready, so evicted pods would never finish terminating.
     NotReady,
     /// The plan keeps the node cordoned until somebody uncordons or deletes it.
     KeptOut,

@@ -12,15 +12,16 @@ use super::reasons::reasons;
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct WaitingFor {
-    /// The cause, as one word, such as AwaitingSoak. docs/reasons.md lists all causes.
+    /// The cause, as one word, such as AwaitingSoak. docs/how-a-plan-works.md explains the causes.
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub reason: String,
     /// The cause, as a sentence.
     pub message: String,
-    /// When the wait ends if nothing goes wrong. Absent if that is not known.
+    /// When the wait ends if nothing goes wrong. The field is absent if the time is not known.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub until: Option<Time>,
-    /// When the pending nodes fail if none can start until then (timeouts.idle). Present when the plan has idled for 30 s.
+    /// The pending nodes fail at this time, unless a node can start earlier (timeouts.idle). The field appears when the plan has
+    /// been idle for 30 s.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub fails_at: Option<Time>,
 }
@@ -38,7 +39,8 @@ pub enum NodePhase {
     /// The node is empty, and the plan waits for its maintenance.
     #[serde(alias = "HandedOff")]
     Maintenance,
-    /// The node was drained and, if the plan waits for it, maintained. Or it had afterDrain.kubeletVersion already.
+    /// The node was drained, and its maintenance has ended. A node that already had afterDrain.kubeletVersion is Done without a
+    /// drain.
     Done,
     /// The node was not drained, or its maintenance did not end in time. The reason says why.
     Failed,
@@ -47,7 +49,7 @@ pub enum NodePhase {
 }
 
 impl NodePhase {
-    /// Returns the phases that may follow this one in a run. `docs/node-life.md` draws them.
+    /// Returns the phases that may follow this one in a run. `docs/how-a-plan-works.md` draws them.
     #[must_use]
     pub fn successors(self) -> &'static [Self] {
         match self {

@@ -14,41 +14,45 @@ use super::{DurationOrZero, IntOrPercent};
         self.maxConcurrentNodes > 0 : !self.maxConcurrentNodes.matches('^0+%$'))")
     .message("pace.maxConcurrentNodes must be at least 1, or a percentage above 0%; to start no node, set suspend: true"))]
 pub struct Pace {
-    /// How many nodes may be in progress at once: a number, or a percentage of the selected nodes, rounded down and at
-    /// least 1. More than 200 counts as 200, with a warning. Default: 1.
+    /// How many nodes the plan may drain or maintain at once. The value is a number, or a percentage of the selected nodes. A
+    /// percentage is rounded down, but allows at least 1 node: 25% of 10 nodes is 2 nodes. If the result is above 200, the plan
+    /// uses 200 and reports a warning. Default: 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_concurrent_nodes: Option<IntOrPercent>,
-    /// Key of a node label, such as topology.kubernetes.io/zone. All nodes with one value are finished before nodes with
-    /// the next value are started. No default.
+    /// Key of a node label that divides the nodes into groups. For example, with topology.kubernetes.io/zone the plan finishes
+    /// all nodes of one zone before it starts the next zone. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317))]
     #[x_kube(validation = Rule::new("self.matches('^([a-z0-9]([-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?$')")
         .message("must be the key of a node label, such as topology.kubernetes.io/zone"))]
     pub topology_key: Option<String>,
-    /// Minimum time between the end of a node that is done and the start of the next node. Default: 0s; 10m if nodes.when has a
+    /// How long the plan pauses after a node is done, before it starts the next node. Default: 0s; 10m if nodes.when has a
     /// condition or a taint.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soak: Option<DurationOrZero>,
-    /// Start no node while more nodes of the cluster than this are unhealthy: not Ready, or with memory, disk or PID
-    /// pressure. A number, or a percentage of all nodes, rounded up. Default: 10%.
+    /// How many nodes of the whole cluster may be unhealthy. While more nodes are unhealthy, the plan starts no node. A node is
+    /// unhealthy if it is not Ready, or has memory, disk or PID pressure. The value is a number, or a percentage of all nodes,
+    /// rounded up: 10% of 25 nodes is 3 nodes. Default: 10%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_unhealthy_nodes: Option<IntOrPercent>,
-    /// Start no node while a Deployment or another owner of pods that the plan evicted has fewer available pods than before.
-    /// A pod is available when it has been Ready for minReadySeconds. Default: true.
+    /// If true, the next node waits until the evicted pods are replaced: each affected workload must have as many available pods
+    /// as before. A pod is available when it has been Ready for minReadySeconds. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_replacements: Option<bool>,
-    /// Start no node while its pods would find no room, but will when the nodes in progress are back. So maxConcurrentNodes
-    /// is only a ceiling. Default: false; with order: Fastest it is true.
+    /// If true, a node waits while the cluster has no free capacity for its pods. The node waits only if the nodes in progress
+    /// will bring enough capacity back. So the plan may drain fewer nodes at once than maxConcurrentNodes allows. Default: false;
+    /// true with order: Fastest.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_capacity: Option<bool>,
-    /// Which node is next. Default: ByName.
+    /// How the plan chooses the next node. Default: ByName.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub order: Option<NodeOrder>,
-    /// Nodes that go first and alone. The others start when these have stayed well for a time. No default.
+    /// Tests the maintenance on a few nodes first, the canaries. The other nodes start only when the canaries have stayed healthy
+    /// for canary.soak. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub canary: Option<Canary>,
-    /// Take the only control-plane node, or one of only two etcd members, although the API server is down during its
-    /// maintenance. Default: false.
+    /// If true, the plan may maintain the only control-plane node, or one of only two etcd members. The API server is down during
+    /// the maintenance of that node. Default: false.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub allow_control_plane_outage: Option<bool>,
 }
@@ -56,9 +60,10 @@ pub struct Pace {
 /// Which node is next.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum NodeOrder {
-    /// In the order of nodes.names, or of the names that the selector matches.
+    /// Follow the order of nodes.names. With nodes.selector, sort the nodes by name.
     ByName,
-    /// The node that its budgets let become empty soonest. A replacement that starts as usual holds back only its own owner.
+    /// Choose the node that PodDisruptionBudgets allow to be drained soonest. A replacement pod that starts normally delays only
+    /// the nodes with pods of its own workload.
     Fastest,
 }
 
@@ -66,11 +71,12 @@ pub enum NodeOrder {
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Canary {
-    /// How many nodes go first. Default: 1.
+    /// How many nodes are canaries. Default: 1.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1, max = 50))]
     pub nodes: Option<i32>,
-    /// How long they must stay Ready with their DaemonSet pods and static pods, without a restart. Default: 1h.
+    /// How long each canary must stay healthy. The node, its DaemonSet pods and its static pods must stay Ready, and these pods
+    /// must not restart. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub soak: Option<DurationOrZero>,
 }

@@ -13,7 +13,7 @@ use super::{PlanDuration, RequirementOperator, name_rules};
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PodPolicy {
-    /// Whether to evict pods without a controller. Nothing creates such pods again. Default: Refuse.
+    /// Whether to evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods. Default: Refuse.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(with = "Option<UnmanagedEviction>")]
     pub unmanaged: Option<Eviction>,
@@ -24,29 +24,32 @@ pub struct PodPolicy {
     /// cluster-autoscaler.kubernetes.io/safe-to-evict=false. Default: Honor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub protected: Option<Protected>,
-    /// Whether a node waits with its maintenance while a PodDisruptionBudget over DaemonSet pods does not allow one more of
-    /// these pods to be down. Default: Honor.
+    /// Whether to honor PodDisruptionBudgets (PDBs) that select DaemonSet pods. The plan does not evict DaemonSet pods, but a
+    /// maintenance such as a reboot stops them. Default: Honor.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub daemon_set_budgets: Option<DaemonSetBudgets>,
-    /// Grace period for all evicted pods, instead of their own. No default.
+    /// How many seconds each evicted pod gets to terminate. The value overrides the pod's terminationGracePeriodSeconds. No
+    /// default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = 1))]
     pub grace_period_seconds: Option<i64>,
     /// What to do with a node that has a pod which can never be evicted. Default: SkipNode.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_blocked: Option<WhenBlocked>,
-    /// Whether to move pods of a Deployment without an eviction when their PodDisruptionBudget can never allow one: the
-    /// Deployment runs an extra replica until the new pod is Ready. Needs manifests/components/surge. Default: Never.
+    /// Whether to move a pod by scaling up its Deployment, when a PodDisruptionBudget (PDB) can never allow the eviction. For
+    /// example, a Deployment with 1 replica runs 2 replicas until the new pod is Ready. This field needs the component
+    /// manifests/components/surge. Default: Never.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub surge: Option<Surge>,
     /// How to evict pods that no PodDisruptionBudget selects. Default: AllAtOnce.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbudgeted: Option<Unbudgeted>,
-    /// With unbudgeted: OneAtATime, how long to wait for a replacement to be Ready before the next eviction. Default: 2m.
+    /// How long the plan waits at most for a replacement pod to be Ready before it evicts the next pod of the workload. This
+    /// field applies only with unbudgeted: OneAtATime. Default: 2m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub unbudgeted_wait: Option<PlanDuration>,
-    /// What to do with which pods. The first rule that matches a pod applies. Without such a rule the pod's label
-    /// cluster.x-k8s.io/drain applies, if its value is skip or wait-completed.
+    /// Rules that evict, skip or wait for certain pods. The first rule that matches a pod applies. If no rule matches, the plan
+    /// follows the pod's label cluster.x-k8s.io/drain, if the label has the value skip or wait-completed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 50))]
     pub rules: Vec<PodRule>,
@@ -65,52 +68,52 @@ pub struct PodPolicy {
 /// Whether to evict certain pods.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Eviction {
-    /// Do not evict them.
+    /// Do not evict these pods. They block the drain of their node.
     #[default]
     Refuse,
-    /// Evict them.
+    /// Evict these pods.
     Evict,
-    /// Evict a pod if cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir volumes, or if
-    /// cluster-autoscaler.kubernetes.io/safe-to-evict is true.
+    /// Evict a pod only if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes lists all its emptyDir
+    /// volumes, or if its annotation cluster-autoscaler.kubernetes.io/safe-to-evict is true.
     IfMarkedSafe,
 }
 
 /// The values of [`Eviction`] that `unmanaged` may have.
 #[derive(JsonSchema)]
 enum UnmanagedEviction {
-    /// Do not evict them.
+    /// Do not evict these pods. They block the drain of their node.
     Refuse,
-    /// Evict them.
+    /// Evict these pods.
     Evict,
 }
 
 /// Whether to honor annotations that ask not to evict a pod.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Protected {
-    /// Do not evict pods with such an annotation.
+    /// Do not evict a pod that has one of these annotations.
     #[default]
     Honor,
-    /// Evict them like other pods.
+    /// Evict the annotated pods like all other pods.
     Ignore,
 }
 
 /// Whether to honor PodDisruptionBudgets over DaemonSet pods.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum DaemonSetBudgets {
-    /// Take only as many nodes as these budgets allow.
+    /// Let a node wait until the PDBs allow its DaemonSet pods to be unavailable.
     #[default]
     Honor,
-    /// Take nodes whatever these budgets say.
+    /// Maintain a node even if that violates these PDBs.
     Ignore,
 }
 
 /// What to do with a node that has a pod which can never be evicted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum WhenBlocked {
-    /// Do not touch the node.
+    /// Do not cordon the node, and evict none of its pods.
     #[default]
     SkipNode,
-    /// Cordon the node and evict its other pods. Meant for a machine that is failing.
+    /// Cordon the node and evict its other pods. Use this value for a machine that is failing.
     EvictOthers,
 }
 
@@ -120,20 +123,20 @@ pub enum Surge {
     /// Do not change any Deployment.
     #[default]
     Never,
-    /// Add one replica for a while when the budget of a pod can never allow its eviction. Deployments that never run more pods than
-    /// they want, such as those with strategy Recreate, are left alone.
+    /// Add one replica temporarily when the PDB of a pod can never allow its eviction. The plan does not scale a Deployment that
+    /// forbids extra pods, for example with the strategy Recreate.
     WhenBlocked,
-    /// The same, and also for Deployments with one replica that no budget selects.
+    /// Work like WhenBlocked, and also add a replica to a Deployment that has only one replica and no PDB.
     Singletons,
 }
 
 /// How to evict pods that no PodDisruptionBudget selects.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Unbudgeted {
-    /// Evict them all at once.
+    /// Evict all these pods at once.
     #[default]
     AllAtOnce,
-    /// Evict one pod of an owner at a time, each when the replacement of the previous one is Ready.
+    /// Evict one pod of each workload at a time. Evict the next pod when the replacement of the previous pod is Ready.
     OneAtATime,
 }
 
@@ -143,20 +146,21 @@ pub enum Unbudgeted {
 #[x_kube(validation = Rule::new("!has(self.atMost) || self.action == 'AwaitCompletion'")
     .message("atMost limits the wait for a pod to finish: set action: AwaitCompletion"))]
 pub struct PodRule {
-    /// Labels of the pods' namespaces. Default: all namespaces.
+    /// The rule applies to pods in namespaces with these labels. Default: all namespaces.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub namespace_selector: Option<PodSelector>,
-    /// Labels of the pods. Default: all pods.
+    /// The rule applies to pods with these labels. Default: all pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pod_selector: Option<PodSelector>,
-    /// What to do with these pods.
+    /// What to do with the pods that match the rule.
     pub action: PodAction,
-    /// Pods with a lower order are evicted from a node before pods with a higher order. Default: 0.
+    /// The order of evictions on a node. For example, pods with order 10 are evicted when the pods with order 0 are gone.
+    /// Default: 0.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(range(min = -1000, max = 1000))]
     pub order: Option<i32>,
-    /// With AwaitCompletion, how long to wait from the start of the node. Then the pods are evicted, as their PodDisruptionBudgets
-    /// allow. It must be shorter than timeouts.node. No default.
+    /// How long the action AwaitCompletion waits, counted from when the plan starts the node. Then the plan evicts the pods, as
+    /// their PodDisruptionBudgets allow. The value must be shorter than timeouts.node. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub at_most: Option<PlanDuration>,
 }
@@ -164,15 +168,15 @@ pub struct PodRule {
 /// What to do with pods that match a rule.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum PodAction {
-    /// Evict them.
+    /// Evict these pods.
     #[default]
     Evict,
-    /// Ignore them. They stay on the node, and the node counts as empty without them.
+    /// Leave these pods on the node. The node counts as empty although they still run.
     Skip,
-    /// Wait until they have finished, instead of evicting them.
+    /// Wait until these pods have finished, instead of evicting them.
     AwaitCompletion,
-    /// If their PodDisruptionBudget never allows an eviction, cordon the node and wait until their operator has moved them, for
-    /// timeouts.operator at most. Otherwise evict them.
+    /// Cordon the node, and wait until the operator of these pods has moved them. timeouts.operator limits the wait. This action
+    /// applies only if the PodDisruptionBudget of the pods never allows an eviction. Otherwise the plan evicts the pods.
     AwaitOperator,
 }
 
@@ -211,7 +215,7 @@ pub struct PodRequirement {
     pub key: String,
     /// How the label is compared with the values.
     pub operator: RequirementOperator,
-    /// Values to compare with; none for Exists and DoesNotExist.
+    /// Values to compare the label with. Leave this field out with Exists and DoesNotExist.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 16), inner(length(max = 63)), transform = name_rules::label_values)]
     pub values: Vec<String>,

@@ -20,26 +20,29 @@ use super::{IntOrPercent, NodeSignal, name_rules, signals};
 #[x_kube(validation = Rule::new("!has(self.maxSignalled) || (has(self.when) && self.when.exists(signal, !has(signal.label)))")
     .message(signals::NO_SIGNALS))]
 pub struct Nodes {
-    /// Labels of the nodes. They are drained in the order of their names.
+    /// Selects the nodes by their labels. The plan drains the nodes in the order of their names, unless pace sets another order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub selector: Option<NodeSelector>,
-    /// Names of the nodes. They are drained in this order.
+    /// Selects the nodes by name. The plan drains the nodes in this order, unless pace sets another order.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 5000), inner(length(min = 1, max = 253)), transform = name_rules::node_names)]
     #[x_kube(merge_strategy = ListMerge::Set)]
     pub names: Vec<String>,
-    /// Of these nodes, take only those with one of these conditions, taints or labels. Default: take all of them.
+    /// The plan drains a selected node only if the node has at least one of these conditions, taints or labels. Default: drain
+    /// all selected nodes.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 10))]
     pub when: Vec<NodeSignal>,
-    /// Start no node while more of the selected nodes have a condition or a taint of nodes.when, or are kept out: the detector may be
-    /// wrong. A number, or a percentage, rounded up. Default: 20%.
+    /// How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a
+    /// fault, the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state
+    /// KeptOut) count too. The value is a number, or a percentage, rounded up: 20% of 12 nodes is 3 nodes. Default: 20%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_signalled: Option<IntOrPercent>,
     /// What to do if the selector matches no node. Default: Stall.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_none: Option<WhenNone>,
-    /// What to do with a node that somebody else has cordoned, and may be repairing. Default: Drain; Skip with repeat: WhenNeeded.
+    /// What to do with a node that somebody else has cordoned, for example for a repair. Default: Drain; Skip with repeat:
+    /// WhenNeeded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_cordoned: Option<WhenCordoned>,
 }
@@ -61,18 +64,18 @@ impl Nodes {
 /// What to do with a node that somebody else has cordoned.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum WhenCordoned {
-    /// Take it like the other nodes. It stays cordoned afterwards. A plan with maintenance warns.
+    /// Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning.
     Drain,
-    /// Leave it alone. It is Skipped if it is still cordoned when all other nodes have ended.
+    /// Do not drain the node. If the node is still cordoned when all other nodes have ended, it gets the phase Skipped.
     Skip,
 }
 
 /// What to do if a selector matches no node.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum WhenNone {
-    /// Wait until it matches one. The condition Stalled is True meanwhile.
+    /// Wait until the selector matches a node. Meanwhile the condition Stalled is True.
     Stall,
-    /// Complete the plan, or its present run.
+    /// Complete the plan. If the plan repeats, complete only the current run.
     Complete,
 }
 
@@ -106,7 +109,7 @@ pub struct NodeRequirement {
     pub key: String,
     /// How the label is compared with the values.
     pub operator: RequirementOperator,
-    /// Values to compare with; none for Exists and DoesNotExist.
+    /// Values to compare the label with. Leave this field out with Exists and DoesNotExist.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 256), inner(length(max = 63)), transform = name_rules::label_values)]
     pub values: Vec<String>,

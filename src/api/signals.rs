@@ -38,7 +38,7 @@ pub struct NodeSignal {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317))]
     pub condition: Option<String>,
-    /// The status of the condition that counts: "True", "False" or "Unknown", in quotes. Default: "True".
+    /// The status that the condition must have: "True", "False" or "Unknown". Write the value in quotes. Default: "True".
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 7))]
     pub status: Option<String>,
@@ -46,11 +46,11 @@ pub struct NodeSignal {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 128))]
     pub contains: Option<String>,
-    /// Key of a taint, with any effect.
+    /// Key of a taint on the node. The effect of the taint does not matter.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317), transform = name_rules::label_key)]
     pub taint: Option<String>,
-    /// Key of a label.
+    /// Key of a label on the node, such as drainplan.dev/reboot-required.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(min = 1, max = 317), transform = name_rules::label_key)]
     pub label: Option<String>,
@@ -58,7 +58,8 @@ pub struct NodeSignal {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[schemars(length(max = 63), transform = name_rules::label_value)]
     pub value: Option<String>,
-    /// How long the controller must have seen the signal without a break. Default: 5m for a condition or a taint, and 0s for a label.
+    /// How long the controller must see the condition, taint or label without a break before the plan drains the node.
+    /// Default: 5m for a condition or a taint, and 0s for a label.
     #[serde(default, rename = "for", skip_serializing_if = "Option::is_none")]
     pub for_: Option<DurationOrZero>,
 }

@@ -10,7 +10,7 @@ use super::{
     PlanDuration, PodPolicy, Repeat, Window, enum_values, signals,
 };
 
-/// Which nodes to drain, when, how fast, and what happens to them afterwards.
+/// The spec says which nodes to drain, when and how fast, and what happens to the nodes afterwards.
 #[derive(CustomResource, KubeSchema, Debug, Clone, PartialEq, Serialize)]
 #[kube(
     group = "drainplan.dev",
@@ -19,7 +19,7 @@ use super::{
     shortname = "dp",
     status = "DrainPlanStatus",
     derive = "PartialEq",
-    doc = "Drains nodes for maintenance, and reports for each waiting pod which PodDisruptionBudget it waits on and why.",
+    doc = "A DrainPlan drains nodes for maintenance. Its status says which PodDisruptionBudget (PDB) blocks which pod, and why.",
     validation = Rule::new(format!("!has(oldSelf.status) || !has(oldSelf.status.finishedAt) || ({})",
         schema::same_spec::<DrainPlanSpec>()))
         .message("the plan has ended and its spec cannot change: delete the plan and create a new one"),
@@ -28,9 +28,9 @@ use super::{
         !has(oldSelf.status) || !has(oldSelf.status.startedAt)")
         .message("the plan has started, so preflightOnly is too late: to pause the plan, set suspend: true"),
     printcolumn(name = "Phase", type_ = "string", json_path = ".status.phase"),
-    printcolumn(name = "Nodes", type_ = "string", json_path = ".status.progress", description = "Nodes that are done, of all nodes of the plan"),
+    printcolumn(name = "Nodes", type_ = "string", json_path = ".status.progress", description = "Number of nodes that are done, and number of all nodes of the plan"),
     printcolumn(name = "Waiting", type_ = "integer", json_path = ".status.podCounts.waiting", description = "Pods that cannot be evicted now"),
-    printcolumn(name = "Blocked On", type_ = "string", json_path = ".status.blockedOn", description = "PodDisruptionBudgets or reasons that these pods wait on"),
+    printcolumn(name = "Blocked On", type_ = "string", json_path = ".status.blockedOn", description = "PodDisruptionBudgets or reasons that block the waiting pods"),
     printcolumn(name = "ETA", type_ = "string", json_path = ".status.expectedEnd", description = "When the plan will end if nothing changes"),
     printcolumn(name = "Next Node", type_ = "string", json_path = ".status.waitingFor.reason", description = "Why the next node does not start"),
     printcolumn(name = "Age", type_ = "date", json_path = ".metadata.creationTimestamp"),
@@ -83,55 +83,61 @@ use super::{
         (has(self.afterDrain) && has(self.afterDrain.kubeletVersion))")
     .message(signals::ENDLESS))]
 pub struct DrainPlanSpec {
-    /// The nodes to drain: set either selector or names.
+    /// The nodes to drain. Set either selector or names.
     pub nodes: Nodes,
-    /// While true, no node is started and no pod is evicted. Deadlines of nodes in progress still apply. Default: false.
+    /// Pauses the plan. While this field is true, the plan starts no node and evicts no pod. The deadlines of the nodes in
+    /// progress still apply. Default: false.
     #[serde(default, skip_serializing_if = "is_false")]
     pub suspend: bool,
-    /// Check all nodes and their pods, write the result to the status, and change nothing else. Set it to false to start
-    /// the drain. Default: false.
+    /// If true, the plan only checks whether its nodes can be drained, and writes the result to the status. The plan cordons no
+    /// node and evicts no pod. Set the field to false to start the drain. Default: false.
     #[serde(default, skip_serializing_if = "is_false")]
     pub preflight_only: bool,
-    /// How often the plan runs. Default: Once.
+    /// How often the plan runs. A run is one pass over the nodes of the plan. Default: Once.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub repeat: Option<Repeat>,
     /// How many nodes to drain at once, and what to wait for before the next node is started.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pace: Option<Pace>,
-    /// When nodes may be started and pods evicted. Default: at any time.
+    /// Maintenance windows. The plan starts nodes only while a window is open. onWindowEnd says what happens to a drain when the
+    /// window closes. Default: at any time.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 20))]
     pub windows: Vec<Window>,
-    /// Periods in which no node is started and no pod is evicted, also when a window is open.
+    /// Periods without maintenance, such as holidays. During an exclusion, the plan behaves as if no window were open.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(length(max = 100))]
     pub exclusions: Vec<Exclusion>,
     /// What to do with nodes that are being drained when a window ends or an exclusion begins. Default: Uncordon.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_window_end: Option<OnWindowEnd>,
-    /// How long nodes, operators, maintenance and the whole plan may take.
+    /// Time limits for the drain of a node, for its maintenance, for other waits, and for the whole plan.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub timeouts: Option<Timeouts>,
-    /// What to do with a node that is not empty at its deadline. Its phase is Failed either way. Default: Uncordon;
-    /// KeepCordoned with pods.whenBlocked: EvictOthers, which is meant for a machine that is failing.
+    /// What to do with a node that still has pods when timeouts.node has passed. With Uncordon and with KeepCordoned, the node
+    /// gets the phase Failed. Default: Uncordon; KeepCordoned if pods.whenBlocked is EvictOthers and repeat is not EachWindow.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_node_timeout: Option<OnNodeTimeout>,
-    /// How many nodes may fail: a number, or a percentage of the selected nodes, rounded down. One more failed node ends
-    /// the plan at once. A node whose maintenance fails always ends the plan. Default: 100%.
+    /// How many nodes may fail before the plan gives up. For example, with 1 the second failed node ends the plan at once. The
+    /// value is a number, or a percentage of the selected nodes, rounded down. A failed maintenance always ends the plan,
+    /// whatever this field says. Default: 100%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_failed_nodes: Option<IntOrPercent>,
     /// Which pods may be evicted, in which order, and how.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub pods: Option<PodPolicy>,
-    /// What happens to a node when it is empty.
+    /// What happens to a node after its drain: which maintenance the plan waits for, and whether the plan uncordons the node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub after_drain: Option<AfterDrain>,
-    /// Conditions on objects and on Prometheus that must hold before each node, and after the last one. Default: none.
+    /// Health checks on Kubernetes objects or on Prometheus. All checks must pass before the plan starts a node, and again after
+    /// the last node. Default: none.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     // With `x_kube` on a field, kube would apply the transforms of this struct to that field alone.
     #[schemars(length(max = 10), extend("x-kubernetes-list-type" = "map", "x-kubernetes-list-map-keys" = ["name"]))]
     pub checks: Vec<Check>,
-    /// Jobs that prepare, maintain and test each node. Needs manifests/components/jobs.
+    /// Jobs that prepare, maintain and test each node. Each value is the name of a suspended CronJob, which serves as the
+    /// template of the Job. The CronJobs are in the namespace that the controller's flag --jobs-namespace names. This field needs
+    /// the component manifests/components/jobs.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub jobs: Option<Jobs>,
 }
@@ -146,28 +152,31 @@ fn is_false(value: &bool) -> bool {
 #[serde(rename_all = "camelCase")]
 #[x_kube(validation = Rule::new("!(has(self.maintenance) && has(self.handOff))").message(schema::BOTH_TIMEOUTS))]
 pub struct Timeouts {
-    /// Time from a node's start until the node must be empty. Default: 15m.
+    /// How long the drain of one node may take, counted from when the plan starts the node. onNodeTimeout says what happens when
+    /// this time has passed. Default: 15m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub node: Option<PlanDuration>,
-    /// How long the plan may idle, with no node in progress and none that can be started, before its pending nodes fail. Default: the
-    /// value of timeouts.node.
+    /// How long the plan may be idle before its pending nodes fail. A plan is idle when no node is in progress and no node can
+    /// start, for example because a PodDisruptionBudget blocks each remaining node. Default: the value of timeouts.node.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub idle: Option<PlanDuration>,
-    /// How long operators that move their own pods may take to react to a node's cordon. Without a reaction the node is
-    /// uncordoned. Default: 5m.
+    /// How long the plan waits for an operator that moves its own pods, such as a database operator. If the operator does not
+    /// react to the cordon within this time, the plan uncordons the node. Default: 5m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub operator: Option<PlanDuration>,
-    /// With onNodeTimeout: DeletePods, time from the node's deadline until its deleted pods must be gone. Default: 10m.
+    /// How long deleted pods may take to terminate, counted from the deadline of their node. This field applies only with
+    /// onNodeTimeout: DeletePods. Default: 10m.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub termination: Option<PlanDuration>,
-    /// Time from when a node is empty until its maintenance must have ended, as afterDrain.waitFor defines it. Default:
-    /// 1h.
+    /// How long the maintenance of one node may take, such as a reboot, counted from when the node is empty. afterDrain.waitFor
+    /// says what ends the maintenance. If the maintenance takes longer, the plan fails. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub maintenance: Option<PlanDuration>,
-    /// How long the plan may wait for its checks before a node, or after the last one. Then it fails. Default: 1h.
+    /// How long the plan waits for its checks to pass, before a node or after the last node. If the checks take longer, the plan
+    /// fails. Default: 1h.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub checks: Option<PlanDuration>,
-    /// Time from the plan's start until the plan must have ended. No default.
+    /// How long the whole plan may take, counted from its start. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub plan: Option<PlanDuration>,
 }
@@ -182,8 +191,8 @@ pub enum OnNodeTimeout {
     /// Leave the node cordoned.
     #[serde(alias = "Keep")]
     KeepCordoned,
-    /// The last resort: delete the pods that are still there, whatever their PodDisruptionBudgets say, and uncordon the node if that
-    /// does not help either. Only in namespaces with the label drainplan.dev/allow-delete=true, and never pods that the plan does not
-    /// evict. Needs manifests/components/delete-pods.
+    /// Delete the remaining pods, even if that violates their PodDisruptionBudgets. If the node still does not become empty,
+    /// uncordon the node. The plan deletes pods only in namespaces with the label drainplan.dev/allow-delete=true, and never
+    /// deletes a pod that spec.pods forbids it to evict. This value needs the component manifests/components/delete-pods.
     DeletePods,
 }

@@ -50,79 +50,83 @@ pub struct DrainPlanStatus {
     /// Generation of the spec that this status describes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub observed_generation: Option<i64>,
-    /// Summary for people. Programs should read the conditions.
+    /// The state of the plan in one word, for people. Programs should read the conditions.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub phase: Option<PlanPhase>,
-    /// Number of the current run, counted from 1. Only in a plan that repeats.
+    /// Number of the current run, counted from 1. A run is one pass over the nodes. Only a plan that repeats has this field.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub run: Option<i32>,
-    /// When the plan started: from then on it could start nodes.
+    /// When the plan started. From this time on, the plan was allowed to start nodes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub started_at: Option<Time>,
     /// Since when the plan is suspended.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub suspended_at: Option<Time>,
-    /// When the plan ended. Never set in a plan that repeats.
+    /// When the plan ended. A plan that repeats never has this field.
     #[serde(default, deserialize_with = "lenient::optional_time", skip_serializing_if = "Option::is_none")]
     pub finished_at: Option<Time>,
-    /// Last run that has ended. Only in a plan that repeats.
+    /// The last run that has ended. Only a plan that repeats has this field.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub last_run: Option<LastRun>,
-    /// Up to nine runs before lastRun, the latest first.
+    /// Up to nine runs before lastRun. The latest run is listed first.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub earlier_runs: Vec<LastRun>,
-    /// Internal: when all nodes were last checked. Only with preflightOnly and more than 50 nodes.
+    /// Internal: when all nodes were last checked. Only a plan with preflightOnly and more than 50 nodes has this field.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub preflight_at: Option<Time>,
-    /// Since when no node is in progress and none can be started.
+    /// Since when the plan has been idle: no node is in progress, and no node can start.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub idle_since: Option<Time>,
-    /// Names in spec.nodes.names without a node. The plan waits until they are corrected or such nodes exist.
+    /// Names in spec.nodes.names that match no node. The plan waits until you correct the names or the nodes exist.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub missing_nodes: Vec<String>,
-    /// When the plan will end if nothing changes. A simulation on a copy of the cluster says so, and is repeated while the plan runs; absent in clusters
-    /// with more than 30,000 pods. `kubectl drainplan forecast` says more.
+    /// When the plan will end if nothing changes. The controller simulates the plan on a copy of the cluster, and repeats the
+    /// simulation while the plan runs. The field is absent in clusters with more than 30,000 pods. `kubectl drainplan forecast`
+    /// shows the details.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub expected_end: Option<Time>,
     /// When the next window opens.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub next_window: Option<Time>,
-    /// Nodes that are done, of all nodes of the plan, such as 5/12.
+    /// How many nodes are done. For example, 5/12 means that 5 of the plan's 12 nodes are done.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub progress: Option<String>,
-    /// PodDisruptionBudgets that pods wait on, such as shop/web +2: this one and two others. A reason such as LocalData stands
-    /// first if it is worse, and so does a check that holds the plan.
+    /// What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
+    /// The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
+    /// the value begins with the check.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
-    /// Why the next pending node does not start. Absent when no node is pending.
+    /// Why the next pending node does not start. The field is absent when no node is pending.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub waiting_for: Option<WaitingFor>,
-    /// The nodes that need the plan. Only with nodes.when or repeat: WhenNeeded.
+    /// The nodes that need the plan. Only a plan with nodes.when or repeat: WhenNeeded has this field.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub needs: Option<Needs>,
-    /// Internal: number of control-plane nodes when the run started. No member is started while there are fewer.
+    /// Internal: number of control-plane nodes when the run started. While the cluster has fewer, the plan starts no
+    /// control-plane node.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub control_plane_members: Option<i32>,
-    /// Risks that the run has taken, or that a preflight foresees; at most 10.
+    /// Up to 10 warnings about risks that the plan has taken. With preflightOnly, these are risks that the plan would take.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<PlanWarning>,
     /// The last result of each check.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,
-    /// Internal: from when on the results of checks count: the uncordon of the last node.
+    /// Internal: when the previous node was uncordoned. Earlier results of checks do not count.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub checks_from: Option<Time>,
-    /// Since when only checks keep the plan from going on. timeouts.checks counts from then.
+    /// Since when the plan has waited for nothing but its checks. timeouts.checks counts from this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_checks_since: Option<Time>,
     /// Internal: seconds that the plan has waited for its checks before a pause, such as the end of a window. They count for timeouts.checks.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub awaited_checks_seconds: i32,
-    /// Internal: since when only checks, or plans that share one, keep the plan from going on. Of plans that share a check, the one that
-    /// has waited longest goes first.
+    /// Internal: since when the plan has waited only for its checks, or for other plans with an identical check. Among these
+    /// plans, the plan that has waited longest goes first.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_turn_since: Option<Time>,
-    /// Names of the canaries that were deleted before they had passed. After three of them no node is started.
+    /// Names of the canary nodes that were deleted before the end of pace.canary.soak. After three lost canaries, the plan starts
+    /// no more nodes.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub lost_canaries: Vec<String>,
     /// Internal: up to 100 nodes that a repeating plan has maintained within the last 24 hours.
@@ -131,7 +135,7 @@ pub struct DrainPlanStatus {
     /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub jobs: Vec<JobStatus>,
-    /// Internal: number of starts of nodes that have had Jobs, in all runs.
+    /// Internal: how many times the plan has started a node with Jobs, in all runs.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub job_attempts: i32,
     /// Number of nodes in each phase.
@@ -144,8 +148,8 @@ pub struct DrainPlanStatus {
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     #[x_kube(merge_strategy = ListMerge::Map(vec!["type".into()]))]
     pub conditions: Vec<Condition>,
-    /// All nodes in progress, and up to 100 others: nodes that have ended, and pending nodes that are blocked or claimed by
-    /// another plan or tool.
+    /// All nodes in progress, and up to 100 other nodes. The other nodes have ended, are blocked, or wait because another plan or
+    /// tool works on them.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub nodes: Vec<NodeStatus>,
     /// Names of nodes that are done and not listed in nodes.
@@ -164,15 +168,16 @@ pub struct DrainPlanStatus {
     /// budget or the spec has changed.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub unanswered: Vec<UnansweredNode>,
-    /// Deployments that run an extra replica until one of their pods has moved (pods.surge), or that were left alone after a
-    /// failed attempt.
+    /// Deployments that run an extra replica until one of their pods has moved (pods.surge). The list also has the Deployments
+    /// for which this move has failed.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub surges: Vec<SurgedDeployment>,
-    /// Owners of the pods that this plan evicts, until as many of their pods are available as were Ready before.
+    /// The workloads whose pods this plan evicts. A workload stays in the list until it has as many available pods as it had
+    /// Ready pods before.
     #[serde(with = "shared", default, skip_serializing_if = "Vec::is_empty")]
     #[schemars(with = "Vec<MovedOwner>")]
     pub moved: Vec<Arc<MovedOwner>>,
-    /// PodDisruptionBudgets that select waiting pods, with recomputed numbers.
+    /// The PodDisruptionBudgets (PDBs) that select waiting pods. The controller computes their numbers from the pods.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub budgets: Vec<BudgetStatus>,
 }
@@ -219,8 +224,8 @@ impl DrainPlanStatus {
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct PodCounts {
-    /// Pods that the plan has removed from their nodes: evicted, moved with an extra replica, or deleted at the deadline. Includes those
-    /// that are still terminating.
+    /// Number of pods that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number includes
+    /// pods that are still terminating.
     pub evicted: i32,
     /// Pods that cannot be evicted now.
     pub waiting: i32,
@@ -239,7 +244,7 @@ pub struct NodeStatus {
     pub uid: String,
     /// Phase of the node.
     pub phase: NodePhase,
-    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/node-life.md lists all stages.
+    /// The step that a node in progress has reached, such as Evicting or AwaitingReboot. docs/how-a-plan-works.md lists all stages.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     #[schemars(regex(pattern = "^[A-Z][A-Za-z]{0,63}$"))]
     pub stage: Option<String>,
@@ -253,16 +258,16 @@ pub struct NodeStatus {
     /// Since when a node in progress has this reason.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub reason_since: Option<Time>,
-    /// The longest of the waits that have ended since the node was started.
+    /// The longest wait of the node or of one of its pods since the plan started the node. A wait counts only when it has ended.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub longest_wait: Option<LongestWait>,
     /// When the node was started.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub started_at: Option<Time>,
-    /// When the node must be empty or, during maintenance, when the maintenance must have ended.
+    /// During the drain, the node must be empty by this time. During the maintenance, the maintenance must end by this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub deadline: Option<Time>,
-    /// When the node was empty. Its maintenance begins then.
+    /// When the node became empty. The maintenance of the node begins at this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub drained_at: Option<Time>,
     /// Boot ID of the node when its maintenance began.
@@ -276,10 +281,10 @@ pub struct NodeStatus {
     /// Version of the kubelet when the maintenance began.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub kubelet_version: Option<String>,
-    /// The course of the maintenance.
+    /// The progress of the node's maintenance.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub maintenance: Option<MaintenanceStatus>,
-    /// Present if the node is a canary (pace.canary).
+    /// The state of a canary, a node on which the plan tests the maintenance first (pace.canary). Other nodes lack this field.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub canary: Option<CanaryPhase>,
     /// When the node was done, failed or skipped.
@@ -287,11 +292,11 @@ pub struct NodeStatus {
     pub finished_at: Option<Time>,
     /// Number of pods that still have to leave the node, including waiting and terminating pods.
     pub pods_left: i32,
-    /// Number of these pods that are terminating.
+    /// Number of pods in podsLeft that are terminating.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub pods_terminating: i32,
-    /// Number of pods that the plan has removed from the node so far: evicted, moved with an extra replica, or deleted at the deadline.
-    /// Includes those that are still terminating.
+    /// Number of pods of this node that the plan has evicted, moved with an extra replica, or deleted at the deadline. The number
+    /// includes pods that are still terminating.
     pub pods_evicted: i32,
     /// Pods that cannot be evicted now, at most 20.
     #[serde(
@@ -309,23 +314,25 @@ pub struct NodeStatus {
     /// meanwhile.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaiting_operators: Vec<String>,
-    /// Internal: since when only these operators are awaited. timeouts.operator counts from then.
+    /// Internal: since when the node has waited only for the pods in awaitingOperators. timeouts.operator counts from this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_operators_since: Option<Time>,
-    /// Since when the pods are deleted that were left at the deadline (onNodeTimeout: DeletePods). timeouts.termination counts from
-    /// then.
+    /// When the plan began to delete the pods that remained at the deadline (onNodeTimeout: DeletePods). timeouts.termination
+    /// counts from this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub deleting_since: Option<Time>,
-    /// Internal: pods that were created again on this node although it was cordoned, at most two of an owner.
+    /// Internal: pods that were created on this node although the node was cordoned. The list has at most two pods of a workload.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub returned: Vec<ReturnedPod>,
-    /// Internal: PodDisruptionBudgets whose pods leave this node first, because the other nodes have too little room. At most 10, such as shop/db.
+    /// Internal: up to 10 PodDisruptionBudgets, such as shop/db. Their pods leave this node first, because the other nodes have
+    /// too little free capacity for all pods.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub awaiting_room: Vec<String>,
-    /// Internal: pods of this node that tolerate the cordon, at most 20 and mostly one of an owner. Their replacements may come back.
+    /// Internal: up to 20 pods of this node that tolerate the cordon, usually one for each workload. Their replacements may be
+    /// scheduled to this node again.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub tolerating: Vec<ReturnedPod>,
-    /// Internal: since when the node has no pods, and waits until such replacements are on other nodes.
+    /// Internal: since when the empty node has waited for the replacements of the pods in tolerating to get other nodes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub empty_since: Option<Time>,
     /// Internal: how often the node was uncordoned before, because an operator did not move its pod.
@@ -373,7 +380,7 @@ pub struct YieldedNode {
     pub name: String,
     /// UID of the node.
     pub uid: String,
-    /// Name of the older node. This node is not started while the older one is in progress.
+    /// Name of the other node in the deadlock. The plan does not start this node while the other node is in progress.
     pub to: String,
     /// When the node was uncordoned.
     pub at: Time,
@@ -397,7 +404,7 @@ pub struct UnansweredNode {
     /// nodes that need the same operator are Blocked until these pods have moved.
     #[serde(default)]
     pub pods: Vec<String>,
-    /// How often this has happened to the node. After three times only a change of the spec starts it again.
+    /// How often the node was uncordoned for this reason. After three times, only a change of the spec starts the node again.
     #[serde(default)]
     pub times: i32,
     /// Number of pods that had been evicted from the node by then.
@@ -433,18 +440,18 @@ pub struct SurgedDeployment {
     /// Name of the node that the pod leaves.
     #[serde(default)]
     pub node: String,
-    /// Number of replicas before. The Deployment gets this number back.
+    /// The original number of replicas. The plan scales the Deployment back to this number.
     pub replicas: i32,
-    /// Since when the plan wants an extra replica or, after a failed attempt, when it failed.
+    /// When the plan decided to add a replica. After a failed attempt, this is the time of the failure.
     pub since: Time,
-    /// Whether the Deployment has run an extra replica. After a failed attempt: whether the replica is still to be taken back.
+    /// Whether the plan has added the replica. After a failed attempt, true means that the plan still has to remove the replica.
     #[serde(default, skip_serializing_if = "is_false")]
     pub scaled: bool,
     /// Number of the attempt, counted from 1.
     #[serde(default)]
     pub attempt: i32,
-    /// Why the pod was not moved. It is tried again after 5 minutes, three times in all, unless the Deployment has more
-    /// replicas than before. It is also tried again when the spec of the plan changes.
+    /// Why the pod was not moved. The plan makes up to three attempts, 5 minutes apart, unless the Deployment has more replicas
+    /// than before. The plan also tries again when its spec changes.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub failure: Option<String>,
 }
@@ -454,7 +461,7 @@ fn is_false(value: &bool) -> bool {
     !value
 }
 
-/// An owner of pods that the plan evicts. The status lists it before any of its pods is evicted.
+/// A workload that owns pods which the plan evicts. The status lists this owner before any of its pods is evicted.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct MovedOwner {
@@ -462,28 +469,29 @@ pub struct MovedOwner {
     pub namespace: String,
     /// API group and version of the owner.
     pub api_version: String,
-    /// Kind of the owner: a Deployment rather than its ReplicaSets.
+    /// Kind of the owner. For the pods of a Deployment, the kind is Deployment and not ReplicaSet.
     pub kind: String,
     /// Name of the owner.
     pub name: String,
     /// UID of the owner.
     pub uid: String,
-    /// Number of its pods that the plan has evicted.
+    /// Number of the owner's pods that the plan has evicted.
     #[serde(default)]
     pub evicted: i32,
-    /// Number of its pods that were Ready before the plan evicted any.
+    /// Number of the owner's pods that were Ready before the first eviction.
     #[serde(default)]
     pub ready_before: i32,
-    /// PodDisruptionBudget that selects its pods.
+    /// The PodDisruptionBudget that selects the owner's pods.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub budget: Option<String>,
-    /// Number of pods that this budget expected before, if it is computed from the scale of the owners.
+    /// Number of pods that the PodDisruptionBudget expected before the first eviction. The field is present only if that number
+    /// is computed from the replicas of workloads.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub budget_expected: Option<i32>,
     /// Internal: whether the owner is a StatefulSet that has a controller. That controller may delete it and create it again.
     #[serde(default, skip_serializing_if = "is_false")]
     pub controlled: bool,
-    /// Internal: since when the owner is deleted. The plan waits for another one with its name.
+    /// Internal: when the owner was deleted. The plan waits for a new owner with the same name.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub gone_since: Option<Time>,
 }
@@ -506,10 +514,10 @@ pub struct WaitingPod {
     pub outlook: Outlook,
     /// Why the pod waits, with names and numbers, and what to change.
     pub message: String,
-    /// What to change: the end of the message. Absent if the status would be too large.
+    /// What to change. This field repeats the end of the message, and is absent if the status would be too large.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub remedy: Option<String>,
-    /// What the remedy asks for first.
+    /// The kind of action that the remedy suggests first.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub remedy_kind: Option<RemedyKind>,
     /// Since when the pod waits for this reason.
@@ -520,17 +528,17 @@ pub struct WaitingPod {
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct BudgetStatus {
-    /// Namespace of the budget.
+    /// Namespace of the PodDisruptionBudget.
     pub namespace: String,
-    /// Name of the budget.
+    /// Name of the PodDisruptionBudget.
     pub name: String,
     /// Recomputed numbers.
     #[serde(flatten)]
     pub numbers: BudgetNumbers,
-    /// Numbers in the budget's own status, if they differ.
+    /// The numbers in the PodDisruptionBudget's own status. The field is present only if they differ from the computed numbers.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub reported: Option<BudgetNumbers>,
-    /// Number of pods of the plan that wait on the budget.
+    /// Number of pods on the plan's nodes that wait for this PodDisruptionBudget.
     pub waiting_pods: i32,
 }
 
@@ -538,12 +546,12 @@ pub struct BudgetStatus {
 #[derive(KubeSchema, Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct BudgetNumbers {
-    /// Pods that the budget expects.
+    /// Number of pods that the PodDisruptionBudget expects.
     pub expected_pods: i32,
-    /// Pods that are healthy now.
+    /// Number of pods that are healthy now.
     pub current_healthy: i32,
-    /// Pods that must stay healthy.
+    /// Number of pods that must stay healthy.
     pub desired_healthy: i32,
-    /// Evictions that the budget allows now.
+    /// Number of evictions that the PodDisruptionBudget allows now.
     pub disruptions_allowed: i32,
 }

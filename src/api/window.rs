@@ -14,13 +14,14 @@ use super::PlanDuration;
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Window {
-    /// When the window opens: five cron fields as in a CronJob (minute, hour, day of month, month, day of week), such
-    /// as 0 22 * * SAT. SAT#1 is the first Saturday of the month, and SAT#L the last one.
+    /// When the window opens, as five cron fields like in a CronJob: minute, hour, day of month, month and day of week. For
+    /// example, 0 22 * * SAT is each Saturday at 22:00. SAT#1 is the first Saturday of the month, and SAT#L is the last Saturday.
     #[schemars(length(max = 100))]
     #[x_kube(validation = Rule::new(r"self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+\\s*$')")
         .message("must be five cron fields (minute, hour, day of month, month, day of week), such as 0 22 * * SAT"))]
     pub schedule: String,
-    /// How long the window stays open, in elapsed time, also when clocks change meanwhile.
+    /// How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends
+    /// meanwhile.
     pub duration: PlanDuration,
     /// IANA time zone of the schedule, such as Europe/Berlin. Default: UTC.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -49,31 +50,32 @@ fn is_time_zone() -> String {
 #[x_kube(validation = Rule::new("self.end < timestamp('9999-01-01T00:00:00Z') && self.start > timestamp('1000-01-01T00:00:00Z')")
     .message("an exclusion must be between the years 1000 and 9999"))]
 pub struct Exclusion {
-    /// When the exclusion begins.
+    /// When the exclusion begins, such as 2026-12-24T00:00:00Z.
     pub start: Time,
-    /// When the exclusion ends. This instant is no longer excluded.
+    /// When the exclusion ends. From exactly this time on, the plan may work again.
     pub end: Time,
 }
 
 /// How often a plan runs.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum Repeat {
-    /// Run once; then the plan has ended.
+    /// Run once, and then end the plan.
     #[default]
     Once,
     /// Start a new run each time a window opens, if the previous run has ended.
     EachWindow,
-    /// Start a run whenever a node needs the plan, as nodes.when and afterDrain.kubeletVersion say, and a window is open.
+    /// Start a run whenever a node needs the plan. nodes.when and afterDrain.kubeletVersion say which nodes need the plan. If the
+    /// plan has windows, a window must be open.
     WhenNeeded,
 }
 
 /// What happens to nodes that are being drained when a window ends.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default, Serialize, Deserialize, JsonSchema)]
 pub enum OnWindowEnd {
-    /// Uncordon them, and start them again in the next window.
+    /// Uncordon these nodes, and drain them again in the next window.
     #[default]
     #[serde(alias = "Return")]
     Uncordon,
-    /// Go on until they are done, and start no other node.
+    /// Continue until these nodes are done, and start no other node.
     Finish,
 }
