@@ -36,7 +36,7 @@
   case: 130
 
 - row: Protected/WillClear
-  when: for an hour from its creation
+  when: the pod is protected for one hour after its creation
   message: >-
     The annotation karpenter.sh/do-not-disrupt: “1h” protects this pod until ‹2026-12-01T11:00:00Z›, and the plan
     honours that (spec.pods.protected: Honor).
@@ -138,7 +138,7 @@
   explain: otherwise
 
 - row: AwaitingOrder/MayClear
-  when: an earlier pod needs more than time
+  when: waiting may not help an earlier pod
   message: >-
     This pod has order 1, and 6 pods with a lower order (lowest: 0) must be gone first: batch-‹7h2kq›, cache-‹m4x9z›,
     game-‹5d8f9c7b6-w8k2t› and 3 more.
@@ -182,10 +182,10 @@
   explain: otherwise
 
 - row: AwaitingOrder/MayClear/room
-  when: the other nodes have too little room
+  when: the other nodes have too little free capacity
   message: >-
-    The other nodes have no room for all pods of this node. So the pods of budget shop/db go first, and this pod runs on until
-    enough of their replacements have a node.
+    The other nodes have too little free capacity for all pods of this node. So the plan evicts the pods of budget
+    shop/db first. This pod keeps running until enough of their replacements are scheduled.
   remedy: >-
     add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers
   kind: Other
@@ -309,7 +309,7 @@
   case: 155
 
 - row: AwaitingOperator/MayClear/runs
-  when: a budget that nobody owns, over the pods of an operator
+  when: a PDB without an owner selects the pods of an operator
   budgets: [engine]
   message: >-
     Budget shop/engine (minAvailable 1 of 1) allows no eviction. The operator of Manager engine probably moves this pod itself
@@ -321,7 +321,7 @@
   case: 151
 
 - row: AwaitingOperator/MayClear/role
-  when: a budget that nobody owns, over the pod with a role
+  when: a PDB without an owner selects a pod by its role
   budgets: [sql]
   message: >-
     Budget shop/sql (minAvailable 1 of 1) allows no eviction. It selects a role among the pods of StatefulSet sql, and
@@ -418,7 +418,7 @@
   case: 3
 
 - row: BudgetNeverAllows/NeverClears/minAvailable
-  when: minAvailable equals the scale
+  when: minAvailable equals the number of replicas
   budgets: [web]
   message: >-
     Budget shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 healthy pods, and Deployment web (3
@@ -428,7 +428,7 @@
   case: 7
 
 - row: BudgetNeverAllows/NeverClears/neither
-  when: a budget without either field
+  when: the PDB has neither minAvailable nor maxUnavailable
   budgets: [empty]
   message: >-
     Budget shop/empty has neither minAvailable nor maxUnavailable, so it can never allow an eviction.
@@ -551,7 +551,7 @@
   explain: otherwise
 
 - row: ReplacementMissing/MayClear
-  when: a quota
+  when: a ResourceQuota is used up
   budgets: [web]
   message: >-
     Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. Deployment web has
@@ -587,10 +587,10 @@
   case: 133
 
 - row: ReplacementPending/MayClear/preflight
-  when: a preflight finds no room
+  when: a preflight finds no free capacity
   budgets: [db]
   message: >-
-    Budget shop/db can do without 1 pod, but the replacements of 2 pods would find no other node: db-‹6c9d7f8b54-m4x9z› and
+    Budget shop/db allows 1 pod to be unavailable, but the replacements of 2 pods would find no other node: db-‹6c9d7f8b54-m4x9z› and
     db-‹6c9d7f8b54-x2k1p›.
   remedy: >-
     add or uncordon a node that fits these pods, or let budget shop/db allow 2 unavailable pods; if an autoscaler adds a node,
@@ -603,7 +603,7 @@
   when: before the node is started
   budgets: [db]
   message: >-
-    Budget shop/db can do without 1 pod, but the replacements of 2 pods can run only on this node, because of their volumes or
+    Budget shop/db allows 1 pod to be unavailable, but the replacements of 2 pods can run only on this node, because of their volumes or
     their node selector: db-‹6c9d7f8b54-m4x9z› and db-‹6c9d7f8b54-x2k1p›.
   remedy: >-
     let budget shop/db allow 2 unavailable pods, or move these pods to other nodes
@@ -732,7 +732,7 @@
   case: 28
 
 - row: BudgetRefused/MayClear/negative
-  when: an allowance below 0
+  when: disruptionsAllowed is below 0
   budgets: [web]
   message: >-
     Budget shop/web reports disruptionsAllowed -1. The server refuses evictions while it is below 0 (403).
@@ -756,8 +756,9 @@
 - row: AwaitingReplacement/WillClear/fastest
   when: the node was started early, in the fastest order
   message: >-
-    The plan has moved another pod of the same owner from an earlier node. This pod runs on until that replacement is available
-    (spec.pace.awaitReplacements): web-‹6c9d7f8b54-x2k1p› on node-spare.
+    The plan has moved another pod of this workload from an earlier node. This pod keeps running until the replacement
+    of the other pod is available (spec.pace.awaitReplacements):
+    web-‹6c9d7f8b54-x2k1p› on node-spare.
   remedy: >-
     nothing to change: wait for the replacement
   kind: Wait
@@ -765,10 +766,11 @@
   explain: otherwise
 
 - row: AwaitingReplacement/MayClear/fastest
-  when: that replacement fails
+  when: the replacement of a pod from an earlier node fails
   message: >-
-    The plan has moved another pod of the same owner from an earlier node. This pod runs on until that replacement is available
-    (spec.pace.awaitReplacements): web-‹6c9d7f8b54-x2k1p› on node-spare (CrashLoopBackOff, 3 restarts, not Ready since
+    The plan has moved another pod of this workload from an earlier node. This pod keeps running until the replacement
+    of the other pod is available (spec.pace.awaitReplacements):
+    web-‹6c9d7f8b54-x2k1p› on node-spare (CrashLoopBackOff, 3 restarts, not Ready since
     ‹2026-12-01T10:02:00Z›).
   remedy: >-
     repair web-‹6c9d7f8b54-x2k1p› on node-spare
@@ -779,7 +781,7 @@
 - row: ReturnsToNode/NeverClears
   message: >-
     This pod tolerates the cordon (node.kubernetes.io/unschedulable), and its node selector, node affinity and
-    tolerations allow no other Ready node. Evicted, it would return to node-a.
+    tolerations allow no other Ready node. After an eviction, its replacement would return to node-a.
   remedy: >-
     remove that toleration from Deployment agent, or let it run on another node; if the pod belongs to its node, write a
     rule with action Skip in spec.pods.rules
@@ -789,8 +791,8 @@
 - row: ReturnsToNode/NeverClears/controller
   when: the controller's own pod
   message: >-
-    The controller runs in this pod, no other replica is Ready on another node, and no other Ready and uncordoned node
-    admits it. Evicted, it could not start again, and nobody would uncordon this node.
+    The controller runs in this pod, and no other replica is Ready on another node. The pod fits on no other Ready and
+    uncordoned node. After an eviction the controller could not start again, and nobody would uncordon this node.
   remedy: >-
     add or uncordon a node for the controller, or run two replicas on different nodes; to leave the pod where it is,
     write a rule with action Skip in spec.pods.rules

@@ -37,7 +37,7 @@ async fn takes_only_the_nodes_that_the_cluster_can_spare(env: CaseEnv) -> Result
     .await?;
 
     plan.change(json!({"preflightOnly": false, "pace": {"awaitCapacity": true}})).await?;
-    says(&plan, &["no room until a node in progress is back (pace.awaitCapacity)"]).await?;
+    says(&plan, &["waits for free capacity until a node in progress is back (pace.awaitCapacity)"]).await?;
     for node in &nodes {
         plan.starts_maintenance(node, TIMEOUT).await?;
         env.namespace.all_ready("web", 6).await?;
@@ -182,7 +182,7 @@ async fn nodes_with_resource_claims_go_one_at_a_time(env: CaseEnv) -> Result<()>
     plan.shows("a warning", TIMEOUT, |status| warns(status, "uses resource claims")).await?;
     plan.change(json!({"preflightOnly": false})).await?;
     let [a, b, c] = &nodes;
-    says(&plan, &[&format!("not before {a} is back (pace.awaitCapacity): pod {}/", env.name)]).await?;
+    says(&plan, &[&format!("waits until node {a} is back (pace.awaitCapacity): pod {}/", env.name)]).await?;
     for node in &nodes {
         plan.starts_maintenance(node, TIMEOUT).await?;
         for app in apps {
@@ -215,7 +215,8 @@ async fn two_plans_take_turns_with_devices(env: CaseEnv) -> Result<()> {
     let first = env.plan("first", all_at_once(std::slice::from_ref(a))).await?;
     first.starts_maintenance(a, TIMEOUT).await?;
     let second = env.plan("second", all_at_once(std::slice::from_ref(b))).await?;
-    says(&second, &[&format!("not before {a} is back"), "requests a resource from a DeviceClass"]).await?;
+    says(&second, &[&format!("waits until node {a} is back"), "requests a resource from a DeviceClass"])
+        .await?;
     ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);
     env.annotate_node(a, names::RELEASE, Some(&first.name)).await?;
     second.starts_maintenance(b, TIMEOUT).await?;

@@ -153,7 +153,7 @@ async fn a_plan_by_name_says_what_the_fastest_order_saves(env: CaseEnv) -> Resul
     env.nodes(["spare"], 110).await?;
     let plan = env.plan("plan", over(&nodes, "15m", "KeepCordoned")).await?;
     plan.shows("the hint", TIMEOUT, |status| {
-        let hint = "with pace.order: Fastest the plan would end";
+        let hint = "with pace.order: Fastest the plan would save";
         status.warnings.iter().any(|of| of.reason == "FasterOrder") && ready_message(status).contains(hint)
     })
     .await?;

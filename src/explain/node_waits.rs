@@ -177,8 +177,9 @@ pub fn awaits_replica(cluster: &Cluster, pod: &Pod, coming: &[(&Pod, Timestamp)]
 
 /// The controller's own pod stays, because it would find no other node.
 pub fn controller_stays(cluster: &Cluster, pod: &Pod, outlook: Outlook) -> Wait {
-    let message = "The controller runs in this pod, no other replica is Ready on another node, and no other Ready and \
-                   uncordoned node admits it. Evicted, it could not start again, and nobody would uncordon this node.";
+    let message = "The controller runs in this pod, and no other replica is Ready on another node. The pod fits on no other Ready \
+                   and uncordoned node. After an eviction the controller could not start again, and nobody would uncordon this \
+                   node.";
     let remedy = "add or uncordon a node for the controller, or run two replicas on different nodes; to leave the pod where it \
                   is, write a rule with action Skip in spec.pods.rules";
     wait(
@@ -226,7 +227,7 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
         (Outlook::MayClear, "would find no other node", Remedy::other(remedy))
     };
     let message = format!(
-        "Budget {name} can do without {}, but the replacements of {} {why}: {names}.",
+        "Budget {name} allows {} to be unavailable, but the replacements of {} {why}: {names}.",
         messages::count(spare, "pod"),
         messages::count(pods.len(), "pod"),
     );
@@ -237,8 +238,8 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
 /// The other nodes have too little room, so the pods of a budget go first.
 pub fn awaits_room(cluster: &Cluster, pod: &Pod, budget: &Pdb) -> Wait {
     let message = format!(
-        "The other nodes have no room for all pods of this node. So the pods of budget {} go first, and this pod runs on until \
-         enough of their replacements have a node.",
+        "The other nodes have too little free capacity for all pods of this node. So the plan evicts the pods of budget {} first. \
+         This pod keeps running until enough of their replacements are scheduled.",
         messages::budget(budget)
     );
     let remedy = "add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers";
@@ -267,8 +268,8 @@ pub fn awaits_replacement(cluster: &Cluster, pod: &Pod, replacement: &Pod, is_st
         )
     };
     let message = format!(
-        "The plan has moved another pod of the same owner from an earlier node. This pod runs on until that replacement is \
-         available (spec.pace.awaitReplacements): {awaited}."
+        "The plan has moved another pod of this workload from an earlier node. This pod keeps running until the replacement of the \
+         other pod is available (spec.pace.awaitReplacements): {awaited}."
     );
     wait(cluster, pod, (Reason::AwaitingReplacement, outlook), messages::shorten(message), remedy)
 }

@@ -40,7 +40,7 @@ pub fn returns_to_node(case: &Case<'_, '_>) -> Option<Explanation> {
         outlook: if fitting.is_empty() { Outlook::NeverClears } else { Outlook::MayClear },
         message: format!(
             "This pod tolerates the cordon (node.kubernetes.io/unschedulable), and its node selector, node affinity and \
-             tolerations allow no other Ready node{but}. Evicted, it would return to {node}."
+             tolerations allow no other Ready node{but}. After an eviction, its replacement would return to {node}."
         ),
         remedy: Remedy::other(format!(
             "{bring}remove that toleration from {}, or let it run on another node; {SKIP}",

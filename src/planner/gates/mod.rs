@@ -33,7 +33,7 @@ use hold::{Hold, Moment};
 use replacements::Replacements;
 use round::Round;
 
-/// A gate: its name in `docs/reasons.md`, when it is asked, and how.
+/// A gate: its name in `docs/how-a-plan-works.md`, when it is asked, and how.
 pub struct Gate(
     #[allow(dead_code, reason = "a test compares the names with the manual")] pub &'static str,
     &'static [Moment],

@@ -50,7 +50,10 @@ impl<'a> UnmodelledPods<'a> {
 
         if let Some((unknown, away)) = own.iter().find_map(|of| Some((of, moves.awaited_node(ctx, &of.0)?))) {
             self.warning.get_or_insert_with(|| unknown.clone());
-            return Some(format!("not before {away} is back (pace.awaitCapacity): {}", describe(unknown)));
+            return Some(format!(
+                "waits until node {away} is back (pace.awaitCapacity): {}",
+                describe(unknown)
+            ));
         }
         // It is no use to keep a node for a pod that the scheduler has refused there, or that would have to leave it for good.
         let returns = nodes_return(&draft.plan.spec);

@@ -114,8 +114,8 @@ pub fn job_not_admitted(template: &str, step: JobStep, field: &str) -> String {
 /// A template reaches its host, and the scheduler chooses that host.
 pub fn job_runs_elsewhere(template: &str, step: JobStep, field: &str) -> String {
     format!(
-        "the template {template} ({step}) reaches its host ({field}), and its Job may run on a node that is not drained: \
-         annotate the CronJob with {}: \"true\", or with \"false\" if that is intended",
+        "the template {template} ({step}) has access to its host ({field}), and its Job may run on a node that is not drained. To \
+         run the Job on the drained node, annotate the CronJob with {}: \"true\". To allow any node, use \"false\"",
         names::ON_NODE
     )
 }

@@ -20,7 +20,7 @@ pub fn pods_arrived(pods: &[String], is_announced: bool, awaited: &str) -> Strin
     let then = if is_announced {
         format!("The maintenance may interrupt them; {awaited}")
     } else {
-        format!("The node gets the label {} only without them", names::STATE)
+        format!("The node gets the label {} only when these pods are gone", names::STATE)
     };
     format!(
         "the node is no longer empty: the cordon did not keep away {} ({}). {then}",
@@ -49,7 +49,9 @@ pub(super) fn stays_cordoned(node: &str, stays: bool) -> String {
 /// The node waits for load balancers. The time is unknown until the node has the label.
 pub fn leaving_load_balancers(until: Option<Timestamp>) -> String {
     let when = until.map_or_else(|| "afterwards".to_owned(), |until| format!("at {}", instant(until)));
-    format!("leaves the load balancers (afterDrain.leaveLoadBalancers); it is handed over {when}")
+    format!(
+        "waits for load balancers to remove the node (afterDrain.leaveLoadBalancers); the maintenance begins {when}"
+    )
 }
 
 /// The Node object is gone, and the machine may come back.
@@ -116,7 +118,8 @@ pub fn deleted_when_back(node: &NodeStatus) -> String {
 /// The third maintenance of a node within a day begins.
 pub fn maintained_again(node: &str, since: Timestamp) -> String {
     format!(
-        "the plan maintains node {node} for the third time since {}: check whether the maintenance removes what selects the node",
+        "the plan maintains node {node} for the third time since {}: check that the maintenance removes the label, taint or \
+         condition by which the plan selects the node",
         instant(since)
     )
 }

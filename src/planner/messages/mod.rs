@@ -86,7 +86,8 @@ pub fn faster_order(saving: Saving) -> String {
     let [sooner, remaining] =
         [saving.seconds, saving.remaining].map(|seconds| span(SignedDuration::from_secs(seconds)));
     format!(
-        "with pace.order: Fastest the plan would end {sooner} sooner, of {remaining} that were left; you can set it while the plan runs"
+        "with pace.order: Fastest the plan would save {sooner} of the remaining {remaining}; you can set that field while the plan \
+         runs"
     )
 }
 
@@ -129,7 +130,7 @@ pub fn between_runs(last: &LastRun, opens: Option<Timestamp>) -> String {
 
 /// A canary has failed.
 pub fn canary_ends_plan(node: &str) -> String {
-    format!("the canary {node} did not stay well, so the plan starts no more nodes")
+    format!("the canary {node} did not stay healthy, so the plan starts no more nodes")
 }
 
 /// The plan has been idling for some time.
@@ -219,7 +220,9 @@ pub fn long_queue(budget: &Pdb) -> String {
 
 /// Adds to the message of a protected pod that its node cannot wait for the end of the protection.
 pub fn protected_too_long(message: &str, timeout: &PlanDuration) -> String {
-    format!("{message} That is too late for a node that has {timeout} (timeouts.node).")
+    format!(
+        "{message} The protection ends too late, because the drain of the node may take only {timeout} (timeouts.node)."
+    )
 }
 
 /// The status cannot hold more owners of moved pods.
@@ -279,7 +282,7 @@ pub fn given_up(pods: usize, first: &str) -> String {
 /// A command leaves pods on a drained node.
 pub fn came_back(node: &str, pods: &[String]) -> String {
     format!(
-        "the cordon does not keep all pods away from node {node}; back and left there, as by kubectl drain: {}",
+        "new pods have come back to node {node} despite the cordon. Like kubectl drain, this command leaves them there: {}",
         list(pods)
     )
 }

@@ -13,7 +13,10 @@ pub fn lacks_version(version: &str) -> String {
 
 /// A signal has not held for long enough.
 pub fn signal_must_last(until: Timestamp) -> String {
-    format!("its signal must last until {} (for in nodes.when)", instant(until))
+    format!(
+        "the node's condition, taint or label must last until {} before the drain starts (nodes.when[].for)",
+        instant(until)
+    )
 }
 
 /// Names the nodes whose signals have not held for long enough, if there are any.
@@ -46,7 +49,9 @@ pub fn need_is_held(node: &NodeNeed) -> String {
             format!("somebody else has cordoned {name}, so it is left alone (nodes.whenCordoned)")
         }
         (NeedState::NotReady, _) => {
-            format!("{name} is not Ready, so no eviction would end on it: repair or delete it")
+            format!(
+                "{name} is not Ready, so evicted pods would never finish terminating: repair or delete the node"
+            )
         }
         _ => format!("{name} is being released"),
     }
@@ -123,7 +128,7 @@ pub fn need_remains(nodes: &[Text]) -> String {
 /// A fault has come back.
 pub fn signal_returned(node: &str) -> String {
     format!(
-        "the signal of node {node} has come back within 24 hours of its repair, so the node is drained and kept out; when it is well: \
-         kubectl uncordon {node}"
+        "node {node} reports a fault again within 24 hours of its repair, so the plan drains the node and keeps it cordoned. When \
+         the node is healthy, run: kubectl uncordon {node}"
     )
 }

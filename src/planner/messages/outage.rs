@@ -179,7 +179,8 @@ pub fn canary_soaks(until: Timestamp) -> String {
 /// A canary has not passed at its deadline.
 pub fn canary_failed(timeout: &PlanDuration, node: &str, stays: bool, why: &str) -> String {
     format!(
-        "the canary has not stayed well for pace.canary.soak, even with {timeout} more (timeouts.maintenance): {why}{}",
+        "the canary has not stayed healthy for the whole of pace.canary.soak, although the plan waited {timeout} longer \
+         (timeouts.maintenance): {why}{}",
         stays_cordoned(node, stays)
     )
 }

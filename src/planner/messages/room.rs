@@ -38,14 +38,14 @@ pub fn awaiting_capacity(node: &str, Shortage { pod, lack }: &Shortage) -> Strin
         }
     };
     format!(
-        "no room until a node in progress is back (pace.awaitCapacity): without {node}, pod {}/{} may find no node: {why}. \
-         To drain more nodes at once, add a node that the pod can use, or {remedy}",
+        "waits for free capacity until a node in progress is back (pace.awaitCapacity). If {node} were drained now, pod {}/{} \
+         might find no node: {why}. To drain more nodes at once, add a node that the pod can use, or {remedy}",
         pod.namespace, pod.name
     )
 }
 
 fn amounts(Scarce { resource, size, free, arriving }: &Scarce) -> String {
-    let pieces = if size + arriving <= *free { ", which may end up in smaller pieces" } else { "" };
+    let pieces = if size + arriving <= *free { ", but perhaps not enough on any single node" } else { "" };
     format!(
         "it requests {resource} {}, other pods that move request {}, and the nodes that it can use have {} free{pieces}",
         exact_amount(resource, *size),
@@ -91,8 +91,8 @@ fn amount(resource: &str, thousandths: i128) -> String {
 /// The plan takes more nodes than the cluster can spare.
 pub fn capacity_exceeded(nodes: usize, pod: &Pod) -> String {
     format!(
-        "with {nodes} nodes in progress, pods such as {}/{} find no room until one is back; set pace.awaitCapacity: true to \
-         take only as many nodes as the cluster can spare",
+        "with {nodes} nodes in progress, pods such as {}/{} find no free capacity until one of these nodes is back; set \
+         pace.awaitCapacity: true to drain only as many nodes as the cluster can spare",
         pod.namespace, pod.name
     )
 }
@@ -105,13 +105,13 @@ pub fn unknown_room(pod: &Pod, what: Unmodelled) -> String {
 
 /// A node waits for such a pod of another node.
 pub fn awaiting_binding(unknown: &str) -> String {
-    format!("not before a replacement has a node (pace.awaitCapacity): {unknown}")
+    format!("waits until a replacement pod is scheduled (pace.awaitCapacity): {unknown}")
 }
 
 /// An owner has no pod that shows what the next one needs.
 pub fn awaiting_creation(owner: &MovedOwner) -> String {
     format!(
-        "not before {} {}/{} has a pod again (pace.awaitCapacity): it is not known how much room that needs",
+        "waits until {} {}/{} has a pod again (pace.awaitCapacity): the plan does not know how much capacity the new pod needs",
         owner.kind, owner.namespace, owner.name
     )
 }

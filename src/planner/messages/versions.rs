@@ -17,7 +17,7 @@ pub fn newer_version(nodes: &[String], target: KubeletVersion<'_>) -> String {
 /// An upgrade without a target has nodes with different versions.
 pub fn versions_differ(versions: &[&str]) -> String {
     format!(
-        "the nodes have different versions ({}), and the plan would wait in vain on a node that has the new one: set \
+        "the nodes have different versions ({}), so the plan may wait for an upgrade of a node that is already upgraded: set \
          afterDrain.kubeletVersion",
         list(versions)
     )

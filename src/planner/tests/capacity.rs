@@ -66,7 +66,11 @@ fn starts_as_many_nodes_as_the_others_can_take_in() {
         assert_eq!(in_progress(&world), ["a", "b"]);
     }
     assert_eq!(world.evicted.len(), 4, "their replacements do not exist yet, and still count");
-    assert!(ready_message(&world).contains("c and d: no room until"), "{}", ready_message(&world));
+    assert!(
+        ready_message(&world).contains("c and d: waits for free capacity until"),
+        "{}",
+        ready_message(&world)
+    );
     assert!(world.status("p").warnings.is_empty() && world.status("p").idle_since.is_none());
 
     world.set_node("new", |node| node.allocatable = cpus(4));
@@ -99,7 +103,7 @@ fn a_large_pod_must_fit_after_the_small_ones_have_spread() {
     world.step();
     assert_eq!(in_progress(&world), ["a"]);
     let said = &world.status("p").waiting_for.as_ref().unwrap().message;
-    let amounts = "pod shop/a0 may find no node: it requests cpu 3, other pods that move request 2, and the nodes that it can use have 6 free";
+    let amounts = "pod shop/a0 might find no node: it requests cpu 3, other pods that move request 2, and the nodes that it can use have 6 free";
     assert!(said.contains(amounts) && said.contains("add a node"), "{said}");
 }
 
@@ -183,7 +187,11 @@ fn a_large_pod_is_not_hidden_by_one_of_its_size_that_goes_elsewhere() {
         }
         world.step();
         assert_eq!(in_progress(&world), ["a"], "by volume: {by_volume}");
-        assert!(ready_message(&world).contains("pod shop/a0 may find no node"), "{}", ready_message(&world));
+        assert!(
+            ready_message(&world).contains("pod shop/a0 might find no node"),
+            "{}",
+            ready_message(&world)
+        );
     }
 }
 
@@ -193,7 +201,7 @@ fn an_owner_without_any_pod_still_needs_room() {
         fleet(&[("a", 4, &[3]), ("b", 4, &[3]), ("c", 4, &[])]).plan("p", &spec(&["a", "b"], true));
     world.run(None);
     assert_eq!((in_progress(&world), world.cluster.pods_of("a0").count()), (vec!["a"], 0));
-    let said = "b: not before ReplicaSet shop/a0 has a pod again";
+    let said = "b: waits until ReplicaSet shop/a0 has a pod again";
     assert!(ready_message(&world).contains(said), "{}", ready_message(&world));
 
     world.cluster.apply_pod(Pod { ready: false, ..pod("small", "a0", Some("c")) });

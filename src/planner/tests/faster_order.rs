@@ -24,7 +24,7 @@ fn a_run_by_name_says_once_what_the_fastest_order_saves() {
     for _ in 0..3 {
         assert_eq!(step(&mut world, 7, 1380), [], "that is the saving of another run");
     }
-    let hint = "with pace.order: Fastest the plan would end 23m sooner, of 1h that were left; you can set it while the plan runs";
+    let hint = "with pace.order: Fastest the plan would save 23m of the remaining 1h; you can set that field while the plan runs";
     assert_eq!(step(&mut world, 1, 1380), [(Severity::Normal, hint.to_owned())]);
     assert!(super::fastest::ready_message(&world).ends_with(&format!("; hint: {hint}")));
 

@@ -57,7 +57,10 @@ fn a_node_with_claims_waits_until_the_last_one_is_back() {
     evict_first(&mut world);
     bind(&mut world, "d");
     assert_eq!(in_progress(&world), ["a"]);
-    assert_says(&world, "b: not before a is back (pace.awaitCapacity): pod shop/b0 uses resource claims");
+    assert_says(
+        &world,
+        "b: waits until node a is back (pace.awaitCapacity): pod shop/b0 uses resource claims",
+    );
 
     release(&mut world, "a", "p");
     world.run(None);
@@ -72,7 +75,7 @@ fn other_nodes_wait_only_until_the_replacement_is_bound() {
     assert_eq!(in_progress(&world), ["a"], "b or c may have the free GPU");
     assert_says(
         &world,
-        "b and c: not before a replacement has a node (pace.awaitCapacity): pod shop/new uses",
+        "b and c: waits until a replacement pod is scheduled (pace.awaitCapacity): pod shop/new uses",
     );
     bind(&mut world, "d");
     assert_eq!(in_progress(&world), ["a", "b", "c"]);
@@ -125,13 +128,13 @@ fn such_nodes_take_turns_even_if_none_comes_back() {
 fn a_plan_waits_for_the_node_and_the_replacement_of_another() {
     let mut world = gpus(&["a", "b"]).plan("older", &spec(&["a"], true)).plan("p", &spec(&["b"], true));
     evict_first(&mut world);
-    assert_says(&world, "b: not before a is back");
+    assert_says(&world, "b: waits until node a is back");
     assert!(world.status("p").idle_since.is_none());
 
     release(&mut world, "a", "older");
     world.run(None);
     assert_eq!((world.phase("older"), in_progress(&world).len()), (PlanPhase::Completed, 0));
-    assert_says(&world, "b: not before a replacement has a node (pace.awaitCapacity): pod shop/new");
+    assert_says(&world, "b: waits until a replacement pod is scheduled (pace.awaitCapacity): pod shop/new");
     bind(&mut world, "a");
     assert_eq!(in_progress(&world), ["b"]);
 }

@@ -97,7 +97,7 @@ fn different_versions_without_a_target_get_a_warning() {
         world.set_version("b", "v1.38.0");
         world.run(None);
         assert_eq!(world.warned(), ["VersionsDiffer"]);
-        world.assert_says("(v1.37.2 and v1.38.0), and the plan would wait in vain");
+        world.assert_says("(v1.37.2 and v1.38.0), so the plan may wait for an upgrade");
     }
 }
 
