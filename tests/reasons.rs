@@ -1,5 +1,5 @@
 //! docs/reasons.md lists exactly the reasons that the program knows, in their order, and shows the messages of
-//! e2e/reasons.yaml.
+//! e2e/reasons.yaml. docs/how-a-plan-works.md lists the reasons of the gates, and the phases and stages of a node.
 
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test says so by failing")]
 
@@ -12,34 +12,35 @@ use harness::rows;
 use rows::{EXAMPLE, Explain, Row, Said};
 
 const PAGE: &str = include_str!("../docs/reasons.md");
-const LIFE: &str = include_str!("../docs/node-life.md");
+const LIFE: &str = include_str!("../docs/how-a-plan-works.md");
 const CASES: &str = include_str!("../e2e/cases/README.md");
 /// The generated part of the page is between these headings.
-const MADE: (&str, &str) = ("## What it looks like\n", "\n## What a node's start waits for\n");
+const MADE: (&str, &str) = ("## Each reason of a pod, with examples\n", "\n## Details\n");
 const OUTLOOKS: [Outlook; 3] = [Outlook::NeverClears, Outlook::MayClear, Outlook::WillClear];
 
-fn listed(heading: &str) -> Vec<Vec<String>> {
-    let table = PAGE.split(heading).nth(1).unwrap_or_default();
+fn listed(page: &str, heading: &str) -> Vec<Vec<String>> {
+    let table = page.split(heading).nth(1).unwrap_or_default();
     let rows = table.lines().skip(2).take_while(|line| line.starts_with('|'));
     rows.map(|row| row.split(" | ").map(|cell| cell.trim_matches(['|', ' ']).to_owned()).collect()).collect()
 }
 
 fn name(cells: &[String]) -> String {
-    cells[0].trim_matches('`').to_owned()
+    cells[0].split('`').nth(1).unwrap().to_owned()
 }
 
 #[test]
 fn the_page_lists_the_reasons_of_pods() {
     let known: Vec<&str> = Reason::ALL.iter().map(|reason| reason.as_str()).collect();
-    let written: Vec<String> = listed("| reason of a pod ").iter().map(|cells| name(cells)).collect();
+    let written: Vec<String> = listed(PAGE, "| reason of a pod ").iter().map(|cells| name(cells)).collect();
     assert_eq!(written, known);
 }
 
 #[test]
 fn the_page_lists_the_reasons_of_nodes() {
     let mut known: Vec<&str> = NodeReason::ALL.iter().map(|reason| reason.as_str()).collect();
-    let mut written: Vec<String> = listed("| reason of a node ").iter().map(|cells| name(cells)).collect();
-    let gates = listed("| gate ");
+    let mut written: Vec<String> =
+        listed(PAGE, "| reason of a node ").iter().map(|cells| name(cells)).collect();
+    let gates = listed(LIFE, "| gate | reason ");
     written.extend(gates.iter().flat_map(|cells| cells[1].split('`').skip(1).step_by(2)).map(str::to_owned));
     known.sort_unstable();
     written.sort_unstable();
@@ -49,7 +50,8 @@ fn the_page_lists_the_reasons_of_nodes() {
 
 #[test]
 fn the_diagram_shows_all_transitions_of_a_node() {
-    let diagram = LIFE.split("```text\n").nth(1).unwrap().lines().take_while(|line| *line != "```");
+    let chapter = LIFE.split("\n### All changes of phase\n").nth(1).unwrap();
+    let diagram = chapter.split("```text\n").nth(1).unwrap().lines().take_while(|line| *line != "```");
     let (mut from, mut drawn) = ("", BTreeSet::new());
     for (left, right) in diagram.filter_map(|line| line.split_once('▶')) {
         from = left.split(' ').next().filter(|word| !word.is_empty()).unwrap_or(from);
@@ -64,8 +66,13 @@ fn the_diagram_shows_all_transitions_of_a_node() {
 
 #[test]
 fn the_manual_lists_the_stages_of_a_node() {
-    let rows =
-        LIFE.split("\n| stage | ").nth(1).unwrap().lines().skip(2).take_while(|line| line.starts_with('|'));
+    let rows = LIFE
+        .split("\n| stage | phase ")
+        .nth(1)
+        .unwrap()
+        .lines()
+        .skip(2)
+        .take_while(|line| line.starts_with('|'));
     let listed: Vec<&str> = rows.filter_map(|row| row.split('`').nth(1)).collect();
     assert_eq!(listed, NodeStage::ALL.iter().map(|stage| stage.as_str()).collect::<Vec<_>>());
 }
@@ -74,7 +81,7 @@ fn the_manual_lists_the_stages_of_a_node() {
 #[test]
 fn every_reason_has_a_row_for_each_of_its_outlooks() {
     let mut of_table = BTreeSet::new();
-    for cells in listed("| reason of a pod ") {
+    for cells in listed(PAGE, "| reason of a pod ") {
         let outlooks = OUTLOOKS.iter().map(|outlook| format!("{outlook:?}"));
         let said: Vec<String> = outlooks.filter(|outlook| cells[2].contains(outlook.as_str())).collect();
         assert!(!said.is_empty(), "no outlook in {cells:?}");
@@ -114,16 +121,23 @@ fn example(text: &str) -> String {
     text.replace([EXAMPLE.0, EXAMPLE.1], "")
 }
 
+/// Returns the text between the heading of a reason and its first example. It is edited in the page, and `make docs` keeps it.
+fn explanation(reason: &str) -> &'static str {
+    let section = PAGE.split(&format!("\n### {reason}\n")).nth(1).unwrap_or_default();
+    section.split("\n**").next().unwrap_or_default()
+}
+
 /// Returns the generated part of the page.
 fn examples() -> String {
     let rows = rows::all().unwrap();
     let mut page = String::from(
-        "\nThese are the texts in the status of a plan: the message, and below it the remedy, which is the last sentence there. `kubectl \
-         drainplan\nexplain` prints the same for a plan with the default `spec.pods`: it does not read your plans. Real controllers on a \
-         real control plane\nhave produced the texts ([how this is tested](testing.md#reasons)); the namespace is `shop`, the nodes are called `node-…`.\n",
+        "\nEach section explains one reason, and shows its messages as they appear in the status of a plan.\n\
+         The line after the arrow is the remedy, which says what to change. In a status, the remedy is the\n\
+         last sentence of the message. The examples use the namespace `shop`, and [tests](testing.md#reasons)\n\
+         compare them with the real messages.\n",
     );
     for reason in Reason::ALL {
-        let _ = write!(page, "\n### {reason}\n");
+        let _ = write!(page, "\n### {reason}\n{}", explanation(reason.as_str()));
         for outlook in OUTLOOKS {
             let outlook = format!("{outlook:?}");
             let of: Vec<&Row> = rows
