@@ -63,7 +63,7 @@ rules:
 # Publish events.
 - apiGroups: [events.k8s.io]
   resources: [events]
-  # patch: only to renew the event WouldBlockDrain before it expires. Plans also work without it.
+  # patch: only to renew Events such as WouldBlockDrain before they expire. Plans also work without it.
   verbs: [create, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

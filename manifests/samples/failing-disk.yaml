@@ -1,7 +1,7 @@
-# Drain a worker whose disk is failing, and keep it cordoned. See docs/standing-plans.md.
+# This plan drains a worker whose disk is failing, and keeps the node cordoned. See docs/standing-plans.md.
 #   kubectl apply -f manifests/samples/failing-disk.yaml
 #   kubectl drainplan status failing-disk
-# The plan stays, and acts at any time of the day. After the repair of a node: kubectl uncordon NODE
+# The plan never ends, and acts at any time of the day. When you have repaired a node, run: kubectl uncordon NODE
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:
@@ -11,21 +11,21 @@ spec:
     selector:
       matchLabels:
         pool: workers
-    # One of these must hold for five minutes.
+    # The plan takes a node that has had the condition or the taint for five minutes.
     when:
     # node-problem-detector sets this condition.
     - condition: ReadonlyFilesystem
-    # Write the taint that your monitoring of disks sets.
+    # Replace this key with the taint that your disk monitoring sets.
     - taint: example.com/disk-failing
-    # While more nodes have a signal or are kept cordoned, the plan starts no node.
+    # The plan starts no node while more than 20% of the workers report one of these faults or are kept cordoned.
     maxSignalled: 20%
   repeat: WhenNeeded
-  # A second node that cannot be drained ends the run.
+  # One node may fail to drain. A second failed node ends the current run.
   maxFailedNodes: 1
   pods:
-    # Refuse, the default, leaves a node alone while one of its pods has an emptyDir volume. Evict deletes the data in such volumes.
+    # Evict deletes the data in emptyDir volumes. With Refuse, the default, a pod with an emptyDir volume would block its node.
     emptyDir: Evict
-    # A pod that can never be evicted does not keep the others on the failing disk. Its node fails, and stays cordoned too.
+    # If one pod can never be evicted, the plan still evicts the other pods. The node then fails, and stays cordoned.
     whenBlocked: EvictOthers
   afterDrain:
     then: KeepCordoned

@@ -1,5 +1,6 @@
-# Reboot the nodes that need it, one after the other, on Saturday nights. For every night, write * instead of SAT. A node that gets
-# the label while the window is open has its turn in that window. Needs manifests/components/reboot; see docs/kured.md.
+# This plan reboots the nodes that need a reboot, one after the other, on Saturday nights. For every night, write * instead of SAT.
+# It needs manifests/components/reboot, which labels these nodes and reboots them when they are drained; see docs/reboots.md.
+# A node that gets the label while the window is open does not have to wait for the next window.
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:
@@ -17,10 +18,11 @@ spec:
     duration: 8h
     timeZone: Europe/Berlin
   onWindowEnd: Finish
-  # A second node that cannot be drained ends the run. A failed reboot always stops the plan.
+  # One node may fail to drain. A second failed node ends the current run. A failed reboot always stops the plan.
   maxFailedNodes: 1
   pods:
-    # Refuse, the default, leaves a node alone while one of its pods has an emptyDir volume. Evict deletes the data in such volumes, as kured does.
+    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
+    # kured behaves like Evict.
     emptyDir: Refuse
   timeouts:
     node: 30m

@@ -1,8 +1,8 @@
-# Drain and reboot all workers, one after the other.
+# This plan drains all workers, one after the other, and the DaemonSet below reboots each drained node.
 #   kubectl apply -f manifests/samples/reboot.yaml
 #   kubectl get drainplan reboot --watch
-# The DaemonSet below reboots EVERY node with the label drainplan.dev/state=drained, also those of other plans. So run no other plan
-# with maintenance at the same time, and delete the DaemonSet when this plan has ended.
+# The DaemonSet reboots EVERY node with the label drainplan.dev/state=drained, even if another plan has drained the node. So do not run
+# another plan with a maintenance at the same time, and delete the DaemonSet when this plan has ended.
 # A node that is not Ready again after 20 minutes stays cordoned, and the plan fails.
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
@@ -13,6 +13,11 @@ spec:
     selector:
       matchLabels:
         pool: workers
+  # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
+  maxFailedNodes: 1
+  pods:
+    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
+    emptyDir: Refuse
   timeouts:
     node: 15m
     maintenance: 20m
@@ -39,7 +44,7 @@ spec:
       - operator: Exists
       automountServiceAccountToken: false
       terminationGracePeriodSeconds: 1
-      # For nsenter: the reboot is a regular one by systemd.
+      # nsenter needs hostPID to ask the machine's systemd for a regular reboot.
       hostPID: true
       containers:
       - name: reboot

@@ -1,5 +1,5 @@
-# Drain two nodes in this order and uncordon them again, for example to rebalance pods or to try drainplan.
-# A node that is not empty after five minutes is uncordoned, and the plan continues with the other one.
+# This plan drains node-a and then node-b, and uncordons each node again. Use it to rebalance pods, or to try drainplan.
+# If node-a is not empty after five minutes, the node fails and is uncordoned, and the plan continues with node-b.
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:
@@ -7,6 +7,11 @@ metadata:
 spec:
   nodes:
     names: [node-a, node-b]
+  # One node may fail to drain. A second failed node ends the plan.
+  maxFailedNodes: 1
+  pods:
+    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
+    emptyDir: Refuse
   timeouts:
     node: 5m
   onNodeTimeout: Uncordon

@@ -51,7 +51,7 @@ spec:
         image: busybox:1.37
         env:
         # Both commands run on the machine itself. The first one exits with 0 if a reboot is needed, and with 1 if not. Anything else
-        # is an error. docs/kured.md has the one for Red Hat and its relatives.
+        # is an error. docs/reboots.md has the one for Red Hat and its relatives.
         - {name: IS_REBOOT_REQUIRED, value: test -e /var/run/reboot-required}
         - {name: REBOOT, value: systemctl reboot}
         command:

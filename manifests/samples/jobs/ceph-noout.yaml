@@ -1,18 +1,19 @@
-# Drain each storage node of a Rook cluster, and wait for its reboot. Meanwhile the OSDs of that node have the flag noout, so Ceph
-# does not copy their data elsewhere. Needs the component `jobs`; see docs/jobs.md.
+# This plan drains each storage node of a Rook cluster, and waits for its reboot. Meanwhile the OSDs of that node have the flag noout,
+# so Ceph does not copy their data elsewhere. The plan needs the component `jobs`; see docs/jobs.md.
 #
-# The Jobs have no rights in Kubernetes. They talk to the monitors as a Ceph user that can read the cluster's maps and change noout,
+# The Jobs have no RBAC rights. They talk to the monitors as a Ceph user that can read the cluster's maps and change noout,
 # but cannot read data or keys. Create that user first, with Rook's toolbox:
 #   kubectl --namespace rook-ceph exec deployment/rook-ceph-tools -- ceph auth get-or-create client.drainplan mon \
 #       'allow r, allow command "osd set-group" with flags=noout, allow command "osd unset-group" with flags=noout' |
 #       kubectl --namespace drainplan-jobs create secret generic ceph-noout --from-file=keyring=/dev/stdin
 #   kubectl apply -f manifests/samples/jobs/ceph-noout.yaml
 #   kubectl get drainplan ceph-noout --watch
-# The plan starts at once, on the nodes with the label pool=storage. It only waits for the reboots: add jobs.maintenance, as in
+# The plan starts at once, on the nodes with the label pool=storage. It reboots nothing: for that, add jobs.maintenance as in
 # update-and-reboot.yaml. Add the check for Rook from docs/checks.md too, so that Ceph recovers before the next node starts.
 #
-# With managePodBudgets, Rook itself sets noout on a drained failure domain, by default for 30 minutes, and removes it from all others.
-# So these Jobs set the flag on single OSDs, where Rook leaves it alone. They also remove a flag that you have set on these OSDs.
+# With managePodBudgets, Rook itself sets noout on a drained failure domain, by default for 30 minutes, and removes the flag from all
+# other failure domains. So these Jobs set the flag on single OSDs, where Rook leaves it alone. If you have set noout on these OSDs
+# yourself, the second Job removes your flag too.
 #
 # No test runs this file. The script and the user's rights were tried against one monitor of Ceph 16, but not with Rook or this image.
 apiVersion: v1
@@ -62,7 +63,7 @@ metadata:
   name: ceph-set-noout
   namespace: drainplan-jobs
 spec:
-  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
   suspend: true
   schedule: "@yearly"
   jobTemplate:
@@ -96,7 +97,7 @@ metadata:
   name: ceph-unset-noout
   namespace: drainplan-jobs
 spec:
-  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
   suspend: true
   schedule: "@yearly"
   jobTemplate:
@@ -133,13 +134,18 @@ spec:
     selector:
       matchLabels:
         pool: storage
+  # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
+  maxFailedNodes: 1
+  pods:
+    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
+    emptyDir: Refuse
   timeouts:
     node: 30m
     maintenance: 1h
   jobs:
     beforeDrain: ceph-set-noout
-    # This runs before the uncordon, while the OSDs are still down. They then have mon_osd_down_out_interval, by default ten
-    # minutes, to start.
+    # This Job runs before the node is uncordoned, while the OSDs are still down. The OSDs must then start within
+    # mon_osd_down_out_interval, by default ten minutes.
     afterReturn: ceph-unset-noout
   afterDrain:
     waitFor: Reboot

@@ -1,8 +1,9 @@
-# Drain and reboot a worker with a kernel deadlock. If the deadlock comes back within 24 hours, drain the node and keep it cordoned.
-# Needs node-problem-detector, which sets the condition, and the component `jobs`; see docs/standing-plans.md.
+# This plan drains and reboots a worker with a kernel deadlock. If the deadlock comes back within 24 hours, the plan drains the node and
+# keeps it cordoned. The plan needs node-problem-detector, which sets the condition, and the component `jobs`; see docs/standing-plans.md.
 #   kubectl apply -f manifests/samples/jobs/kernel-deadlock.yaml
 #   kubectl drainplan status kernel-deadlock
-# The plan stays, and acts at any time of the day. A node that does not become empty is not rebooted, and is tried again after an hour.
+# The plan never ends, and acts at any time of the day. If a node does not become empty, the plan does not reboot it, and tries again
+# after an hour.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -11,7 +12,7 @@ metadata:
   annotations:
     drainplan.dev/on-node: "true"
 spec:
-  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
   suspend: true
   schedule: "@yearly"
   jobTemplate:
@@ -21,7 +22,7 @@ spec:
           restartPolicy: Never
           automountServiceAccountToken: false
           nodeSelector: {kubernetes.io/os: linux}
-          # For nsenter: the command runs as root on the machine itself.
+          # nsenter needs hostPID to run the command as root on the machine itself.
           hostPID: true
           hostNetwork: true
           containers:
@@ -46,13 +47,13 @@ spec:
     when:
     - condition: KernelDeadlock
       for: 5m
-    # While more nodes have the condition or are kept cordoned, the plan starts no node.
+    # The plan starts no node while more than 20% of the workers have the condition or are kept cordoned.
     maxSignalled: 20%
   repeat: WhenNeeded
-  # A second node that cannot be drained ends the run. A failed reboot always stops the plan.
+  # One node may fail to drain. A second failed node ends the current run. A failed reboot always stops the plan.
   maxFailedNodes: 1
   pods:
-    # Refuse, the default, leaves a node alone while one of its pods has an emptyDir volume. Evict deletes the data in such volumes.
+    # Evict deletes the data in emptyDir volumes. With Refuse, the default, a pod with an emptyDir volume would block its node.
     emptyDir: Evict
   timeouts:
     node: 15m

@@ -1,11 +1,11 @@
-# Keep the kubelet of every worker at one version, also on nodes that join later. For kubeadm clusters on Debian and Ubuntu with the
-# packages of pkgs.k8s.io. Needs the component `jobs`; see docs/standing-plans.md. Upgrade the control plane first.
+# This plan keeps the kubelet of every worker at one version, also on nodes that join later. It is for kubeadm clusters on Debian and
+# Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/standing-plans.md. Upgrade the control plane first.
 #   kubectl apply -f manifests/samples/jobs/kubelet-version.yaml
 #   kubectl drainplan status kubelet-version
-# The plan stays, and starts at once on each node with the label pool=workers and an older kubelet. For the next patch version, change
-# only kubeletVersion. Another minor version also needs another repository of packages on the machines.
+# The plan never ends. It starts at once on the nodes that have the label pool=workers and an older kubelet. For the next patch version,
+# change only kubeletVersion. For the next minor version, first change the package repository on the machines.
 #
-# The template is that of upgrade-kubelet.yaml, which says how it is tested.
+# The Job template is a copy of the template in upgrade-kubelet.yaml. That file says how the template is tested.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -14,7 +14,7 @@ metadata:
   annotations:
     drainplan.dev/on-node: "true"
 spec:
-  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
   suspend: true
   schedule: "@yearly"
   jobTemplate:
@@ -24,7 +24,7 @@ spec:
           restartPolicy: Never
           automountServiceAccountToken: false
           nodeSelector: {kubernetes.io/os: linux}
-          # For nsenter: the script runs as root on the machine itself.
+          # nsenter needs hostPID to run the script as root on the machine itself.
           hostPID: true
           hostNetwork: true
           containers:
@@ -80,10 +80,10 @@ spec:
       matchLabels:
         pool: workers
   repeat: WhenNeeded
-  # A second node that cannot be drained ends the run. A failed upgrade always stops the plan.
+  # One node may fail to drain. A second failed node ends the current run. A failed upgrade always stops the plan.
   maxFailedNodes: 1
   pods:
-    # Refuse, the default, leaves a node alone while one of its pods has an emptyDir volume. Evict deletes the data in such volumes.
+    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
     emptyDir: Refuse
   timeouts:
     node: 15m

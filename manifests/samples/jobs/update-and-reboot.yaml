@@ -1,12 +1,12 @@
-# Drain each worker, update its packages, and reboot it if an update needs that. For Debian and Ubuntu. Needs the component `jobs`;
-# see docs/jobs.md.
+# This plan drains each worker, updates its packages, and reboots the node if an update needs a reboot. It is for Debian and Ubuntu.
+# It needs the component `jobs`; see docs/jobs.md.
 #   kubectl apply -f manifests/samples/jobs/update-and-reboot.yaml
 #   kubectl get drainplan update-and-reboot --watch
 # The plan starts at once, on the nodes with the label pool=workers. If an update fails, the node is not rebooted: it stays cordoned,
-# and the plan fails. Hold the packages that must keep their version: apt-mark hold kubelet kubeadm.
+# and the plan fails. Before you begin, hold the packages that must keep their version: apt-mark hold kubelet kubeadm.
 #
-# `make test-nodes` runs this file on real kubelets, with stand-ins for apt-get and the reboot. tests/apt.rs runs the script with the
-# real apt-get. No test reboots a machine with systemd.
+# This file is tested on real kubelets, where apt-get and the reboot are imitated. The script alone is also tested with the real
+# apt-get. No test reboots a machine with systemd.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -15,7 +15,7 @@ metadata:
   annotations:
     drainplan.dev/on-node: "true"
 spec:
-  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
   suspend: true
   schedule: "@yearly"
   jobTemplate:
@@ -25,7 +25,7 @@ spec:
           restartPolicy: Never
           automountServiceAccountToken: false
           nodeSelector: {kubernetes.io/os: linux}
-          # For nsenter: the script runs as root on the machine itself.
+          # nsenter needs hostPID to run the script as root on the machine itself.
           hostPID: true
           hostNetwork: true
           containers:
@@ -82,6 +82,11 @@ spec:
     selector:
       matchLabels:
         pool: workers
+  # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
+  maxFailedNodes: 1
+  pods:
+    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
+    emptyDir: Refuse
   timeouts:
     node: 15m
     maintenance: 45m

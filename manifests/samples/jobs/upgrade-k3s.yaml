@@ -1,5 +1,6 @@
-# Drain each node of a k3s cluster, and upgrade k3s on it: first the servers, then the agents. For k3s from the script at get.k3s.io.
-# Needs the component `jobs`; see docs/jobs.md. Set the version in three places below: in the image, and in both plans.
+# These two plans drain each node of a k3s cluster and upgrade k3s: first on the servers, then on the agents. They are for a k3s that
+# the script at get.k3s.io has installed. They need the component `jobs`; see docs/jobs.md.
+# Set the version in three places below: in the image, and in both plans.
 #   kubectl apply -f manifests/samples/jobs/upgrade-k3s.yaml
 #   kubectl get drainplans --watch
 # The plans start at once, on all nodes, and delete the data in emptyDir volumes. A node that has the version already is not touched.
@@ -17,7 +18,7 @@ metadata:
   annotations:
     drainplan.dev/on-node: "true"
 spec:
-  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
   suspend: true
   schedule: "@yearly"
   jobTemplate:
@@ -54,11 +55,13 @@ spec:
       # Servers that run only etcd lack this label. Copy this plan for them, with the key node-role.kubernetes.io/etcd.
       matchExpressions:
       - {key: node-role.kubernetes.io/control-plane, operator: Exists}
-  # A single server needs this, and so do exactly two etcd members. The API server is then down while k3s restarts.
+  # Uncomment the next two lines if you have a single server, or exactly two etcd members. The API server is then down while k3s restarts.
   # pace:
   #   allowControlPlaneOutage: true
+  # One node may fail to drain. A second failed node ends the plan. A failed upgrade always stops the plan.
+  maxFailedNodes: 1
   pods:
-    # The metrics-server of k3s has such a volume, and would block its node.
+    # Evict deletes the data in emptyDir volumes. With Refuse, the default, the metrics-server of k3s would block its node.
     emptyDir: Evict
   timeouts:
     node: 15m
@@ -69,7 +72,8 @@ spec:
     waitFor: Upgrade
     kubeletVersion: v1.35.2+k3s1
 ---
-# This plan waits (AwaitingControlPlane) while the plan above has servers to do. Keep it last, so that it is created last.
+# This plan waits (AwaitingControlPlane) while the plan above has servers to upgrade. Keep this plan at the end of the file, so that
+# kubectl creates it last.
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:
@@ -80,7 +84,10 @@ spec:
       matchExpressions:
       - {key: node-role.kubernetes.io/control-plane, operator: DoesNotExist}
       - {key: node-role.kubernetes.io/etcd, operator: DoesNotExist}
+  # One node may fail to drain. A second failed node ends the plan. A failed upgrade always stops the plan.
+  maxFailedNodes: 1
   pods:
+    # Evict deletes the data in emptyDir volumes. With Refuse, the default, the metrics-server of k3s would block its node.
     emptyDir: Evict
   timeouts:
     node: 15m

@@ -1,12 +1,13 @@
-# Drain each worker, and upgrade its kubelet to another patch version. For kubeadm clusters on Debian and Ubuntu with the packages
-# of pkgs.k8s.io. Needs the component `jobs`; see docs/jobs.md. Upgrade the control plane first, and set kubeletVersion below.
+# This plan drains each worker, and upgrades its kubelet to another patch version. It is for kubeadm clusters on Debian and Ubuntu with
+# the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/jobs.md.
+# Upgrade the control plane first, and set kubeletVersion at the end of this file.
 #   kubectl apply -f manifests/samples/jobs/upgrade-kubelet.yaml
 #   kubectl get drainplan upgrade-kubelet --watch
 # The plan starts at once, on the nodes with the label pool=workers. If the Job fails, its node stays cordoned, and the plan fails.
-# A node that has the version already is not touched.
+# The plan does not touch a node that already has the version.
 #
-# `make test-nodes` runs this file, and real kubelets go from 1.34.0 to 1.34.3. It has stand-ins for apt-get, apt-mark, kubeadm and
-# systemctl. tests/apt.rs runs the script with the real apt-get and apt-mark. No test runs the real kubeadm or systemctl.
+# This file is tested on real kubelets, from 1.34.0 to 1.34.3, where apt-get, apt-mark, kubeadm and systemctl are imitated. The script
+# alone is also tested with the real apt-get and apt-mark. No test runs the real kubeadm or systemctl.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -15,7 +16,7 @@ metadata:
   annotations:
     drainplan.dev/on-node: "true"
 spec:
-  # This is only a template: the plan creates the Jobs, and the schedule is never used.
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
   suspend: true
   schedule: "@yearly"
   jobTemplate:
@@ -25,7 +26,7 @@ spec:
           restartPolicy: Never
           automountServiceAccountToken: false
           nodeSelector: {kubernetes.io/os: linux}
-          # For nsenter: the script runs as root on the machine itself.
+          # nsenter needs hostPID to run the script as root on the machine itself.
           hostPID: true
           hostNetwork: true
           containers:
@@ -80,6 +81,11 @@ spec:
     selector:
       matchLabels:
         pool: workers
+  # One node may fail to drain. A second failed node ends the plan. A failed upgrade always stops the plan.
+  maxFailedNodes: 1
+  pods:
+    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
+    emptyDir: Refuse
   timeouts:
     node: 15m
     maintenance: 20m
