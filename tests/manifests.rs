@@ -230,14 +230,48 @@ fn samples_use_only_existing_fields() {
 }
 
 #[test]
-fn standing_samples_are_valid_and_show_their_limits() {
+fn samples_limit_failed_nodes_and_show_the_policy_for_empty_dirs() {
+    let samples = [documents("samples"), documents("samples/jobs"), documents("gitops")].concat();
+    let plans: Vec<_> = samples.iter().filter(|(_, written)| written["kind"] == "DrainPlan").collect();
+    for (file, written) in &plans {
+        let spec = &written["spec"];
+        assert!(
+            matches!(spec["maxFailedNodes"].as_u64(), Some(0 | 1)),
+            "{file}: set maxFailedNodes to 0 or 1"
+        );
+        assert!(spec["pods"]["emptyDir"].is_string(), "{file}: set pods.emptyDir");
+    }
+    assert!(plans.len() >= 16, "only {} plans", plans.len());
+}
+
+#[test]
+fn helm_commands_set_or_keep_the_limit_of_cordoned_nodes() {
+    for page in [include_str!("../docs/install.md"), include_str!("../charts/drainplan/README.md")] {
+        let joined = page.replace("\\\n>", "");
+        let commands: Vec<&str> = joined
+            .lines()
+            .filter(|line| line.starts_with("$ helm install ") || line.starts_with("$ helm upgrade "))
+            .collect();
+        assert!(!commands.is_empty(), "{page}");
+        for command in commands {
+            let needed = if command.contains("install ") {
+                "--set maxCordonedNodes="
+            } else {
+                "--reset-then-reuse-values"
+            };
+            assert!(command.contains(needed), "{command} lacks {needed}");
+        }
+    }
+}
+
+#[test]
+fn standing_samples_are_valid_and_have_their_templates() {
     let samples = [documents("samples"), documents("samples/jobs")].concat();
     let standing: Vec<_> =
         samples.iter().filter(|(_, plan)| plan["spec"]["repeat"] == "WhenNeeded").collect();
     for (file, written) in &standing {
         let spec = serde_json::from_value::<DrainPlan>(written.clone()).unwrap().spec;
         assert_eq!(spec.signal_problem(), None, "{file}");
-        assert!(spec.max_failed_nodes.is_some() && written["spec"]["pods"]["emptyDir"].is_string(), "{file}");
         if let Some(job) = written["spec"]["jobs"]["maintenance"].as_str() {
             let is_template =
                 |object: &Value| object["kind"] == "CronJob" && object["metadata"]["name"] == job;

@@ -1,33 +1,36 @@
-# Values of the drainplan chart. Every field is optional.
+# The values of the drainplan chart. Every value is optional, but you should set maxCordonedNodes. See docs/install.md.
 
 image:
   repository: drainplan-controller
-  # Default: the version of the chart
+  # The tag of the image. Default: the version of the chart
   tag: ""
-  # For example sha256:4f53…; it takes precedence over the tag
+  # The digest of the image, for example sha256:4f53…. If you set a digest, the tag is ignored.
   digest: ""
   # Always, IfNotPresent or Never. Default: IfNotPresent
   pullPolicy: ""
 imagePullSecrets: []
 
-# One replica drains nodes; the others take over when it fails.
+# The number of controller pods. One pod is the leader and drains nodes. Another pod takes over if the leader fails.
 replicas: 2
 
-# Runs no DrainPlan, and has no permission to evict a pod or to change a node. The controller then only explains the drains of other
-# programs, and reports budgets that would block a drain.
+# If true, the controller runs no DrainPlan, and has no RBAC right to evict a pod or to change a node. It only explains the drains of
+# other programs, and reports PodDisruptionBudgets that would block a drain.
 readOnly: false
 
-# Maximum number of nodes that all plans together keep cordoned: a number, or a percentage of all nodes such as 20%.
+# How many nodes all plans together may keep cordoned (--max-cordoned-nodes): a number, or a percentage of all nodes.
+# Begin with 20%. A percentage is rounded down, but always allows one node: 20% is 2 of 14 nodes, and 1 of 3 nodes.
 # Default: no limit
 maxCordonedNodes: ""
 
 # The log filter, for example info, debug or info,drainplan=debug. Default: info
 logLevel: ""
 
-# More flags of `drainplan-controller --help`, for example [--kube-api-qps=200]. They override those that the chart sets.
-# With ["--listen=[::]:9090"] the probes, the PodMonitor and the NetworkPolicy use that port, too.
+# More flags for the controller, for example [--kube-api-qps=200]. `drainplan-controller --help` lists all flags.
+# These flags override the flags that the chart sets.
+# If you change the port with ["--listen=[::]:9090"], the probes, the PodMonitor and the NetworkPolicy use the new port too.
 extraArgs: []
 
+# These values apply to the pods of the controller.
 resources:
   requests: {cpu: 50m, memory: 128Mi}
   limits: {memory: 1Gi}
@@ -38,18 +41,19 @@ podLabels: {}
 podAnnotations: {}
 
 networkPolicy:
-  # Only Prometheus may connect to the controller.
+  # Creates a NetworkPolicy, so that only Prometheus can connect to the controller. Outgoing connections are not limited.
   enabled: true
-  # The peers that may connect. Default: the namespace monitoring, and namespaces with the label metrics: enabled
+  # The NetworkPolicy peers that may connect. Default: the namespace monitoring, and namespaces with the label metrics: enabled
   from: []
 
 crds:
-  # Installs and upgrades the DrainPlan resource. `helm uninstall` keeps it, because all plans would be deleted with it.
+  # Installs and upgrades the DrainPlan CRD. `helm uninstall` keeps the CRD, because deleting a CRD deletes all its objects.
   enabled: true
 
-# The Prometheus that answers the queries of plans (checks). The Secrets and the ConfigMap are in the namespace of the release.
+# The Prometheus server that answers the queries in a plan's spec.checks.
+# Create the Secrets and the ConfigMap first, in the namespace of the release. The controller's pods do not start without them.
 prometheus:
-  # For example http://prometheus-operated.monitoring.svc:9090. It may have a path prefix and parameters.
+  # For example http://prometheus-operated.monitoring.svc:9090. The URL may have a path prefix and parameters.
   url: ""
   # The tenant of Mimir or Cortex, for the header X-Scope-OrgID
   tenant: ""
@@ -78,52 +82,58 @@ proxy:
   # More hosts, domains and networks to reach directly (NO_PROXY), besides .svc and .cluster.local. Example: [.example.com, 10.0.0.0/8]
   noProxy: []
 
-# Messages about plans, for Slack or another receiver of its webhooks.
+# Chat messages about plans, for Slack or any service that accepts Slack's webhook format. See docs/notifications.md.
 notifications:
-  # The address of the webhook: the name of a Secret in the namespace of the release, and the key in it
+  # The name of a Secret that contains the URL of the webhook, and the key of the URL in that Secret.
+  # Create the Secret first, in the namespace of the release.
   secret: ""
   key: url
   # The name of this cluster in the messages
   clusterName: ""
 
-# For clusters with the Prometheus Operator and Grafana.
+# Monitoring of the controller, for clusters with the Prometheus Operator and Grafana. See docs/metrics.md.
 monitoring:
+  # Creates a PodMonitor, so that Prometheus scrapes the controller.
   podMonitor: false
+  # Creates a PrometheusRule with the alerts.
   alerts: false
-  # A ConfigMap that the sidecar of Grafana loads
+  # Creates a ConfigMap with the dashboard, which the sidecar of Grafana loads.
   dashboard: false
   # Labels of the PodMonitor and the PrometheusRule. kube-prometheus-stack ignores both without {release: NAME-OF-ITS-RELEASE}
   labels: {}
 
-# Optional parts with more permissions. manifests/components explains each.
+# Optional components. Each component needs more RBAC rights, which docs/rbac.md lists.
 components:
-  # Moves a pod with an extra replica of its Deployment (pods.surge)
+  # Lets a plan move a blocked pod by adding a replica to its Deployment (spec.pods.surge).
   surge: false
-  # Deletes pods at a node's deadline (onNodeTimeout: DeletePods)
+  # Lets a plan delete the pods that are still on a node at its deadline (spec.onNodeTimeout: DeletePods).
   deletePods: false
-  # Reboots nodes that need it, as kured does
+  # Runs a privileged DaemonSet that labels the nodes that need a reboot, and reboots a node when a plan has drained it.
   reboot: false
-  # Runs Jobs for each node (jobs), from templates in the namespace drainplan-jobs. The controller can then become root on all nodes.
+  # Lets a plan run Jobs for each node (spec.jobs), from templates in the namespace drainplan-jobs.
+  # The controller can then become root on all nodes.
   jobs: false
 
-# For components.reboot. Both commands run on the machine itself, in `sh -c`.
+# The settings of components.reboot. Both commands run on the machine itself, in `sh -c`. See docs/reboots.md.
 reboot:
-  # Exits with 0 if the machine needs a reboot, and with 1 if not. Default: test -e /var/run/reboot-required
+  # This command must exit with 0 if the machine needs a reboot, and with 1 if not. Default: test -e /var/run/reboot-required
   sentinelCommand: ""
-  # Default: systemctl reboot
+  # This command reboots the machine. Default: systemctl reboot
   rebootCommand: ""
   # An image with busybox, for example from your own registry. Default: busybox:1.37
   helperImage: ""
-  # The nodes that get the privileged pod. Default: all with Linux
+  # The nodes that get the privileged pod. Default: all Linux nodes
   nodeSelector: {}
-  # Default: all taints are tolerated
+  # The tolerations of the privileged pod. Default: all taints are tolerated
   tolerations: []
-  # Secrets in the namespace drainplan-reboot, such as [{name: registry}]. Default: as in imagePullSecrets
+  # Pull Secrets in the namespace drainplan-reboot, such as [{name: registry}]. Default: the top-level imagePullSecrets
   imagePullSecrets: []
-  # The DrainPlan drainplan-reboot, which drains and reboots each node that needs it. Without a plan no node is rebooted.
+  # Creates the DrainPlan drainplan-reboot, which takes each node that needs a reboot. Without a plan no node is rebooted.
   plan:
     enabled: false
-    # Fields of the plan's spec, over the defaults in docs/kured.md. Without windows, nodes are rebooted at any time. Example:
+    # Fields of the plan's spec. They override the chart's defaults, which docs/reboots.md lists.
+    # Without windows, nodes are rebooted at any time. Example:
     # {windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}], pods: {emptyDir: Evict}}
-    # With a pace.maxConcurrentNodes above 1, or a percentage, pace.order is Fastest unless you set it or nodes.names.
+    # If pace.maxConcurrentNodes is above 1 or is a percentage, the chart also sets pace.order: Fastest.
+    # The chart does not do that if you set pace.order or nodes.names yourself.
     spec: {}
