@@ -3,9 +3,10 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
 
 use drainplan::api::{Canary, DrainPlanSpec};
+use jiff::SignedDuration;
 use serde_json::{Value, json};
 
-use super::readme::documented_defaults;
+use super::fields::documented_defaults;
 
 /// Returns all values of a spec as the planner reads them.
 fn in_effect(spec: &Value) -> String {
@@ -84,7 +85,7 @@ fn another(field: &str, default: &Value) -> Value {
 
 #[test]
 fn an_absent_field_has_the_documented_value() {
-    let defaults = documented_defaults().into_iter().filter(|(_, default)| !default.is_empty());
+    let defaults = documented_defaults().into_iter().filter(|(field, _)| !field.contains("[]"));
     let mut compared = 0;
     for (field, default) in defaults {
         let default = serde_json::from_str(&default).unwrap_or(Value::String(default));
@@ -102,4 +103,18 @@ fn an_absent_field_has_the_documented_value() {
         compared += 1;
     }
     assert!(compared > 30, "only {compared} defaults");
+}
+
+#[test]
+fn an_absent_field_of_a_signal_or_a_check_has_the_documented_value() {
+    let spec = json!({
+        "nodes": {"names": ["a"], "when": [{"condition": "KernelDeadlock"}]},
+        "checks": [{"name": "up", "query": "up == 0"}],
+    });
+    let spec: DrainPlanSpec = serde_json::from_value(spec).unwrap();
+    let defaults = documented_defaults();
+    let duration = |field: &str| defaults[field].parse::<SignedDuration>().unwrap();
+    assert_eq!(spec.checks[0].duration(), duration("checks[].for"));
+    assert_eq!(spec.nodes.when[0].duration(), duration("nodes.when[].for"));
+    assert_eq!(spec.nodes.when[0].status(), defaults["nodes.when[].status"].trim_matches('"'));
 }

@@ -3,6 +3,7 @@
 
 mod defaults;
 mod doctor;
+mod fields;
 mod gitops;
 mod limits;
 mod manifests;

@@ -1,13 +1,11 @@
 //! README.md, CONTRIBUTING.md and docs/ are complete: no empty code block, no broken link, every finding about a budget,
-//! every field of the resource with its default, and only files and functions that exist.
+//! every phase, every page in the index, and only files and functions that exist.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
-
-use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::JSONSchemaProps;
 
 /// README.md, and the pages of docs/ and e2e/.
 fn pages() -> BTreeMap<PathBuf, String> {
@@ -41,12 +39,47 @@ fn anchor(heading: &str) -> String {
     kept.chars().filter(|c| c.is_alphanumeric() || matches!(c, '-' | '_')).collect()
 }
 
+/// Returns the targets of the inline links of a page.
+fn link_targets(page: &str) -> impl Iterator<Item = &str> {
+    page.split("](").skip(1).filter_map(|rest| rest.split(')').next())
+}
+
+/// Returns the links to the reader's own machine: inline links, definitions of references, and autolinks.
+fn local_links(page: &str) -> Vec<&str> {
+    let starts = ["](", "]: ", "<"].into_iter().flat_map(|opening| page.split(opening).skip(1));
+    let targets = starts.filter_map(|rest| rest.split([')', '>', ' ', '\n']).next());
+    targets.filter(|target| target.contains("//127.0.0.1") || target.contains("//localhost")).collect()
+}
+
+#[test]
+fn no_link_leads_to_localhost() {
+    let sample =
+        "[a](http://127.0.0.1:8000/) <http://localhost> `http://localhost:1`\n[b]: http://localhost/b";
+    assert_eq!(local_links(sample), ["http://127.0.0.1:8000/", "http://localhost/b", "http://localhost"]);
+    for (path, page) in pages() {
+        let links = local_links(&page);
+        assert!(links.is_empty(), "{}: {links:?}", path.display());
+    }
+}
+
+#[test]
+fn the_index_links_every_page() {
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
+    let mut unlinked = pages();
+    unlinked.retain(|path, _| path.starts_with(&docs));
+    let index = unlinked.remove(&docs.join("README.md")).unwrap();
+    assert!(unlinked.len() > 20, "only {} pages", unlinked.len());
+    for file in link_targets(&index).filter_map(|target| target.split('#').next()) {
+        unlinked.remove(&docs.join(file));
+    }
+    assert!(unlinked.is_empty(), "docs/README.md has no link to {:?}", unlinked.keys());
+}
+
 #[test]
 fn links_lead_to_files_and_headings_that_exist() {
     let (pages, mut links, mut broken) = (pages(), 0, Vec::new());
     for (path, page) in &pages {
-        let targets = page.split("](").skip(1).filter_map(|rest| rest.split(')').next());
-        for target in targets.filter(|target| !target.contains("://")) {
+        for target in link_targets(page).filter(|target| !target.contains("://")) {
             links += 1;
             let (file, heading) = target.split_once('#').unwrap_or((target, ""));
             let file = if file.is_empty() { path.clone() } else { path.parent().unwrap().join(file) };
@@ -66,26 +99,6 @@ fn links_lead_to_files_and_headings_that_exist() {
     assert!(links > 50, "only {links} links");
 }
 
-/// Collects the fields that need a row: those without subfields that have rows.
-fn fields(
-    schema: &JSONSchemaProps,
-    path: &str,
-    rows: &BTreeMap<String, String>,
-    found: &mut BTreeMap<String, String>,
-) {
-    // docs/upgrade.md lists the old names.
-    let is_old = |description: &str| description.starts_with("Deprecated: ");
-    for (name, property) in schema.properties.iter().flatten() {
-        let description = property.description.clone().unwrap_or_default();
-        let path = if path.is_empty() { name.clone() } else { format!("{path}.{name}") };
-        if rows.keys().any(|row| row.starts_with(&format!("{path}."))) {
-            fields(property, &path, rows, found);
-        } else if !is_old(&description) {
-            found.insert(path, description);
-        }
-    }
-}
-
 #[test]
 fn docs_explain_every_finding_about_a_budget() {
     let page = include_str!("../docs/find-blocking-budgets.md");
@@ -96,7 +109,7 @@ fn docs_explain_every_finding_about_a_budget() {
 
 #[test]
 fn docs_explain_every_phase() {
-    let page = include_str!("../docs/fields.md");
+    let page = include_str!("../docs/status.md");
     let crd = serde_json::to_value(drainplan::api::crd()).unwrap();
     let status = crd.pointer("/spec/versions/0/schema/openAPIV3Schema/properties/status/properties").unwrap();
     for (table, path) in [("plan", "/phase/enum"), ("node", "/nodes/items/properties/phase/enum")] {
@@ -105,39 +118,6 @@ fn docs_explain_every_phase() {
         let listed: Vec<&str> = lines.filter_map(|line| line.split('`').nth(1)).collect();
         let phases = status.pointer(path).unwrap().as_array().unwrap();
         assert_eq!(listed, phases.iter().filter_map(|phase| phase.as_str()).collect::<Vec<_>>());
-    }
-}
-
-/// Returns the fields in the tables of docs/fields.md, each with its default. That is empty for a field without one.
-pub fn documented_defaults() -> BTreeMap<String, String> {
-    let page = fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/fields.md")).unwrap();
-    let tables = page.split("| field | means | default |").skip(1);
-    let lines = tables.flat_map(|table| table.lines().skip(2).take_while(|line| line.starts_with('|')));
-    lines
-        .flat_map(|line| {
-            let cells: Vec<&str> = line.trim_matches('|').split(" | ").map(str::trim).collect();
-            let names = cells[0].split(',').map(|name| name.trim().trim_matches('`').to_owned());
-            let default = cells[2].split('`').nth(1).unwrap_or_default().to_owned();
-            names.map(move |name| (name, default.clone())).collect::<Vec<_>>()
-        })
-        .collect()
-}
-
-#[test]
-fn docs_list_every_field_with_the_default_of_its_description() {
-    let rows = documented_defaults();
-    let crd = drainplan::api::crd();
-    let schema = crd.spec.versions[0].schema.as_ref().unwrap().open_api_v3_schema.as_ref().unwrap();
-    let mut found = BTreeMap::new();
-    fields(&schema.properties.as_ref().unwrap()["spec"], "", &rows, &mut found);
-    assert_eq!(rows.keys().collect::<BTreeSet<_>>(), found.keys().collect::<BTreeSet<_>>());
-    for (field, default) in rows.iter().filter(|(_, default)| !default.is_empty()) {
-        let description = found[field].replace('\n', " ");
-        let mut texts =
-            ["Default: ", "default is "].into_iter().flat_map(|before| description.split(before).skip(1));
-        let says_default = texts
-            .any(|text| text.strip_prefix(default.as_str()).is_some_and(|rest| rest.starts_with(['.', ';'])));
-        assert!(says_default, "the default of {field} is {default}; its description is: {description}");
     }
 }
 
