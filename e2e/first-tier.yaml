@@ -55,6 +55,7 @@ results of Jobs: 401
 
 # The controller
 schema: 6
+examples of the manual: 420
 protobuf: 29
 crash: 5
 permissions: 23

@@ -22,6 +22,7 @@ mod gitops;
 mod jobs;
 mod lasting;
 mod maintenance;
+mod manual;
 mod metrics;
 mod network;
 mod new_plans;
@@ -98,6 +99,7 @@ pub fn tests() -> Result<Vec<Test>> {
         versions::cases(),
         windows::cases(),
         maintenance::cases(),
+        manual::cases(),
         other_drains::cases(),
         overnight::cases(),
         quorum::cases(),
