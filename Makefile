@@ -80,6 +80,7 @@ clippy-quick: # Runs clippy once, on the code, all tests and the benchmarks.
 clippy: clippy-quick # Also runs clippy with the features of the shipped programs, and of the pure core.
 	@$(STAGE) "lints of the programs as shipped" cargo clippy --locked --bins -- -D warnings
 	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
+	@$(STAGE) "lints of the site's server" clippy-driver --edition 2024 -D warnings --emit metadata --out-dir $(DEBUG) site/serve.rs
 
 scripts-check: # Lints shell and JavaScript files, except those in hack/lint/exempt. Needs shellcheck and Node.js.
 	@$(STAGE) "lints of scripts" hack/lint/run

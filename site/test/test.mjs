@@ -2,7 +2,7 @@
 //   make site-check ONLY=WORD
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -367,8 +367,47 @@ test('a slow phone paints the lab almost as soon as a single sentence', async ()
   }
 });
 
+test('the search of the manual leads to the page of a term', async () => {
+  for (const [term, path] of [['RBAC', 'rbac.html'], ['maxFailedNodes', 'fields.html'], ['BudgetNeverAllows', 'reasons.html'], ['pace.soak', 'fields.html']]) {
+    const page = await open('index.html');
+    await page.getByLabel('Toggle Searchbar').click();
+    await page.getByRole('searchbox').fill(term);
+    await page.getByRole('searchbox').press('End');
+    await page.locator(`#mdbook-searchresults li:nth-child(-n+3) a[href*="${path}"]`).first().click();
+    await page.waitForURL((url) => url.pathname === `/docs/${path}`);
+    await close(page);
+  }
+});
+
+test('on a phone the keyboard opens the menu, which has the chapters of the index', async () => {
+  const page = await open('index.html', { viewport: { width: 360, height: 800 } });
+  await page.getByRole('button', { name: 'Toggle Table of Contents' }).press('Enter');
+  assert.deepEqual(await page.locator('.part-title').allTextContents(), readFileSync('docs/README.md', 'utf8').match(/(?<=^## ).+/gm));
+  await page.locator('#mdbook-sidebar').getByRole('link', { name: 'How a plan works' }).click();
+  await page.waitForURL('**/docs/how-a-plan-works.html');
+  await close(page);
+});
+
+test('each link of the manual leads to a page and a heading that exist', async () => {
+  const paths = readdirSync('target/site', { recursive: true }).filter((path) => path.endsWith('.html') && !path.startsWith('lab/'));
+  assert.ok(paths.length > 30, `only ${paths}`);
+  const page = await open('index.html');
+  const broken = [];
+  for (const path of paths) {
+    await page.goto(new URL(path, address).href);
+    const links = await page.locator('a[href], img').evaluateAll((all) => all.map((link) => link.href ?? link.src));
+    for (const link of [...new Set(links)].map((link) => new URL(link)).filter((link) => link.hostname === '127.0.0.1')) {
+      const file = `target/site${link.pathname.replace(/\/$/, '/index.html')}`;
+      const exists = link.href.startsWith(address) && existsSync(file);
+      if (!exists || (link.hash && !readFileSync(file, 'utf8').includes(`id="${link.hash.slice(1)}"`))) broken.push(`${path}: ${link}`);
+    }
+  }
+  assert.deepEqual(broken, []);
+  await close(page);
+});
+
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-for (const path of ['index.html', 'lab/', 'lab/#cluster', 'docs/tutorial.html', 'docs/reasons.html']) {
+for (const path of ['index.html', 'lab/', 'lab/#cluster', 'docs/tutorial.html', 'docs/reasons.html', 'docs/fields.html', 'docs/how-a-plan-works.html']) {
   for (const [width, colorScheme] of [[360, 'dark'], [1400, 'light']]) {
     test(`${path} is accessible and fits ${width} pixels (${colorScheme})`, async () => {
       const page = await open(path, { viewport: { width, height: 900 }, colorScheme });

@@ -1,12 +1,19 @@
-//! Serves a site on 127.0.0.1.
+//! Serves the built site on 127.0.0.1: `site DIRECTORY PORT`. Unlike `mdbook serve`, it shows exactly the files that a web server would get.
 
 use std::io::{self, BufRead as _, BufReader, Write as _};
 use std::net::{Ipv4Addr, TcpListener, TcpStream};
 use std::path::{Component, Path};
-use std::{fs, thread};
+use std::{env, fs, thread};
+
+fn main() -> io::Result<()> {
+    match env::args().skip(1).collect::<Vec<_>>().as_slice() {
+        [directory, port] => serve(Path::new(directory), port.parse().map_err(io::Error::other)?),
+        _ => Err(io::Error::other("usage: site DIRECTORY PORT")),
+    }
+}
 
 /// Serves a directory until the program is ended. Port 0 is any free one.
-pub fn serve(site: &Path, port: u16) -> io::Result<()> {
+fn serve(site: &Path, port: u16) -> io::Result<()> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))?;
     println!("http://{}/", listener.local_addr()?);
     for stream in listener.incoming() {
@@ -57,6 +64,7 @@ fn answer(mut stream: TcpStream, site: &Path) -> io::Result<()> {
         Some("png") => "image/png",
         Some("svg") => "image/svg+xml",
         Some("wasm") => "application/wasm",
+        Some("woff2") => "font/woff2",
         _ => "text/plain; charset=utf-8",
     };
     let length = content.len();
