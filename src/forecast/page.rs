@@ -178,7 +178,7 @@ fn idle_end(forecast: &Forecast, last: Timestamp) -> String {
     let why = if forecast.blocked_nodes() > 0 {
         "It waits for the nodes below, in case somebody frees them, and then gives up (<code>timeouts.idle</code>)."
     } else {
-        "It waits until its last node and the moved pods have stayed well."
+        "It waits until its last node and the moved pods have stayed healthy."
     };
     format!(
         "<p>The last node is done at {}. The plan goes on for {} after that. {why}</p>\n",
