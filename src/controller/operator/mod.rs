@@ -107,9 +107,11 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
     });
     tokio::select! {
         biased;
-        () = shutdown.cancelled() => return tasks.finish(SERVER).await,
+        result = tasks.run_until(&shutdown) => {
+            result?;
+            return tasks.finish(SERVER).await;
+        }
         () = wait_for_plans(&client, &server, &health) => {}
-        error = tasks.unexpected_end() => return Err(error),
     }
 
     let rate_limit = RateLimit::per_second(options.kube_api_qps);
@@ -166,11 +168,7 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         Ok(())
     });
 
-    let mut result = tokio::select! {
-        biased;
-        () = shutdown.cancelled() => Ok(()),
-        error = tasks.unexpected_end() => Err(error),
-    };
+    let mut result = tasks.run_until(&shutdown).await;
     if let Err(error) = &result {
         tracing::error!("shutting down: {}", error_text::sentence(error));
     }

@@ -109,6 +109,20 @@ impl BackgroundTasks {
         }
     }
 
+    /// Waits for the shutdown. Fails if a task ends before it.
+    pub async fn run_until(&mut self, shutdown: &CancellationToken) -> anyhow::Result<()> {
+        tokio::select! {
+            biased;
+            // A task on another thread can notice the shutdown, and end, before this task notices it.
+            Some((name, result)) = self.next_end() => {
+                result?;
+                anyhow::ensure!(shutdown.is_cancelled(), "{name} ended unexpectedly");
+            }
+            () = shutdown.cancelled() => {}
+        }
+        Ok(())
+    }
+
     /// Waits until the task `name` has ended. Returns the first error of the tasks that end meanwhile.
     pub async fn finish(&mut self, name: &str) -> anyhow::Result<()> {
         let mut result = Ok(());
@@ -144,6 +158,22 @@ mod tests {
         tasks.spawn("the loop", async { panic!("a bug") });
         let error = tasks.unexpected_end().await.to_string();
         assert!(error.starts_with("the loop ended abnormally: ") && error.contains("a bug"), "{error}");
+    }
+
+    #[tokio::test]
+    async fn a_task_may_end_only_after_the_shutdown_has_begun() {
+        let (mut tasks, shutdown) = (BackgroundTasks::default(), CancellationToken::new());
+        tasks.spawn("the server", async { Ok(()) });
+        assert_eq!(
+            tasks.run_until(&shutdown).await.unwrap_err().to_string(),
+            "the server ended unexpectedly"
+        );
+        let signal = shutdown.clone();
+        tasks.spawn("the server", async move {
+            signal.cancel();
+            Ok(())
+        });
+        tasks.run_until(&shutdown).await.unwrap();
     }
 
     #[tokio::test]
