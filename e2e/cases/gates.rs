@@ -217,7 +217,8 @@ async fn says_what_the_next_node_waits_for(env: CaseEnv) -> Result<()> {
     env.namespace.all_ready("db", 1).await?;
     let [a, b] = &env.nodes(["a", "b"], 110).await?;
     let mut spec = over(&[a.clone(), b.clone(), blocked.clone()], "15m", "Uncordon");
-    spec["pace"] = json!({"soak": "1h"});
+    // The new nodes of other cases are not Ready for a moment, which would change the reason.
+    spec["pace"] = json!({"soak": "1h", "maxUnhealthyNodes": "100%"});
     spec["afterDrain"]["waitFor"] = json!("Release");
     let plan = env.plan("plan", spec).await?;
     let (name, testbed) = (env.named("plan"), &env.installation.testbed);
