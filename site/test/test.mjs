@@ -389,7 +389,8 @@ test('on a phone the keyboard opens the menu, which has the chapters of the inde
 });
 
 test('each link of the manual leads to a page and a heading that exist', async () => {
-  const paths = readdirSync('target/site', { recursive: true }).filter((path) => path.endsWith('.html') && !path.startsWith('lab/'));
+  // toc.html is no page, but a frame with the menu, which each page has too.
+  const paths = readdirSync('target/site', { recursive: true }).filter((path) => path.endsWith('.html') && !path.startsWith('lab/') && path !== 'toc.html');
   assert.ok(paths.length > 30, `only ${paths}`);
   const page = await open('index.html');
   const broken = [];
