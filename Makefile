@@ -12,14 +12,16 @@ DEBUG := $(or $(CARGO_TARGET_DIR),target)/debug
 BUILD := cargo build --locked --bins --examples
 FUZZ := cargo test --locked --test fuzz
 # Long runs are several times as fast with optimizations. They still notice overflows.
-LONG_FUZZ := $(FUZZ) --profile bench --config profile.bench.package.drainplan.overflow-checks=true
+OPTIMIZED := --profile bench --config profile.bench.package.drainplan.overflow-checks=true
+LONG_FUZZ := $(FUZZ) $(OPTIMIZED)
+SEARCH := cargo test --locked --test search
 # The one runner of all tests on control planes. Names of tests follow.
 E2E := cargo test --locked --test e2e --
 PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features planted --
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
-SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted parity parity-errors e2e-slow
+SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted search search-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
@@ -29,8 +31,8 @@ help:
 
 check: fmt-check clippy-quick unit ## Checks the format, and runs clippy and the unit tests. For each commit.
 
-test: ## Runs make check, all lints, a short fuzz run, and one case for each capability on a real control plane. [PLANES=5]
-	@start=$$(date +%s); $(MAKE) disk-space check lints fuzz-quick first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+test: ## Runs make check, all lints, a short fuzz run and search, and one case for each capability on a real control plane. [PLANES=5]
+	@start=$$(date +%s); $(MAKE) disk-space check lints fuzz-quick search-quick first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
 test-extended: ## Runs the other cases, the situations, the demo and the tutorial. For a change that touches them. [PLANES=5]
 	@start=$$(date +%s); $(MAKE) disk-space download-check second-tier tutorial-check && echo && echo "make test-extended: all passed in $$(($$(date +%s) - start)) s"
@@ -123,6 +125,16 @@ fuzz-long: # Runs fuzz for 1,000,000 steps and outlooks for 20,000 clusters.
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
 	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" hack/planted/run $(LONG_FUZZ) --features planted
+
+.PHONY: search search-quick search-planted
+search: # Searches all interleavings of plans, a command, the reboot agent and a person for a broken promise. [DISTURBANCES=3 ONLY=word]
+	@$(STAGE) "search" env DISTURBANCES=$(or $(DISTURBANCES),3) ONLY="$(ONLY)" $(SEARCH) $(OPTIMIZED)
+
+search-quick: # Runs search with one disturbance.
+	@$(STAGE) "search: one disturbance" env DISTURBANCES=1 ONLY= $(SEARCH)
+
+search-planted: # Checks that search finds each deliberate error.
+	@$(STAGE) "deliberate errors" env PLANTED=all hack/planted/run $(SEARCH) --features planted
 
 monitoring-check: # Tests the alerts and the dashboard with promtool, which Go builds first: about 5 minutes, once.
 	@$(STAGE) "alerts and dashboard" hack/monitoring/check

@@ -101,7 +101,7 @@ spec:
 
                       Possible enum values:
                        - `KeepCordoned`: Leave the node cordoned. The annotation drainplan.dev/kept-cordoned names the plan.
-                       - `Uncordon`: Uncordon the node, unless it was cordoned before the plan started it.
+                       - `Uncordon`: Uncordon the node, unless a person has cordoned it, or another plan keeps it out for a fault.
                     enum:
                     - KeepCordoned
                     - Uncordon
@@ -563,7 +563,7 @@ spec:
                       WhenNeeded.
 
                       Possible enum values:
-                       - `Drain`: Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning.
+                       - `Drain`: Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning. A repeating plan still skips a node that another plan keeps cordoned.
                        - `Skip`: Do not drain the node. If the node is still cordoned when all other nodes have ended, it gets the phase Skipped.
                     enum:
                     - Drain
@@ -1036,8 +1036,8 @@ spec:
                 type: string
               suspend:
                 description: |-
-                  Pauses the plan. While this field is true, the plan starts no node and evicts no pod. The deadlines of the nodes in
-                  progress still apply. Default: false.
+                  Pauses the plan. While this field is true, the plan starts no node, evicts no pod and orders no maintenance. A node that
+                  reaches its deadline because of the pause is Pending again. Default: false.
                 type: boolean
               timeouts:
                 description: >-
@@ -2020,8 +2020,8 @@ spec:
                   keptOut:
                     default: 0
                     description: >-
-                      Number of nodes that the plan keeps cordoned until somebody uncordons or
-                      deletes them.
+                      Number of nodes that the plan keeps cordoned until somebody repairs, uncordons
+                      or deletes them.
                     format: int32
                     type: integer
                   needed:
@@ -2060,7 +2060,7 @@ spec:
                              - `UncordonedByHand`: Somebody has uncordoned the node, so the plan leaves the node alone for now.
                              - `CordonedByOther`: Somebody else has cordoned the node.
                              - `NotReady`: The node is not Ready, so evicted pods would never finish terminating.
-                             - `KeptOut`: The plan keeps the node cordoned until somebody uncordons or deletes it.
+                             - `KeptOut`: The plan keeps the node cordoned until somebody repairs, uncordons or deletes it.
                           enum:
                           - InProgress
                           - Due
@@ -2261,9 +2261,17 @@ spec:
                           description: "Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers)."
                           format: date-time
                           type: string
+                        inheritedCordon:
+                          additionalProperties:
+                            type: string
+                          description: "Internal: the annotations that say who else wants the node cordoned. A Node object that registers again gets them back."
+                          type: object
+                        lastBootID:
+                          description: "Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has ordered."
+                          type: string
                         leftCordoned:
                           description: |-
-                            Whether the plan left the node cordoned because the node was not healthy after its maintenance. If the node is schedulable
+                            Whether the plan left the node cordoned because its maintenance has failed. If the node is schedulable
                             now, somebody else has uncordoned it.
                           type: boolean
                         nodePods:
@@ -2273,6 +2281,26 @@ spec:
                             Internal: DaemonSet pods and static pods that were Ready when the maintenance began. The key is NAMESPACE/daemonset/NAME or
                             NAMESPACE/pod/NAME. The value identifies the containers that ran then.
                           type: object
+                        ordered:
+                          description: |-
+                            The value of afterDrain.waitFor with which the label or a Job has ordered the maintenance.
+
+                            Possible enum values:
+                             - `Nothing`: Wait for no maintenance. A node is done when it is empty.
+                             - `Release`: Wait until somebody annotates the node with drainplan.dev/release=PLAN, where PLAN is the name of the plan.
+                             - `Reboot`: Wait until the node has a new boot ID and is Ready.
+                             - `Upgrade`: Wait until the kubelet has afterDrain.kubeletVersion and the node is Ready. If that field is not set, any change of the version counts.
+                             - `Deletion`: Wait until the Node object is deleted.
+                          enum:
+                          - Nothing
+                          - Release
+                          - Reboot
+                          - Upgrade
+                          - Deletion
+                          type: string
+                        paused:
+                          description: "Internal: whether spec.suspend holds back the maintenance."
+                          type: boolean
                         readySince:
                           description: Since when the node is Ready after its reboot, upgrade or release.
                           format: date-time
@@ -2286,11 +2314,22 @@ spec:
                         replacedBy:
                           description: Name of the new node that has replaced this deleted node.
                           type: string
+                        resumedAt:
+                          description: >-
+                            When the maintenance went on after a suspension. timeouts.maintenance counts
+                            from then.
+                          format: date-time
+                          type: string
                         signalReturned:
                           description: |-
                             Whether the node's condition or taint has returned after its last maintenance. In that case the node gets no further
                             maintenance, and stays cordoned.
                           type: boolean
+                        startupTaints:
+                          description: "Internal: the keys of the start-up taints that the node had before its maintenance. They do not delay its return."
+                          items:
+                            type: string
+                          type: array
                         targetVersion:
                           description: |-
                             Internal: the value of afterDrain.kubeletVersion when the upgrade began. A plan with repeat: WhenNeeded accepts this

@@ -31,6 +31,7 @@ what the next node waits for: 400
 exclusions: 70
 repeated runs: 100
 standing plans: 402
+nodes that another plan keeps out: 431
 drains of others, and the read-only install: 403
 preflight: 101
 spare capacity: 350
@@ -65,7 +66,7 @@ metrics: 120
 kstatus: 86
 notifications: 373
 deprecated spellings: 262
-what the last release has stored: 264
+what the last release has stored: 265
 
 # The plugin
 drain command: 182

@@ -1,6 +1,6 @@
 # Keeps the controller and its permissions as long as a plan has nodes in progress, because only the controller can uncordon them.
 # If everything is deleted at once, the API server refuses these objects, and deletes the DrainPlan resource with all plans. The
-# controller then uncordons their nodes, and the same command removes the rest.
+# controller then cleans up their nodes, and the same command removes the rest.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -32,7 +32,7 @@ spec:
       resources: [configmaps]
       resourceNames: [drainplan-removal]
   validations:
-  # Evaluated for each plan. A plan has this finalizer from its first node until all its nodes are uncordoned.
+  # Evaluated for each plan. A plan has this finalizer from its first node until all its nodes are cleaned up.
   - expression: "!params.metadata.?finalizers.orValue([]).exists(name, name == 'drainplan.dev/nodes')"
     reason: Forbidden
     messageExpression: >-

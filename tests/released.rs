@@ -11,6 +11,8 @@ use std::process::{Command, Output, Stdio};
 use base64::Engine as _;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use drainplan::api::DrainPlan;
+use drainplan::cluster::Node;
+use drainplan::planner::agent::{self, Machine, Step};
 use jiff::Timestamp;
 use serde_json::{Value, json};
 
@@ -103,6 +105,23 @@ fn stored_statuses_are_read_whole() {
             assert_has(&serde_json::to_value(read.status).unwrap(), &plan["status"], &path);
         }
     }
+}
+
+#[test]
+fn the_agent_carries_out_the_order_of_a_released_controller() {
+    let cluster = cluster_with(&folder("06d7518"), Some("ordered"));
+    let [node, plan] = ["Node", "DrainPlan"].map(|kind| {
+        let mut objects = cluster["items"].as_array().unwrap().iter();
+        objects
+            .find(|object| object["kind"] == kind && object["metadata"]["name"] == "ordered")
+            .unwrap()
+            .to_string()
+    });
+    let (node, plan) = (Node::from_json(&node).unwrap(), serde_json::from_str(&plan).unwrap());
+    let step =
+        |needs_reboot| agent::next(&node, Some(&plan), &Machine { needs_reboot, boot_id: "first-boot" });
+    assert!(matches!(step(true), Step::Record(_)));
+    assert_eq!(step(false), Step::Wait, "that controller would give up a node without the label");
 }
 
 #[test]

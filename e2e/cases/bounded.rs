@@ -148,7 +148,7 @@ async fn hands_over_only_without_the_pod_that_tolerates_the_cordon(env: CaseEnv)
     event(&events, "PodsArrived", &format!("{}/late", env.name)).await?;
     plan.delete().await?;
     plan.gone(TIMEOUT).await?;
-    env.node_becomes(&a, false, &[]).await
+    env.node_becomes(&a, true, &[format!("drainplan.dev/left-cordoned={}", plan.name)]).await
 }
 
 /// New pods never become Ready, and somebody deletes each before it has been starting for ten minutes.

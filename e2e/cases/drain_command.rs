@@ -20,7 +20,7 @@ use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
     vec![
-        shared!(181, killed_drain_leaves_no_trace),
+        shared!(181, killed_drain_leaves_only_its_cordon),
         shared!(182, commands_and_a_plan_share_nodes),
         shared!(183, drains_with_the_permissions_of_kubectl_drain),
         shared!(184, interrupted_drain_says_what_is_left),
@@ -81,7 +81,7 @@ async fn service(env: &CaseEnv, replicas: u32, template: &Template) -> Result<Ve
     Ok(pods)
 }
 
-async fn killed_drain_leaves_no_trace(env: CaseEnv) -> Result<()> {
+async fn killed_drain_leaves_only_its_cordon(env: CaseEnv) -> Result<()> {
     let [a] = &env.nodes(["a"], 110).await?;
     service(&env, 6, &Template::new().held()).await?;
     env.nodes(["spare"], 110).await?;
@@ -99,9 +99,10 @@ async fn killed_drain_leaves_no_trace(env: CaseEnv) -> Result<()> {
     let claim = kill().await?;
     let (head, _) = claim.rsplit_once('/').context("a claim without an end")?;
     env.annotate_node(a, names::CLAIM, Some(&format!("{head}/2026-01-01T00:00:00Z"))).await?;
-    env.node_becomes(a, false, &[]).await?;
+    env.node_becomes(a, true, &[]).await?;
 
     // The next run takes over at once.
+    env.set_cordon(a, false).await?;
     kill().await?;
     let output = env.namespace.releasing(run(&env, &["drain", a])).await?;
     ensure!(output.status.success(), "the next run has failed: {}", text(&output));

@@ -30,18 +30,18 @@ async fn other_nodes_are_drained_beside_a_stuck_one(env: CaseEnv) -> Result<()> 
     env.nodes(["spare"], 110).await?;
 
     let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
-    // The next node must not start with the short timeout. Deadlines pass in a suspended plan too.
+    // The next node must not start with the short timeout.
     let is_stuck = async {
         plan.shows_waiting("the stuck node", TIMEOUT, |it, _| it.name == stuck && it.pods_evicted == 2)
             .await?;
-        apply_change(&plan, json!({"suspend": true})).await
+        apply_change(&plan, json!({"pace": {"soak": "1h"}})).await
     };
     plan.times_out_after("node", is_stuck).await?;
     plan.shows("a failed node", TIMEOUT, |status| {
         report(status, &stuck).is_ok_and(|node| node.phase == NodePhase::Failed)
     })
     .await?;
-    plan.change(json!({"suspend": false, "timeouts": {"node": "15m"}})).await?;
+    plan.change(json!({"pace": {"soak": null}, "timeouts": {"node": "15m"}})).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     for node in &nodes {
         let report = report(&status, node)?;

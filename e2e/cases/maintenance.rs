@@ -20,7 +20,7 @@ pub fn cases() -> Vec<Case> {
         alone!(91, detects_a_reboot_from_before_its_start),
         shared!(92, leaves_an_unready_node_cordoned_after_maintenance),
         shared!(93, upgrade_and_deletion_end_maintenance),
-        shared!(94, deleted_plan_uncordons_only_ready_nodes),
+        shared!(94, deleted_plan_leaves_unreleased_nodes_cordoned),
         shared!(95, sample_script_releases_nodes),
         shared!(96, sample_daemon_set_runs_on_nodes_in_maintenance),
         shared!(97, waits_for_detached_volumes),
@@ -230,7 +230,7 @@ async fn upgrade_and_deletion_end_maintenance(env: CaseEnv) -> Result<()> {
     env.node_becomes(&again, false, &[]).await
 }
 
-async fn deleted_plan_uncordons_only_ready_nodes(env: CaseEnv) -> Result<()> {
+async fn deleted_plan_leaves_unreleased_nodes_cordoned(env: CaseEnv) -> Result<()> {
     let nodes = with_pods(&env, ["well", "ill"]).await?;
     let [well, ill] = &nodes;
     let events = Recorder::start(Api::<Event>::all(env.client()), None).await?;
@@ -244,9 +244,9 @@ async fn deleted_plan_uncordons_only_ready_nodes(env: CaseEnv) -> Result<()> {
     becomes_unready(&env, ill).await?;
     plan.delete().await?;
     plan.gone(TIMEOUT).await?;
-    env.node_becomes(well, false, &[]).await?;
-    let left = format!("{}={}", names::LEFT_CORDONED, plan.name);
-    env.node_becomes(ill, true, &[left]).await?;
+    let left = [format!("{}={}", names::LEFT_CORDONED, plan.name)];
+    env.node_becomes(well, true, &left).await?;
+    env.node_becomes(ill, true, &left).await?;
     event(&events, "NodeLeftCordoned", ill).await?;
     env.annotate_node(ill, "sim.drainplan.dev/kubelet", None).await?;
     env.set_cordon(ill, false).await?;
@@ -399,7 +399,7 @@ async fn kubectl_wait_sees_failed_maintenance(env: CaseEnv) -> Result<()> {
     let stalled = |it: &DrainPlanStatus| it.conditions.iter().any(|it| it.type_ == condition::STALLED);
     let early = bad.statuses().into_iter().find(|it| running(it) && stalled(it));
     ensure!(early.is_none(), "it was called Stalled while it ran: {early:?}");
-    env.node_becomes(&b, false, &[]).await
+    env.node_becomes(&b, true, &[format!("{}={}", names::LEFT_CORDONED, bad.name)]).await
 }
 
 /// An exclusion and a suspension do not end a running maintenance.
@@ -432,14 +432,17 @@ async fn exclusion_and_suspension_do_not_end_maintenance(env: CaseEnv) -> Result
     ensure!(!cordoned(&node(&env, b).await?), "{b} was taken during the exclusion");
 
     plan.change(json!({"exclusions": null})).await?;
-    plan.starts_maintenance(b, TIMEOUT).await?;
+    env.node_in_maintenance(b).await?;
     plan.change(json!({"suspend": true})).await?;
     plan.until("is suspended", TIMEOUT, |status| match status.phase {
         Some(PlanPhase::Suspended) => Check::Found(()),
         phase => Check::NotYet(format!("{phase:?}")),
     })
     .await?;
-    env.node_in_maintenance(b).await?;
+    env.node_until(b, "only the label is withdrawn", |node| {
+        cordoned(node) && !node.labels().contains_key(names::STATE)
+    })
+    .await?;
     release(&env, &plan, b).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.progress.as_deref() == Some("2/2"), "{status:?}");

@@ -47,6 +47,7 @@ mod rights;
 mod room;
 mod rules;
 mod runs;
+mod shared_nodes;
 mod spellings;
 mod standing;
 mod storm;
@@ -86,6 +87,7 @@ pub fn tests() -> Result<Vec<Test>> {
         restart::cases(),
         reasons::cases(),
         reboots::cases(),
+        shared_nodes::cases(),
         refusals::cases(),
         released::cases(),
         removal::cases(),

@@ -148,6 +148,7 @@ async fn autoscalers_are_kept_away_only_during_maintenance(env: CaseEnv) -> Resu
     env.node_in_maintenance(b).await?;
     ensure!(marks(&nodes.get(b).await?) == [true, true, true, false]);
     plan.delete().await?;
+    boot(&env, b).await?;
     env.node_becomes(b, false, &[]).await?;
     ensure!(marks(&nodes.get(b).await?) == [true, false, false, false], "the administrator's mark must stay");
     Ok(())

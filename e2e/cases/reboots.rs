@@ -1,5 +1,6 @@
 //! The component that reboots nodes. The test plays the machine.
 
+use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
@@ -10,20 +11,88 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, own};
-use super::support::TIMEOUT;
+use super::fleet::label;
+use super::new_plans::answers;
+use super::support::{TIMEOUT, says};
 
 const NAMESPACE: &str = "drainplan-reboot";
 
 pub fn cases() -> Vec<Case> {
-    vec![own!(102, reboots_nodes_that_need_it)]
+    vec![own!(102, reboots_nodes_that_need_it), own!(430, the_agent_reboots_only_what_is_still_ordered)]
 }
 
-/// A process that is killed at the end.
-struct Agent(Child);
+/// The real agent of a machine that needs a reboot. Its process is killed at the end.
+struct Agent {
+    process: Child,
+    pod: String,
+    kubeconfig: PathBuf,
+    shared: PathBuf,
+}
+
+impl Agent {
+    /// Starts it with the token of the DaemonSet's pod on a node.
+    async fn start(env: &CaseEnv, node: &str) -> Result<Self> {
+        let testbed = &env.installation.testbed;
+        let pod = pod_on(env, node).await?;
+        let kubeconfig = kubeconfig_of(env, &pod).await?;
+        let shared = testbed.dir().join("shared");
+        std::fs::create_dir(&shared)?;
+        std::fs::write(shared.join("required"), "")?;
+        let log = std::fs::File::create(testbed.dir().join("logs/reboot-agent.log"))?;
+        let mut command = Command::new(env!("CARGO_BIN_EXE_drainplan-controller"));
+        command.args(["reboot-agent", "--node", node]).arg("--directory").arg(&shared);
+        command.arg("--kubeconfig").arg(&kubeconfig).stdin(Stdio::null()).stderr(log);
+        Ok(Self { process: command.spawn().context("cannot start the agent")?, pod, kubeconfig, shared })
+    }
+
+    /// Waits until a shared file exists, and has a text.
+    async fn writes(&self, file: &str, text: &str) -> Result<()> {
+        let written = async {
+            while !std::fs::read_to_string(self.shared.join(file)).is_ok_and(|found| found.contains(text)) {
+                tokio::time::sleep(std::time::Duration::from_millis(100)).await;
+            }
+        };
+        tokio::time::timeout(TIMEOUT, written)
+            .await
+            .with_context(|| format!("the agent has not written {file} {text}"))
+    }
+
+    /// Fails if the agent has asked for the reboot by the time at which it reports this problem.
+    async fn ensure_waits(self, problem: &str) -> Result<()> {
+        self.writes("agent", problem).await?;
+        ensure!(!self.shared.join("reboot").exists(), "the agent has asked for the reboot");
+        Ok(())
+    }
+
+    /// Plays the reboot.
+    async fn reboot(&self, env: &CaseEnv, node: &str) -> Result<()> {
+        std::fs::remove_file(self.shared.join("required"))?;
+        nodes::tells(env.client(), node, json!({"bootID": "another-boot"})).await?;
+        // The plan waits for a new container of the agent's pod.
+        let restarted =
+            r#"[{"op": "replace", "path": "/status/containerStatuses/0/restartCount", "value": 1}]"#;
+        env.installation
+            .testbed
+            .kubectl(&[
+                "patch",
+                "pod",
+                &self.pod,
+                "--namespace",
+                NAMESPACE,
+                "--subresource=status",
+                "--type=json",
+                "--patch",
+                restarted,
+            ])
+            .await?;
+        Ok(())
+    }
+}
 
 impl Drop for Agent {
     fn drop(&mut self) {
-        let _ = self.0.kill().and_then(|()| self.0.wait());
+        let _ = self.process.kill().and_then(|()| self.process.wait());
+        let _ = std::fs::remove_dir_all(&self.shared);
     }
 }
 
@@ -47,55 +116,18 @@ async fn reboots_nodes_that_need_it(env: CaseEnv) -> Result<()> {
     let status = quiet.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.progress.as_deref() == Some("0/0"), "it is {status:?}");
 
-    // The agent has the token of the DaemonSet's pod on node a.
-    let pod = pod_on(&env, a).await?;
-    let create = ["create", "token", NAMESPACE, "--namespace", NAMESPACE];
-    let bound = ["--bound-object-kind", "Pod", "--bound-object-name", pod.as_str()];
-    let token = testbed.kubectl(&[&create[..], &bound[..]].concat()).await?;
-    let kubeconfig = env.installation.kubeconfig_with("reboot-agent", token.trim())?;
-    let shared = testbed.dir().join("shared");
-    std::fs::create_dir(&shared)?;
-    let log = std::fs::File::create(testbed.dir().join("logs/reboot-agent.log"))?;
-    let mut command = Command::new(env!("CARGO_BIN_EXE_drainplan-controller"));
-    command.args(["reboot-agent", "--node", a]).arg("--directory").arg(&shared);
-    command.arg("--kubeconfig").arg(&kubeconfig).stdin(Stdio::null()).stderr(log);
-    let _agent = Agent(command.spawn().context("cannot start the agent")?);
-
-    std::fs::write(shared.join("required"), "")?;
+    let agent = Agent::start(&env, a).await?;
     let label = format!("{}=true", names::REBOOT_REQUIRED);
     env.node_becomes(a, false, &[label]).await?;
     let plan = env.plan("reboots", reboots()).await?;
     plan.starts_maintenance(a, TIMEOUT).await?;
-    let asked = async {
-        while !shared.join("reboot").exists() {
-            tokio::time::sleep(std::time::Duration::from_millis(100)).await;
-        }
-    };
-    tokio::time::timeout(TIMEOUT, asked).await.context("the agent has not asked for the reboot")?;
-    for file in ["required", "reboot"] {
-        std::fs::remove_file(shared.join(file))?;
-    }
-    nodes::tells(env.client(), a, json!({"bootID": "another-boot"})).await?;
-    // The plan waits for a new container of the agent's pod.
-    let restarted = r#"[{"op": "replace", "path": "/status/containerStatuses/0/restartCount", "value": 1}]"#;
-    testbed
-        .kubectl(&[
-            "patch",
-            "pod",
-            &pod,
-            "--namespace",
-            NAMESPACE,
-            "--subresource=status",
-            "--type=json",
-            "--patch",
-            restarted,
-        ])
-        .await?;
+    agent.writes("reboot", "").await?;
+    agent.reboot(&env, a).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.progress.as_deref() == Some("1/1"), "it is {status:?}");
     env.node_becomes(a, false, &[]).await?;
 
-    let kubeconfig = kubeconfig.display().to_string();
+    let kubeconfig = agent.kubeconfig.display().to_string();
     let refused = [
         (vec!["label", "node", a, "pool=other"], "may change only the label drainplan.dev/reboot-required"),
         (vec!["annotate", "node", a, "drainplan.dev/release=x"], "may change only the label"),
@@ -116,6 +148,83 @@ async fn reboots_nodes_that_need_it(env: CaseEnv) -> Result<()> {
         ensure!(format!("{error:#}").contains(why), "{arguments:?}: {error:#}");
     }
     Ok(())
+}
+
+async fn the_agent_reboots_only_what_is_still_ordered(env: CaseEnv) -> Result<()> {
+    env.installation.add_component("reboot").await?;
+    let [a] = &env.nodes(["a"], 10).await?;
+    label(&env, a, names::REBOOT_REQUIRED, Some("true")).await?;
+    let plan = env.plan("reboots", reboots()).await?;
+    env.node_in_maintenance(a).await?;
+
+    // A policy that does not know the annotation.
+    admit(&env, a, "example.com/other").await?;
+    Agent::start(&env, a).await?.ensure_waits("the agent reboots nothing").await?;
+    admit(&env, a, names::REBOOTING).await?;
+
+    env.installation.kill_controller().await?;
+    answers(&env, &format!("stop {}", plan.name), 0, &[a, "that has begun there goes on"]).await?;
+    Agent::start(&env, a).await?.ensure_waits("").await?;
+    env.set_cordon(a, false).await?;
+    plan.change(json!({"suspend": false})).await?;
+    Agent::start(&env, a).await?.ensure_waits("").await?;
+    env.installation.controller.start().await?;
+    env.node_until(a, "the label is withdrawn", |node| !node.labels().contains_key(names::STATE)).await?;
+
+    env.set_cordon(a, true).await?;
+    env.node_in_maintenance(a).await?;
+    let agent = Agent::start(&env, a).await?;
+    agent.writes("reboot", "").await?;
+    plan.delete().await?;
+    says(&plan, &["the plan is deleted when node", "the reboot agent has asked the machine to reboot"])
+        .await?;
+    agent.reboot(&env, a).await?;
+    plan.gone(TIMEOUT).await?;
+    // The second cordon is that of a person.
+    env.node_becomes(a, true, &[]).await
+}
+
+/// Changes which annotation the admission policy admits, and waits until the API server follows that.
+async fn admit(env: &CaseEnv, node: &str, key: &str) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let patch = json!([{"op": "test", "path": "/spec/variables/3/name", "value": "record"},
+        {"op": "replace", "path": "/spec/variables/3/expression", "value": format!("'{key}'")}]);
+    testbed
+        .kubectl(&[
+            "patch",
+            "validatingadmissionpolicy",
+            NAMESPACE,
+            "--type=json",
+            "--patch",
+            &patch.to_string(),
+        ])
+        .await?;
+    let (kubeconfig, annotation) = (kubeconfig_of(env, &pod_on(env, node).await?).await?, format!("{key}=x"));
+    let kubeconfig = kubeconfig.display().to_string();
+    let admits = async |annotation| {
+        testbed
+            .kubectl(&["--kubeconfig", &kubeconfig, "annotate", "node", node, annotation, "--dry-run=server"])
+            .await
+            .is_ok()
+    };
+    let follows = async { while admits("example.com/never=x").await || !admits(&annotation).await {} };
+    tokio::time::timeout(TIMEOUT, follows).await.context("the policy is not in effect")
+}
+
+/// Returns a kubeconfig with the token of a pod of the DaemonSet.
+async fn kubeconfig_of(env: &CaseEnv, pod: &str) -> Result<PathBuf> {
+    let create = [
+        "create",
+        "token",
+        NAMESPACE,
+        "--namespace",
+        NAMESPACE,
+        "--bound-object-kind",
+        "Pod",
+        "--bound-object-name",
+        pod,
+    ];
+    env.installation.kubeconfig_with("reboot-agent", env.installation.testbed.kubectl(&create).await?.trim())
 }
 
 /// Returns the name of the DaemonSet's pod on a node.

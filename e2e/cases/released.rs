@@ -26,6 +26,7 @@ pub fn cases() -> Vec<Case> {
         own!(260, finishes_what_3cfe0d1_stored),
         own!(261, finishes_what_4b890a5_stored),
         own!(264, finishes_what_b6490d3_stored),
+        own!(265, finishes_what_06d7518_stored),
     ]
 }
 
@@ -50,15 +51,58 @@ async fn finishes_what_4b890a5_stored(env: CaseEnv) -> Result<()> {
 }
 
 async fn finishes_what_b6490d3_stored(env: CaseEnv) -> Result<()> {
-    surge::install(&env, "surge").await?;
+    finish_with_jobs(&env, "b6490d3", async { Ok(()) }).await
+}
+
+async fn finishes_what_06d7518_stored(env: CaseEnv) -> Result<()> {
+    finish_with_jobs(&env, "06d7518", Box::pin(finish_standing(&env))).await
+}
+
+/// Finishes the plans of a release that has Jobs. `more` finishes those that later releases have added.
+async fn finish_with_jobs(
+    env: &CaseEnv,
+    release: &str,
+    more: impl Future<Output = Result<()>>,
+) -> Result<()> {
+    surge::install(env, "surge").await?;
     env.installation.add_component("jobs").await?;
-    let mut stored = upgrade_from(&env, "b6490d3").await?;
+    let mut stored = upgrade_from(env, release).await?;
     let controller = env.installation.controller.with(&["--jobs-namespace", names::JOBS_NAMESPACE])?;
     controller.start().await?;
-    stored.retain(|name, _| !["job", "canary", "checked"].contains(&name.as_str()));
-    tokio::try_join!(finish_plans(&env, &stored), finish_job(&env), finish_canary(&env), finish_check(&env))?;
-    finish_surge(&env).await?;
-    restore_backup(&env, "b6490d3").await
+    stored.retain(|name, _| {
+        !["job", "canary", "checked", "kept-out", "ordered", "stalled"].contains(&name.as_str())
+    });
+    tokio::try_join!(
+        finish_plans(env, &stored),
+        finish_job(env),
+        finish_canary(env),
+        finish_check(env),
+        Box::pin(more)
+    )?;
+    finish_surge(env).await?;
+    restore_backup(env, release).await
+}
+
+/// The label counts as an order, and the marks of the standing plans protect their nodes.
+async fn finish_standing(env: &CaseEnv) -> Result<()> {
+    let ordered = PlanRun::watch(env.client(), "ordered").await?;
+    ordered.delete().await?;
+    says(&ordered, &["the plan is deleted when node ordered is back"]).await?;
+    boot(env, "ordered").await?;
+    ordered.gone(TIMEOUT).await?;
+    env.node_becomes("ordered", false, &[]).await?;
+
+    for node in ["kept-out", "stalled"] {
+        label(env, node, "later", Some("true")).await?;
+    }
+    let spec = json!({"nodes": {"selector": {"matchLabels": {"later": "true"}}}, "afterDrain": {"then": "Uncordon"}});
+    let later = env.plan("later", spec).await?;
+    later.ends(PlanPhase::Completed, TIMEOUT).await?;
+    later.holds_nothing(TIMEOUT).await?;
+    env.node_becomes("kept-out", true, &[format!("{}=kept-out", names::KEPT_CORDONED)]).await?;
+    let marks = [format!("{}=stalled", names::LEFT_CORDONED), format!("{}=true", names::REBOOT_REQUIRED)];
+    env.node_becomes("stalled", true, &marks).await?;
+    says(&PlanRun::watch(env.client(), "stalled").await?, &["the maintenance of stalled has failed"]).await
 }
 
 /// The Job that runs is followed to its end, and only the one that was still to come is created.
@@ -272,7 +316,7 @@ async fn finish_plans(env: &CaseEnv, stored: &BTreeMap<String, Value>) -> Result
         let is_same = now.data["spec"] == before["spec"] && now.metadata.generation == Some(1);
         ensure!(is_same, "the spec of plan {name} was written: {now:?}");
     }
-    for node in ["mid-drain", "next", "reboot", "late-reboot", "yearly", "preflight"] {
+    for node in ["mid-drain", "next", "reboot", "yearly", "preflight"] {
         env.node_becomes(node, false, &[]).await?;
     }
     env.node_becomes("release", true, &[]).await?;
@@ -280,6 +324,7 @@ async fn finish_plans(env: &CaseEnv, stored: &BTreeMap<String, Value>) -> Result
         ("upgrade", names::KEPT_CORDONED),
         ("late-drain", names::KEPT_CORDONED),
         ("kept", names::KEPT_CORDONED),
+        ("late-reboot", names::LEFT_CORDONED),
         ("lost", names::LEFT_CORDONED),
     ] {
         env.node_becomes(node, true, &[format!("{mark}={node}")]).await?;

@@ -127,6 +127,8 @@ pub fn drainplan_keys(node: &Node) -> Vec<String> {
     node.annotations()
         .iter()
         .filter(|(key, _)| *key != drainplan::api::names::LAST_RESULT)
+        // The details have a time. They count only if they have outlasted their cordon.
+        .filter(|(key, _)| *key != drainplan::api::names::CORDON_DETAILS || !cordoned(node))
         .filter_map(ours)
         .chain(node.labels().iter().filter_map(ours))
         .chain(taints.map(|taint| format!("{}:{}", taint.key, taint.effect)))

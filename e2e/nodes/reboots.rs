@@ -101,7 +101,6 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
         (true, false, false),
         (true, true, false),
         (true, true, true),
-        (true, false, true),
         (false, false, true),
     ];
     for (name, expected) in [("n1", &all[..]), ("n2", &all[..1]), ("n3", &all[..])] {
@@ -118,6 +117,8 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
                 })
                 .collect()
         });
+        // The agent may remove the label before the plan does.
+        states.retain(|state| *state != (false, true, true));
         states.dedup();
         ensure!(states == expected, "(label, cordon, rebooted) of {name} went through {states:?}");
     }

@@ -38,6 +38,30 @@ tests:
         summary: A pod has waited for 11m 0s, and waiting does not help (BudgetNeverAllows)
         description: "Somebody has to change something: `kubectl drainplan status` lists the drains in progress, and what they wait for."
 
+- name: a node that is left cordoned, unless its plan reports it as not back
+  interval: 1m
+  input_series:
+  - series: drainplan_node_cordoned{node="worker-1", reason="LeftCordoned", plan="deleted", pod="a"}
+    values: 1x7 stale
+  - series: drainplan_node_cordoned{node="worker-2", reason="LeftCordoned", plan="nightly", pod="a"}
+    values: 1x10
+  - series: drainplan_node_not_back{plan="nightly", pod="a"}
+    values: 1x10
+  - series: drainplan_node_cordoned{node="worker-3", reason="KeptCordoned", plan="kernel", pod="a"}
+    values: 1x10
+  alert_rule_test:
+  - alertname: DrainplanNodeLeftCordoned
+    eval_time: 4m
+  - alertname: DrainplanNodeLeftCordoned
+    eval_time: 6m
+    exp_alerts:
+    - exp_labels: {severity: warning, node: worker-1, plan: deleted}
+      exp_annotations:
+        summary: Node worker-1 stays cordoned after a failed or unfinished maintenance of plan deleted
+        description: Make sure that the machine is healthy and that no reboot is pending. Then run `kubectl uncordon worker-1`.
+  - alertname: DrainplanNodeLeftCordoned
+    eval_time: 9m
+
 - name: a node that is not back
   interval: 1m
   input_series:

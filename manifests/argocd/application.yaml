@@ -15,7 +15,7 @@ spec:
     server: https://kubernetes.default.svc
   syncPolicy:
     automated:
-      # A plan that is removed from git is deleted, and its nodes are uncordoned.
+      # A plan that is removed from git is deleted, and the nodes that it drains are uncordoned.
       prune: true
       # Without this, Argo CD does not prune the last plan of the folder.
       allowEmpty: true

@@ -12,7 +12,7 @@ data:
   resource.customizations.health.drainplan.dev_DrainPlan: |
     local health = {status = "Progressing", message = "the controller has not read this spec yet"}
     if obj.metadata.deletionTimestamp ~= nil then
-      health.message = "being deleted; its nodes are uncordoned first"
+      health.message = "being deleted; its nodes are cleaned up first"
       return health
     end
     local status = obj.status

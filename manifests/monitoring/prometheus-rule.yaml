@@ -40,6 +40,15 @@ spec:
         summary: Plan {{ $labels.plan }} starts no run, because a node is not back from its maintenance
         description: >-
           `kubectl drainplan status {{ $labels.plan }}` names the node and its pod. Repair the node, delete it, or uncordon it.
+    - alert: DrainplanNodeLeftCordoned
+      # A plan that waits for its node has the alert above. This one also fires when the plan is deleted.
+      expr: max by (node, plan) (drainplan_node_cordoned{reason="LeftCordoned"}) unless on (plan) (drainplan_node_not_back > 0)
+      for: 5m
+      labels: {severity: warning}
+      annotations:
+        summary: Node {{ $labels.node }} stays cordoned after a failed or unfinished maintenance of plan {{ $labels.plan }}
+        description: >-
+          Make sure that the machine is healthy and that no reboot is pending. Then run `kubectl uncordon {{ $labels.node }}`.
     - alert: DrainplanTooManySignals
       expr: max by (plan) (drainplan_plan_too_many_signals) > 0
       # Signals count before their own `for`, so a short burst stalls a plan for a moment.

@@ -2,7 +2,7 @@
 # Runs a command for each drained node of a plan, and then releases the node. For plans with afterDrain.waitFor: Release.
 #   manifests/samples/maintenance.sh PLAN COMMAND…
 # COMMAND gets the node's name as its last argument and runs once for each node. If it succeeds and the node is Ready, the
-# node is released and the plan continues. Otherwise the plan fails after timeouts.maintenance.
+# node is released and the plan continues. Otherwise the node stays cordoned, and the plan fails after timeouts.maintenance.
 # Exits with 0 when the plan has completed, and with 1 when it has failed. With repeat: EachWindow start it for each run.
 set -eu
 
@@ -13,13 +13,18 @@ fi
 plan=$1
 shift
 
-# Prints each node of the plan that is in maintenance and not released: its name and the plan's claim, which differs between
+# Prints the phase of a node in the plan. Anybody who may change a node can forge its label and its claim.
+phase() {
+    kubectl get drainplan "$plan" --output jsonpath="{.status.nodes[?(@.name==\"$1\")].phase}" </dev/null
+}
+
+# Prints each cordoned node of the plan that is in maintenance and not released: its name and the plan's claim, which differs between
 # two maintenances of one node.
 maintenance() {
-    kubectl get nodes --selector drainplan.dev/state=drained --output jsonpath='{range .items[*]}{.metadata.name}{" "}{.metadata.annotations.drainplan\.dev/plan}{" "}{.metadata.annotations.drainplan\.dev/release}{"\n"}{end}' |
+    kubectl get nodes --selector drainplan.dev/state=drained --field-selector spec.unschedulable=true --output jsonpath='{range .items[*]}{.metadata.name}{" "}{.metadata.annotations.drainplan\.dev/plan}{" "}{.metadata.annotations.drainplan\.dev/release}{"\n"}{end}' |
         while read -r node claim release; do
             case $claim in
-                "$plan"/*) [ "$release" = "$plan" ] || echo "$node $claim" ;;
+                "$plan"/*) [ "$release" = "$plan" ] || [ "$(phase "$node")" != Maintenance ] || echo "$node $claim" ;;
             esac
         done
 }

@@ -3,7 +3,7 @@
 #   kubectl get drainplan reboot --watch
 # The DaemonSet reboots EVERY node with the label drainplan.dev/state=drained, even if another plan has drained the node. So do not run
 # another plan with a maintenance at the same time, and delete the DaemonSet when this plan has ended.
-# A node that is not Ready again after 20 minutes stays cordoned, and the plan fails.
+# A node that is not back from its reboot after 20 minutes stays cordoned, and the plan fails.
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:

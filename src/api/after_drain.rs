@@ -79,11 +79,19 @@ pub enum WaitFor {
     Deletion,
 }
 
+impl WaitFor {
+    /// Whether it is a reboot or an upgrade. Both end the programs on the node.
+    #[must_use]
+    pub fn restarts(self) -> bool {
+        matches!(self, Self::Reboot | Self::Upgrade)
+    }
+}
+
 /// What to do with a node that is done.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum Then {
     /// Leave the node cordoned. The annotation drainplan.dev/kept-cordoned names the plan.
     KeepCordoned,
-    /// Uncordon the node, unless it was cordoned before the plan started it.
+    /// Uncordon the node, unless a person has cordoned it, or another plan keeps it out for a fault.
     Uncordon,
 }

@@ -170,7 +170,7 @@ impl DrainPlanSpec {
     /// Whether the plan waits for a reboot or an upgrade. Both end the programs on the node, and so may end the Job that causes them.
     #[must_use]
     pub fn awaits_restart(&self) -> bool {
-        matches!(self.wait_for(), WaitFor::Reboot | WaitFor::Upgrade)
+        self.wait_for().restarts()
     }
 
     /// Returns the name of the template for a Job.

@@ -9,7 +9,7 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::lenient;
+use super::{WaitFor, lenient};
 
 /// The course of a node's maintenance.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -47,7 +47,7 @@ pub struct MaintenanceStatus {
     /// Name of the new node that has replaced this deleted node.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub replaced_by: Option<String>,
-    /// Whether the plan left the node cordoned because the node was not healthy after its maintenance. If the node is schedulable
+    /// Whether the plan left the node cordoned because its maintenance has failed. If the node is schedulable
     /// now, somebody else has uncordoned it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_cordoned: bool,
@@ -59,6 +59,29 @@ pub struct MaintenanceStatus {
     /// version even after the spec has changed.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub target_version: Option<String>,
+    /// The value of afterDrain.waitFor with which the label or a Job has ordered the maintenance.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub ordered: Option<WaitFor>,
+    /// Internal: the annotations that say who else wants the node cordoned. A Node object that registers again gets them back.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub inherited_cordon: BTreeMap<String, String>,
+    /// Internal: the keys of the start-up taints that the node had before its maintenance. They do not delay its return.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub startup_taints: Vec<String>,
+    /// Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has ordered.
+    #[serde(
+        default,
+        rename = "lastBootID",
+        deserialize_with = "lenient::value",
+        skip_serializing_if = "Option::is_none"
+    )]
+    pub last_boot_id: Option<String>,
+    /// Internal: whether spec.suspend holds back the maintenance.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub paused: bool,
+    /// When the maintenance went on after a suspension. timeouts.maintenance counts from then.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub resumed_at: Option<Time>,
 }
 
 /// A node that a repeating plan has maintained within the last 24 hours.

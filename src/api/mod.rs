@@ -84,13 +84,21 @@ pub mod names {
     /// Annotation that claims a node for a plan: `<plan name>/<plan uid>/<run>/<since>`. The claim of a command also has
     /// `/<expires>`.
     pub const CLAIM: &str = "drainplan.dev/plan";
-    /// Annotation on a claimed node that was already cordoned before the plan started it.
+    /// Annotation on a node whose cordon is older than its claim, or that a person wants to stay cordoned. The value is true, or
+    /// [`BY_DRAIN`].
     pub const WAS_CORDONED: &str = "drainplan.dev/was-cordoned";
+    /// Value of `WAS_CORDONED` for a cordon of `kubectl drainplan drain`.
+    pub const BY_DRAIN: &str = "drain";
     /// Annotation on a node that a plan left cordoned because its spec says so; the value is the plan's name.
     pub const KEPT_CORDONED: &str = "drainplan.dev/kept-cordoned";
-    /// Annotation on a node that a plan left cordoned because it was not Ready after its maintenance; the value is the
-    /// plan's name.
+    /// Annotation on a node that a plan left cordoned because its maintenance has not succeeded; the value is the plan's name.
     pub const LEFT_CORDONED: &str = "drainplan.dev/left-cordoned";
+    /// Annotation beside `KEPT_CORDONED` or `LEFT_CORDONED`: since when the node is kept out, and for which signals, as JSON.
+    pub const CORDON_DETAILS: &str = "drainplan.dev/cordon-details";
+    /// Annotation on a node whose maintenance a plan has ordered: the kind, the boot ID, the version and the deadline, as JSON.
+    pub const ORDER: &str = "drainplan.dev/order";
+    /// Annotation by which the reboot agent records that it carries out an order: `<claim>/<boot ID of the kernel>`.
+    pub const REBOOTING: &str = "drainplan.dev/rebooting";
     /// Annotation on a node that standing plans have worked on: the last result of each, as JSON by the plan's name. It stays when a plan
     /// is deleted.
     pub const LAST_RESULT: &str = "drainplan.dev/last-result";

@@ -20,7 +20,7 @@ pub struct Needs {
     /// Since when the node that has waited longest needs the plan.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub oldest_since: Option<Time>,
-    /// Number of nodes that the plan keeps cordoned until somebody uncordons or deletes them.
+    /// Number of nodes that the plan keeps cordoned until somebody repairs, uncordons or deletes them.
     #[serde(default)]
     pub kept_out: i32,
     /// Number of nodes that count toward the limit nodes.maxSignalled.
@@ -77,7 +77,7 @@ pub enum NeedState {
     CordonedByOther,
     /// The node is not Ready, so evicted pods would never finish terminating.
     NotReady,
-    /// The plan keeps the node cordoned until somebody uncordons or deletes it.
+    /// The plan keeps the node cordoned until somebody repairs, uncordons or deletes it.
     KeptOut,
 }
 

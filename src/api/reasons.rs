@@ -233,7 +233,7 @@ reasons! {
         SignalReturned,
         /// The node was deleted.
         NodeGone,
-        /// Somebody uncordoned the node while it was being drained.
+        /// Somebody uncordoned the node while it was being drained, or before its maintenance had begun.
         UncordonedByHand,
         /// The node was not empty at its deadline.
         TimedOut,
@@ -320,6 +320,10 @@ reasons! {
         CapacityUnknown,
         /// The plan takes a node that an earlier plan has left cordoned after a failed maintenance.
         WasLeftCordoned,
+        /// The plan takes a node that another plan or `kubectl drainplan drain` keeps cordoned.
+        WasKeptCordoned,
+        /// A node has rebooted more than once in one maintenance.
+        RebootedAgain,
         /// A schedule restricts the day of month and the day of week, so its window opens when either matches.
         ScheduleMatchesEitherDay,
         /// `pace.maxConcurrentNodes` is more than a plan can have in progress.

@@ -1,5 +1,10 @@
 //! `spec.nodes`: which nodes a plan drains.
 
+#![allow(
+    dead_code,
+    reason = "KubeSchema derives a copy of `Nodes`, in which nothing reads the field that serde skips"
+)]
+
 use std::collections::BTreeMap;
 
 use kube::KubeSchema;
@@ -45,6 +50,9 @@ pub struct Nodes {
     /// WhenNeeded.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub when_cordoned: Option<WhenCordoned>,
+    /// Whether `kubectl drainplan drain --selector` has found the names, so that no person has named these nodes.
+    #[serde(skip)]
+    pub are_found_by_labels: bool,
 }
 
 impl Nodes {
@@ -65,6 +73,7 @@ impl Nodes {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
 pub enum WhenCordoned {
     /// Drain the node like the other nodes, and leave it cordoned afterwards. A plan with a maintenance reports a warning.
+    /// A repeating plan still skips a node that another plan keeps cordoned.
     Drain,
     /// Do not drain the node. If the node is still cordoned when all other nodes have ended, it gets the phase Skipped.
     Skip,

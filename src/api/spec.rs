@@ -85,8 +85,8 @@ use super::{
 pub struct DrainPlanSpec {
     /// The nodes to drain. Set either selector or names.
     pub nodes: Nodes,
-    /// Pauses the plan. While this field is true, the plan starts no node and evicts no pod. The deadlines of the nodes in
-    /// progress still apply. Default: false.
+    /// Pauses the plan. While this field is true, the plan starts no node, evicts no pod and orders no maintenance. A node that
+    /// reaches its deadline because of the pause is Pending again. Default: false.
     #[serde(default, skip_serializing_if = "is_false")]
     pub suspend: bool,
     /// If true, the plan only checks whether its nodes can be drained, and writes the result to the status. The plan cordons no

@@ -17,12 +17,12 @@ use super::source::{DUMP, Source};
 use super::status;
 use super::table::{self, Table, paragraph};
 use crate::api::words::{count, list, plural};
-use crate::api::{DrainPlan, Outlook, PlanPhase};
+use crate::api::{DrainPlan, Outlook, PlanPhase, shell_word};
 use crate::cluster::Cluster;
 use crate::explain::{Clock, Explainer, Thresholds};
 use crate::memory::Memory;
 use crate::other_drains::{Blocker, MarkedNode, Stuck};
-use crate::planner::Claim;
+use crate::planner::{Claim, CordonedNode};
 
 /// How many nodes and how many blockers the text shows.
 const MAX_NODES: usize = 20;
@@ -35,6 +35,11 @@ pub(super) struct DrainsReport {
     /// The plans that are running, or that hold a node.
     plans: Vec<Plan>,
     nodes: Vec<NodeReport>,
+    /// The nodes that drainplan keeps cordoned, although nothing works on them.
+    kept_cordoned: Vec<CordonedNode>,
+    /// The flags that select the cluster, for commands to paste.
+    #[serde(skip)]
+    cluster_flags: String,
     #[serde(skip)]
     stuck: Vec<Stuck>,
 }
@@ -95,7 +100,8 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
         plan.status.as_ref().is_some_and(|status| status.phase == Some(PlanPhase::Running))
             || holds_node(plan)
     });
-    let report = DrainsReport::new(&cluster, &running, Timestamp::now());
+    let mut report = DrainsReport::new(&cluster, &running, Timestamp::now());
+    report.cluster_flags = global.connection.cluster_flags();
     let is_blocked = report.is_blocked() || running.iter().any(status::is_blocked);
     let exit = if is_blocked { Exit::Blocked } else { Exit::Success };
     Outcome::of(global.output, &report, exit, || report.text(table::width()))
@@ -167,7 +173,15 @@ impl DrainsReport {
         // A pod with several budgets is listed under the first one.
         let mut stuck: Vec<Stuck> = stuck.into_values().filter(|stuck| !stuck.waits.is_empty()).collect();
         stuck.sort_by_key(|stuck| std::cmp::Reverse(stuck.first.first().map(|held| held.wait.outlook)));
-        Self { plans: plans.iter().map(Plan::of).collect(), nodes, stuck }
+        let mut kept_cordoned = CordonedNode::all(cluster);
+        kept_cordoned.retain(|node| node.reason != CordonedNode::IN_PROGRESS);
+        Self {
+            plans: plans.iter().map(Plan::of).collect(),
+            nodes,
+            kept_cordoned,
+            cluster_flags: String::new(),
+            stuck,
+        }
     }
 
     /// Whether a pod waits for more than time.
@@ -181,7 +195,10 @@ impl DrainsReport {
             plans::table(&self.plans, width) + &paragraph(hint, width)
         });
         let parts: Vec<String> =
-            [plans, self.nodes_text(width), self.waits_text(width)].into_iter().flatten().collect();
+            [plans, self.nodes_text(width), self.waits_text(width), self.kept_text(width)]
+                .into_iter()
+                .flatten()
+                .collect();
         if parts.is_empty() {
             let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain. \
                            `kubectl drainplan doctor` finds the budgets that will block the next one.";
@@ -215,6 +232,26 @@ impl DrainsReport {
             text += &paragraph(&sentence, width);
         }
         (!self.nodes.is_empty()).then_some(text)
+    }
+
+    fn kept_text(&self, width: usize) -> Option<String> {
+        let mut table = Table::new(&["STAYS CORDONED", "REASON"], width);
+        for node in self.kept_cordoned.iter().take(MAX_NODES) {
+            table.row(vec![node.name.clone(), node.reason.to_owned()]);
+            table.sentence(&node.message);
+            table.remedy(&format!(
+                "When it can take pods again: `kubectl uncordon {}{}`",
+                shell_word(&node.name),
+                self.cluster_flags
+            ));
+        }
+        if self.kept_cordoned.len() > MAX_NODES {
+            table.sentence(&format!(
+                "and {} more; -o json lists all nodes",
+                self.kept_cordoned.len() - MAX_NODES
+            ));
+        }
+        (!self.kept_cordoned.is_empty()).then(|| table.render())
     }
 
     fn waits_text(&self, width: usize) -> Option<String> {
@@ -278,6 +315,20 @@ mod tests {
     use super::*;
     use crate::api::names;
     use crate::other_drains::tests::{Fleet, cordon, taint};
+
+    #[test]
+    fn says_why_a_node_stays_cordoned_without_a_plan() {
+        let mut fleet = Fleet::default();
+        fleet.node("a", &json!({"metadata": {"annotations": {names::LEFT_CORDONED: "gone"}}, "spec": {"unschedulable": true}}));
+        let report = DrainsReport::new(&fleet.node("b", &cordon()).cluster, &[], Timestamp::UNIX_EPOCH);
+        let text = report.text(200);
+        assert!(
+            text.contains("plan gone left the node cordoned") && text.contains("kubectl uncordon a"),
+            "{text}"
+        );
+        assert!(!text.contains("kubectl uncordon b"), "{text}");
+        assert_eq!(serde_json::to_value(report).unwrap()["keptCordoned"][0]["reason"], "LeftCordoned");
+    }
 
     #[test]
     fn lists_the_drains_of_everybody() {

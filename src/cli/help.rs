@@ -158,8 +158,8 @@ Examples:
   kubectl drainplan list";
 
 pub const STOP: &str = "\
-The command sets spec.suspend to true. The nodes in progress stay cordoned, and their deadlines still apply.
-So a node fails if it is not empty at its deadline, even while the plan is paused.
+The command sets spec.suspend to true. The plan evicts no pod and orders no maintenance, but a reboot that has
+begun goes on. A node that reaches its deadline during the pause is Pending again, and has not failed.
 
 Examples:
   # Pause the plan kernel. `kubectl drainplan resume kernel` continues the plan.

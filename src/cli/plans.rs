@@ -13,9 +13,9 @@ use super::live::Live;
 use super::output::{Exit, Outcome, say};
 use super::status::missing;
 use super::table::{self, Table};
-use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::api::words::span;
-use crate::api::{DrainPlan, PlanPhase, WaitingFor};
+use crate::api::names::{COMMAND_FIELD_MANAGER, STATE};
+use crate::api::words::{self, span};
+use crate::api::{DrainPlan, NodePhase, PlanPhase, WaitingFor};
 use crate::controller::transport::connection::url_path::segment;
 
 /// The report. Scripts read its JSON, so its keys stay.
@@ -105,12 +105,13 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
         .with_context(|| format!("cannot change plan {name}"))?;
     let flags = global.connection.cluster_flags();
     Ok(Outcome::success(if suspend {
+        let ordered = work_may_go_on(&plan).unwrap_or_default();
         let end = git_tool(&plan).map_or_else(
-            || format!("`kubectl delete drainplan {name}{flags}` uncordons its nodes in progress."),
+            || format!("`kubectl delete drainplan {name}{flags}` ends it, and uncordons the nodes that it is draining."),
             |tool| format!("To end it, remove it from git: if you delete it here, {tool} starts it anew."),
         );
         format!(
-            "plan {name} is stopped: no more pods are evicted. Deadlines of nodes in progress still apply.\n\
+            "plan {name} is stopped: no more pods are evicted, and no more maintenance is ordered.\n{ordered}\
              `kubectl drainplan resume {name}{flags}` continues it. {end}\n"
         )
     } else {
@@ -118,6 +119,18 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
             "plan {name} continues: `kubectl drainplan status {name} --watch{flags}` shows its progress\n"
         )
     }))
+}
+
+/// Names the nodes whose maintenance a stop may no longer prevent.
+fn work_may_go_on(plan: &DrainPlan) -> Option<String> {
+    let nodes = plan.status.as_ref()?.nodes.iter().filter(|node| node.phase == NodePhase::Maintenance);
+    let names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "The label {STATE} is removed from {}. A reboot or other work that has begun there goes on, so the cordon stays.\n",
+            words::list(&names)
+        )
+    })
 }
 
 /// Returns the tool that creates the plan from git, and creates it again when it is deleted.

@@ -88,6 +88,12 @@ impl Labels {
     pub fn get(&self, key: &str) -> Option<&Text> {
         value_of(&self.0, key)
     }
+    /// Returns the labels with another value for one key. `None` removes the label.
+    #[must_use]
+    pub fn with(&self, key: &str, value: Option<&str>) -> Self {
+        let others = self.0.iter().filter(|(other, _)| **other != *key).cloned();
+        Self::new(others.chain(value.map(|value| (key.into(), value.into()))))
+    }
     /// Returns all pairs, sorted by key.
     pub fn iter(&self) -> impl Iterator<Item = (&Text, &Text)> {
         self.0.iter().map(|(key, value)| (key, value))

@@ -21,6 +21,7 @@ mod labels;
 mod list_progress;
 mod node;
 mod node_indexes;
+mod node_writes;
 mod object;
 mod observe;
 mod pdb;

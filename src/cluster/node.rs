@@ -14,6 +14,20 @@ pub const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 pub const MAINTENANCE_CONDITIONS: [&str; 4] =
     ["MaintenancePlanned", "DrainInProgress", "Drained", "MaintenanceInProgress"];
 
+/// Taints that keep pods away from a machine until its network, storage or cloud provider is ready, and the prefixes of more.
+const STARTUP_TAINTS: [&str; 5] = [
+    "node.kubernetes.io/network-unavailable",
+    "node.cloudprovider.kubernetes.io/uninitialized",
+    "node.cluster.x-k8s.io/uninitialized",
+    "karpenter.sh/unregistered",
+    "cni.istio.io/not-ready",
+];
+const STARTUP_PREFIXES: [&str; 3] = [
+    "readiness.k8s.io/",
+    "startup-taint.cluster-autoscaler.kubernetes.io/",
+    "ignore-taint.cluster-autoscaler.kubernetes.io/",
+];
+
 /// A node.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Node {
@@ -57,11 +71,28 @@ pub struct NodeCondition {
 
 /// Who has cordoned a node, according to its managed fields.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
+#[allow(clippy::struct_excessive_bools, reason = "a field can have several managers")]
 pub struct Cordon {
     /// Somebody has set `spec.unschedulable` by server-side apply.
     pub applied: bool,
-    /// drainplan has set `spec.unschedulable`.
+    /// The controller has set `spec.unschedulable`.
     pub ours: bool,
+    /// `kubectl drainplan drain` has set it.
+    pub command: bool,
+    /// A person or another program has set it.
+    pub foreign: bool,
+}
+
+impl Cordon {
+    /// Adds a manager of `spec.unschedulable`.
+    #[must_use]
+    pub fn with_manager(self, manager: &str) -> Self {
+        match manager {
+            names::FIELD_MANAGER => Self { ours: true, ..self },
+            names::COMMAND_FIELD_MANAGER => Self { command: true, ..self },
+            _ => Self { foreign: true, ..self },
+        }
+    }
 }
 
 impl Node {
@@ -69,6 +100,21 @@ impl Node {
     #[must_use]
     pub fn is_ready(&self) -> bool {
         &*self.ready == "True"
+    }
+    /// Whether the condition `NetworkUnavailable` is True.
+    #[must_use]
+    pub fn lacks_network(&self) -> bool {
+        self.conditions.iter().any(|found| &*found.kind == "NetworkUnavailable" && &*found.status == "True")
+    }
+    /// Returns the keys of its start-up taints. Cilium and the CSI drivers of AWS name theirs `agent-not-ready`.
+    pub fn startup_taints(&self) -> impl Iterator<Item = &str> {
+        let keys =
+            self.taints.iter().filter(|taint| &*taint.effect != "PreferNoSchedule").map(|taint| &*taint.key);
+        keys.filter(|key| {
+            STARTUP_TAINTS.contains(key)
+                || key.ends_with("/agent-not-ready")
+                || STARTUP_PREFIXES.iter().any(|prefix| key.starts_with(prefix))
+        })
     }
     /// Whether its role says that it runs an API server.
     #[must_use]
@@ -88,7 +134,10 @@ impl Node {
     /// Whether somebody else has cordoned it too, so that it stays cordoned when a plan releases it.
     #[must_use]
     pub fn is_cordoned_by_others(&self) -> bool {
-        self.unschedulable && (self.cordon.applied || self.annotations.contains_key(names::WAS_CORDONED))
+        self.unschedulable
+            && (self.cordon.applied
+                || self.cordon.foreign
+                || self.annotations.contains_key(names::WAS_CORDONED))
     }
     /// Whether a person, another program or a plan that keeps it out of service has cordoned it, while no plan has claimed it. The
     /// cordon after a failed maintenance does not count: it waits for the next attempt.

@@ -19,7 +19,7 @@ type Nodes = BTreeMap<Text, Arc<Node>>;
 pub(super) struct NodeIndexes {
     /// A node is found faster here than among the sorted ones.
     pub(super) all: HashMap<Text, Arc<Node>>,
-    /// Nodes with an annotation, a label, a taint or a condition of drainplan. The result of a standing plan is on all its nodes, and
+    /// Nodes with a cordon, an annotation, a label, a taint or a condition of drainplan. The result of a standing plan is on all its nodes, and
     /// does not count.
     pub(super) marked: Nodes,
     pub(super) with_drain_sign: Nodes,
@@ -36,6 +36,7 @@ impl NodeIndexes {
     pub(super) fn update(&mut self, node: &Arc<Node>) {
         let is_marked =
             node.annotations.keys().any(|key| key.starts_with(names::PREFIX) && **key != *names::LAST_RESULT)
+                || node.cordon.ours
                 || node.labels.get(names::STATE).is_some()
                 || node
                     .taints

@@ -244,6 +244,11 @@ impl Pod {
     pub fn stays(&self) -> bool {
         self.mirror || self.daemon_set().is_some()
     }
+    /// Whether it stays on its node during a drain, and is not Ready although it should run.
+    #[must_use]
+    pub fn stays_unready(&self) -> bool {
+        self.stays() && !self.ready && !self.finished() && !self.terminating()
+    }
     /// Returns its owner, if that is a DaemonSet of Kubernetes.
     #[must_use]
     pub fn daemon_set(&self) -> Option<&OwnerRef> {

@@ -284,7 +284,7 @@ fn recognizes_a_cordon_by_server_side_apply() {
         cluster.node("n").expect("the node").is_cordoned_by_others()
     };
     assert!(applied("drainplan.dev/plan", "Apply", "f:unschedulable"));
-    assert!(!applied("drainplan.dev/plan", "Update", "f:unschedulable"), "that is how we do it");
+    assert!(applied("drainplan.dev/plan", "Update", "f:unschedulable"), "it has another field manager");
     assert!(!applied("drainplan.dev/plan", "Apply", "f:taints"));
 }
 

@@ -8,7 +8,8 @@ use super::gates::health::NodeHealth;
 use super::gates::{canary, check_queries, checks, control_plane, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
-    in_progress, job_requests, jobs, not_back, plan_end, preflight, release, start, versions, warnings,
+    in_progress, job_requests, jobs, late_failure, not_back, plan_end, preflight, release, start, versions,
+    warnings,
 };
 use super::messages;
 use super::needs::{self, standing};
@@ -87,6 +88,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     in_progress::step_nodes(draft, ctx);
     jobs::follow_up(draft, ctx);
     checks::count_from(draft, ctx);
+    late_failure::find_reboots(draft, ctx);
     canary::observe(draft, ctx);
     moved_owners::update(draft, ctx);
     moved_owners::wake_when_available(draft, ctx);

@@ -43,7 +43,7 @@ pub struct Context<'a> {
     pub holders: BTreeMap<Text, Holder>,
     /// The uids of unreadable plans, and of commands. Nobody knows when these release their nodes.
     pub without_deadline: HashSet<String>,
-    /// Claimed nodes that their plan should have released a minute ago. Nobody knows when the API server accepts that.
+    /// Claimed nodes whose release is not to be expected: the API server has not accepted it, or an order has a distant deadline.
     pub overdue_releases: HashSet<Text>,
     /// Nodes that are cordoned for a plan, will be, or were left cordoned by one.
     pub cordoned: HashSet<Text>,
@@ -51,6 +51,10 @@ pub struct Context<'a> {
     pub going_down: BTreeSet<Text>,
     /// Those of them that are in maintenance.
     pub in_maintenance: BTreeSet<Text>,
+    /// Nodes whose ordered reboot or upgrade may still come, although their plan is deleted or has given them up.
+    pub abandoned_orders: Vec<Text>,
+    /// The nodes that were left cordoned without a result, by the name of their plan.
+    pub unfinished: HashMap<String, Vec<Text>>,
     /// How many pods are expected back with machines whose Node has vanished, by their key in the status.
     pub vanished_pods: HashMap<String, i32>,
     /// How many members the control plane had when the runs in progress started.
@@ -106,6 +110,13 @@ impl<'a> Context<'a> {
     pub fn will_be_released(&self, node: &Text) -> bool {
         let has_deadline = |holder: &Holder| !self.without_deadline.contains(&holder.uid);
         self.holders.get(node).is_some_and(has_deadline) && !self.overdue_releases.contains(node)
+    }
+
+    /// Whether somebody has uncordoned a node with an abandoned order. The claim stays, but its plan need not wait for that.
+    pub fn is_left_to_its_order(&self, name: &str) -> bool {
+        self.cluster
+            .node(name)
+            .is_some_and(|node| !node.unschedulable && self.abandoned_orders.contains(&node.name))
     }
 
     /// Whether any node will be released.

@@ -247,6 +247,11 @@ impl<'a> PlanDraft<'a> {
 
     // --- nodes ---
 
+    /// Returns how many nodes may be in progress.
+    pub fn slots(&self) -> usize {
+        self.plan.spec.max_concurrent_nodes(self.needs.as_ref().map_or(self.total, |needs| needs.selected))
+    }
+
     /// Returns the selected nodes that were not started, by name.
     pub fn pending_nodes(&self) -> impl Iterator<Item = &Text> {
         except(self.remaining.by_name.iter(), self.state.nodes.keys())
@@ -312,7 +317,8 @@ impl<'a> PlanDraft<'a> {
 
     /// Returns when the maintenance of a node must be over.
     pub fn maintenance_deadline(&self, node: &NodeState) -> Option<Timestamp> {
-        node.drained_at?.checked_add(self.plan.spec.maintenance_timeout().value()).ok()
+        let resumed_at = node.maintenance.resumed_at.as_ref().map(|at| at.0);
+        resumed_at.or(node.drained_at)?.checked_add(self.plan.spec.maintenance_timeout().value()).ok()
     }
 
     /// Starts no node now, for this reason.

@@ -56,7 +56,7 @@ impl UnreadablePlan {
         if self.is_being_deleted() {
             return format!(
                 "this version of the controller cannot read plan {name} ({why}). The plan is being deleted, so its nodes \
-                 are uncordoned"
+                 are uncordoned, except those in maintenance"
             );
         }
         format!(

@@ -5,8 +5,10 @@
 //! lists it, so the next leader knows about it.
 
 mod advance;
+pub mod agent;
 mod cache;
 mod context;
+mod cordon;
 mod decision;
 mod draft;
 mod event;
@@ -28,6 +30,8 @@ mod windows;
 mod tests;
 
 pub use cache::Cache;
+pub use cordon::report::CordonedNode;
+pub use cordon::rules::Claimant;
 pub use decision::{Decision, Decisions, Waits};
 pub use event::{PlanEvent, Severity, Subject};
 pub use input::{Plans, Settings, UnreadablePlan};
@@ -105,6 +109,8 @@ pub fn decide(
         cordoned: HashSet::default(),
         going_down: BTreeSet::new(),
         in_maintenance: BTreeSet::new(),
+        abandoned_orders: Vec::new(),
+        unfinished: HashMap::default(),
         vanished_pods: HashMap::default(),
         control_plane_members: 0,
         daemon_budgets: RefCell::default(),

@@ -190,13 +190,15 @@ pub enum NodeChange {
     Claim { claim: String },
     /// Label the node as drained, so that maintenance may begin. Restores a claim that somebody removed.
     AnnounceMaintenance { claim: String },
-    /// Set marks for other programs on a node in maintenance. Restores a claim that somebody removed.
+    /// Remove that label. The claim and the order stay, because a tool may have read the label.
+    WithdrawLabel,
+    /// Set marks for other programs on a node in maintenance, or store its order. Restores a claim that somebody removed.
     AddMarks { claim: String, marks: Vec<Mark> },
     /// Claim and cordon a node that has registered again during its maintenance.
     ClaimAgain { claim: String },
     /// Uncordon a node in maintenance, and remove its label. The claim and the marks stay.
     UncordonEarly,
-    /// Remove the claim and uncordon the node, unless it was cordoned before the claim.
+    /// Remove the claim and uncordon the node.
     Uncordon,
     /// Remove the claim and leave the node cordoned, as the plan says. An annotation names the plan.
     KeepCordoned { plan: String },

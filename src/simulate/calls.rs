@@ -14,6 +14,7 @@ use super::server::{self, Refused, unrelated_refusal};
 use super::state::{Event, Origin, WorldState};
 use super::surges;
 use super::trace::TraceEvent;
+use crate::api::names::FIELD_MANAGER;
 use crate::api::{DrainPlan, DrainPlanStatus};
 use crate::cluster::{Object, Pod, Scale};
 use crate::memory::Permission;
@@ -112,7 +113,7 @@ fn serve(world: &mut WorldState, id: u64) -> Response {
         Request::RemoveFinalizer(plan) => finalizer(server::set_finalizer(&mut world.store, &plan, false)),
         Request::PatchNode { node, change, patch } => {
             let before = world.store.cluster().node(&node).cloned();
-            if let Err(status) = server::patch_node(&mut world.store, &node, &patch) {
+            if let Err(status) = server::patch_node(&mut world.store, &node, &patch, FIELD_MANAGER) {
                 return Response::Refused(status);
             }
             let after = world.store.cluster().node(&node).cloned();

@@ -8,10 +8,10 @@ use kube::ResourceExt as _;
 use super::components::{NodeStep, WorkStep};
 use super::kubelet::{comes_back, restart_pod, work_later};
 use super::nodes::apply_node_step;
-use super::setup::{Delay, NodeSetup, Work, labels};
+use super::setup::{Delay, NodeSetup, Work};
 use super::state::{Event, Origin, WorldState};
 use crate::api::{DrainPlan, NodeReason, NodeStatus, names};
-use crate::cluster::{Labels, Node, Pod, Text};
+use crate::cluster::{Node, Pod, Text};
 use crate::planner::{Claim, has_drained_label};
 
 /// The maintenance look at a node that has changed.
@@ -66,7 +66,9 @@ pub(super) fn resume(world: &mut WorldState, status: &NodeStatus, plan: &DrainPl
     }
     // A real Job works without the label. Here the label stands for work that has begun.
     if status.reason.as_deref() == Some(NodeReason::AwaitingJob.as_str()) && !is_ready {
-        world.store.edit_node(&node.name, |node| node.labels = with_state_label(node));
+        world
+            .store
+            .edit_node(&node.name, |node| node.labels = node.labels.with(names::STATE, Some(names::DRAINED)));
     }
     let Some(node) = world.store.cluster().node(&status.name).cloned() else { return };
     if has_drained_label(&node) {
@@ -83,11 +85,6 @@ pub(super) fn resume(world: &mut WorldState, status: &NodeStatus, plan: &DrainPl
             Duration::try_from(world.now.duration_since(since)).unwrap_or_default(),
         );
     }
-}
-
-fn with_state_label(node: &Node) -> Labels {
-    let others = node.labels.iter().map(|(key, value)| (key.to_string(), value.to_string()));
-    labels(&others.chain([(names::STATE.to_owned(), names::DRAINED.to_owned())]).collect::<Vec<_>>())
 }
 
 /// Begins the work on a node, of which so much is `done` already.

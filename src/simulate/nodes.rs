@@ -8,7 +8,7 @@ use super::setup::{NodeSetup, labels};
 use super::state::WorldState;
 use super::store::whole_second;
 use crate::api::names;
-use crate::cluster::{Node, Text};
+use crate::cluster::{Cordon, Node, Text};
 
 /// Creates a node with its kubelet.
 pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
@@ -33,7 +33,7 @@ pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
         conditions: Box::default(),
         boot_id: "boot-1".into(),
         kubelet_version: "v1.37.2".into(),
-        cordon: crate::cluster::Cordon::default(),
+        cordon: Cordon { foreign: setup.cordoned, ..Cordon::default() },
     };
     world.store.put_node(node);
     add_kubelet(world, &name);

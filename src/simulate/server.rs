@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use kube::core::response::{StatusCause, StatusDetails};
 use kube::core::{ObjectMeta, Status};
-use serde_json::{Map, Value, json};
+use serde_json::Value;
 
 use super::store::{Store, whole_second};
 use crate::api::{DrainPlan, DrainPlanStatus, names};
 use crate::budget::{self, Cause};
-use crate::cluster::{Labels, Node, PodKey, Scale, Taint, Text};
+use crate::cluster::{PodKey, Scale};
 use crate::planner::Evict;
 use jiff::Timestamp;
 
@@ -82,81 +82,13 @@ fn as_read(store: &Store, read: &ObjectMeta) -> Result<Arc<DrainPlan>, Refused> 
 }
 
 /// Patches a node by a JSON patch.
-pub fn patch_node(store: &mut Store, name: &str, patch: &Value) -> Result<(), Refused> {
+pub fn patch_node(store: &mut Store, name: &str, patch: &Value, manager: &str) -> Result<(), Refused> {
     let node = store.cluster().node(name).ok_or_else(|| not_found("nodes", name))?;
-    let invalid = |why: String| refused(422, "Invalid", why);
-    let operations: json_patch::Patch =
-        serde_json::from_value(patch.clone()).map_err(|error| invalid(error.to_string()))?;
-    let mut document = as_json(node);
-    json_patch::patch(&mut document, &operations).map_err(|error| invalid(error.to_string()))?;
-    let patched = from_json(node, &document);
+    let patched = node.patched(patch, manager).map_err(|why| refused(422, "Invalid", why))?;
     if patched != **node {
         store.put_node(patched);
     }
     Ok(())
-}
-
-/// Stands for annotations of others, which [`Node`] does not keep.
-const OTHERS: &str = "example.com/other";
-
-/// Returns the fields of a node that a patch can change.
-fn as_json(node: &Node) -> Value {
-    let mut annotations: Map<String, Value> =
-        node.annotations.iter().map(|(name, value)| (name.to_string(), json!(&**value))).collect();
-    if node.annotated && annotations.is_empty() {
-        annotations.insert(OTHERS.to_owned(), json!(""));
-    }
-    let labels: Map<String, Value> =
-        node.labels.iter().map(|(key, value)| (key.to_string(), json!(&**value))).collect();
-    let mut metadata = Map::new();
-    if !labels.is_empty() {
-        metadata.insert("labels".to_owned(), Value::Object(labels));
-    }
-    metadata.insert("resourceVersion".to_owned(), json!(&*node.resource_version));
-    if node.annotated {
-        metadata.insert("annotations".to_owned(), Value::Object(annotations));
-    }
-    let mut spec = Map::new();
-    if node.unschedulable {
-        spec.insert("unschedulable".to_owned(), json!(true));
-    }
-    if !node.taints.is_empty() {
-        spec.insert("taints".to_owned(), node.taints.iter().map(taint_json).collect());
-    }
-    json!({"metadata": metadata, "spec": spec})
-}
-
-fn taint_json(taint: &Taint) -> Value {
-    json!({"key": &*taint.key, "value": &*taint.value, "effect": &*taint.effect})
-}
-
-fn from_json(node: &Node, document: &Value) -> Node {
-    let text =
-        |value: &Value, key: &str| Text::from(value.get(key).and_then(Value::as_str).unwrap_or_default());
-    let annotations = document.pointer("/metadata/annotations").and_then(Value::as_object);
-    let ours = annotations.into_iter().flatten().filter(|(name, _)| *name != OTHERS);
-    let taints = document.pointer("/spec/taints").and_then(Value::as_array);
-    let labels = document.pointer("/metadata/labels").and_then(Value::as_object);
-    let label =
-        |(key, value): (&String, &Value)| (key.as_str().into(), value.as_str().unwrap_or_default().into());
-    Node {
-        labels: Labels::new(labels.into_iter().flatten().map(label)),
-        annotations: ours
-            .map(|(name, value)| (name.as_str().into(), value.as_str().unwrap_or_default().into()))
-            .collect(),
-        annotated: annotations.is_some_and(|annotations| !annotations.is_empty()),
-        unschedulable: document.pointer("/spec/unschedulable").and_then(Value::as_bool).unwrap_or(false),
-        taints: taints
-            .into_iter()
-            .flatten()
-            .map(|taint| Taint {
-                key: text(taint, "key"),
-                value: text(taint, "value"),
-                effect: text(taint, "effect"),
-            })
-            .collect(),
-        ..node.clone()
-    }
 }
 
 /// Returns the uids of the pods of a node.

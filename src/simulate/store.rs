@@ -132,8 +132,7 @@ impl Store {
     /// Changes a node, if it exists.
     pub fn edit_node(&mut self, name: &str, edit: impl FnOnce(&mut Node)) {
         let Some(old) = self.cluster.node(name).cloned() else { return };
-        let mut node = Node::clone(&old);
-        edit(&mut node);
+        let node = old.edited(edit);
         if node != *old {
             self.put_node(node);
         }

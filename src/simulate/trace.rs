@@ -43,6 +43,12 @@ pub enum TraceEvent {
     EvictionConcluded { process: usize, eviction: Evict, accepted: bool },
     /// The server has patched a node.
     NodePatched { process: usize, change: NodeChange, before: Arc<Node>, after: Arc<Node> },
+    /// `kubectl drainplan drain` has patched a node.
+    #[cfg(feature = "faults")]
+    CommandPatched { before: Arc<Node>, after: Arc<Node> },
+    /// The agent has asked for the reboot of a node.
+    #[cfg(feature = "faults")]
+    RebootAsked { node: Arc<Node> },
     /// The server has deleted a pod for a plan. `pod` is its state before.
     Deleted { process: usize, pod: Arc<Pod> },
     /// The server has carried out a step of a move with an extra replica.

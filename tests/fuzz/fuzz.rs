@@ -56,6 +56,7 @@ impl Fuzz {
                 3 if seed % 16 == 3 => {
                     self.faulty("with faults that never stop", seed, endless::scenario(seed))
                 }
+                4 => self.faulty("with agents and commands", seed, super::shared_nodes::scenario(seed)),
                 _ => self.faulty("with faults", seed, draw::scenario(seed)),
             };
             if failure.is_some() {

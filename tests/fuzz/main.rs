@@ -27,6 +27,7 @@ mod quiet;
 mod results;
 mod run;
 mod scenario;
+mod shared_nodes;
 mod shrink;
 mod signals;
 mod spec;

@@ -1,5 +1,5 @@
 # RBAC cannot limit a patch to one label of one node. So this policy does: an agent changes only the label
-# drainplan.dev/reboot-required, and only on the node that its pod runs on.
+# drainplan.dev/reboot-required and the annotation drainplan.dev/rebooting, and only on the node that its pod runs on.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -22,6 +22,12 @@ spec:
     expression: "has(oldObject.metadata.labels) ? oldObject.metadata.labels : {}"
   - name: after
     expression: "has(object.metadata.labels) ? object.metadata.labels : {}"
+  - name: record
+    expression: "'drainplan.dev/rebooting'"
+  - name: old
+    expression: "has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}"
+  - name: new
+    expression: "has(object.metadata.annotations) ? object.metadata.annotations : {}"
   validations:
   - expression: >-
       'authentication.kubernetes.io/node-name' in request.userInfo.extra &&
@@ -29,11 +35,11 @@ spec:
     message: the reboot agent may change only the node that its pod runs on
   - expression: >-
       object.spec == oldObject.spec && object.status == oldObject.status &&
-      (has(object.metadata.annotations) ? object.metadata.annotations : {}) ==
-      (has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}) &&
+      variables.new.all(name, name == variables.record || (name in variables.old && variables.old[name] == variables.new[name])) &&
+      variables.old.all(name, name == variables.record || name in variables.new) &&
       variables.after.all(name, name == variables.key || (name in variables.before && variables.before[name] == variables.after[name])) &&
       variables.before.all(name, name == variables.key || name in variables.after)
-    message: the reboot agent may change only the label drainplan.dev/reboot-required
+    message: the reboot agent may change only the label drainplan.dev/reboot-required and the annotation drainplan.dev/rebooting
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

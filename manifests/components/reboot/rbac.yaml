@@ -9,7 +9,7 @@ kind: ClusterRole
 metadata:
   name: drainplan-reboot
 rules:
-# Set and remove the label drainplan.dev/reboot-required. admission-policy.yaml refuses everything else.
+# Write the label drainplan.dev/reboot-required and the annotation drainplan.dev/rebooting. admission-policy.yaml refuses everything else.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, patch]

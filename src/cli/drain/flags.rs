@@ -29,7 +29,7 @@ pub struct Drain {
     /// Give each pod this many seconds to terminate. With -1, each pod gets its own grace period.
     #[arg(long, value_name = "SECONDS", default_value_t = -1, allow_negative_numbers = true)]
     pub grace_period: i64,
-    /// Give up on a node after this time, such as 10m. With 0s, there is no time limit.
+    /// Give up on a node when its drain has taken this long, such as 10m. With 0s, there is no time limit.
     #[arg(long, value_name = "DURATION", default_value = "0s")]
     pub timeout: Timeout,
     /// Evict only the pods with these labels, such as app=web.
@@ -48,7 +48,7 @@ pub struct Drain {
     pub dry_run: DryRun,
     /// Uncordon each node when the node is empty, or when the command ends early.
     ///
-    /// A node that was already cordoned before the command stays cordoned.
+    /// A node stays cordoned if a person has cordoned it, or if a plan keeps it out for a fault.
     #[arg(long, switch = ())]
     pub uncordon: bool,
     /// Drain this many nodes at once: a number, or a percentage such as 25% [default: all].

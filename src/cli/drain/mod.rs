@@ -31,7 +31,7 @@ use crate::cluster::ObjectKind;
 use crate::controller::command::{Command, News, on_interrupt};
 use crate::controller::process::health::Health;
 use crate::controller::transport::connection::url_path::segment;
-use crate::planner::Claim;
+use crate::planner::{Claim, Claimant, CordonedNode};
 use flags::{Drain, DryRun};
 use progress::Progress;
 use result::DrainReport;
@@ -59,9 +59,9 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
         ));
         return DrainReport::new(&BTreeMap::new(), &[], None, &BTreeSet::new(), false).outcome(global, false);
     }
-    let plan = plan::of(arguments);
+    let mut plan = plan::of(arguments);
     let policy = plan.spec.pod_policy();
-    let (mut command, news) = Command::start_at(live.target(), USER_AGENT, plan, &nodes).await?;
+    let (mut command, news) = Command::start_at(live.target(), USER_AGENT, plan.clone(), &nodes).await?;
     sync(&mut command, &nodes, &arguments.timeout).await?;
     let forbidden = command.health().forbidden_kinds();
     let knows_budgets = !forbidden.contains(&ObjectKind::PodDisruptionBudget.name());
@@ -102,12 +102,18 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     for loss in losses::sentences(command.cluster(), &nodes, &policy) {
         warn(&loss);
     }
-    for node in cordoned.iter().filter(|node| arguments.uncordon && nodes.contains(node)) {
-        let told = format!(
-            "node/{node} was cordoned before, and stays so; kubectl uncordon {node}{} puts it back into service\n",
-            global.connection.cluster_flags()
-        );
-        say(global.output, &told);
+    if arguments.uncordon {
+        plan.spec.nodes.names.clone_from(&nodes);
+        for node in nodes
+            .iter()
+            .filter(|node| cordoned.contains(*node))
+            .filter_map(|node| command.cluster().node(node))
+        {
+            say(
+                global.output,
+                &earlier_cordon(Claimant { plan: &plan, node }, &global.connection.cluster_flags()),
+            );
+        }
     }
     if at_once < nodes.len() {
         say(global.output, &format!("draining {} nodes, {at_once} at a time\n", nodes.len()));
@@ -127,8 +133,24 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     }
     let mut report = report(&nodes, plan.status.as_ref());
     // Without an answer, the plan's last status counts.
-    let _ = tokio::time::timeout(MAX_LOOK, report.look_at_nodes(&Api::all(live.once()))).await;
+    let _ = tokio::time::timeout(MAX_LOOK, report.look_at_nodes(&Api::all(live.once()), arguments.uncordon))
+        .await;
     report.outcome(global, interrupted.is_cancelled())
+}
+
+/// Says what `--uncordon` does with a node that is cordoned already.
+fn earlier_cordon(claimant: Claimant<'_>, cluster_flags: &str) -> String {
+    let name = &claimant.node.name;
+    let why = CordonedNode::of(claimant.node)
+        .map(|node| format!(" ({})", crate::api::visible_line(&node.message)))
+        .unwrap_or_default();
+    if claimant.may_uncordon() {
+        format!("node/{name} was cordoned before{why}, and is uncordoned if this drain succeeds\n")
+    } else {
+        format!(
+            "node/{name} was cordoned before{why}, and stays so; kubectl uncordon {name}{cluster_flags} puts it back into service\n"
+        )
+    }
 }
 
 /// Returns how many nodes are drained at once, and warns if that is less than the user has asked for.

@@ -21,7 +21,7 @@ pub fn of(arguments: &Drain) -> DrainPlan {
     let spec = DrainPlanSpec {
         checks: Vec::new(),
         jobs: None,
-        nodes: Nodes::default(),
+        nodes: Nodes { are_found_by_labels: arguments.selector().is_some(), ..Nodes::default() },
         suspend: false,
         preflight_only: false,
         repeat: None,

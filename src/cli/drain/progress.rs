@@ -59,7 +59,6 @@ impl Progress {
     pub fn take_in(&mut self, news: News, now: Timestamp) -> String {
         match news {
             News::Cordoned(node) => self.cordon(&node),
-            News::Uncordoned(node) if self.were_cordoned.contains(&node) => String::new(),
             News::Uncordoned(node) => {
                 self.cordoned.remove(&node);
                 format!("node/{node} uncordoned\n")

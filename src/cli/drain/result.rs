@@ -87,8 +87,14 @@ impl DrainReport {
     }
 
     /// Reads what has become of the nodes that are not drained. A cordon may have been refused, and a node may be gone.
-    pub async fn look_at_nodes(&mut self, nodes: &Api<Node>) {
-        for node in self.nodes.iter_mut().filter(|node| !node.drained && node.state == State::Started) {
+    ///
+    /// With `--uncordon` it reads the drained nodes too, because a person or a plan may keep them cordoned.
+    pub async fn look_at_nodes(&mut self, nodes: &Api<Node>, uncordons: bool) {
+        for node in self
+            .nodes
+            .iter_mut()
+            .filter(|node| if node.drained { uncordons } else { node.state == State::Started })
+        {
             if let Ok(found) = nodes.get_opt(&node.name).await {
                 if found.is_none() {
                     node.state = State::Deleted;

@@ -62,6 +62,13 @@ struct NodeInfo {
     kubelet_version: SmolStr,
 }
 
+impl Node {
+    /// Reads one node, for a program that keeps no copy of the cluster.
+    pub fn from_json(json: &str) -> serde_json::Result<Self> {
+        Ok(WireNode::decode(json)?.into_node(&mut Interner::default()))
+    }
+}
+
 impl WireNode {
     /// Decodes a node. The managed fields are decoded only for a cordoned node.
     pub(super) fn decode(json: &str) -> serde_json::Result<Self> {
@@ -71,8 +78,9 @@ impl WireNode {
         }
         let writers = writers(json, |spec| spec.unschedulable);
         let applied = writers.iter().any(|writer| writer.operation == "Apply");
-        let ours = writers.iter().any(|writer| writer.manager == names::FIELD_MANAGER);
-        Ok(Self { cordon: Cordon { applied, ours }, ..node })
+        let cordon =
+            writers.iter().fold(Cordon::default(), |cordon, writer| cordon.with_manager(&writer.manager));
+        Ok(Self { cordon: Cordon { applied, ..cordon }, ..node })
     }
     pub(super) fn into_node(self, interner: &mut Interner) -> Node {
         let Self { metadata, spec, status, cordon } = self;

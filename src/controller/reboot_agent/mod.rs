@@ -13,17 +13,19 @@ use std::time::Duration;
 use anyhow::Context as _;
 use k8s_openapi::api::core::v1::Node;
 use kube::api::{Patch, PatchParams};
-use kube::{Api, Client, ResourceExt as _};
-use serde_json::json;
+use kube::{Api, Client};
+use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
-use crate::api::names::{CLAIM, DRAINED, FIELD_MANAGER, REBOOT_REQUIRED, STATE};
-use crate::api::{DrainPlan, WaitFor, syntax};
+use crate::api::names::{FIELD_MANAGER, REBOOT_REQUIRED, REBOOTING};
+use crate::api::{DrainPlan, syntax};
+use crate::cluster;
 use crate::controller::process::error_text::sentence;
 use crate::controller::process::shutdown;
-use crate::controller::transport::call::{REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::connection::{Access, Pings};
 use crate::planner::Claim;
+use crate::planner::agent::{Machine, Step, next};
 
 /// The file that exists while the machine needs a reboot.
 const REQUIRED: &str = "required";
@@ -31,6 +33,10 @@ const REQUIRED: &str = "required";
 const REBOOT: &str = "reboot";
 /// The file with the problem of the agent. It is written at each look, so that its age shows an agent that hangs.
 const PROBLEM: &str = "agent";
+/// The file in which Linux shows its boot ID, also to containers.
+const BOOT_ID: &str = "/proc/sys/kernel/random/boot_id";
+const CANNOT_RECORD: &str = "the agent reboots nothing, because it cannot set the annotation drainplan.dev/rebooting; the admission \
+                             policy drainplan-reboot must be of the same version as the agent";
 /// How often the agent looks at the file.
 const INTERVAL: Duration = Duration::from_secs(5);
 /// How often the agent reads its node while the node has the label and no plan works on it. After an update all nodes of a
@@ -47,15 +53,6 @@ pub struct RebootAgent {
     pub directory: PathBuf,
 }
 
-/// What the agent does next.
-#[derive(Debug, PartialEq, Eq)]
-enum Step {
-    Wait,
-    /// Set or remove the label.
-    Label(bool),
-    Reboot,
-}
-
 /// Runs the agent until SIGTERM or SIGINT.
 ///
 /// # Errors
@@ -67,7 +64,7 @@ pub async fn run(agent: RebootAgent) -> anyhow::Result<()> {
     let target = agent.access.target().await?;
     tracing::info!("{}", target.describe());
     let client = target.connect(agent_name, Pings::default(), None).await?;
-    shutdown.run_until_cancelled(follow_machine(&client, &agent)).await;
+    shutdown.run_until_cancelled(Box::pin(follow_machine(&client, &agent))).await;
     Ok(())
 }
 
@@ -128,7 +125,7 @@ enum State {
 }
 
 /// Does the next step. `labelled` counts how often the label was set since the node last had it. With `tries_label` the
-/// agent finds out whether it could set the label, so that a missing permission shows before a reboot is needed.
+/// agent finds out whether it could write to its node, so that a missing permission shows before a reboot is needed.
 async fn step(
     client: &Client,
     agent: &RebootAgent,
@@ -138,20 +135,34 @@ async fn step(
 ) -> anyhow::Result<State> {
     let nodes: Api<Node> = Api::all(client.clone());
     let node = with_timeout(REQUEST_TIMEOUT, nodes.get(&agent.node)).await.context("cannot read the node")?;
+    let node = cluster::Node::from_json(&serde_json::to_string(&node)?).context("cannot read the node")?;
     let plans: Api<DrainPlan> = Api::all(client.clone());
-    let plan = match claim(&node) {
-        Some((plan, _)) if syntax::is_subdomain(plan) => {
+    let plan = match Claim::on(&node) {
+        Some(Claim { plan, .. }) if syntax::is_subdomain(plan) => {
             with_timeout(REQUEST_TIMEOUT, plans.get_opt(plan)).await.context("cannot read the plan")?
         }
         // The annotation may have any text, but no plan has another name.
         _ => None,
     };
-    let mut has_label = node.labels().contains_key(REBOOT_REQUIRED);
+    let mut has_label = node.labels.get(REBOOT_REQUIRED).is_some();
     if has_label || !is_required {
         *labelled = 0;
     }
-    match next(&node, plan.as_ref(), is_required) {
-        Step::Wait if tries_label => label(&nodes, &agent.node, true, true).await?,
+    // Without the file, only the boot ID of the Node shows a reboot.
+    let boot_id = std::fs::read_to_string(BOOT_ID).unwrap_or_default();
+    let step = next(&node, plan.as_ref(), &Machine { needs_reboot: is_required, boot_id: boot_id.trim() });
+    if step != Step::Reboot {
+        // The other container may not have read the request for a withdrawn order yet.
+        let _ = std::fs::remove_file(agent.directory.join(REBOOT));
+    }
+    match step {
+        Step::Wait if tries_label => {
+            label(&nodes, &agent.node, true, true).await?;
+            patch(&nodes, &agent.node, json!({"annotations": {REBOOTING: ""}}), true)
+                .await
+                .context(CANNOT_RECORD)?;
+        }
+        Step::Record(value) if !record(&nodes, &node, &value).await? => {}
         Step::Wait => {}
         Step::Label(true) if *labelled >= MAX_LABELS => anyhow::bail!(
             "the machine needs a reboot, but a webhook or another program removes the label {REBOOT_REQUIRED}; \
@@ -164,12 +175,12 @@ async fn step(
             let done = if wanted { "set" } else { "removed" };
             tracing::info!(node = agent.node, "{done} the label {REBOOT_REQUIRED}");
         }
-        Step::Reboot => {
+        Step::Record(_) | Step::Reboot => {
             std::fs::write(agent.directory.join(REBOOT), "").context("cannot ask for the reboot")?;
             tracing::info!(node = agent.node, "the node is drained: asked for the reboot");
         }
     }
-    Ok(match claim(&node) {
+    Ok(match Claim::on(&node) {
         _ if !has_label => State::Unlabelled,
         Some(_) => State::Claimed,
         None => State::Idle,
@@ -178,88 +189,32 @@ async fn step(
 
 /// Sets or removes the label.
 async fn label(nodes: &Api<Node>, node: &str, wanted: bool, dry_run: bool) -> anyhow::Result<()> {
-    let patch = json!({"metadata": {"labels": {REBOOT_REQUIRED: wanted.then_some("true")}}});
-    let params = PatchParams { field_manager: Some(FIELD_MANAGER.into()), dry_run, ..PatchParams::default() };
-    let patched = with_timeout(REQUEST_TIMEOUT, nodes.patch(node, &params, &Patch::Merge(&patch))).await;
-    patched.map(drop).with_context(|| format!("cannot change the label {REBOOT_REQUIRED}"))
+    let metadata = json!({"labels": {REBOOT_REQUIRED: wanted.then_some("true")}});
+    patch(nodes, node, metadata, dry_run)
+        .await
+        .with_context(|| format!("cannot change the label {REBOOT_REQUIRED}"))
 }
 
-/// Whether the plan has seen the node with another boot ID than its present one.
-fn has_rebooted(node: &Node, plan: &DrainPlan) -> bool {
-    let mut nodes = plan.status.iter().flat_map(|status| &status.nodes);
-    let before =
-        nodes.find(|of| Some(&of.name) == node.metadata.name.as_ref()).and_then(|of| of.boot_id.as_ref());
-    let present = node.status.as_ref().and_then(|status| Some(&status.node_info.as_ref()?.boot_id));
-    before.zip(present).is_some_and(|(before, present)| before != present)
-}
-
-/// Returns the name and the uid of the plan that has claimed the node.
-fn claim(node: &Node) -> Option<(&str, &str)> {
-    let claim = Claim::parse(node.annotations().get(CLAIM)?)?;
-    Some((claim.plan, claim.uid))
-}
-
-/// Decides what to do. `plan` is the one that the claim on the node names.
-///
-/// The label stays until the plan is done with the node: a plan gives up nodes that it no longer selects.
-fn next(node: &Node, plan: Option<&DrainPlan>, is_required: bool) -> Step {
-    let has_label = node.labels().contains_key(REBOOT_REQUIRED);
-    let claim = claim(node);
-    let awaits_reboot = plan.is_some_and(|plan| {
-        plan.metadata.uid.as_deref() == claim.map(|(_, uid)| uid)
-            && plan.spec.wait_for() == WaitFor::Reboot
-            && !has_rebooted(node, plan)
-    });
-    let is_drained = node.labels().get(STATE).is_some_and(|state| state == DRAINED);
-    match (is_required, has_label) {
-        (true, false) => Step::Label(true),
-        (true, true) if is_drained && awaits_reboot => Step::Reboot,
-        (false, true) if claim.is_none() => Step::Label(false),
-        _ => Step::Wait,
+/// Records on the node that the agent acts. Returns false if the node has changed since it was read: the order may be withdrawn.
+async fn record(nodes: &Api<Node>, node: &cluster::Node, value: &str) -> anyhow::Result<bool> {
+    let metadata = json!({"resourceVersion": &*node.resource_version, "annotations": {REBOOTING: value}});
+    match patch(nodes, &node.name, metadata, false).await {
+        Ok(()) => Ok(true),
+        Err(error) if error.code() == Some(409) => Ok(false),
+        Err(error) => Err(error).context(CANNOT_RECORD),
     }
+}
+
+async fn patch(nodes: &Api<Node>, node: &str, metadata: Value, dry_run: bool) -> Result<(), CallError> {
+    let params = PatchParams { field_manager: Some(FIELD_MANAGER.into()), dry_run, ..PatchParams::default() };
+    let patch = Patch::Merge(json!({"metadata": metadata}));
+    with_timeout(REQUEST_TIMEOUT, nodes.patch(node, &params, &patch)).await.map(drop)
 }
 
 #[cfg(test)]
 mod tests {
-    use serde_json::Value;
-
     use super::*;
     use crate::controller::transport::fake::FakeApi;
-
-    fn node(labels: &Value, claimed: bool) -> Node {
-        let annotations =
-            if claimed { json!({"drainplan.dev/plan": "p/uid-p/1/2027-01-15T08:00:00Z"}) } else { json!({}) };
-        serde_json::from_value(
-            json!({"metadata": {"name": "a", "labels": labels, "annotations": annotations}}),
-        )
-        .unwrap()
-    }
-
-    fn plan(uid: &str, wait_for: &str) -> DrainPlan {
-        serde_json::from_value(json!({
-            "apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "p", "uid": uid},
-            "spec": {"nodes": {"names": ["a"]}, "afterDrain": {"waitFor": wait_for}},
-        }))
-        .unwrap()
-    }
-
-    #[test]
-    fn reboots_once_a_plan_waits_for_it() {
-        let (bare, marked) = (json!({}), json!({REBOOT_REQUIRED: "true"}));
-        let drained = json!({REBOOT_REQUIRED: "true", STATE: DRAINED});
-        let reboot = plan("uid-p", "Reboot");
-        assert_eq!(next(&node(&bare, false), None, false), Step::Wait);
-        assert_eq!(next(&node(&bare, false), None, true), Step::Label(true));
-        assert_eq!(next(&node(&marked, false), None, true), Step::Wait);
-        assert_eq!(next(&node(&marked, true), Some(&reboot), true), Step::Wait, "not empty yet");
-        assert_eq!(next(&node(&drained, true), Some(&reboot), true), Step::Reboot);
-        assert_eq!(
-            next(&node(&drained, true), Some(&reboot), false),
-            Step::Wait,
-            "rebooted, and still claimed"
-        );
-        assert_eq!(next(&node(&marked, false), None, false), Step::Label(false));
-    }
 
     #[tokio::test(start_paused = true)]
     async fn sets_a_label_that_does_not_stay_three_times() {
@@ -274,30 +229,5 @@ mod tests {
         std::fs::remove_dir_all(&agent.directory).unwrap();
         assert!(problem.contains("another program removes the label"), "{problem}");
         assert_eq!(api.take_log().iter().filter(|request| request.starts_with("PATCH")).count(), 3);
-    }
-
-    #[test]
-    fn reboots_once_although_the_machine_asks_again() {
-        let mut reboot = plan("uid-p", "Reboot");
-        let of_node =
-            json!({"name": "a", "phase": "Maintenance", "bootID": "first", "podsLeft": 0, "podsEvicted": 0});
-        reboot.status = serde_json::from_value(json!({"nodes": [of_node]})).unwrap();
-        let mut drained = node(&json!({REBOOT_REQUIRED: "true", STATE: DRAINED}), true);
-        for (boot, expected) in [("first", Step::Reboot), ("second", Step::Wait)] {
-            drained.status = serde_json::from_value(json!({"nodeInfo": {"bootID": boot}})).unwrap();
-            assert_eq!(next(&drained, Some(&reboot), true), expected, "{boot} boot");
-        }
-    }
-
-    #[test]
-    fn does_not_disturb_other_maintenance() {
-        let drained = node(&json!({REBOOT_REQUIRED: "true", STATE: DRAINED}), true);
-        assert_eq!(next(&drained, Some(&plan("uid-p", "Release")), true), Step::Wait);
-        assert_eq!(
-            next(&drained, Some(&plan("uid-new", "Reboot")), true),
-            Step::Wait,
-            "another plan has its name"
-        );
-        assert_eq!(next(&drained, None, true), Step::Wait, "the plan is gone");
     }
 }

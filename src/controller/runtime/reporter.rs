@@ -13,7 +13,7 @@ use super::plan_events::{self, EventCooldown};
 use crate::cluster::Cluster;
 use crate::controller::process::metrics::Metrics;
 use crate::other_drains::Survey;
-use crate::planner::{Decisions, UnreadablePlan};
+use crate::planner::{CordonedNode, Decisions, UnreadablePlan};
 use crate::reconciler::{EventBatch, Now, Reconciler};
 
 /// The source of the main loop's events and metrics.
@@ -28,6 +28,8 @@ pub struct Reporter {
     other_drains: Option<(Survey, Told, Notifier)>,
     /// The uids of the plans that have their event about `--read-only`.
     not_run: HashSet<String>,
+    /// The last change of a node that the metrics show.
+    node_change: Option<u64>,
     metrics: Metrics,
 }
 
@@ -40,6 +42,7 @@ impl Reporter {
             budget_review: None,
             other_drains: None,
             not_run: HashSet::default(),
+            node_change: None,
             metrics,
         }
     }
@@ -59,6 +62,10 @@ impl Reporter {
         self.metrics.decision(took);
         self.update_plan_metrics(reconciler, decisions);
         self.report_unreadable_plans(reconciler);
+        let change = Some(reconciler.cluster().last_node_change());
+        if std::mem::replace(&mut self.node_change, change) != change {
+            self.metrics.set_cordoned(CordonedNode::all(reconciler.cluster()));
+        }
     }
 
     /// Publishes the events of a plan.

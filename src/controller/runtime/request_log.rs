@@ -107,6 +107,12 @@ fn log_failure(action: &str, object: &str, failure: &Failure) {
             message = failure.message,
             "{action}: it has changed meanwhile; deciding again"
         );
+    } else if failure.message.contains("field not declared in schema") {
+        tracing::error!(
+            object,
+            message = failure.message,
+            "{action} failed, because the DrainPlan CRD is older than this controller; apply the CRD of this version"
+        );
     } else {
         tracing::warn!(object, message = failure.message, "{action} failed; retrying");
     }

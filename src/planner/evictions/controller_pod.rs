@@ -12,6 +12,7 @@ use jiff::Timestamp;
 use crate::api::Outlook;
 use crate::cluster::{Cluster, Node, Pod, PodKey, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::request::Request;
 
 /// Whether a pod is the one that the controller runs in.
@@ -99,7 +100,7 @@ pub fn is_indispensable(ctx: &Context<'_>, own: &Pod) -> Option<Outlook> {
     let mut outlook = Some(Outlook::NeverClears);
     for node in ctx.cluster.nodes().filter(admits) {
         let held = ctx.holders.contains_key(&node.name);
-        if held && !node.is_cordoned_by_others() {
+        if held && !keepers::exist(node) {
             outlook = Some(Outlook::MayClear);
         } else if !held && !node.unschedulable {
             return None;

@@ -11,6 +11,7 @@ use crate::api::{Reason, YieldedNode, after};
 use crate::budget;
 use crate::cluster::{BudgetKey, Pod, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::gates::slots;
 use crate::planner::lifecycle::transition::{self, Next, Requeue};
@@ -125,6 +126,6 @@ fn unscheduled<'a>(ctx: &Context<'a>, key: &BudgetKey) -> Vec<&'a Pod> {
 /// Whether a pod fits a node once the node is uncordoned.
 fn fits(ctx: &Context<'_>, node: &Text, pod: &Pod) -> bool {
     let Some(node) = ctx.cluster.node(node) else { return false };
-    let ours = !node.is_cordoned_by_others();
+    let ours = !keepers::exist(node);
     ours && &*node.ready == "True" && pod.placement.as_ref().is_none_or(|placement| placement.admits(node))
 }

@@ -12,8 +12,9 @@ use jiff::SignedDuration;
 use crate::api::after;
 use crate::cluster::{Node, Placement, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
-use crate::planner::request::{NodeChange, Request};
+use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch::{self, has_draining_taint, has_pending_taint};
 
@@ -54,13 +55,13 @@ pub fn compare(
         for node in avoided {
             draining.insert(&node.name);
             if !has_both_taints(node) && !patched.contains(&node.name) {
-                added.push(node_patch::patch(node, NodeChange::AddDrainingTaints));
+                added.push(node_patch::add_draining_taints(node));
             }
         }
         for name in &draft.upcoming {
             let Some(node) = ctx.cluster.node(name) else { continue };
             if wanted.insert(name) && !has_pending_taint(node) && !patched.contains(name) {
-                added.push(node_patch::patch(node, NodeChange::AddPendingTaint));
+                added.push(node_patch::add_pending_taint(node));
             }
         }
     }
@@ -82,7 +83,7 @@ pub fn compare(
         }
         left_over = true;
         if !patched.contains(&node.name) {
-            patches.push(node_patch::patch(node, NodeChange::RemovePendingTaint));
+            patches.push(node_patch::remove_taints(node));
         }
     }
     patches.extend(added);
@@ -99,7 +100,7 @@ pub fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a No
     if !ctx.mode.knows_all_plans || !is_needed {
         return Vec::new();
     }
-    let is_kept = |node: &&Node| node_patch::is_kept_by(node, draft.name()) && Claim::on(node).is_none();
+    let is_kept = |node: &&Node| keepers::is_kept_by(node, draft.name()) && Claim::on(node).is_none();
     let kept = ctx.cluster.marked_nodes().map(AsRef::as_ref).filter(is_kept);
     if draft.state.in_progress().all(|(_, state)| state.tolerating.is_empty()) {
         return kept.filter(|node| has_draining_taint(node)).collect();

@@ -11,15 +11,11 @@ use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::transition::{self, Next};
-use crate::planner::lifecycle::vanished;
+use crate::planner::lifecycle::{late_failure, vanished};
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods::{self, NotHealthy};
-use crate::planner::request::NodeChange;
-use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
 
-/// How long the cordon of a failed canary is tried.
-const CORDON_TIME: SignedDuration = SignedDuration::from_secs(30);
 /// After so many canaries that were deleted, the plan tries no other. It would update all nodes as canaries, and observe none.
 const MAX_LOST: usize = 3;
 
@@ -66,7 +62,7 @@ pub fn is_chosen_next(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 
 /// Whether a node would show less than others as a canary: a pod that is broken already is not observed.
 pub fn is_doubtful(ctx: &Context<'_>, node: &str) -> bool {
-    ctx.cluster.pods_on(node).any(|pod| pod.stays() && !pod.ready && !pod.finished())
+    ctx.cluster.pods_on(node).any(|pod| pod.stays_unready())
 }
 
 /// Holds a node until the canaries have passed.
@@ -219,17 +215,7 @@ fn wait_or_fail(
         draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
         return None;
     }
-    // The cordon comes first, because a plan that has ended changes only the nodes that it has claimed.
-    let node =
-        ctx.cluster.node(name).filter(|node| *node.uid == *state.uid && !ctx.holders.contains_key(name));
-    let given_up = after(deadline, CORDON_TIME);
-    if let Some(node) = node.filter(|node| !node.unschedulable && ctx.now < given_up) {
-        let change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
-        draft.requests.push(node_patch::patch(node, change));
-        ctx.wake(given_up);
-        return None;
-    }
-    state.maintenance.left_cordoned = node.is_some_and(|node| node.unschedulable);
+    state.maintenance.left_cordoned = late_failure::cordon(draft, ctx, name, state, deadline)?;
     let message = messages::canary_failed(&timeout, name, state.maintenance.left_cordoned, why);
     Some(Next::Fail(NodeReason::CanaryFailed, message))
 }

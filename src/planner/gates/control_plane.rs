@@ -8,6 +8,8 @@ use super::hold::{Ends, Hold, Scope};
 use crate::api::{NodePhase, NodeReason, WaitFor, WarningReason};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
+use crate::planner::cordon::order::Order;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::versions;
 use crate::planner::messages;
@@ -75,6 +77,11 @@ fn runs_etcd(cluster: &Cluster, node: &Node) -> bool {
 
 /// Returns why a member is unavailable.
 fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<String> {
+    if ctx.abandoned_orders.contains(&member.name)
+        && let Some(order) = Order::on(member)
+    {
+        return Some(format!("may go down for an earlier order until {}", order.deadline));
+    }
     if ctx.holders.contains_key(&member.name) {
         return Some("is held by a plan".to_owned());
     }
@@ -83,6 +90,9 @@ fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<St
     }
     if let Some(pod) = static_pods(ctx.cluster, member).find(|pod| !pod.ready) {
         return Some(format!("has a problem: {}", ctx.explainer.not_ready(pod)));
+    }
+    if keepers::is_left(member) {
+        return Some(messages::member_left_cordoned(&member.name));
     }
     // The Node of a new member is Ready before all its static pods exist.
     let started = draft.state.started_at?;

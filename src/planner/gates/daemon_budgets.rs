@@ -19,7 +19,9 @@ use crate::planner::pods::daemon_pods;
 
 /// Returns the budgets over the Ready DaemonSet pods of a node, each once.
 fn budgets_on<'a>(draft: &PlanDraft<'_>, cluster: &'a Cluster, node: &Node) -> Vec<&'a Arc<Pdb>> {
-    if !draft.plan.spec.has_maintenance() || !draft.policy.honors_daemon_set_budgets() {
+    if !(draft.plan.spec.has_maintenance() || draft.written.is_in_maintenance(&node.name))
+        || !draft.policy.honors_daemon_set_budgets()
+    {
         return Vec::new();
     }
     let pods =
@@ -86,7 +88,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Momen
     let down = match moment {
         Moment::Preflight | Moment::Choice => &BTreeSet::new(),
         Moment::Queue | Moment::Start => &ctx.going_down,
-        Moment::Maintenance | Moment::Job => &ctx.in_maintenance,
+        Moment::Maintenance => &ctx.in_maintenance,
     };
     budgets_on(draft, ctx.cluster, node).into_iter().find_map(|budget| {
         let pods = count(ctx, budget);

@@ -60,10 +60,8 @@ pub enum Moment {
     Queue,
     /// A slot is free for the node.
     Start,
-    /// The node is empty, and its maintenance would begin.
+    /// The node is empty, and its maintenance would begin, or be ordered.
     Maintenance,
-    /// The Job for its maintenance would start.
-    Job,
 }
 
 impl Hold {

@@ -20,11 +20,11 @@ use super::hold::{Ends, Hold, Scope};
 use crate::api::{MovedOwner, NodeReason, after};
 use crate::cluster::{Node, Placement, Pod, Startup, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::moved_owners;
-use crate::planner::state::node_patch;
 
 /// A replacement is overdue after twice the usual time of its owner's pods, and this much for its image.
 const MARGIN: SignedDuration = SignedDuration::from_secs(30);
@@ -235,7 +235,7 @@ fn short_owners<'r>(
 fn cordoned_for(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
     let in_progress = draft.state.in_progress().map(|(name, _)| name);
     let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
-    let is_kept = |node: &&Arc<Node>| node_patch::is_kept_by(node, draft.name());
+    let is_kept = |node: &&Arc<Node>| keepers::is_kept_by(node, draft.name());
     let kept = ctx.cluster.marked_nodes().filter(is_kept).map(|node| &node.name);
     in_progress.chain(claimed).chain(kept).cloned().collect()
 }

@@ -1,8 +1,10 @@
 //! Nodes that wait for their turn: in their plan, or among all plans.
 
+use std::collections::BTreeSet;
+
 use super::hold::{Ends, Hold, Scope};
 use crate::api::NodeReason;
-use crate::cluster::Node;
+use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
@@ -17,6 +19,52 @@ pub fn waiting(ctx: &Context<'_>, message: String) -> Hold {
 pub fn after_deadlock(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let yielded = draft.state.yielded.iter().find(|yielded| *yielded.name == *node.name)?;
     ctx.holders.contains_key(yielded.to.as_str()).then(|| waiting(ctx, messages::yielded(&yielded.to)))
+}
+
+/// Holds a node while orders use the plan's slots that no node in progress stands for.
+pub fn after_orders(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    in_progress: usize,
+) -> Option<Hold> {
+    let is_claimed = ctx.claimed.get(draft.uid()).is_some_and(|names| names.contains(&node.name));
+    if is_claimed && !draft.plan.spec.has_maintenance() && !ctx.abandoned_orders.contains(&node.name) {
+        // The patch that ends the claim is on its way, and would uncordon the node during its next drain.
+        let message = "the plan first removes its earlier claim from the node".to_owned();
+        return Some(Hold::new(NodeReason::AwaitingSlot, Scope::Node, Ends::Uncertain, message));
+    }
+    let mut ordered: BTreeSet<&Text> =
+        ctx.abandoned_orders.iter().filter(|name| draft.selection.contains(name)).collect();
+    for name in ctx.claimed.get(draft.uid()).into_iter().flatten() {
+        // An order can reach a node that the plan has just given up. Only the end of the claim rules that out.
+        let is_given_up = draft.plan.spec.has_maintenance() && draft.state.node(name).is_none();
+        if is_given_up || ctx.abandoned_orders.contains(name) {
+            ordered.insert(name);
+        }
+    }
+    if let Some(hold) = after_unfinished(draft, ctx, node) {
+        return Some(hold);
+    }
+    let first = ordered.get(&node.name).or(ordered.first())?;
+    let is_held = **first == node.name || in_progress + ordered.len() >= draft.slots();
+    is_held.then(|| {
+        Hold::new(
+            NodeReason::AwaitingSlot,
+            Scope::Node,
+            Ends::by_itself_if(ctx.abandoned_orders.contains(first) && ctx.will_be_released(first)),
+            messages::slot_of_order(first),
+        )
+    })
+}
+
+/// Holds the other nodes of a plan that has left a maintenance without a result. The update may have broken that node.
+fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let unfinished = ctx.unfinished.get(draft.name()).filter(|names| !names.contains(&node.name))?;
+    let name =
+        unfinished.iter().find(|name| draft.plan.spec.awaits_restart() || draft.selection.contains(name))?;
+    let ends = Ends::by_itself_if(ctx.holders.contains_key(name) && ctx.will_be_released(name));
+    Some(Hold::new(NodeReason::AwaitingSlot, Scope::Node, ends, messages::after_unfinished(name)))
 }
 
 /// Holds a node while all plans together have as many nodes cordoned as they may.

@@ -4,6 +4,8 @@ use super::hold::{Ends, Hold, Scope};
 use crate::api::NodeReason;
 use crate::cluster::Node;
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers::Keeper;
+use crate::planner::cordon::rules::Claimant;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::vanished::REMOVAL_TAINTS;
 use crate::planner::messages;
@@ -11,22 +13,45 @@ use crate::planner::messages;
 /// The taint by which medik8s announces that it drains a node.
 const FOREIGN_DRAIN: &str = "medik8s.io/drain";
 
-/// Holds a node that another plan has claimed, or that another tool is removing.
+/// The condition by which other programs announce their maintenance.
+const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
+
+/// Holds a node that another plan has claimed, or that another tool removes or maintains.
 pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    let holder = ctx.holders.get(&node.name).filter(|holder| holder.uid != draft.uid());
-    let is_foreign = |key: &&str| REMOVAL_TAINTS.contains(key) || *key == FOREIGN_DRAIN;
-    let taint =
-        node.taints.iter().map(|taint| &*taint.key).find(is_foreign).filter(|_| ctx.mode.protects_cluster);
-    let message =
-        holder.map(|by| messages::held_by(&by.name, by.is_command)).or(taint.map(messages::taken_away))?;
+    let message = match ctx.holders.get(&node.name) {
+        Some(by) if by.uid != draft.uid() => messages::held_by(&by.name, by.is_command),
+        _ if ctx.mode.protects_cluster => work_of_others(draft, node)?,
+        _ => return None,
+    };
     let ends = Ends::by_itself_if(ctx.will_be_released(&node.name));
     Some(Hold::new(NodeReason::ClaimedByOther, Scope::Unavailable, ends, message))
 }
 
-/// Holds a node that somebody else has cordoned, if the plan leaves such nodes alone. It is skipped when no other node is left.
+fn work_of_others(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
+    let mut taints = node.taints.iter().map(|taint| &*taint.key);
+    if let Some(taint) = taints.find(|key| REMOVAL_TAINTS.contains(key) || *key == FOREIGN_DRAIN) {
+        return Some(messages::taken_away(taint));
+    }
+    let is_signal = draft
+        .plan
+        .spec
+        .nodes
+        .when
+        .iter()
+        .any(|signal| signal.condition.as_deref() == Some(FOREIGN_MAINTENANCE));
+    (node.maintenance.get(FOREIGN_MAINTENANCE) == Some(&false) && !is_signal)
+        .then(|| format!("another tool maintains this node: it has the condition {FOREIGN_MAINTENANCE}"))
+}
+
+/// Holds a node that somebody else keeps cordoned, if the plan leaves such nodes alone. It is skipped when no other node is left.
 pub fn cordoned(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
-    let message =
-        (draft.plan.spec.skips_cordoned() && node.is_out_of_use()).then(messages::cordoned_by_other)?;
+    let message = match (Claimant { plan: draft.plan, node }).yields_to()? {
+        Keeper::Foreign | Keeper::Command => messages::cordoned_by_other(),
+        keeper => format!(
+            "{keeper}, so this plan leaves the node alone; when it is repaired: kubectl uncordon {}",
+            node.name
+        ),
+    };
     Some(Hold::new(NodeReason::CordonedByOther, Scope::Unavailable, Ends::Never, message))
 }
 

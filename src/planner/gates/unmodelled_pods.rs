@@ -17,6 +17,7 @@ use foldhash::HashSet;
 use crate::api::{MovedOwner, WarningReason};
 use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
@@ -157,7 +158,7 @@ impl<'a> Moves<'a> {
         let with_return: HashSet<&String> =
             with_return.filter_map(|of| of.plan.metadata.uid.as_ref()).collect();
         for (name, holder) in &ctx.holders {
-            let stays_cordoned = ctx.cluster.node(name).is_some_and(|node| node.is_cordoned_by_others());
+            let stays_cordoned = ctx.cluster.node(name).is_some_and(|node| keepers::exist(node));
             moves
                 .returning
                 .extend((with_return.contains(&holder.uid) && !stays_cordoned).then(|| name.clone()));

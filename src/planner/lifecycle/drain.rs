@@ -9,12 +9,13 @@ use super::{command_end, maintenance, volumes};
 use crate::api::{JobStep, NodeReason, NodeStage};
 use crate::cluster::Node;
 use crate::planner::context::Context;
+use crate::planner::cordon::claim;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::gates::{self, replacements};
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::{accepted_returns, deletions, judge, operators, returning_pods, stranded, surge};
-use crate::planner::request::{NodeChange, Request};
+use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::{messages, needs};
@@ -55,6 +56,10 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     let drain =
         Drain { draft, ctx, node, since, deadline: draft.drain_deadline(&ctx.memory.watch_gaps, since) };
     ctx.wake(drain.deadline);
+    if draft.plan.spec.suspend && ctx.now >= drain.deadline {
+        // A suspension is a pause, and no failure.
+        return Next::Requeue(Requeue::GivenUp);
+    }
     if let Some(next) = drain.prepare(step) {
         return next;
     }
@@ -131,15 +136,11 @@ impl Drain<'_, '_> {
         let refused =
             ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
         if ctx.now >= deadline {
-            return Next::Fail(
-                NodeReason::TimedOut,
-                refused.unwrap_or_else(|| pods.timed_out(draft.plan.spec.suspend)),
-            );
+            return Next::Fail(NodeReason::TimedOut, refused.unwrap_or_else(|| pods.timed_out()));
         }
-        if draft.must_stop_for_window()
-            || gates::unavailable::cordoned(draft, node).is_some()
-            || needs::has_cleared(draft, node)
-        {
+        let is_unwanted =
+            gates::unavailable::cordoned(draft, node).is_some() || needs::has_cleared(draft, node);
+        if draft.must_stop_for_window() || (is_unwanted && !claim::was_stripped(ctx.mode, node)) {
             return Next::Requeue(Requeue::GivenUp);
         }
         step.draining = Some(DrainingNode { node: node.name.clone(), since, is_prepared: false });
@@ -156,7 +157,7 @@ impl Drain<'_, '_> {
         let Self { draft, ctx, node, since, .. } = self;
         let renewed = ctx.mode.claims_expire.then_some(ctx.now);
         let claim = Claim::value(draft.name(), draft.uid(), draft.state.run, since, renewed);
-        step.patch(draft, node, NodeChange::Claim { claim });
+        step.patch(draft, claim::take(ctx.mode, node, &step.state, claim));
     }
 
     /// Advances a node that has the plan's claim.
@@ -214,7 +215,7 @@ impl Drain<'_, '_> {
         }
         let message = match left {
             Left::Volumes(why) | Left::Hold(Hold { message: why, .. }) => why.clone(),
-            Left::Pods | Left::Returns(_) => pods.timed_out(draft.plan.spec.suspend),
+            Left::Pods | Left::Returns(_) => pods.timed_out(),
         };
         Next::Fail(NodeReason::TimedOut, message)
     }

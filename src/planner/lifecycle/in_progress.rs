@@ -8,21 +8,28 @@ use super::{drain, maintenance, repeated};
 use crate::api::{NodePhase, NodeReason};
 use crate::cluster::Text;
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::pods::returning_pods::Refilled;
+use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
 
 /// Advances the nodes in progress, in the order of the plan. Nodes that are no longer selected come last.
 ///
-/// A deleted plan goes on only with the nodes whose maintenance outlives it.
+/// A deleted plan goes on only with the nodes in maintenance, which may have an order.
 pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let mut names: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
-    names.retain(|name| !draft.is_being_deleted() || draft.state.outlives_plan(&draft.plan.spec, name));
+    names.retain(|name| !draft.is_being_deleted() || draft.state.is_in_maintenance(name));
     names.sort_by_key(|name| (!draft.selection.contains(name), draft.selection.position(name)));
     for name in names {
         let Some(state) = draft.state.nodes.remove(&name) else { continue };
         let jobs = draft.state.jobs.iter().filter(|job| *job.node == *name).cloned().collect();
         let mut step = Step { name, state, jobs, job_attempts: draft.state.job_attempts, ..Step::default() };
+        if let Some(node) = ctx.cluster.node(&step.name)
+            && Claim::on(node).is_some_and(|claim| claim.uid == draft.uid())
+        {
+            step.state.maintenance.inherited_cordon = keepers::as_annotations(node);
+        }
         let next = if step.state.phase == NodePhase::Maintenance {
             maintenance::step(draft, ctx, &mut step)
         } else {

@@ -52,7 +52,8 @@ pub fn owns(job: &JobStatus, pod: &Pod) -> bool {
 pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let spec = &draft.plan.spec;
     for job in draft.state.jobs.iter_mut().filter(|job| job.phase == JobPhase::Running) {
-        let may_be_cut_off = (spec.awaits_restart() && job.step == JobStep::Maintenance)
+        let is_ordered = draft.state.nodes.get(job.node.as_str()).is_some_and(NodeState::has_restart_order);
+        let may_be_cut_off = ((spec.awaits_restart() || is_ordered) && job.step == JobStep::Maintenance)
             || ctx.cluster.node(&job.node).is_none();
         let view = ctx.memory.jobs.get(&job.name);
         job.complete = view == Some(&JobView::Complete);
@@ -208,18 +209,24 @@ pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         }
         if let Some(undo) = owed_job(draft, ctx.now, &node) {
             draft.state.jobs.push(undo);
-        } else if !(draft.is_being_deleted() && is_claimed(draft, ctx, &node)) {
-            // Without the state of the node, only these entries say that it has to stay cordoned.
+        } else if !decide_cordon(draft, ctx, &node) {
             draft.state.jobs.retain(|job| job.node != node);
         }
     }
+}
+
+/// Whether only the entries of its Jobs say if a claimed node has to stay cordoned, because the status does not have its end.
+fn decide_cordon(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
+    (draft.is_being_deleted() || !draft.state.nodes.contains_key(node))
+        && is_claimed(draft, ctx, node)
+        && !ctx.is_left_to_its_order(node)
 }
 
 /// Returns the nodes that have Jobs and are not in progress.
 fn left_nodes(draft: &PlanDraft<'_>) -> BTreeSet<String> {
     let is_in_progress = |node: &str| {
         draft.state.nodes.get(node).is_some_and(NodeState::is_in_progress)
-            && (!draft.is_being_deleted() || draft.state.outlives_plan(&draft.plan.spec, node))
+            && (!draft.is_being_deleted() || draft.state.is_in_maintenance(node))
     };
     draft.state.jobs.iter().filter(|job| !is_in_progress(&job.node)).map(|job| job.node.clone()).collect()
 }

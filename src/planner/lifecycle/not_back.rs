@@ -3,12 +3,11 @@
 use crate::api::{NodeReason, StallReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::release;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::canary;
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
-use crate::planner::request::NodeChange;
-use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
 
 /// Stalls a plan between two runs if a node of the last run is not back. A standing plan reads that from the nodes.
@@ -54,8 +53,7 @@ fn check_node(
         state.maintenance.left_cordoned = true;
     } else if !is_held && draft.is_next_run_due() {
         // The node broke after the plan had uncordoned it. With a cordon, a person can end the wait in the usual way.
-        let change = NodeChange::LeaveCordoned { plan: draft.name().to_owned() };
-        draft.requests.push(node_patch::patch(node, change));
+        draft.requests.push(release::leave_cordoned(node, draft.name(), ctx.now));
     }
     Some(problem.describe(time))
 }

@@ -9,6 +9,7 @@ use super::warnings;
 use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder};
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::gates::round::Round;
@@ -36,10 +37,7 @@ struct Slots {
 
 impl Slots {
     fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Self {
-        let limit = draft
-            .plan
-            .spec
-            .max_concurrent_nodes(draft.needs.as_ref().map_or(draft.total, |needs| needs.selected));
+        let limit = draft.slots();
         // The fastest order chooses among them.
         let upcoming = ctx.settings.upcoming.max(if draft.plan.spec.is_fastest() { 4 } else { 2 } * limit);
         Self { limit, used: in_progress(draft).count(), upcoming }
@@ -168,6 +166,7 @@ fn is_known(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
 fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     draft.pending.remove(&node.name);
     let mut state = NodeState::pending(&node.uid);
+    state.maintenance.inherited_cordon = keepers::as_annotations(node);
     state.maintenance.signal_returned = needs::has_returned(draft, node);
     if state.maintenance.signal_returned {
         draft.state.warn(WarningReason::SignalReturned, messages::signal_returned(&node.name));

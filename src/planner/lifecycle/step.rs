@@ -3,12 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::{JobStatus, JobStep, WarningReason};
-use crate::cluster::{Node, Text};
+use crate::cluster::Text;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::returning_pods::Refilled;
-use crate::planner::request::{NodeChange, Request};
-use crate::planner::state::node_patch;
+use crate::planner::request::Request;
 use crate::planner::state::plan_state::NodeState;
 
 /// One node in one decision.
@@ -39,9 +38,9 @@ impl Step {
     }
 
     /// Patches the node. The plan gets its finalizer first.
-    pub fn patch(&mut self, draft: &PlanDraft<'_>, node: &Node, change: NodeChange) {
+    pub fn patch(&mut self, draft: &PlanDraft<'_>, patch: Request) {
         if self.ensure_finalizer(draft) {
-            self.requests.push(node_patch::patch(node, change));
+            self.requests.push(patch);
         }
     }
 

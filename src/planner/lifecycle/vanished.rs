@@ -37,11 +37,17 @@ pub fn follow(
 }
 
 /// Ends the maintenance of a node without an object, unless its machine may come back.
-pub fn end(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> Option<Next> {
-    if draft.plan.spec.wait_for() == WaitFor::Deletion {
+pub fn end(
+    draft: &PlanDraft<'_>,
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    name: &Text,
+    state: &mut NodeState,
+) -> Option<Next> {
+    if spec.wait_for() == WaitFor::Deletion {
         return Some(Next::Done(Some("the Node object was deleted".to_owned())));
     }
-    let how = if !draft.plan.spec.expects_return() {
+    let how = if !spec.expects_return() {
         String::new()
     } else if state.maintenance.removal_announced {
         " by an autoscaler".to_owned()

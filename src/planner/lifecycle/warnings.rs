@@ -3,9 +3,11 @@
 use std::sync::Arc;
 
 use super::versions;
-use crate::api::{DrainPlanSpec, IntOrPercent, PlanWarning, WaitFor, WarningReason, names};
+use crate::api::{DrainPlanSpec, IntOrPercent, PlanWarning, Then, WaitFor, WarningReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers::{self, Keeper};
+use crate::planner::cordon::rules::Claimant;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::daemon_budgets;
 use crate::planner::messages;
@@ -131,15 +133,31 @@ pub fn of(
     }
     let unmoved = evicted().filter_map(|judged| ctx.explainer.unmoved_singleton(&judged.pod, &draft.policy));
     warnings.extend(unmoved.map(|warning| (WarningReason::SingletonEvicted, warning)));
-    let left_by = node
-        .annotations
-        .get(names::LEFT_CORDONED)
-        .filter(|_| node.unschedulable && ctx.mode.annotates_cordons);
-    warnings.extend(
-        left_by.map(|plan| (WarningReason::WasLeftCordoned, messages::was_left_cordoned(&node.name, plan))),
-    );
-    if node.is_out_of_use() && draft.plan.spec.has_maintenance() {
-        warnings.push((WarningReason::CordonedByOther, messages::maintains_cordoned(&node.name)));
+    if ctx.mode.annotates_cordons {
+        warnings.extend(of_cordon(draft, node));
     }
     warnings
+}
+
+/// Says what becomes of the cordon that a node has before its drain.
+fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<(WarningReason, String)> {
+    let (spec, keeper) = (&draft.plan.spec, keepers::of(node).into_iter().next()?);
+    let uncordons = spec.then() == Some(Then::Uncordon) && Claimant { plan: draft.plan, node }.may_uncordon();
+    let (reason, condition) = match keeper {
+        Keeper::Failure { .. } => (WarningReason::WasLeftCordoned, " and the node is healthy"),
+        Keeper::Signal { plan, .. } | Keeper::Plan { plan } if plan == draft.name() => return None,
+        Keeper::Signal { .. } => (WarningReason::WasKeptCordoned, " and the signal has cleared"),
+        Keeper::Plan { .. } | Keeper::Command if uncordons => (WarningReason::WasKeptCordoned, ""),
+        Keeper::Plan { .. } | Keeper::Command | Keeper::Foreign => {
+            return spec
+                .has_maintenance()
+                .then(|| (WarningReason::CordonedByOther, messages::maintains_cordoned(&node.name)));
+        }
+    };
+    let fate = if uncordons {
+        format!("this plan uncordons the node if the plan's work succeeds{condition}")
+    } else {
+        "the node stays cordoned after this plan".to_owned()
+    };
+    Some((reason, messages::bounded(format!("node {}: {keeper}; {fate}", node.name), 1024)))
 }

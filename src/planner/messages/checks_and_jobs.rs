@@ -140,9 +140,11 @@ pub fn job_ends_plan(node: &str) -> String {
     format!("a Job for node {node} failed, so the plan starts no more nodes")
 }
 
-/// A plan takes a node that an earlier one has left cordoned.
-pub fn was_left_cordoned(node: &str, plan: &str) -> String {
+/// A node has rebooted soon after its Job and its uncordon.
+pub fn rebooted_after_job(node: &str, stays: bool) -> String {
     format!(
-        "plan {plan} left node {node} cordoned after a failed maintenance; this plan treats that cordon as its own"
+        "the machine rebooted after its Job had ended and the plan had uncordoned the node. If the Job reboots machines, the plan \
+         needs afterDrain.waitFor: Reboot{}",
+        stays_cordoned(node, stays)
     )
 }

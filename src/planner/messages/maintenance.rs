@@ -105,11 +105,11 @@ pub fn devices_missing(resource: &str, now: i64, before: i64) -> String {
     format!("{now} of {before} {resource} are allocatable")
 }
 
-/// A deleted plan waits for a node that its Job reboots or upgrades.
+/// A deleted plan waits for a node whose reboot or upgrade it has ordered.
 pub fn deleted_when_back(node: &NodeStatus) -> String {
     let name = &node.name;
     format!(
-        "the plan is deleted when node {name} is back, because its Job may have ordered a reboot or an upgrade \
+        "the plan is deleted when node {name} is back, because the plan has ordered its reboot or upgrade \
          (`kubectl uncordon {name}` ends this wait); the node is {}",
         in_progress(node)
     )
@@ -160,10 +160,54 @@ pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> Strin
 /// The node stays cordoned after maintenance.
 pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
     let why = match ready {
-        "True" => "its DaemonSet pods, static pods or devices are not back, or a Job has failed".to_owned(),
+        "True" => "the maintenance has failed, or the plan has not seen its end".to_owned(),
         _ => format!("it is not Ready (condition Ready is {ready})"),
     };
     format!(
         "node {node} stays cordoned after maintenance by plan {plan}, because {why}. When it is healthy: kubectl uncordon {node}"
+    )
+}
+
+/// Somebody has uncordoned a node in maintenance.
+pub fn uncordoned_in_maintenance(node: &str, awaited: &str) -> String {
+    format!(
+        "somebody has uncordoned the node, so pods may arrive and no more work is ordered (to go on, run `kubectl cordon {node}`, \
+         and uncordon it yourself afterwards); {awaited}"
+    )
+}
+
+/// A node that somebody has uncordoned has reached its deadline without a maintenance.
+pub fn maintenance_cancelled(node: &str) -> String {
+    format!(
+        "somebody uncordoned node {node} before its maintenance had begun, so the maintenance was cancelled"
+    )
+}
+
+/// An order uses a slot, although no node in progress stands for it.
+pub fn slot_of_order(node: &str) -> String {
+    format!(
+        "an earlier order to maintain node {node} may still be carried out; it uses a slot until the node is back or reaches its deadline"
+    )
+}
+
+/// The plan has given up a node without knowing whether its maintenance has worked.
+pub fn after_unfinished(node: &str) -> String {
+    format!(
+        "node {node} was left cordoned with an unfinished maintenance, and goes first (if it is healthy and no work is pending: \
+         kubectl uncordon {node})"
+    )
+}
+
+/// The reboot of a control-plane node may still come, or has left it broken.
+pub fn member_left_cordoned(node: &str) -> String {
+    format!(
+        "was left cordoned after a failed or unfinished maintenance (when it is healthy: kubectl uncordon {node})"
+    )
+}
+
+/// A node has rebooted twice for one order.
+pub fn rebooted_again(node: &str) -> String {
+    format!(
+        "node {node} has rebooted more than once in one maintenance: check that only one tool reboots it, and that it does not crash"
     )
 }

@@ -352,10 +352,9 @@ pub fn node_deleted(node: &str, pods: usize) -> String {
 }
 
 /// The node was not empty at its deadline. `first` is a sentence about a pod that waits.
-pub fn timed_out(pods: usize, suspended: bool, first: Option<String>) -> String {
+pub fn timed_out(pods: usize, first: Option<String>) -> String {
     let left = format!("{} left at the deadline", count(pods, "pod"));
     match first {
-        _ if suspended => format!("{left}: the plan is suspended, but its deadlines still apply"),
         _ if pods == 0 => {
             "no pod was seen on the node at the deadline, but the API server had not confirmed that"
                 .to_owned()

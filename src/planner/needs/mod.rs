@@ -1,10 +1,9 @@
 //! Which nodes need a plan? `nodes.when` and the target version say it, and `repeat: WhenNeeded` acts on it without a person.
 //!
-//! [`watched`] finds the nodes with a signal, [`verdict`] judges each by its [`record`] and the time, and [`survey`] sums that up.
+//! [`watched`] finds the nodes with a signal, [`verdict`] judges each by its record and the time, and [`survey`] sums that up.
 //! [`standing`] starts the runs. `docs/standing-plans.md` has the rules.
 
 mod known;
-mod record;
 pub mod standing;
 mod survey;
 mod verdict;
@@ -129,7 +128,7 @@ pub fn hold(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
 pub fn has_cleared(draft: &PlanDraft<'_>, node: &Node) -> bool {
     let is_due =
         |needs: &Arc<Survey>| needs.wanted.get(&node.name).is_some_and(|wanted| wanted.ripe_at.is_none());
-    !(node.unschedulable && node.cordon.ours) && draft.needs.as_ref().is_some_and(|needs| !is_due(needs))
+    draft.needs.as_ref().is_some_and(|needs| !is_due(needs))
 }
 
 /// Whether a node is drained and kept out, because its fault has come back after the last maintenance.

@@ -2,19 +2,19 @@
 
 use std::collections::BTreeSet;
 
-use super::record::Record;
 use super::survey::Standby;
 use super::verdict::RETRY;
 use crate::api::{NodePhase, NodeReason, PlanPhase, after, condition};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::soak;
 use crate::planner::messages;
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
-use crate::planner::state::node_patch;
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::record::Record;
 use crate::planner::state::seconds::as_stored;
 
 /// How many records one decision writes.
@@ -63,17 +63,20 @@ pub fn record(
     node: &Node,
     stays_cordoned: bool,
 ) -> Option<Request> {
-    let state = draft
-        .written
-        .node(&node.name)
-        .filter(|_| draft.plan.spec.is_standing() && !draft.is_being_deleted())?;
+    let state = draft.written.node(&node.name)?;
+    // A failure must also stop the plan if git creates it again.
+    if !draft.plan.spec.is_standing() || (draft.is_being_deleted() && !state.maintenance_failed()) {
+        return None;
+    }
     let before = Record::on(node, draft.name());
     // Of a node that the status does not list, only the run is known.
     let not_before = state.finished_at.or(draft.written.started_at);
     let is_other_node = !state.uid.is_empty() && *state.uid != *node.uid;
     if is_other_node
         || !state.phase.has_ended()
-        || before.as_ref().is_some_and(|before| Some(before.at) >= not_before)
+        || before.as_ref().is_some_and(|before| {
+            Some(before.at) >= not_before && !(state.was_done() && before.awaits_success())
+        })
     {
         return None;
     }
@@ -93,7 +96,7 @@ pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         listed.chain(written.unlisted.failed.iter()).filter_map(|name: &Text| ctx.cluster.node(name));
     let unclaimed = failed.filter(|node| Claim::on(node).is_none_or(|claim| claim.uid != draft.uid()));
     let patches =
-        unclaimed.filter_map(|node| record(draft, ctx, node, node_patch::is_kept_by(node, draft.name())));
+        unclaimed.filter_map(|node| record(draft, ctx, node, keepers::is_kept_by(node, draft.name())));
     let patches: Vec<Request> = patches.take(MAX_RECORDS).collect();
     if patches.is_empty() && written.finished.is_some() && !ctx.claimed.contains_key(draft.uid()) {
         draft.state.recorded_run = Some(written.run);

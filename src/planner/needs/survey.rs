@@ -5,7 +5,6 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use super::record::{self, Record};
 use super::verdict::{Judge, Verdict};
 use super::watched::{Watched, WatchedNode};
 use crate::api::words::number;
@@ -13,6 +12,7 @@ use crate::api::{DrainPlan, NeedState, Needs, NodeNeed};
 use crate::cluster::Text;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::PlanState;
+use crate::planner::state::record::{self, Record};
 
 /// How many nodes a status lists, and how many places of these the nodes that are kept out have for certain.
 const MAX_LISTED: usize = 100;

@@ -2,11 +2,11 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::record::{Outcome, Record};
 use super::watched::WatchedNode;
 use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after};
 use crate::planner::messages;
 use crate::planner::state::claims::Claim;
+use crate::planner::state::record::{Outcome, Record};
 use crate::planner::state::seconds::{as_stored, next_second};
 
 /// The pause after a failed drain.
@@ -90,11 +90,7 @@ impl Judge<'_> {
         let (first, node) = (first?, &watched.node);
         let state = match first.state {
             NeedState::Due if self.spec.is_standing() && !node.is_ready() => NeedState::NotReady,
-            NeedState::Due
-                if self.spec.is_standing() && self.spec.skips_cordoned() && node.is_out_of_use() =>
-            {
-                NeedState::CordonedByOther
-            }
+            NeedState::Due if self.spec.is_standing() && watched.is_skipped => NeedState::CordonedByOther,
             state => state,
         };
         Some(Verdict { state, ..first })

@@ -6,9 +6,10 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use super::record::{Outcome, Record};
 use crate::api::{DrainPlan, NodeSignal};
 use crate::cluster::{Cluster, Node, Text};
+use crate::planner::cordon::rules::Claimant;
+use crate::planner::state::record::{Outcome, Record, digest};
 use crate::planner::state::selection;
 
 /// A selected node with a signal, without the target version, or with a record that its next change may end.
@@ -22,6 +23,8 @@ pub struct WatchedNode {
     pub has_fault: bool,
     /// Whether it needs the plan, if its signal lasts.
     pub has_cause: bool,
+    /// Whether the plan leaves it alone because of its cordon.
+    pub is_skipped: bool,
     pub record: Option<Record>,
 }
 
@@ -59,7 +62,11 @@ impl Watched {
                 self.selected.remove(*name)
             };
             has_changed |= self.nodes.remove(*name).is_some();
-            if let Some(watched) = node.and_then(|node| WatchedNode::of(plan, node)) {
+            let watched = match node {
+                Some(node) => WatchedNode::of(plan, node),
+                None => cluster.node(name).and_then(|node| WatchedNode::unselected(plan, node)),
+            };
+            if let Some(watched) = watched {
                 self.nodes.insert((*name).clone(), watched);
                 has_changed = true;
             }
@@ -69,10 +76,29 @@ impl Watched {
 }
 
 impl WatchedNode {
+    /// A failed maintenance stops a standing plan even if the node has lost its labels.
+    fn unselected(plan: &DrainPlan, node: &Arc<Node>) -> Option<Self> {
+        if !plan.spec.is_standing() || !node.unschedulable {
+            return None;
+        }
+        let record = Record::on(node, plan.metadata.name.as_deref()?)?;
+        let stops_plan = record.result == Outcome::MaintenanceFailed && record.spec == digest(&plan.spec);
+        stops_plan.then(|| Self {
+            node: Arc::clone(node),
+            signals: Vec::new(),
+            has_fault: false,
+            has_cause: false,
+            is_skipped: false,
+            record: Some(record),
+        })
+    }
+
     fn of(plan: &DrainPlan, node: &Arc<Node>) -> Option<Self> {
         let when = &plan.spec.nodes.when;
-        let shown =
-            when.iter().enumerate().filter_map(|(index, signal)| Some((index, find(signal, node).ok()?)));
+        let shown = when
+            .iter()
+            .enumerate()
+            .filter_map(|(index, signal)| Some((index, selection::find(signal, node).ok()?)));
         let signals: Vec<_> = shown.collect();
         let has_fault = signals.iter().any(|(index, _)| when.get(*index).is_some_and(NodeSignal::is_fault));
         let has_cause =
@@ -87,26 +113,8 @@ impl WatchedNode {
             signals,
             has_fault,
             has_cause,
+            is_skipped: Claimant { plan, node }.yields_to().is_some(),
             record,
         })
     }
-}
-
-/// A node does not show a signal.
-struct Absent;
-
-/// Finds a signal on a node. Returns the `lastTransitionTime` if it is a condition.
-fn find(signal: &NodeSignal, node: &Node) -> Result<Option<Timestamp>, Absent> {
-    let has_value = |value: &Text| signal.value.as_deref().is_none_or(|wanted| *wanted == **value);
-    if let Some(kind) = &signal.condition {
-        let found = node.conditions.iter().find(|found| *found.kind == **kind).ok_or(Absent)?;
-        let has_text = signal.contains.as_deref().is_none_or(|text| found.text.contains(text));
-        return (*found.status == *signal.status() && has_text).then_some(found.since).ok_or(Absent);
-    }
-    let has_taint = node
-        .taints
-        .iter()
-        .any(|taint| Some(&*taint.key) == signal.taint.as_deref() && has_value(&taint.value));
-    let has_label = signal.label.as_deref().and_then(|key| node.labels.get(key)).is_some_and(has_value);
-    (has_taint || has_label).then_some(None).ok_or(Absent)
 }

@@ -148,8 +148,19 @@ fn ready_pods<'a>(ctx: &Context<'a>, node: &Node, state: &NodeState) -> Result<V
         None => messages::pod_missing(key),
     };
     let devices = devices::missing(node, &state.maintenance.devices);
-    let lacking: Vec<String> = lacking.iter().map(describe).chain(devices).collect();
+    let lacking: Vec<String> =
+        lacking.iter().map(describe).chain(devices).chain(unusable(node, state)).collect();
     if lacking.is_empty() { Ok(ready) } else { Err(messages::list(&lacking)) }
+}
+
+/// Says why a Ready node cannot take pods.
+fn unusable(node: &Node, state: &NodeState) -> Option<String> {
+    if node.lacks_network() {
+        return Some("the node has the condition NetworkUnavailable".to_owned());
+    }
+    let new =
+        node.startup_taints().find(|key| !state.maintenance.startup_taints.iter().any(|old| old == key))?;
+    Some(format!("the node has the taint {new}"))
 }
 
 /// Whether a node should still have a pod. Only a DaemonSet can say that it should not.

@@ -140,9 +140,9 @@ impl EvictablePods {
     }
 
     /// Describes the pods that are left at the deadline of the node.
-    pub fn timed_out(&self, suspended: bool) -> String {
+    pub fn timed_out(&self) -> String {
         let first = self.worst().map(|judged| judged.describe(true));
-        messages::timed_out(self.pods.len(), suspended, first)
+        messages::timed_out(self.pods.len(), first)
     }
 }
 

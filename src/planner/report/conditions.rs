@@ -4,9 +4,11 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 
 use super::summary;
+use crate::api::words::list;
 use crate::api::{
     DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, WaitingPod, condition,
 };
+use crate::cluster::Text;
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
 use crate::planner::draft::{PlanDraft, Preflight, Stall};
@@ -48,11 +50,12 @@ pub fn of(
     status: &DrainPlanStatus,
     old: &[Condition],
     expected: Option<&ExpectedCourse>,
+    unfinished: &[Text],
     now: Timestamp,
 ) -> Vec<Condition> {
     let generation = draft.plan.metadata.generation;
     let conditions = [
-        Some(ready(draft, status, expected)),
+        Some(ready(draft, status, expected, unfinished)),
         reconciling(draft, status),
         stalled(draft, status),
         Some(drain_blocked(status)),
@@ -82,7 +85,12 @@ pub fn are_stored(stored: &[Condition], new: &[Condition]) -> bool {
     new.iter().all(|condition| stored.contains(condition)) && stored.iter().all(stays)
 }
 
-fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> NewCondition {
+fn ready(
+    draft: &PlanDraft<'_>,
+    status: &DrainPlanStatus,
+    expected: Option<&ExpectedCourse>,
+    unfinished: &[Text],
+) -> NewCondition {
     if let Some(Standby { reason, message, .. }) = standby(draft, status) {
         let last = status.last_run.as_ref().map(|last| messages::between_runs(last, None));
         let needs = status.needs.as_ref().map(ToString::to_string);
@@ -94,7 +102,7 @@ fn ready(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&Expe
         return NewCondition { type_: condition::READY, status: completed, reason, message };
     }
     let (reason, message) = match (status.phase, &draft.stalled) {
-        (Some(PlanPhase::Suspended), _) => ("Suspended", format!("suspended; {}", counts(status))),
+        (Some(PlanPhase::Suspended), _) => ("Suspended", suspended(status, unfinished)),
         (_, Some(Stall(reason, message))) => (reason.as_str(), message.clone()),
         _ if draft.is_preflight() => ("PreflightOnly", summary::preflight(draft)),
         (Some(PlanPhase::Scheduled), None) => ("AwaitingWindow", progress(draft, status, expected)),
@@ -316,6 +324,12 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
         summary::warnings(draft),
         no_end,
     ])
+}
+
+fn suspended(status: &DrainPlanStatus, unfinished: &[Text]) -> String {
+    let left = (!unfinished.is_empty())
+        .then(|| format!("left cordoned with an unfinished maintenance: {}", list(unfinished)));
+    join(["suspended".to_owned(), counts(status), summary::in_progress(status), left.unwrap_or_default()])
 }
 
 fn join<const N: usize>(parts: [String; N]) -> String {

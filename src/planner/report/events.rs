@@ -299,21 +299,27 @@ fn of_released_nodes(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEv
     let why = match closed {
         _ if new.finished_at.is_some() || new.last_run != old.last_run => "the plan has ended",
         _ if ready.is_some_and(|ready| ready.reason == ENDING) => "the plan is ending",
+        _ if new.phase == Some(PlanPhase::Suspended) => "the plan is suspended",
         Some(closed) => closed.message.as_str(),
         None if new.needs.is_some() => {
             "its signal has cleared, the plan no longer selects it, or another plan holds it"
         }
-        None => "the plan no longer selects the node, or another plan holds it",
+        None => "the plan is being deleted or no longer selects the node, or another plan holds it",
     };
     let kind = (Severity::Normal, "NodeUncordoned", "Uncordon");
     let released =
         old.nodes.iter().filter(|node| node.phase.is_in_progress()).filter(|node| !is_reported(node));
     let events = released.flat_map(|node| {
-        let before = match node.phase {
-            NodePhase::Maintenance => "maintenance was over",
-            _ => "it was empty",
+        let course = node.maintenance.clone().unwrap_or_default();
+        let may_stay_cordoned = course.ordered.is_some() || !course.inherited_cordon.is_empty();
+        let (kind, verb) = if may_stay_cordoned {
+            ((Severity::Normal, "NodeGivenUp", "Skip"), "given up")
+        } else {
+            (kind, "uncordoned")
         };
-        let note = format!("node {} is uncordoned before {before}: {why}", node.name);
+        let before =
+            if node.phase == NodePhase::Maintenance { "maintenance was over" } else { "it was empty" };
+        let note = format!("node {} is {verb} before {before}: {why}", node.name);
         on_plan_and_node(&node.name, &node.uid, kind, &note)
     });
     events.collect()

@@ -36,10 +36,12 @@ const MAX_WAITING_OF_PLAN: usize = 400;
 /// The longest message of a pod or node, in bytes.
 const MAX_MESSAGE: usize = 1024;
 
-/// Returns the status after this decision; `None` if the plan is being deleted and has no Jobs.
+/// Returns the status after this decision; `None` if the plan is being deleted and waits for nothing.
 pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     if draft.is_being_deleted() {
-        let old = draft.plan.status.as_ref().filter(|old| !old.jobs.is_empty())?;
+        let old = draft.plan.status.as_ref().filter(|old| {
+            !old.jobs.is_empty() || old.nodes.iter().any(|node| node.phase == NodePhase::Maintenance)
+        })?;
         Some(while_deleted(draft, ctx, old))
     } else if draft.has_ended() {
         after_end(draft)
@@ -62,7 +64,7 @@ fn next_window(draft: &PlanDraft<'_>) -> Option<Time> {
     draft.window.next_opens().filter(|_| draft.continues() && is_of_interest).map(as_stored)
 }
 
-/// Returns the status of a deleted plan that waits for its Jobs, or for nodes that these reboot or upgrade.
+/// Returns the status of a deleted plan that waits for its Jobs, or for nodes whose reboot or upgrade it has ordered.
 fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus) -> DrainPlanStatus {
     let observed_generation = draft.plan.metadata.generation;
     let mut status = DrainPlanStatus {
@@ -74,7 +76,7 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
     };
     let (previous, spec) = (PreviousStatus::of(old), &draft.plan.spec);
     let current = |node: &NodeStatus| {
-        if !draft.written.outlives_plan(spec, &node.name) {
+        if node.phase != NodePhase::Maintenance {
             return Some(node.clone());
         }
         let (name, state) = draft.state.nodes.get_key_value(node.name.as_str())?;
@@ -88,6 +90,9 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
     let message = match (outliving, jobs::left_behind(draft, ctx)) {
         (Some(node), _) => messages::deleted_when_back(node),
         (None, Some(why)) => format!("the plan is deleted when its Jobs have ended; {why}"),
+        (None, None) if status.jobs.is_empty() => {
+            "the plan is deleted when its claims are removed from the nodes".to_owned()
+        }
         (None, None) => "the plan is deleted when its Jobs have ended".to_owned(),
     };
     for found in &mut status.conditions {
@@ -191,7 +196,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         status.last_run = ended_run(draft, &status).or(status.last_run);
     }
     status.earlier_runs = history::earlier_runs(old, status.last_run.as_ref());
-    status.conditions = conditions::of(draft, &status, &old.conditions, expected, ctx.now);
+    let unfinished = ctx.unfinished.get(draft.name()).map_or(&[][..], Vec::as_slice);
+    status.conditions = conditions::of(draft, &status, &old.conditions, expected, unfinished, ctx.now);
     status
 }
 
@@ -256,7 +262,7 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.next_window = next_window(draft);
     status.needs = needs(draft);
     status.waiting_for = waiting_for(draft);
-    status.conditions = conditions::of(draft, &status, &status.conditions, None, now);
+    status.conditions = conditions::of(draft, &status, &status.conditions, None, &[], now);
     status
 }
 

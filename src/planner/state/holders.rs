@@ -12,12 +12,18 @@ use super::plan_state::{KnownPlan, NodeState};
 use crate::api::{NodePhase, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
+use crate::planner::cordon::keepers;
+use crate::planner::cordon::order::Order;
+use crate::planner::cordon::release::{self, Ending, Release};
 use crate::planner::decision::Decision;
 use crate::planner::input::{Plans, UnreadablePlan};
-use crate::planner::request::{NodeChange, Request};
+use crate::planner::request::Request;
 
 /// How long the release of a node may take, with retries.
 const RELEASE_TIME: SignedDuration = SignedDuration::from_mins(1);
+
+/// A kubelet can write any order on its Node. A plan idles, and so calls a person, instead of waiting longer than this for one.
+const LONGEST_WAIT: SignedDuration = SignedDuration::from_hours(24);
 
 /// Finds out which plan holds which node. Returns patches for nodes that no plan holds any more.
 ///
@@ -33,13 +39,14 @@ pub fn find_holders(
     let readable = plans.iter().filter_map(|known| known.plan.uid());
     let known: HashSet<String> = readable.chain(ctx.without_deadline.iter().cloned()).collect();
     for node in ctx.cluster.marked_nodes() {
-        if node.unschedulable && node_patch::is_left_cordoned(node) {
+        if keepers::include_a_plan(node) {
             ctx.cordoned.insert(node.name.clone());
         }
-        let Some(claim) = Claim::on(node) else {
-            cleanup.extend(node_patch::drop_stale_annotation(node));
-            continue;
-        };
+        if let Some(plan) = keepers::unfinished_by(node) {
+            ctx.unfinished.entry(plan.to_owned()).or_default().push(node.name.clone());
+        }
+        count_order(ctx, plans, node);
+        let Some(claim) = Claim::on(node) else { continue };
         let is_held = match claim.expires {
             Some(expires) => {
                 ctx.wake(expires);
@@ -54,14 +61,16 @@ pub fn find_holders(
             ctx.claimed.entry(claim.uid.to_owned()).or_default().push(node.name.clone());
             ctx.holders.insert(node.name.clone(), holder);
         } else {
-            cleanup.push(node_patch::patch(node, node_patch::uncordon(claim.plan, node)));
+            cleanup.extend(release_orphan(ctx, node, claim));
         }
     }
     for known @ KnownPlan { plan, state } in plans {
         let Some(uid) = plan.uid() else { continue };
         find_overdue_releases(ctx, known, &uid);
-        let members = state.control_plane_members.filter(|_| known.is_active());
-        ctx.control_plane_members = ctx.control_plane_members.max(members.unwrap_or(0));
+        if state.finished.is_none() {
+            ctx.control_plane_members =
+                ctx.control_plane_members.max(state.control_plane_members.unwrap_or(0));
+        }
         for (node, state) in &state.nodes {
             let holder =
                 || Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.mode.claims_expire };
@@ -69,26 +78,65 @@ pub fn find_holders(
                 ctx.drained.entry(state.uid.clone()).or_default().push(PastDrain { by: holder(), at });
             } else if state.is_in_progress() {
                 ctx.holders.entry(node.clone()).or_insert_with(holder);
-                if plan.spec.has_maintenance() {
+                if plan.spec.has_maintenance() || state.has_restart_order() {
                     count_outage(ctx, node, state);
                 }
             }
         }
     }
+    for node in ctx.cluster.marked_nodes().filter(|node| Claim::on(node).is_none()) {
+        if !ctx.holders.contains_key(&node.name) {
+            cleanup.extend(clean_up(ctx, plans, node));
+        }
+    }
     ctx.cordoned.extend(ctx.holders.keys().cloned());
-    let is_stale = |node: &&Arc<Node>| {
-        let has_marks = node_patch::has_drained_label(node) || node.annotations.contains_key(names::MARKS);
-        let is_canary =
-            || !node_patch::has_drained_label(node) && plans.iter().any(|known| known.observes(node));
-        has_marks && !ctx.holders.contains_key(&node.name) && !is_canary()
-    };
-    let stale = ctx.cluster.marked_nodes().filter(is_stale).filter(|node| Claim::on(node).is_none());
-    cleanup.extend(stale.map(|node| node_patch::patch(node, NodeChange::DropStaleLabel)));
     if !ctx.mode.knows_all_plans {
         // A command changes only its own nodes: somebody may be working on the others.
         return Vec::new();
     }
     cleanup
+}
+
+/// Counts a node as down whose reboot or upgrade may still come, whatever has become of its plan.
+fn count_order(ctx: &mut Context<'_>, plans: &[KnownPlan], node: &Node) {
+    let is_awaited = plans.iter().any(|known| known.is_active() && known.state.is_in_maintenance(&node.name));
+    if !is_awaited && let Some(order) = Order::outstanding(node, ctx.now) {
+        ctx.wake(order.deadline);
+        ctx.going_down.insert(node.name.clone());
+        ctx.in_maintenance.insert(node.name.clone());
+        ctx.abandoned_orders.push(node.name.clone());
+        if ctx.now.duration_until(order.deadline) > LONGEST_WAIT {
+            ctx.overdue_releases.insert(node.name.clone());
+        }
+    }
+}
+
+/// Returns the next patch of a node whose plan is gone. The claim of a plan holds the node until that patch has ended it.
+fn release_orphan(ctx: &mut Context<'_>, node: &Node, claim: Claim<'_>) -> Option<Request> {
+    let release = Release::of_orphan(node, claim, ctx.now);
+    if matches!(release.ending, Ending::Outstanding | Ending::Failed) {
+        let holder = Holder { uid: claim.uid.to_owned(), name: claim.plan.to_owned(), is_command: false };
+        ctx.holders.insert(node.name.clone(), holder);
+    }
+    if release.ending == Ending::Failed {
+        ctx.overdue_releases.insert(node.name.clone());
+    }
+    release.patch(&[])
+}
+
+/// Returns the next patch of a node that has marks, but no claim and no plan.
+fn clean_up(ctx: &mut Context<'_>, plans: &[KnownPlan], node: &Node) -> Option<Request> {
+    if let Some(order) = Order::on(node)
+        && let Some(claim) = Claim::parse(&order.claim)
+    {
+        return release_orphan(ctx, node, claim);
+    }
+    let has_stale_marks =
+        node.annotations.contains_key(names::MARKS) && !plans.iter().any(|known| known.observes(node));
+    if has_stale_marks || node_patch::has_drained_label(node) {
+        return Some(node_patch::drop_stale_label(node));
+    }
+    release::drop_stale_marks(node)
 }
 
 /// Adds the nodes that a plan starts with a status that is being written. Otherwise an older plan could take the last place
@@ -132,7 +180,7 @@ fn find_overdue_releases(ctx: &mut Context<'_>, KnownPlan { plan, state }: &Know
     };
     let due: Vec<_> = ctx.claimed.get(uid).into_iter().flatten().filter_map(due).collect();
     for (node, at) in due {
-        if !ctx.is_before(at) {
+        if !ctx.is_before(at) && !ctx.abandoned_orders.contains(&node) {
             ctx.overdue_releases.insert(node);
         }
     }

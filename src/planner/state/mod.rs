@@ -5,5 +5,6 @@ pub mod holders;
 pub mod marks;
 pub mod node_patch;
 pub mod plan_state;
+pub mod record;
 pub mod seconds;
 pub mod selection;

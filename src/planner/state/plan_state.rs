@@ -8,10 +8,10 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{
-    CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobPhase, JobStatus, JobStep, KubeletVersion,
-    LastRun, MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage,
-    NodeStatus, PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
-    WarningReason, YieldedNode,
+    CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
+    MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus,
+    PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor, WarningReason,
+    YieldedNode,
 };
 use crate::cluster::{Node, Text};
 
@@ -294,17 +294,17 @@ impl PlanState {
         self.nodes.values().filter(|node| node.phase == phase).count() + self.unlisted.of(phase).len()
     }
 
-    /// Whether the maintenance of a node goes on even if the plan is deleted: its Job may have ordered a reboot or an upgrade.
+    /// Whether the maintenance of a node goes on even if the plan is deleted: a reboot or an upgrade may have been ordered.
     #[must_use]
     pub fn outlives_plan(&self, spec: &DrainPlanSpec, node: &str) -> bool {
-        let has_ordered = |job: &JobStatus| {
-            let is_in_order =
-                matches!(job.phase, JobPhase::Running | JobPhase::Succeeded | JobPhase::Interrupted);
-            job.node == node && job.step == JobStep::Maintenance && is_in_order
-        };
-        spec.awaits_restart()
-            && self.nodes.get(node).is_some_and(|state| state.phase == NodePhase::Maintenance)
-            && self.jobs.iter().any(has_ordered)
+        let ordered = self.nodes.get(node).and_then(|state| state.maintenance.ordered);
+        self.is_in_maintenance(node) && ordered.unwrap_or(spec.wait_for()).restarts()
+    }
+
+    /// Whether a node has the phase Maintenance.
+    #[must_use]
+    pub fn is_in_maintenance(&self, node: &str) -> bool {
+        self.nodes.get(node).is_some_and(|state| state.phase == NodePhase::Maintenance)
     }
 
     /// Returns the nodes in progress.
@@ -421,6 +421,11 @@ impl NodeState {
         self.reason.as_deref().and_then(NodeReason::parse).is_some_and(NodeReason::is_failed_maintenance)
     }
 
+    /// Whether the plan has ordered a reboot or an upgrade of the node.
+    pub fn has_restart_order(&self) -> bool {
+        self.maintenance.ordered.is_some_and(WaitFor::restarts)
+    }
+
     /// Whether it is a canary that the other nodes wait for.
     pub fn is_observed(&self) -> bool {
         self.canary == Some(CanaryPhase::Observed) && (self.is_in_progress() || self.was_done())
@@ -454,7 +459,11 @@ impl NodeState {
         if !self.is_in_progress() && !self.maintenance_failed() && !self.is_observed() {
             status.node_pods.clear();
             status.devices.clear();
+            status.startup_taints.clear();
             (status.well_since, status.checksum) = (None, None);
+        }
+        if !self.is_in_progress() {
+            status.inherited_cordon.clear();
         }
         (status != MaintenanceStatus::default()).then_some(status)
     }
@@ -466,6 +475,6 @@ impl NodeState {
 }
 
 /// Whether both values are known, and differ.
-fn has_changed(before: Option<&str>, now: &str) -> bool {
+pub fn has_changed(before: Option<&str>, now: &str) -> bool {
     before.is_some_and(|before| !before.is_empty() && !now.is_empty() && before != now)
 }

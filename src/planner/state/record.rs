@@ -6,11 +6,11 @@ use std::hash::Hasher as _;
 use jiff::Timestamp;
 use serde::{Deserialize, Serialize};
 
+use super::node_patch::Patch;
+use super::plan_state::NodeState;
 use crate::api::{DrainPlanSpec, NodePhase, NodeReason, names};
 use crate::cluster::Node;
 use crate::planner::request::{NodeChange, Request};
-use crate::planner::state::node_patch;
-use crate::planner::state::plan_state::NodeState;
 
 /// How many plans a node remembers.
 const MAX_PLANS: usize = 10;
@@ -92,16 +92,31 @@ impl Record {
         })
     }
 
+    /// Whether no success of the plan can have written it. Times have whole seconds, so a quick success may have the same one.
+    pub fn awaits_success(&self) -> bool {
+        self.result == Outcome::MaintenanceFailed || (self.result == Outcome::Done && self.back.is_none())
+    }
+
     /// Returns the patch that stores the record.
     pub fn write(self, node: &Node, plan: &str) -> Request {
         let mut others: Vec<_> = all(node).into_iter().filter(|(other, _)| other != plan).collect();
         others.sort_by_key(|(_, record)| std::cmp::Reverse(record.at));
         others.truncate(MAX_PLANS - 1);
         let records: BTreeMap<_, _> = others.into_iter().chain([(plan.to_owned(), self)]).collect();
-        node_patch::patch(
-            node,
-            NodeChange::Record { value: serde_json::to_string(&records).unwrap_or_default() },
-        )
+        let (mut patch, value) = (Patch::of(node), serde_json::to_string(&records).unwrap_or_default());
+        patch.annotate(names::LAST_RESULT, &value);
+        patch.into_request(NodeChange::Record { value })
+    }
+}
+
+/// Ends the records that keep a node out. Otherwise their plans would take the uncordon for the decision of a person.
+pub fn end_keeping_out(patch: &mut Patch<'_>, node: &Node) {
+    let mut records = all(node);
+    for record in records.values_mut().filter(|record| record.result.keeps_out()) {
+        *record = Record::new(Outcome::Done, record.at);
+    }
+    if !records.is_empty() {
+        patch.annotate_json(names::LAST_RESULT, &records);
     }
 }
 

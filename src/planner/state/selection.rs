@@ -6,7 +6,7 @@ use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
 use super::plan_state::UnlistedNodes;
-use crate::api::{DrainPlan, DrainPlanSpec, NodeSelector, Nodes, except};
+use crate::api::{DrainPlan, DrainPlanSpec, NodeSelector, NodeSignal, Nodes, except};
 use crate::cluster::{Cluster, Node, Operator, Requirement, Selector, Text};
 
 /// The selected nodes.
@@ -236,6 +236,30 @@ fn compile(selector: &NodeSelector) -> Selector {
 /// Whether a node has the version that a plan upgrades to, or a newer one.
 pub fn is_up_to_date(spec: &DrainPlanSpec, node: &Node) -> bool {
     spec.target_version().is_some_and(|target| target.is_reached_by(&node.kubelet_version))
+}
+
+/// A node does not show a signal.
+pub struct Absent;
+
+/// Finds a signal on a node. Returns the `lastTransitionTime` if it is a condition.
+pub fn find(signal: &NodeSignal, node: &Node) -> Result<Option<Timestamp>, Absent> {
+    let has_value = |value: &Text| signal.value.as_deref().is_none_or(|wanted| *wanted == **value);
+    if let Some(kind) = &signal.condition {
+        let found = node.conditions.iter().find(|found| *found.kind == **kind).ok_or(Absent)?;
+        let has_text = signal.contains.as_deref().is_none_or(|text| found.text.contains(text));
+        return (*found.status == *signal.status() && has_text).then_some(found.since).ok_or(Absent);
+    }
+    let has_taint = node
+        .taints
+        .iter()
+        .any(|taint| Some(&*taint.key) == signal.taint.as_deref() && has_value(&taint.value));
+    let has_label = signal.label.as_deref().and_then(|key| node.labels.get(key)).is_some_and(has_value);
+    (has_taint || has_label).then_some(None).ok_or(Absent)
+}
+
+/// Whether a node shows a signal.
+pub fn shows(node: &Node, signal: &NodeSignal) -> bool {
+    find(signal, node).is_ok()
 }
 
 #[cfg(test)]

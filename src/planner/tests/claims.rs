@@ -51,7 +51,7 @@ fn keeps_a_cordon_that_somebody_else_also_applied() {
         world.set_node("a", wants);
         world.run(None);
         assert_eq!(world.phase("p"), PlanPhase::Completed);
-        assert!(world.cordoned("a") && world.marks("a").is_empty());
+        assert!(world.cluster.node("a").unwrap().is_cordoned_by_others() && !world.claimed("a"));
     }
 }
 
@@ -230,6 +230,7 @@ fn uncordons_a_node_that_an_earlier_plan_left_cordoned() {
         node.annotated = true;
         node.annotations.insert(names::LEFT_CORDONED.into(), "old".into());
     });
+    world.set_node("a", |node| (node.cordon.ours, node.cordon.foreign) = (true, false));
     world.run(None);
     assert_eq!(world.phase("p"), PlanPhase::Completed);
     assert!(!world.cordoned("a") && world.marks("a").is_empty(), "{:?}", world.marks("a"));

@@ -76,7 +76,7 @@ fn a_controller_waits_for_a_command_until_its_claim_has_ended() {
     assert!(world.cordoned("a"));
     world.wait(150);
     world.step();
-    assert!(!world.cordoned("a") && world.marks("a").is_empty());
+    assert!(world.cordoned("a") && world.marks("a").is_empty());
 }
 
 #[test]

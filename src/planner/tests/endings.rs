@@ -117,16 +117,17 @@ fn on_node_timeout_can_keep_the_node_cordoned() {
 }
 
 #[test]
-fn deadlines_continue_while_a_plan_is_suspended() {
+fn a_drain_is_pending_again_when_its_deadline_passes_in_a_suspension() {
     let mut world = World::new().node("a").service("web", &["a"], None).plan("p", &over(&["a"], &json!({})));
     for _ in 0..3 {
         world.step();
     }
     world.edit_plan("p", |plan| plan.spec.suspend = true);
-    world.wait(60);
+    world.after(60);
+    assert!(!world.cordoned("a") && world.status("p").nodes.is_empty());
+    world.edit_plan("p", |plan| plan.spec.suspend = false);
     world.run(None);
-    assert_eq!(world.node_status("p", "a").phase, NodePhase::Failed);
-    assert!(!world.cordoned("a"));
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
 }
 
 #[test]

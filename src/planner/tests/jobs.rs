@@ -233,7 +233,9 @@ fn a_suspended_plan_starts_no_maintenance() {
     world.ends(JobStep::BeforeDrain, JobView::Succeeded);
     assert!(
         world.running().is_empty()
-            && world.message_of("a").ends_with("has not started: the plan is suspended")
+            && world
+                .message_of("a")
+                .ends_with("has not started: the plan is suspended (kubectl drainplan resume p)")
     );
     world.edit_plan("p", |plan| plan.spec.suspend = false);
     world.run(None);

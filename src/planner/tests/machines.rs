@@ -100,8 +100,7 @@ impl World {
     }
 
     pub fn add_label(&mut self, node: &str, key: &str, value: &str) {
-        let path = format!("/metadata/labels/{}", key.replace('/', "~1"));
-        self.set_node(node, |node| label(node, "add", &path, &json!(value)));
+        self.set_node(node, |node| node.labels = node.labels.with(key, Some(value)));
     }
 
     pub fn add_taint(&mut self, node: &str, key: &str) {

@@ -175,7 +175,8 @@ fn failed_maintenance_ends_the_plan() {
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(600)));
     world.wait(600);
     let told = told(&mut world);
-    let text = "maintenance took longer than 10m (timeouts.maintenance): waits for a reboot; the boot ID is still boot";
+    let text = "maintenance took longer than 10m (timeouts.maintenance): waits for a reboot; the boot ID is still boot. \
+                The node stays cordoned until somebody runs `kubectl uncordon a`";
     let node = world.node_status("p", "a");
     assert_eq!((node.reason.as_deref(), node.message.as_deref()), (Some("MaintenanceTimedOut"), Some(text)));
     assert!(told.iter().any(|it| it.reason == "NodeFailed" && it.note.contains(text)), "{told:#?}");
@@ -213,8 +214,8 @@ fn restores_a_removed_claim_and_label() {
     world.run(None);
     assert_eq!(phase(&world, "a"), NodePhase::Done);
     assert!(
-        world.cordoned("a") && world.marks("a").is_empty(),
-        "nobody can tell any more whose the cordon was"
+        !world.cordoned("a") && world.marks("a").is_empty(),
+        "the field manager shows whose the cordon is"
     );
 
     // Taken off, and the plan goes before it could put it back.
@@ -226,14 +227,14 @@ fn restores_a_removed_claim_and_label() {
 }
 
 #[test]
-fn a_deleted_plan_leaves_an_unready_node_cordoned() {
-    for (ready, left) in [("True", false), ("Unknown", true)] {
+fn a_deleted_plan_leaves_a_node_in_maintenance_cordoned() {
+    for ready in ["True", "Unknown"] {
         let mut world = maintenance(&json!({"waitFor": "Release"}));
         world.set_node("a", |node| node.ready = ready.into());
         world.plans.readable.clear();
         world.step();
-        assert_eq!((world.cordoned("a"), world.announced("a")), (left, false));
-        assert_eq!(world.marks("a").contains_key(names::LEFT_CORDONED), left);
+        assert_eq!((world.cordoned("a"), world.announced("a")), (true, false));
+        assert!(world.marks("a").contains_key(names::LEFT_CORDONED));
         // Until somebody uncordons it.
         world.set_node("a", |node| node.unschedulable = false);
         world.step();
@@ -248,18 +249,19 @@ fn a_plan_deleted_before_the_label_leaves_an_unready_node_cordoned() {
     while world.status_of("p").is_none_or(|status| status.nodes[0].phase != NodePhase::Maintenance) {
         world.step();
     }
+    world.step();
     assert!(!world.announced("a"));
     world.set_node("a", |node| node.ready = "Unknown".into());
     world.edit_plan("p", |plan| {
         plan.metadata.deletion_timestamp = Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(START));
     });
-    world.step();
+    world.run(None);
     assert!(world.cordoned("a"));
     assert_eq!(world.marks("a"), BTreeMap::from([(names::LEFT_CORDONED.into(), "p".into())]));
 }
 
 #[test]
-fn an_earlier_cordon_stays_without_a_warning() {
+fn a_failure_is_also_marked_on_the_cordon_of_a_person() {
     let spec =
         json!({"afterDrain": {"waitFor": "Reboot"}, "timeouts": {"node": "60s", "maintenance": "10m"}});
     let mut world = World::new().node("a").plan("p", &over(&["a"], &spec));
@@ -269,7 +271,8 @@ fn an_earlier_cordon_stays_without_a_warning() {
     world.wait(600);
     world.run(None);
     assert_eq!(phase(&world, "a"), NodePhase::Failed);
-    assert!(world.cordoned("a") && world.marks("a").is_empty() && !world.announced("a"));
+    assert_eq!(world.cordon_mark("a", names::LEFT_CORDONED), Some("p"));
+    assert!(world.cluster.node("a").unwrap().is_cordoned_by_others() && !world.announced("a"));
 }
 
 #[test]
@@ -348,7 +351,7 @@ fn failed_maintenance_ends_only_its_run() {
     world.run(None);
     let last = world.status("p").last_run.clone().unwrap();
     assert_eq!((last.phase, last.node_counts.failed, last.node_counts.pending), (PlanPhase::Failed, 1, 1));
-    assert!(!world.cordoned("a") && !world.cordoned("b"), "b was not taken in the same window");
+    assert!(world.cordoned("a") && !world.cordoned("b"), "b was not taken in the same window");
     world.wait(86_400 - 120);
     world.run(None);
     assert_eq!((phase(&world, "a"), world.cordoned("a")), (NodePhase::Maintenance, true));

@@ -36,7 +36,7 @@ fn only_our_marks_are_removed_in_every_ending() {
         let all = ["scale-down-disabled=true", "do-not-disrupt=true", "exclude-from-remediation=true"];
         assert_eq!(marks_of(&world, "a"), all);
         end(&mut world);
-        world.run(None);
+        world.after(600);
         assert_eq!(marks_of(&world, "a"), ["do-not-disrupt=true"], "ending {number}");
         assert!(!world.marks("a").contains_key(names::MARKS));
     }

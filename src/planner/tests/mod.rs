@@ -29,6 +29,8 @@ mod moved_owners;
 mod node_pods;
 mod not_back;
 mod operators;
+mod orders;
+mod ownership;
 mod pace;
 mod pending_taint;
 mod permissions;
@@ -107,8 +109,11 @@ impl World {
     }
 
     fn set_node(&mut self, name: &str, edit: impl FnOnce(&mut Node)) {
-        let mut node = self.cluster.node(name).map_or_else(|| new_node(name), |node| Node::clone(node));
-        edit(&mut node);
+        let old = self.cluster.node(name).map_or_else(|| new_node(name), |node| Node::clone(node));
+        self.put_node(old.edited(edit));
+    }
+
+    fn put_node(&mut self, mut node: Node) {
         let version: u64 = node.resource_version.parse().unwrap();
         node.resource_version = (version + 1).to_string().into();
         self.cluster.apply_node(node);
@@ -307,48 +312,20 @@ impl World {
             ops[0],
             json!({"op": "test", "path": "/metadata/resourceVersion", "value": &*node.resource_version})
         );
-        self.set_node(name, |node| {
-            let mut labelled = node.labels.iter().next().is_some();
-            for op in &ops[1..] {
-                let path = op["path"].as_str().unwrap();
-                let annotation = path
-                    .strip_prefix("/metadata/annotations/")
-                    .map(|name| Text::from(name.replace("~1", "/")));
-                match (op["op"].as_str().unwrap(), annotation) {
-                    ("add", Some(annotation)) => {
-                        assert!(node.annotated, "an annotation cannot be added below nothing");
-                        node.annotations.insert(annotation, op["value"].as_str().unwrap().into());
-                    }
-                    ("remove", Some(annotation)) => {
-                        node.annotations.remove(&annotation).expect("removing what is not there fails");
-                    }
-                    ("add", None) if path == "/metadata/annotations" => node.annotated = true,
-                    ("add", None) if path == "/metadata/labels" => labelled = true,
-                    (verb, None) if path.starts_with("/metadata/labels/") => {
-                        assert!(labelled, "a label cannot be added below nothing");
-                        label(node, verb, path, &op["value"]);
-                    }
-                    ("add", None) if path.starts_with("/spec/taints") => taint(node, path, &op["value"]),
-                    ("remove", None) if path.starts_with("/spec/taints/") => {
-                        node.taints.remove(path["/spec/taints/".len()..].parse().unwrap());
-                    }
-                    ("add", None) if path == "/spec/unschedulable" => node.unschedulable = true,
-                    ("remove", None) if path == "/spec/unschedulable" => {
-                        assert!(node.unschedulable, "removing what is not there fails");
-                        node.unschedulable = false;
-                    }
-                    other => panic!("{other:?}"),
-                }
-            }
-        });
+        let manager =
+            if self.settings.is_command { names::COMMAND_FIELD_MANAGER } else { names::FIELD_MANAGER };
+        self.put_node(node.patched(patch, manager).unwrap());
     }
 
     fn cordoned(&self, node: &str) -> bool {
         self.cluster.node(node).unwrap().unschedulable
     }
 
+    /// Returns the annotations of a node. The details of a cordon count only if their cordon is gone.
     fn marks(&self, node: &str) -> BTreeMap<Text, Text> {
-        self.cluster.node(node).unwrap().annotations.clone()
+        let mut marks = self.cluster.node(node).unwrap().annotations.clone();
+        marks.retain(|key, _| **key != *names::CORDON_DETAILS || !self.cordoned(node));
+        marks
     }
 
     fn marked(&self, node: &str) -> bool {
@@ -367,33 +344,6 @@ impl World {
 
     fn claimed(&self, node: &str) -> bool {
         self.marks(node).contains_key(names::CLAIM)
-    }
-}
-
-fn label(node: &mut Node, verb: &str, path: &str, value: &Value) {
-    let key = Text::from(path["/metadata/labels/".len()..].replace("~1", "/"));
-    assert!(verb == "add" || node.labels.get(&key).is_some(), "removing what is not there fails");
-    let others = node.labels.iter().filter(|(known, _)| **known != key);
-    let mut labels: Vec<(Text, Text)> = others.map(|(key, value)| (key.clone(), value.clone())).collect();
-    labels.extend(value.as_str().map(|value| (key, value.into())));
-    node.labels = Labels::new(labels);
-}
-
-fn taint(node: &mut Node, path: &str, value: &Value) {
-    let new = |value: &Value| crate::cluster::Taint {
-        key: value["key"].as_str().unwrap().into(),
-        value: Text::default(),
-        effect: value["effect"].as_str().unwrap().into(),
-    };
-    match value {
-        Value::Array(list) => {
-            assert!(node.taints.is_empty() && path == "/spec/taints", "it would replace others' taints");
-            node.taints = list.iter().map(new).collect();
-        }
-        one => {
-            assert!(!node.taints.is_empty() && path == "/spec/taints/-", "there is no list to add to");
-            node.taints.push(new(one));
-        }
     }
 }
 

@@ -8,15 +8,23 @@ use crate::api::condition;
 fn failed(is_broken: bool) -> World {
     let spec = json!({"repeat": "EachWindow", "windows": [{"schedule": "0 * * * *", "duration": "30m"}]});
     let mut world = fleet(&["a", "b"], "Reboot", &spec);
+    while world.status_of("p").is_none_or(|status| status.nodes[0].phase != NodePhase::Maintenance) {
+        world.step();
+    }
+    if !is_broken {
+        world = world.service("late", &["a"], None);
+    }
     world.run(None);
     if is_broken {
         world.reboot("a");
         world.crash("agent-a");
+    } else {
+        // The pod keeps the plan from ordering the reboot, so the node is uncordoned at its deadline.
+        assert!(!world.announced("a"));
     }
     world.after(600);
     assert_eq!(world.cordoned("a"), is_broken);
     if !is_broken {
-        // The maintenance goes on after the deadline, and breaks the node.
         world.set_node("a", |node| node.ready = "Unknown".into());
         world.run(None);
         assert!(!world.cordoned("a"), "it may recover before the next window");

@@ -112,7 +112,8 @@ fn a_deleted_plan_waits_only_until_the_deadline_or_an_uncordon() {
         world.set_node("a", |node| node.unschedulable = !is_uncordoned);
         world.after(if is_uncordoned { 0 } else { 600 });
         world.ends(JobStep::AfterReturn, JobView::Succeeded);
-        assert!(!world.cordoned("a") && !world.claimed("a") && !world.announced("a") && world.plan_is_gone());
+        assert_eq!((world.cordoned("a"), world.claimed("a")), (!is_uncordoned, is_uncordoned));
+        assert!(!world.announced("a") && world.plan_is_gone());
     }
 }
 

@@ -76,6 +76,7 @@ fn the_time_counts_from_the_return_of_a_deleted_plans_node() {
     let mut world = two_plans("ceph");
     world.reports(Passing, 100);
     world.plans.readable.remove(0);
+    world.set_node("a", |node| node.unschedulable = false);
     world.reports(Passing, 58);
     assert!(world.all_cordoned().is_empty());
     world.reports(Passing, 5);

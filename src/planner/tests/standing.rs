@@ -251,14 +251,14 @@ fn a_failed_drain_is_tried_again_after_an_hour_whatever_other_runs_do() {
     assert_eq!((&*world.state("a"), &*world.ready()), ("Failed Blocked", "False Failed"));
     world.add_label("b", "patch", "");
     world.run(None);
-    world.set_node("b", |node| label(node, "remove", "/metadata/labels/patch", &Value::Null));
+    world.set_node("b", |node| node.labels = node.labels.with("patch", None));
     world.maintain("b");
     world.after(HOUR - 11);
     assert_eq!((world.status("p").run, world.need("a")), (Some(2), Some(NeedState::AwaitingRetry)));
     world.after(1);
     assert_eq!(world.status("p").run, Some(3));
     world.after(60);
-    world.set_node("a", |node| label(node, "remove", "/metadata/labels/patch", &Value::Null));
+    world.set_node("a", |node| node.labels = node.labels.with("patch", None));
     world.run(None);
     assert_eq!((&*world.ready(), world.status("p").stalled_reason()), ("True NothingNeeded", None));
 }

@@ -1,14 +1,14 @@
-//! What befalls a node in progress, cell by cell.
+//! What befalls a node in progress, cell by cell. `orders.rs` has the nodes that wait for a reboot.
 //!
 //! | event | a Draining node | a Maintenance node |
 //! | --- | --- | --- |
-//! | suspend | no eviction; its clock runs; at the deadline uncordoned | nothing; its own deadline |
+//! | suspend | no eviction; at the deadline Pending again | loses the label; at the deadline Pending again, and left cordoned |
 //! | window ends | `Return`: uncordoned, Pending again; `Finish`: goes on | nothing; the plan stays Running |
 //! | plan ends | uncordoned | its own deadline |
-//! | plan deleted | uncordoned | uncordoned if Ready, else left as it is, with an annotation |
-//! | node leaves | uncordoned | uncordoned if Ready, else left as it is, with an annotation |
-//! | deadline | `onNodeTimeout` | Failed; uncordoned only if Ready and `then: Uncordon` |
-//! | uncordoned | Failed, `UncordonedByHand` | nothing |
+//! | plan deleted | uncordoned | left cordoned, unless its work is finished |
+//! | node leaves | uncordoned | left cordoned, unless its work is finished |
+//! | deadline | `onNodeTimeout` | Failed, and left cordoned |
+//! | uncordoned | Failed, `UncordonedByHand` | loses the label |
 //! | node deleted | Skipped `NodeGone`, slot freed | Done if `waitFor: Deletion`, else Skipped `NodeGone` |
 
 use super::*;
@@ -105,7 +105,7 @@ fn cell_suspend_draining() {
         assert!(world.cordoned("a"));
         world.wait(1);
         rest(&mut world);
-        assert_eq!((reason(&world, "a"), world.evicted.len()), (Some("TimedOut"), 1));
+        assert_eq!((world.status("p").node_counts.as_ref().unwrap().pending, world.evicted.len()), (2, 1));
         assert_back(&world, "a");
     }
 }
@@ -117,12 +117,13 @@ fn cell_suspend_maintenance() {
     world.wait(599);
     rest(&mut world);
     assert_eq!((world.phase("p"), phase(&world, "a")), (PlanPhase::Suspended, NodePhase::Maintenance));
-    assert!(world.announced("a"));
+    assert!(!world.announced("a"));
     let mut late = maintenance(&json!({"suspend": false}));
     late.edit_plan("p", |plan| plan.spec.suspend = true);
     late.wait(600);
     rest(&mut late);
-    assert_eq!(reason(&late, "a"), Some("MaintenanceTimedOut"));
+    assert_eq!(late.status("p").node_counts.as_ref().unwrap().pending, 2);
+    assert_left(&late, "a", names::LEFT_CORDONED);
     release(&mut world, "a");
     rest(&mut world);
     assert_eq!((phase(&world, "a"), world.phase("p")), (NodePhase::Done, PlanPhase::Suspended));
@@ -233,7 +234,7 @@ fn cell_plan_ends_maintenance() {
     late.wait(600);
     rest(&mut late);
     assert_eq!((late.phase("p"), reason(&late, "a")), (PlanPhase::Failed, Some("MaintenanceTimedOut")));
-    assert_back(&late, "a");
+    assert_left(&late, "a", names::LEFT_CORDONED);
     release(&mut world, "a");
     rest(&mut world);
     assert_eq!((world.phase("p"), phase(&world, "a")), (PlanPhase::Failed, NodePhase::Done));
@@ -250,6 +251,10 @@ fn cell_plan_deleted_draining() {
 #[test]
 fn cell_plan_deleted_maintenance() {
     let mut world = maintenance(&json!({}));
+    delete_plan(&mut world);
+    assert_left(&world, "a", names::LEFT_CORDONED);
+    let mut world = maintenance(&json!({}));
+    release(&mut world, "a");
     delete_plan(&mut world);
     assert_back(&world, "a");
     let mut world = maintenance(&json!({}));
@@ -269,6 +274,10 @@ fn cell_node_leaves_draining() {
 #[test]
 fn cell_node_leaves_maintenance() {
     let mut world = maintenance(&json!({}));
+    set_names(&mut world, &["b"]);
+    assert_left(&world, "a", names::LEFT_CORDONED);
+    let mut world = maintenance(&json!({}));
+    release(&mut world, "a");
     set_names(&mut world, &["b"]);
     assert_back(&world, "a");
     let mut world = maintenance(&json!({}));
@@ -312,10 +321,14 @@ fn cell_deadline_maintenance() {
         world
     };
     let kept = json!({"afterDrain": {"waitFor": "Reboot", "then": "KeepCordoned"}});
-    assert_back(&late(&json!({}), false), "a");
+    assert_left(&late(&json!({}), false), "a", names::LEFT_CORDONED);
     assert_left(&late(&json!({}), true), "a", names::LEFT_CORDONED);
-    assert_left(&late(&kept, false), "a", names::KEPT_CORDONED);
-    assert_left(&late(&kept, true), "a", names::KEPT_CORDONED);
+    for world in [late(&kept, false), late(&kept, true)] {
+        assert_eq!(
+            [names::KEPT_CORDONED, names::LEFT_CORDONED].map(|key| world.cordon_mark("a", key)),
+            [Some("p"); 2]
+        );
+    }
 }
 
 #[test]
@@ -333,7 +346,7 @@ fn cell_uncordoned_maintenance() {
     world.set_node("a", |node| node.unschedulable = false);
     rest(&mut world);
     assert_eq!(phase(&world, "a"), NodePhase::Maintenance);
-    assert!(!world.cordoned("a") && world.announced("a") && world.claimed("a"));
+    assert!(!world.cordoned("a") && !world.announced("a") && world.claimed("a"));
     release(&mut world, "a");
     rest(&mut world);
     assert_eq!(phase(&world, "a"), NodePhase::Done);

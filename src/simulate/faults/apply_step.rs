@@ -5,15 +5,15 @@ use std::sync::Arc;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::crash_loop::fail_pod;
-use super::hooks;
 use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
 use super::watches::{break_watch, fail_watch, repeat_watch, restart_server, resume_watch, stall_watch};
+use super::{agent, command, hooks};
 use crate::api::{
     DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
 };
-use crate::cluster::{BudgetKey, Labels, Node, NodeCondition, Pod, PodKey, Taint, Text, VolumeAttachment};
+use crate::cluster::{BudgetKey, Node, NodeCondition, Pod, PodKey, Taint, Text, VolumeAttachment};
 use crate::memory::Permission;
 use crate::planner::Evict;
 use crate::simulate::components::NodeStep;
@@ -38,6 +38,8 @@ pub fn handle(world: &mut WorldState, event: FaultEvent) {
         FaultEvent::Heal { process, life } => heal(world, process, life),
         FaultEvent::Resume { process, life, stream } => resume_watch(world, process, life, stream),
         FaultEvent::Register { node, upgraded, well } => register(world, &node, upgraded, well),
+        FaultEvent::Agent(node) => agent::look(world, &node),
+        FaultEvent::Command { plan, memory, killed_at } => command::step(world, plan, memory, killed_at),
         FaultEvent::Detach(volume) => {
             world.count_step();
             world.store.detach(&volume);
@@ -72,6 +74,9 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         }
         ScenarioStep::Release(node, plan) => change_node(world, NodeStep::Release(node, plan)),
         ScenarioStep::StripLabel(node) => by_hand(world, &node, "label removed by hand", strip_label),
+        ScenarioStep::Veto(node) => by_hand(world, &node, "node kept cordoned by hand", veto),
+        ScenarioStep::Drain(plan, killed_after) => command::start(world, plan, killed_after),
+        ScenarioStep::RequireReboot(node) => agent::require_reboot(world, &node),
         ScenarioStep::AddNode(setup) => change_node(world, NodeStep::Add(setup)),
         ScenarioStep::DeleteNode(node) => change_node(world, NodeStep::Delete(node)),
         ScenarioStep::AddWorkload(setup) => add_workload_later(world, *setup),
@@ -213,8 +218,13 @@ fn set_condition(world: &mut WorldState, node: &str, kind: &str, is_true: bool) 
 }
 
 fn strip_label(node: &mut Node) {
-    let others = node.labels.iter().filter(|(key, _)| ***key != *names::STATE);
-    node.labels = Labels::new(others.map(|(key, value)| (key.clone(), value.clone())));
+    node.labels = node.labels.with(names::STATE, None);
+}
+
+fn veto(node: &mut Node) {
+    if node.unschedulable {
+        node.annotations.insert(names::WAS_CORDONED.into(), "true".into());
+    }
 }
 
 fn attach(world: &mut WorldState, node: &str, volume: &str, lasts: Delay) {

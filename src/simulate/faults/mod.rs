@@ -3,8 +3,10 @@
 //! This folder causes the faults. The components outside it only react: for example, no budget is computed while the controller
 //! manager is stopped.
 
+mod agent;
 mod apply_step;
 mod calls;
+mod command;
 mod crash_loop;
 mod hooks;
 mod pending;

@@ -6,7 +6,9 @@ use std::time::Duration;
 use jiff::Timestamp;
 
 use super::scenario::{CallFault, ScenarioStep, Update};
+use crate::api::DrainPlan;
 use crate::cluster::Text;
+use crate::memory::Memory;
 use crate::simulate::call::CallKind;
 use crate::simulate::process::Stream;
 use crate::simulate::setup::{Delay, NodeSetup};
@@ -25,6 +27,14 @@ pub enum FaultEvent {
         process: usize,
         life: u32,
         stream: Stream,
+    },
+    /// The reboot agent looks at its node.
+    Agent(Text),
+    /// A command decides.
+    Command {
+        plan: Box<DrainPlan>,
+        memory: Box<Memory>,
+        killed_at: Timestamp,
     },
     /// A volume is detached.
     Detach(Text),
@@ -49,7 +59,18 @@ pub struct PendingFaults {
     pub(super) updates: BTreeMap<String, Update>,
     /// The machines that an update has broken, and how long their pods run before they crash.
     pub(super) broken: BTreeMap<Text, Duration>,
+    /// The reboots that machines need, by node.
+    pub(super) reboots: BTreeMap<Text, Reboot>,
     pub(super) hooks: Hooks,
+}
+
+/// A reboot that a machine needs.
+#[derive(Debug)]
+pub struct Reboot {
+    /// The boot that it ends.
+    pub(super) boot_id: Text,
+    /// Whether the agent has asked for it.
+    pub(super) is_asked: bool,
 }
 
 /// The checks that fail, and the Jobs of the API server.

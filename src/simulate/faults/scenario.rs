@@ -23,6 +23,10 @@ pub enum ScenarioStep {
     Release(String, String),
     /// Removes the maintenance label of a node.
     StripLabel(String),
+    /// Sets the annotation that keeps a claimed node cordoned.
+    Veto(String),
+    /// Runs `kubectl drainplan drain` with this plan, and kills the command after a while.
+    Drain(Box<DrainPlan>, Duration),
     AddNode(NodeSetup),
     DeleteNode(String),
     AddWorkload(Box<WorkloadSetup>),
@@ -52,6 +56,8 @@ pub enum ScenarioStep {
     /// The kubelet and everything else on the node stop.
     KubeletDies(String),
     KubeletReturns(String),
+    /// An update needs a reboot, and the machine has the reboot component.
+    RequireReboot(String),
     /// The machine reboots: it is down for `away`, and Ready `well` later.
     Reboot {
         node: String,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use drainplan::api::{DrainPlan, NodePhase, OnNodeTimeout};
-use drainplan::planner::Decisions;
+use drainplan::planner::{Claim, Decisions};
 use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
@@ -38,10 +38,14 @@ impl Deadlines {
                 continue;
             }
             for (node, phase, deadline) in deadlines(plan) {
+                // A maintenance fails only when the node has its claim again, so that the node can stay cordoned.
+                let lacks_claim = decider.reconciler().cluster().node(node).is_some_and(|node| {
+                    Claim::on(node).map(|claim| claim.uid) != plan.metadata.uid.as_deref()
+                });
                 if deadline > now && still(decisions, plan, node, phase) {
                     let awaited = self.awaited.entry(*process).or_insert((now, decider.life(), deadline));
                     awaited.2 = awaited.2.min(deadline);
-                } else if deadline <= now {
+                } else if deadline <= now && !(phase == NodePhase::Maintenance && lacks_claim) {
                     hold(KEPT, !still(decisions, plan, node, phase), || {
                         format!(
                             "{node} of {:?} had to leave {phase:?} at {deadline}, and {now} is decided to go on",
@@ -67,7 +71,12 @@ fn deadlines(plan: &DrainPlan) -> impl Iterator<Item = (&str, NodePhase, Timesta
                 (node.deleting_since.as_ref()?, plan.spec.termination_timeout().value())
             }
             NodePhase::Draining => (node.started_at.as_ref()?, drained),
-            NodePhase::Maintenance => (node.drained_at.as_ref()?, back),
+            NodePhase::Maintenance => match &node.maintenance {
+                // The time begins anew after a suspension.
+                Some(course) if course.paused && !plan.spec.suspend => return None,
+                Some(course) if course.resumed_at.is_some() => (course.resumed_at.as_ref()?, back),
+                _ => (node.drained_at.as_ref()?, back),
+            },
             _ => return None,
         };
         Some((node.name.as_str(), node.phase, since.0.checked_add(timeout).ok()?))

@@ -166,7 +166,10 @@ fn is_plain(world: &World, budget: &Pdb, pod: &Pod) -> bool {
 
 /// Whether one of the pods fits on the node when that is uncordoned.
 fn helps(node: &Node, lacking: &[&Pod]) -> bool {
-    let ours = !node.annotations.contains_key(names::WAS_CORDONED);
+    let ours = !node.is_cordoned_by_others()
+        && [names::KEPT_CORDONED, names::LEFT_CORDONED]
+            .iter()
+            .all(|key| !node.annotations.contains_key(*key));
     let may = |pod: &&Pod| pod.placement.as_ref().is_none_or(|placement| placement.admits(node));
     ours && &*node.ready == "True" && lacking.iter().any(may)
 }

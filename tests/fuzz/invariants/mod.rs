@@ -23,6 +23,7 @@ mod nodes;
 mod operators;
 mod own_pod;
 mod pace;
+mod promises;
 mod requests;
 mod seen;
 mod signals;
@@ -51,6 +52,7 @@ use nodes::Nodes;
 use operators::Operators;
 use own_pod::OwnPods;
 use pace::Pace;
+use promises::Promises;
 use requests::Requests;
 use seen::Seen;
 use signals::Signals;
@@ -78,6 +80,7 @@ pub struct Checker {
     hooks: Hooks,
     own_pods: OwnPods,
     pace: Pace,
+    promises: Promises,
     requests: Requests,
     signals: Signals,
     statuses: Statuses,
@@ -111,6 +114,7 @@ impl Checker {
             hooks: Hooks::default(),
             own_pods: OwnPods::default(),
             pace: Pace::new(most_cordoned),
+            promises: Promises::default(),
             requests: Requests::default(),
             signals: Signals::default(),
             statuses: Statuses::default(),
@@ -140,6 +144,7 @@ impl Checker {
                 (world.now(), describe(world.now(), fact), content(fact)).hash(history);
             }
             self.seen.count(world.now(), fact);
+            self.promises.judge(world, fact)?;
             self.evictions.judge(world, fact)?;
             self.budgets.judge(world, fact)?;
             self.moved.judge(world, fact)?;
@@ -213,6 +218,13 @@ fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
             "process {process} patches {}: {change:?}, now unschedulable {}, {:?}",
             after.name, after.unschedulable, after.annotations
         ),
+        TraceEvent::CommandPatched { after, .. } => {
+            format!(
+                "a command patches {}: now unschedulable {}, {:?}",
+                after.name, after.unschedulable, after.annotations
+            )
+        }
+        TraceEvent::RebootAsked { node } => format!("the agent asks for the reboot of {}", node.name),
         TraceEvent::Deleted { process, pod } => format!("process {process} deletes {}", pod.uid),
         TraceEvent::Surged { process, change } => format!("process {process} does {change:?}"),
         TraceEvent::JobStarted { job, .. } => format!("Job {} starts", job.name),

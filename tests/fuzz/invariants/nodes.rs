@@ -24,7 +24,7 @@ const MARK_LABELS: [&str; 2] = [names::NO_REMEDIATION, names::NO_LOAD_BALANCERS]
 enum By {
     Us,
     Others,
-    /// Unknown, because somebody has removed the annotations.
+    /// Unknown, because somebody has removed the annotations. Or a command, which leaves none.
     Unknown,
 }
 
@@ -53,6 +53,7 @@ impl Nodes {
             TraceEvent::NodePatched { change, before, after, .. } => {
                 self.patched(world, change, before, after)
             }
+            TraceEvent::CommandPatched { before, after } => self.follow_cordon(before, after, By::Unknown),
             TraceEvent::StepApplied(act) => {
                 self.acted(world, act);
                 Ok(())
@@ -74,6 +75,7 @@ impl Nodes {
     fn acted(&mut self, world: &World, act: &ScenarioStep) {
         let (ScenarioStep::Cordon(name)
         | ScenarioStep::Uncordon(name)
+        | ScenarioStep::Veto(name)
         | ScenarioStep::StripAnnotations(name)) = act
         else {
             return;
@@ -81,18 +83,28 @@ impl Nodes {
         let Some(node) = world.store().cluster().node(name) else { return };
         let by = match act {
             ScenarioStep::StripAnnotations(_) => By::Unknown,
-            // With a claim, a cordon counts as the controller's, unless it is older than the claim.
-            _ if claimed_uncordoned(node) && !self.cordoned.contains_key(&node.uid) => By::Us,
             _ => By::Others,
         };
         self.stripped.extend((by == By::Unknown).then(|| node.uid.clone()));
         if !node.unschedulable {
             self.cordoned.remove(&node.uid);
-        } else if by == By::Unknown {
+        } else if !matches!(act, ScenarioStep::Cordon(_)) {
             self.cordoned.insert(node.uid.clone(), by);
         } else {
             self.cordoned.entry(node.uid.clone()).or_insert(by);
         }
+    }
+
+    fn follow_cordon(&mut self, before: &Node, after: &Node, by: By) -> Verdict {
+        let lifted = if after.unschedulable { None } else { self.cordoned.remove(&after.uid) };
+        if after.unschedulable && !before.unschedulable {
+            // A Node that has registered again gets back the cordon of a person.
+            let is_restored = after.annotations.contains_key(names::WAS_CORDONED);
+            self.cordoned.insert(after.uid.clone(), if is_restored { By::Others } else { by });
+        }
+        hold(FOREIGN, lifted != Some(By::Others), || {
+            format!("somebody else has cordoned {before:?}, which becomes {after:?}")
+        })
     }
 
     fn patched(&mut self, world: &World, change: &NodeChange, before: &Node, after: &Node) -> Verdict {
@@ -100,19 +112,7 @@ impl Nodes {
         hold(FOREIGN, foreign(before) == foreign(after), || {
             format!("{name}: taints or labels have changed, from {before:?} to {after:?}")
         })?;
-        let by = self.cordoned.get(&after.uid).copied();
-        match (before.unschedulable, after.unschedulable) {
-            (true, false) => {
-                self.cordoned.remove(&after.uid);
-                hold(FOREIGN, by != Some(By::Others), || {
-                    format!("{name} was cordoned by somebody else and is uncordoned by {change:?}")
-                })?;
-            }
-            (false, true) => {
-                self.cordoned.insert(after.uid.clone(), By::Us);
-            }
-            _ => {}
-        }
+        self.follow_cordon(before, after, By::Us)?;
         // A canary keeps the marks for autoscalers. The final check shows that they are removed later.
         let is_canary = holder_of(world, before).is_none_or(|plan| plan.spec.canary().is_some());
         let unmarked = |node: &Node| if is_canary { unclaimed(node) } else { unmarked(node) };
@@ -127,8 +127,9 @@ impl Nodes {
                 self.in_maintenance(world, after)
             }
             NodeChange::Uncordon => {
-                let ours = matches!(by, Some(By::Us)) && after.unschedulable;
-                hold(LEFT_BEHIND, !ours && unmarked(after), || format!("{name} is uncordoned as {after:?}"))?;
+                hold(LEFT_BEHIND, !after.unschedulable && unmarked(after), || {
+                    format!("{name} is uncordoned as {after:?}")
+                })?;
                 let uncordoned = before.unschedulable && !after.unschedulable;
                 let ill = before.labels.get(names::STATE).is_some() && &*before.ready != "True";
                 hold(WELL, !(uncordoned && ill), || format!("{name} was {before:?}"))
@@ -137,20 +138,20 @@ impl Nodes {
                 let left = after.unschedulable && after.annotations.contains_key(names::LEFT_CORDONED);
                 // The status says which nodes were not back at their deadline.
                 let statuses = world.store().plans().filter_map(|plan| record(plan, after));
+                let is_of_other = Claim::on(after).is_some();
                 let ill = !before.is_ready()
+                    || is_of_other
+                    || before.annotations.contains_key(names::ORDER)
+                    || before.labels.get(names::STATE).is_some()
                     || statuses.into_iter().any(has_failed_maintenance)
                     || holder_of(world, before).is_none_or(|plan| has_failed_job(plan, name));
-                hold(LEFT_BEHIND, left && ill && unmarked(after), || {
+                hold(LEFT_BEHIND, left && ill && (is_of_other || unmarked(after)), || {
                     format!("{name} is left cordoned as {after:?}")
                 })
             }
             NodeChange::KeepCordoned { .. } => {
                 let kept = !after.unschedulable || after.annotations.contains_key(names::KEPT_CORDONED);
                 hold(LEFT_BEHIND, kept && unmarked(after), || format!("{name} is kept as {after:?}"))?;
-                if after.unschedulable {
-                    // From now on the cordon belongs to somebody else.
-                    self.cordoned.insert(after.uid.clone(), By::Others);
-                }
                 let plan = holder_of(world, before);
                 hold(LEFT_BEHIND, plan.is_none_or(|plan| may_keep(plan, after)), || {
                     format!(
@@ -181,9 +182,11 @@ impl Nodes {
                 hold(LEFT_BEHIND, !marked(after), || format!("{name} is not to be avoided, and is {after:?}"))
             }
             NodeChange::DropStaleAnnotation | NodeChange::Record { .. } => Ok(()),
-            NodeChange::DropStaleLabel => hold(LEFT_BEHIND, after.labels.get(names::STATE).is_none(), || {
-                format!("{name} is in maintenance without a plan, and is {after:?}")
-            }),
+            NodeChange::DropStaleLabel | NodeChange::WithdrawLabel => {
+                hold(LEFT_BEHIND, after.labels.get(names::STATE).is_none(), || {
+                    format!("{name} is in maintenance without a plan, and is {after:?}")
+                })
+            }
         }
     }
 
@@ -266,11 +269,6 @@ impl Nodes {
     }
 }
 
-/// Whether the node was claimed while it was not cordoned.
-fn claimed_uncordoned(node: &Node) -> bool {
-    Claim::on(node).is_some() && !node.annotations.contains_key(names::WAS_CORDONED)
-}
-
 /// Whether the node has no claim and no related annotation.
 fn unmarked(node: &Node) -> bool {
     let marks = [names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT];
@@ -279,8 +277,10 @@ fn unmarked(node: &Node) -> bool {
 
 /// Whether the node has no claim, and no label or taint of drainplan.
 fn unclaimed(node: &Node) -> bool {
-    let has_claim =
-        [names::CLAIM, names::WAS_CORDONED].iter().any(|name| node.annotations.contains_key(*name));
+    let has_claim = [names::CLAIM, names::ORDER, names::REBOOTING]
+        .iter()
+        .any(|name| node.annotations.contains_key(*name))
+        || (!node.unschedulable && node.annotations.contains_key(names::WAS_CORDONED));
     node.labels.get(names::STATE).is_none() && !marked(node) && !has_claim
 }
 
@@ -295,7 +295,7 @@ fn is_ours(taint: &Taint) -> bool {
 /// Returns the taints and labels of others.
 fn foreign(node: &Node) -> (Vec<&Taint>, Vec<(&Text, &Text)>) {
     let taints = node.taints.iter().filter(|taint| !is_ours(taint));
-    let is_ours = |key: &str| key == names::STATE || MARK_LABELS.contains(&key);
+    let is_ours = |key: &str| key.starts_with(names::PREFIX) || MARK_LABELS.contains(&key);
     (taints.collect(), node.labels.iter().filter(|(key, _)| !is_ours(key)).collect())
 }
 

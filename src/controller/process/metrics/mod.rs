@@ -29,7 +29,7 @@ use prometheus_client::registry::{Registry, Unit};
 use crate::api::{DrainPlan, Finding};
 use crate::cluster::BudgetKey;
 use crate::other_drains::Stuck;
-use crate::planner::Waits;
+use crate::planner::{CordonedNode, Waits};
 use plans::PlanSeries;
 pub use plans::drain_durations;
 
@@ -213,6 +213,11 @@ impl Metrics {
     /// Replaces the waits in drains that others perform.
     pub fn set_other_drains(&self, stuck: Vec<Stuck>) {
         self.plans.set_other_drains(stuck);
+    }
+
+    /// Replaces the nodes that drainplan has cordoned.
+    pub fn set_cordoned(&self, nodes: Vec<CordonedNode>) {
+        self.plans.set_cordoned(nodes);
     }
 
     /// Counts nodes that the survey of other drains has looked at.

@@ -20,11 +20,11 @@ use prometheus_client::registry::Unit;
 
 use crate::api::{
     DrainPlan, DrainPlanStatus, Finding, Needs, NodePhase, NodeStatus, Outlook, PlanPhase, Reason,
-    StallReason, WaitingPod, condition,
+    StallReason, WaitingPod, condition, syntax,
 };
 use crate::cluster::BudgetKey;
 use crate::other_drains::{Blocker, Stuck};
-use crate::planner::Waits;
+use crate::planner::{CordonedNode, Waits};
 
 /// Maximum number of budgets that metrics name. A cluster may have any number of them.
 const MAX_BUDGETS: usize = 50;
@@ -48,6 +48,7 @@ pub struct PlanSeries {
     budget_problems: Arc<Mutex<Vec<(BudgetKey, Finding)>>>,
     held_nodes: Arc<Mutex<Vec<(BudgetKey, usize)>>>,
     other_drains: Arc<Mutex<Vec<Stuck>>>,
+    cordoned: Arc<Mutex<Vec<CordonedNode>>>,
     is_leader: Arc<AtomicBool>,
 }
 
@@ -98,6 +99,11 @@ impl PlanSeries {
         *self.other_drains.lock().unwrap_or_else(PoisonError::into_inner) = stuck;
     }
 
+    /// Replaces the cordoned nodes; see [`super::Metrics::set_cordoned`].
+    pub fn set_cordoned(&self, nodes: Vec<CordonedNode>) {
+        *self.cordoned.lock().unwrap_or_else(PoisonError::into_inner) = nodes;
+    }
+
     /// Forgets everything when this replica is no longer the leader.
     pub fn set_leader(&self, is_leader: bool) {
         self.is_leader.store(is_leader, Ordering::Relaxed);
@@ -113,10 +119,15 @@ impl PlanSeries {
         let plans = self.plans.lock().unwrap_or_else(PoisonError::into_inner);
         // A decision that was in progress when the lease was lost may have stored plans since.
         let others = self.other_drains.lock().unwrap_or_else(PoisonError::into_inner);
-        let (plans, others): (&[_], &[_]) =
-            if self.is_leader.load(Ordering::Relaxed) { (&plans, &others) } else { (&[], &[]) };
+        let cordoned = self.cordoned.lock().unwrap_or_else(PoisonError::into_inner);
+        let (plans, others, cordoned): (&[_], &[_], &[_]) = if self.is_leader.load(Ordering::Relaxed) {
+            (&plans, &others, &cordoned)
+        } else {
+            (&[], &[], &[])
+        };
         encode_phases(plans, encoder)?;
         encode_not_back(plans, encoder)?;
+        encode_cordoned(cordoned, encoder)?;
         encode_needs(plans, now, encoder)?;
         encode_nodes(plans, encoder)?;
         encode_waits(plans, others, encoder)?;
@@ -152,6 +163,21 @@ fn encode_not_back(plans: &[PlanSample], encoder: &mut DescriptorEncoder<'_>) ->
         let waits =
             status(sample).and_then(DrainPlanStatus::stalled_reason) == Some(condition::NODE_NOT_BACK);
         gauge(usize::from(waits)).encode(family.encode_family(&[("plan", sample.plan.name_any())])?)?;
+    }
+    Ok(())
+}
+
+fn encode_cordoned(nodes: &[CordonedNode], encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
+    let help = "1 for each node that drainplan has cordoned, with the reason. The plan may be deleted.";
+    let mut family = encoder.encode_descriptor("node_cordoned", help, None, MetricType::Gauge)?;
+    for node in nodes {
+        // The name comes from an annotation, which may have any text.
+        let plan = if syntax::is_subdomain(&node.plan) { &node.plan } else { "" };
+        gauge(1).encode(family.encode_family(&[
+            ("node", &*node.name),
+            ("reason", node.reason),
+            ("plan", plan),
+        ])?)?;
     }
     Ok(())
 }

@@ -266,7 +266,9 @@ fn wanted<'a>(node: &'a Node, plans: &'a [Arc<DrainPlan>]) -> Option<(&'a str, C
             None if is_command => &[],
             None => return None,
             Some(_) if has_drained_label(node) => &[DRAINED, MAINTENANCE],
-            Some(plan) if is_returning(node, plan) => &[MAINTENANCE],
+            Some(plan) if node.annotations.contains_key(names::ORDER) || is_returning(node, plan) => {
+                &[MAINTENANCE]
+            }
             Some(plan) if has_maintenance(plan) => &[PLANNED, DRAINING],
             Some(_) => &[DRAINING],
         };
@@ -314,13 +316,16 @@ fn has(node: &Node, wanted: &Conditions) -> bool {
     wanted.iter().all(|name| node.maintenance.contains_key(*name)) && unwanted(node, wanted).next().is_none()
 }
 
-/// Returns the conditions that drainplan has set, and that the node should no longer have.
+/// Returns the conditions that the node should no longer have: those of drainplan, and anybody's `Drained` while pods are evicted.
 fn unwanted<'a>(node: &'a Node, wanted: &'a Conditions) -> impl Iterator<Item = &'a str> {
-    let ours = node.maintenance.iter().filter(|(_, is_ours)| **is_ours).map(|(name, _)| &**name);
-    ours.filter(|name| !wanted.contains(name))
+    let ours = node
+        .maintenance
+        .iter()
+        .filter(|(name, is_ours)| **is_ours || (***name == *DRAINED && wanted.contains(DRAINING)));
+    ours.map(|(name, _)| &**name).filter(|name| !wanted.contains(name))
 }
 
-/// Returns the entries of a strategic merge patch. Conditions of others stay as they are.
+/// Returns the entries of a strategic merge patch. Other conditions stay as they are.
 fn changes(node: &Node, plan: &str, wanted: &Conditions, now: Timestamp) -> Vec<Value> {
     let added = wanted.iter().filter(|name| !node.maintenance.contains_key(**name)).map(|name| {
         let message = match *name {

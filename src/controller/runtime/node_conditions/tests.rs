@@ -44,6 +44,15 @@ fn conditions_follow_the_phases_of_a_node() {
 }
 
 #[test]
+fn a_stale_drained_of_another_program_goes_only_during_a_drain() {
+    let mut stale = node(&[]);
+    stale.maintenance = [(DRAINED.into(), false)].into();
+    assert!(has(&stale, &Conditions::new()));
+    let changes = changes(&stale, "p", &[DRAINING].into(), Timestamp::UNIX_EPOCH);
+    assert!(changes.contains(&json!({"type": DRAINED, "$patch": "delete"})), "{changes:?}");
+}
+
+#[test]
 fn a_node_that_stays_cordoned_is_drained_only_if_it_was_emptied() {
     let kept = node(&[(names::KEPT_CORDONED, "p")]);
     let then = json!({"then": "KeepCordoned"});

@@ -8,8 +8,8 @@ use super::*;
 type Described = BTreeMap<String, (String, BTreeMap<String, BTreeSet<String>>)>;
 
 /// Labels without a fixed set of values.
-const FREE: [&str; 9] =
-    ["version", "reason", "outlook", "method", "code", "plan", "namespace", "budget", "finding"];
+const FREE: [&str; 10] =
+    ["version", "reason", "outlook", "method", "code", "plan", "node", "namespace", "budget", "finding"];
 
 fn registered() -> Described {
     let metrics = Metrics::new();
@@ -21,6 +21,12 @@ fn registered() -> Described {
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
     metrics.set_held_nodes(vec![(budget.clone(), 1)]);
     metrics.set_budget_problems(vec![(budget, Finding::NeverAllows)]);
+    metrics.set_cordoned(vec![CordonedNode {
+        name: "a".into(),
+        reason: "KeptOut",
+        plan: "p".into(),
+        message: String::new(),
+    }]);
     metrics.api_request(&Method::OPTIONS, None, Duration::ZERO);
     let text = metrics.encode().unwrap();
     let mut types = BTreeMap::new();

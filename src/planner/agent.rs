@@ -1,0 +1,70 @@
+//! The decision of the reboot agent. The agent, the simulation and the search of all interleavings share it.
+
+use super::cordon::keepers;
+use super::cordon::order::{self, Order};
+use super::state::claims::Claim;
+use super::state::plan_state::has_changed;
+use crate::api::{DrainPlan, NodePhase, NodeStatus, WaitFor, names};
+use crate::cluster::Node;
+
+/// What the agent knows about its machine.
+pub struct Machine<'a> {
+    pub needs_reboot: bool,
+    /// The boot ID of the kernel. After a reboot, the Node may still show the old one.
+    pub boot_id: &'a str,
+}
+
+/// What the agent does next.
+#[derive(Debug, PartialEq, Eq)]
+pub enum Step {
+    Wait,
+    /// Set or remove the label `reboot-required`.
+    Label(bool),
+    /// Store this value in [`names::REBOOTING`] unless the node has changed, and then ask for the reboot.
+    Record(String),
+    /// Go on asking for the reboot, which is recorded.
+    Reboot,
+}
+
+/// Decides what to do. `plan` is the one that the claim on the node names.
+#[must_use]
+pub fn next(node: &Node, plan: Option<&DrainPlan>, machine: &Machine<'_>) -> Step {
+    let has_label = node.labels.get(names::REBOOT_REQUIRED).is_some();
+    let Some((claim, plan, status)) = plan.and_then(|plan| ordered_reboot(node, plan)) else {
+        return if has_label == machine.needs_reboot {
+            Step::Wait
+        } else {
+            Step::Label(machine.needs_reboot)
+        };
+    };
+    if machine.needs_reboot && !has_label {
+        return Step::Label(true);
+    }
+    // The controller withdraws the order in these cases, but it may be late or down.
+    let is_withdrawn = !node.unschedulable || keepers::was_cordoned_anew(node) || plan.spec.suspend;
+    // The label stays until the reboot: a controller of an earlier release uncordons a node that its plan no longer selects.
+    if !machine.needs_reboot || is_withdrawn || status.pods_left > 0 {
+        return Step::Wait;
+    }
+    match order::begun_in_boot(node) {
+        None => Step::Record(format!("{claim}/{}", machine.boot_id)),
+        Some(boot_id) if boot_id == machine.boot_id => Step::Reboot,
+        Some(_) => Step::Wait,
+    }
+}
+
+/// Returns the claim, its plan and the node's status, if the label orders a reboot that has not happened.
+fn ordered_reboot<'a>(
+    node: &'a Node,
+    plan: &'a DrainPlan,
+) -> Option<(Claim<'a>, &'a DrainPlan, &'a NodeStatus)> {
+    let claim = Claim::on(node).filter(|claim| plan.metadata.uid.as_deref() == Some(claim.uid))?;
+    let status = plan.status.as_ref()?.nodes.iter().find(|status| *status.name == *node.name)?;
+    // Controllers of earlier releases store no order.
+    let kind = Order::on(node).map_or(plan.spec.wait_for(), |order| order.kind);
+    let is_ordered = node.labels.get(names::STATE).is_some_and(|state| **state == *names::DRAINED)
+        && kind == WaitFor::Reboot
+        && status.phase == NodePhase::Maintenance
+        && !has_changed(status.boot_id.as_deref(), &node.boot_id);
+    is_ordered.then_some((claim, plan, status))
+}

@@ -1,0 +1,100 @@
+//! The writes of a plan that takes or holds a node.
+
+use std::collections::BTreeMap;
+
+use super::keepers::{self, Keeper};
+use super::order::Order;
+use crate::api::names;
+use crate::cluster::Node;
+use crate::planner::mode::Mode;
+use crate::planner::request::{NodeChange, Request};
+use crate::planner::state::claims::Claim;
+use crate::planner::state::marks::Mark;
+use crate::planner::state::node_patch::{Patch, has_drained_label};
+use crate::planner::state::plan_state::NodeState;
+
+/// Whether the cordon of an unclaimed node in progress is that of this start, whose annotations somebody has removed.
+pub fn was_stripped(mode: Mode, node: &Node) -> bool {
+    let is_ours = if mode.claims_expire { node.cordon.command } else { node.cordon.ours };
+    is_ours && keepers::MARKS.iter().all(|key| !node.annotations.contains_key(*key))
+}
+
+/// Claims and cordons a node, or renews the claim of a command.
+pub fn take(mode: Mode, node: &Node, state: &NodeState, claim: String) -> Request {
+    let mut patch = Patch::of(node);
+    patch.annotate(names::CLAIM, &claim);
+    if !node.unschedulable {
+        patch.remove(&keepers::MARKS);
+        patch.set_cordon(true);
+    } else if Claim::on(node).is_some() {
+        // A command renews its claim, or takes over that of a killed one.
+        return patch.into_request(NodeChange::Claim { claim });
+    } else if was_stripped(mode, node) {
+        restore(&mut patch, &state.maintenance.inherited_cordon);
+    } else {
+        mark_keepers(&mut patch, node);
+    }
+    patch.remove_work(&[]);
+    patch.into_request(NodeChange::Claim { claim })
+}
+
+/// Marks the keepers that have no annotation. Under a claim, a cordon without a mark belongs to the claim.
+fn mark_keepers(patch: &mut Patch<'_>, node: &Node) {
+    match keepers::of(node).last() {
+        Some(Keeper::Foreign) => patch.annotate(names::WAS_CORDONED, "true"),
+        Some(Keeper::Command) => patch.annotate(names::WAS_CORDONED, names::BY_DRAIN),
+        _ => {}
+    }
+}
+
+/// Puts back the annotations that a status has copied.
+fn restore(patch: &mut Patch<'_>, copy: &BTreeMap<String, String>) {
+    for key in keepers::MARKS.into_iter().chain([names::LAST_RESULT]) {
+        if let Some(value) = copy.get(key) {
+            patch.annotate_if_absent(key, value);
+        }
+    }
+}
+
+/// What a node in maintenance should have.
+pub struct Wanted {
+    pub claim: String,
+    /// The marks for other programs that it lacks.
+    pub marks: Vec<Mark>,
+    pub order: Option<Order>,
+    pub has_label: bool,
+}
+
+/// Returns the next patch of a node in maintenance. `written` is the node's state in the status that is written.
+pub fn maintain(mode: Mode, node: &Node, written: &NodeState, wanted: Wanted) -> Option<Request> {
+    let Wanted { claim, marks, order, has_label } = wanted;
+    let (course, is_claimed) = (&written.maintenance, Claim::on(node).is_some());
+    let is_new = !is_claimed && course.registered_again && !course.uncordoned_early;
+    let mut patch = Patch::of(node);
+    if !is_claimed {
+        patch.annotate(names::CLAIM, &claim);
+        restore(&mut patch, &course.inherited_cordon);
+    }
+    if (!is_claimed && !was_stripped(mode, node)) || keepers::was_cordoned_anew(node) {
+        mark_keepers(&mut patch, node);
+    }
+    if let Some(order) = &order {
+        patch.annotate_json(names::ORDER, order);
+    }
+    patch.set_label(names::STATE, has_label.then_some(names::DRAINED));
+    patch.add_marks(&marks);
+    let change = if is_new {
+        patch.set_cordon(true);
+        NodeChange::ClaimAgain { claim }
+    } else if course.uncordoned_early && node.unschedulable && !keepers::exist(node) {
+        patch.set_cordon(false);
+        NodeChange::UncordonEarly
+    } else if has_label && !has_drained_label(node) {
+        NodeChange::AnnounceMaintenance { claim }
+    } else if !has_label && has_drained_label(node) && is_claimed {
+        NodeChange::WithdrawLabel
+    } else {
+        NodeChange::AddMarks { claim, marks }
+    };
+    (!patch.is_empty()).then(|| patch.into_request(change))
+}

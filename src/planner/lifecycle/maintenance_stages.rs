@@ -1,0 +1,402 @@
+//! The stages of a maintenance: load balancers, the Job, the awaited work, the return, and the last Job.
+//!
+//! A started Job and the label `state=drained` are orders. Both wait for the same precondition: see [`Obstacle`].
+
+use jiff::Timestamp;
+
+use super::jobs::{self, Unfinished};
+use super::step::Step;
+use crate::api::{DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeStage, Then, WaitFor, after, names};
+use crate::cluster::{Node, Pod};
+use crate::planner::context::Context;
+use crate::planner::cordon::claim::{self, Wanted};
+use crate::planner::cordon::keepers;
+use crate::planner::cordon::order::{self, Order};
+use crate::planner::draft::PlanDraft;
+use crate::planner::gates::hold::{Hold, Moment};
+use crate::planner::pods::daemon_pods::{self, NotHealthy};
+use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::pods::judge;
+use crate::planner::state::claims::Claim;
+use crate::planner::state::marks;
+use crate::planner::state::node_patch::has_drained_label;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::{as_stored, next_second};
+use crate::planner::{gates, messages};
+
+/// The progress of a maintenance, with a sentence.
+pub enum Progress {
+    Over(String),
+    Waiting(NodeStage, Option<NodeReason>, String),
+    /// A Job has failed.
+    Failed(NodeStage, String),
+}
+
+/// How far a maintenance has come. The sentences say what the plan waits for, or which work was done.
+enum Stage {
+    /// The time is unknown until the node has the label for load balancers.
+    LeavingLoadBalancers(Option<Timestamp>),
+    Job,
+    Work(NodeStage, String),
+    NotReady(String),
+    NodePods(String),
+    /// The work is done, and the machine may stay off.
+    Finished(String),
+}
+
+/// Why no order may be given now.
+enum Obstacle {
+    Uncordoned,
+    Suspended,
+    Pods,
+    Gate(Hold),
+    /// The node gets its claim and its marks first.
+    Unmarked,
+}
+
+/// Who gets an order with the next patch.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Call {
+    Nobody,
+    Job,
+    /// The reboot agent and the tools of users, which read the label.
+    Tools,
+}
+
+/// What the step of a node in maintenance reads.
+#[derive(Clone, Copy)]
+pub struct Maintenance<'s, 'a> {
+    pub draft: &'s PlanDraft<'s>,
+    /// The spec of the plan, with the `waitFor` that was ordered.
+    pub spec: &'s DrainPlanSpec,
+    pub ctx: &'s Context<'a>,
+    pub node: &'s Node,
+    pub deadline: Timestamp,
+}
+
+impl Maintenance<'_, '_> {
+    /// Does what the stage of a node asks for, and patches the node if it goes on waiting.
+    pub fn advance(self, step: &mut Step) -> Progress {
+        let arrived = self.arrived_pods(step);
+        let stage = self.stage(step);
+        step.state.maintenance.paused = self.is_paused(step, &stage);
+        if !matches!(stage, Stage::NodePods(_)) {
+            (step.state.maintenance.ready_since, step.state.maintenance.well_since) = (None, None);
+        }
+        let (progress, call) = match stage {
+            Stage::LeavingLoadBalancers(until) => {
+                let (reason, message) =
+                    (NodeReason::LeavingLoadBalancers, messages::leaving_load_balancers(until));
+                (Progress::Waiting(NodeStage::LeavingLoadBalancers, Some(reason), message), Call::Nobody)
+            }
+            Stage::Job => self.run_job(step, &arrived),
+            Stage::Work(stage, awaited) => self.await_work(step, &arrived, stage, awaited),
+            Stage::NotReady(event) => {
+                let message = messages::not_ready(&event, &self.node.ready);
+                (Progress::Waiting(NodeStage::AwaitingReady, None, message), Call::Nobody)
+            }
+            Stage::NodePods(event) => (self.await_pods(&mut step.state, &event), Call::Nobody),
+            Stage::Finished(event) => (Progress::Over(event), Call::Nobody),
+        };
+        let (stage, reason, awaited) = match self.after_return(step, progress) {
+            Progress::Waiting(stage, reason, awaited) => (stage, reason, awaited),
+            Progress::Failed(stage, why) if self.awaits_claim() => (stage, None, why),
+            end => return end,
+        };
+        if self.ctx.now < self.deadline || self.awaits_claim() {
+            self.patch(step, call);
+        }
+        if arrived.is_empty() || stage == NodeStage::AwaitingNodePods || !self.node.unschedulable {
+            return Progress::Waiting(stage, reason, awaited);
+        }
+        let has_begun = has_drained_label(self.node) || has_started_job(step);
+        Progress::Waiting(
+            stage,
+            Some(NodeReason::PodsArrived),
+            messages::pods_arrived(&arrived, has_begun, &awaited),
+        )
+    }
+
+    /// Whether the node has lost its claim, and can get it back. It does not fail before that, because only a claim leaves a cordon.
+    pub fn awaits_claim(self) -> bool {
+        Claim::on(self.node).is_none_or(|claim| claim.uid != self.draft.uid())
+            && !self.ctx.memory.refused_cordons.contains_key(&self.node.name)
+    }
+
+    fn stage(self, step: &mut Step) -> Stage {
+        let Self { draft, spec, node, .. } = self;
+        let job = step.job(JobStep::Maintenance);
+        let awaits_job = match job.map(|job| job.phase) {
+            None => spec.job(JobStep::Maintenance).is_some(),
+            Some(JobPhase::Pending | JobPhase::Running | JobPhase::Failed) => true,
+            Some(JobPhase::Interrupted) => !step.state.has_restarted(spec, node),
+            Some(JobPhase::Succeeded | JobPhase::Cancelled) => false,
+        };
+        match work(draft.name(), spec, node, &step.state, job.is_some_and(|job| job.complete)) {
+            Err(_) if let Some(leaving) = self.leaving_load_balancers(&mut step.state) => leaving,
+            _ if awaits_job => Stage::Job,
+            Err((stage, awaited)) => Stage::Work(stage, awaited),
+            Ok(event) if !spec.expects_return() => Stage::Finished(event),
+            Ok(event) if node.is_ready() => Stage::NodePods(event),
+            Ok(event) => Stage::NotReady(event),
+        }
+    }
+
+    /// Whether a suspension holds back work that has not visibly begun.
+    fn is_paused(self, step: &Step, stage: &Stage) -> bool {
+        self.spec.suspend
+            && match stage {
+                Stage::LeavingLoadBalancers(_) => true,
+                Stage::Job => !has_started_job(step),
+                Stage::Work(..) => self.node.is_ready() && !step.state.has_rebooted(self.node),
+                Stage::NotReady(_) | Stage::NodePods(_) | Stage::Finished(_) => false,
+            }
+    }
+
+    fn obstacle(self, arrived: &[String]) -> Option<Obstacle> {
+        let Self { draft, spec, ctx, node, .. } = self;
+        if Claim::on(node).is_none_or(|claim| claim.uid != draft.uid())
+            || !marks::missing(spec, node).is_empty()
+            || keepers::was_cordoned_anew(node)
+        {
+            Some(Obstacle::Unmarked)
+        } else if !node.unschedulable {
+            Some(Obstacle::Uncordoned)
+        } else if spec.suspend {
+            Some(Obstacle::Suspended)
+        } else if !arrived.is_empty() {
+            Some(Obstacle::Pods)
+        } else {
+            gates::hold(draft, ctx, node, Moment::Maintenance).map(Obstacle::Gate)
+        }
+    }
+
+    /// Runs the Job that does the maintenance. It starts when the Node has its order.
+    fn run_job(self, step: &mut Step, arrived: &[String]) -> (Progress, Call) {
+        let Self { draft, spec, ctx, node, deadline } = self;
+        let is_due = is_job_to_come(spec, step);
+        let obstacle = if is_due || !node.unschedulable { self.obstacle(arrived) } else { None };
+        let call = if is_due && obstacle.is_none() { Call::Job } else { Call::Nobody };
+        let may_start = call == Call::Job && Order::on(node) == self.order(step, call);
+        let unfinished = match jobs::run(draft, ctx, step, JobStep::Maintenance, deadline, may_start) {
+            Ok(()) => Unfinished::Waiting("the plan no longer has a Job for the maintenance".to_owned()),
+            Err(Unfinished::Waiting(why)) => Unfinished::Waiting(self.explain(obstacle, why).1),
+            Err(failure) => failure,
+        };
+        (behind(NodeStage::MaintenanceJob, unfinished), call)
+    }
+
+    /// Calls the tools by the label, and waits for their work.
+    fn await_work(
+        self,
+        step: &Step,
+        arrived: &[String],
+        stage: NodeStage,
+        mut awaited: String,
+    ) -> (Progress, Call) {
+        let node = self.node;
+        if !node.is_ready() {
+            awaited = format!("{}, and {awaited}", messages::node_not_ready(&node.ready));
+        } else if order::begun_in_boot(node).is_some() {
+            awaited = format!("{awaited}; the reboot agent has asked the machine to reboot");
+        }
+        // A second label would make a tool repeat a reboot that has begun.
+        let has_begun =
+            (step.state.has_restart_order() && !node.is_ready()) || step.job(JobStep::AfterReturn).is_some();
+        if has_begun || self.keeps_label(&step.state) {
+            return (Progress::Waiting(stage, None, awaited), Call::Nobody);
+        }
+        let obstacle = self.obstacle(arrived);
+        let call = if obstacle.is_none() { Call::Tools } else { Call::Nobody };
+        let (reason, awaited) = self.explain(obstacle, awaited);
+        (Progress::Waiting(stage, reason, awaited), call)
+    }
+
+    fn explain(self, obstacle: Option<Obstacle>, awaited: String) -> (Option<NodeReason>, String) {
+        match obstacle {
+            Some(Obstacle::Uncordoned) => (
+                Some(NodeReason::UncordonedByHand),
+                messages::uncordoned_in_maintenance(&self.node.name, &awaited),
+            ),
+            Some(Obstacle::Suspended) => (
+                None,
+                format!("{awaited}: the plan is suspended (kubectl drainplan resume {})", self.draft.name()),
+            ),
+            Some(Obstacle::Gate(hold)) => (Some(hold.reason), format!("{awaited}: {}", hold.message)),
+            Some(Obstacle::Pods | Obstacle::Unmarked) | None => (None, awaited),
+        }
+    }
+
+    /// Whether the node has the label, and keeps it. Pods that arrive do not remove it, because they may be those of the tool.
+    fn keeps_label(self, state: &NodeState) -> bool {
+        let is_cordoned = self.node.unschedulable && !keepers::was_cordoned_anew(self.node);
+        has_drained_label(self.node)
+            && is_cordoned
+            && !self.spec.suspend
+            && !state.maintenance.uncordoned_early
+    }
+
+    fn claim(self, state: &NodeState) -> String {
+        let since = state.started_at.or(state.drained_at).unwrap_or_default();
+        match Claim::on(self.node) {
+            Some(claim) => claim.to_string(),
+            None => Claim::value(self.draft.name(), self.draft.uid(), self.draft.state.run, since, None),
+        }
+    }
+
+    /// Returns the order that the Node should have.
+    fn order(self, step: &Step, call: Call) -> Option<Order> {
+        let is_ordered = step.state.maintenance.ordered.is_some();
+        (is_ordered || call != Call::Nobody).then(|| Order {
+            claim: self.claim(&step.state),
+            kind: self.spec.wait_for(),
+            boot_id: step.state.boot_id.clone(),
+            kubelet_version: step.state.kubelet_version.clone(),
+            deadline: as_stored(self.deadline).0,
+            by_job: has_started_job(step) || (call == Call::Job && !is_ordered),
+        })
+    }
+
+    /// Adds the next patch of the node. Each relies on the status that is written.
+    fn patch(self, step: &mut Step, call: Call) {
+        let Self { draft, spec, ctx, node, .. } = self;
+        let Some(written) = draft.written.nodes.get(&node.name) else { return };
+        if *written.uid != *node.uid || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid()) {
+            return;
+        }
+        let wanted = Wanted {
+            claim: self.claim(&step.state),
+            marks: marks::missing(spec, node),
+            order: self.order(step, call),
+            has_label: call == Call::Tools || self.keeps_label(written),
+        };
+        if let Some(patch) = claim::maintain(ctx.mode, node, written, wanted) {
+            step.patch(draft, patch);
+        }
+    }
+
+    /// Runs the last Job when the node is back. Its failure also counts if the node has become unhealthy again.
+    fn after_return(self, step: &mut Step, progress: Progress) -> Progress {
+        let is_back = matches!(progress, Progress::Over(_));
+        if !is_back && step.job(JobStep::AfterReturn).is_none() {
+            return progress;
+        }
+        match jobs::run(self.draft, self.ctx, step, JobStep::AfterReturn, self.deadline, is_back) {
+            Err(job) if is_back || matches!(job, Unfinished::Failed(_)) => {
+                behind(NodeStage::AfterReturnJob, job)
+            }
+            Ok(()) | Err(_) => progress,
+        }
+    }
+
+    /// Counts the pods that a drain would remove from the node now, and returns their names. A cordon does not keep every pod away.
+    fn arrived_pods(self, step: &mut Step) -> Vec<String> {
+        if step.state.maintenance.uncordoned_early {
+            return Vec::new();
+        }
+        let mut pods = judge::pods_of(self.node, self.ctx, self.draft);
+        pods.pods.retain(|judged| !step.jobs.iter().any(|job| jobs::owns(job, &judged.pod)));
+        // The plan does not evict them, so none of them waits.
+        step.pods = Some(EvictablePods::counted(pods.numbers(self.ctx.memory)));
+        pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name)).collect()
+    }
+
+    /// Returns the wait for load balancers to drop the node. It counts from when the node has the label for that.
+    fn leaving_load_balancers(self, state: &mut NodeState) -> Option<Stage> {
+        let time = self.spec.leave_load_balancers()?;
+        if state.maintenance.ordered.is_some() {
+            return None;
+        }
+        if marks::missing(self.spec, self.node).is_empty() {
+            state.maintenance.excluded_since.get_or_insert_with(|| next_second(self.ctx.now));
+        }
+        let until = state.maintenance.excluded_since.as_ref().map(|since| after(since.0, time));
+        until.is_none_or(|until| self.ctx.is_before(until)).then_some(Stage::LeavingLoadBalancers(until))
+    }
+
+    /// Waits for the pods of a node that is Ready after its maintenance.
+    fn await_pods(self, state: &mut NodeState, event: &str) -> Progress {
+        let Self { draft, spec, ctx, node, .. } = self;
+        let may_uncordon =
+            spec.then() == Some(Then::Uncordon) && state.maintenance.inherited_cordon.is_empty();
+        if !may_uncordon && self.awaits_claim() {
+            let message =
+                format!("{event}; waits until the Node object has its cordon and its annotations again");
+            return Progress::Waiting(NodeStage::AwaitingRegistration, None, message);
+        }
+        state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now));
+        if !spec.awaits_node_pods() {
+            // The field may have been switched off to get past a pod.
+            state.maintenance.node_pods.clear();
+            state.maintenance.devices.clear();
+        }
+        let time = daemon_pods::settling(node, state);
+        let Err(problem) = daemon_pods::check_stable(ctx, node, state, time) else {
+            let ready = if spec.wait_for() == WaitFor::Release { "" } else { ", and the node is Ready" };
+            return Progress::Over(format!("{event}{ready}"));
+        };
+        if may_uncordon && matches!(problem, NotHealthy::NotReady(_)) && !state.maintenance.uncordoned_early {
+            state.maintenance.uncordoned_early = is_needed_by_evicted_pods(draft, ctx, node);
+        }
+        let message =
+            messages::awaiting_node_pods(event, &problem.describe(time), state.maintenance.uncordoned_early);
+        Progress::Waiting(NodeStage::AwaitingNodePods, Some(NodeReason::AwaitingNodePods), message)
+    }
+}
+
+/// Whether the plan has a Job for the maintenance that has not started.
+pub fn is_job_to_come(spec: &DrainPlanSpec, step: &Step) -> bool {
+    spec.job(JobStep::Maintenance).is_some()
+        && step.job(JobStep::Maintenance).is_none_or(|job| job.phase == JobPhase::Pending)
+}
+
+/// Whether the Job for the maintenance has been started.
+pub fn has_started_job(step: &Step) -> bool {
+    step.job(JobStep::Maintenance).is_some_and(|job| job.uid.is_some())
+}
+
+/// Returns the progress of a node that cannot go on because of a Job.
+fn behind(stage: NodeStage, job: Unfinished) -> Progress {
+    match job {
+        Unfinished::Waiting(why) => Progress::Waiting(stage, Some(NodeReason::AwaitingJob), why),
+        Unfinished::Failed(why) => Progress::Failed(stage, why),
+    }
+}
+
+/// The work that was done on a node, or else the stage in which the plan waits for it, each with a sentence.
+type Work = Result<String, (NodeStage, String)>;
+
+/// `is_complete`: the Job has said that its update needs no reboot and no upgrade.
+pub fn work(plan: &str, spec: &DrainPlanSpec, node: &Node, state: &NodeState, is_complete: bool) -> Work {
+    let target = spec.target_version();
+    match spec.wait_for() {
+        WaitFor::Nothing if spec.has_maintenance() => Ok("maintained by Jobs".to_owned()),
+        WaitFor::Nothing => Ok("the plan no longer waits for maintenance".to_owned()),
+        WaitFor::Release => match node.annotations.get(names::RELEASE).map(AsRef::as_ref) {
+            Some(released) if released == plan => Ok("released".to_owned()),
+            other => Err((NodeStage::AwaitingRelease, messages::not_released(&node.name, plan, other))),
+        },
+        WaitFor::Deletion => {
+            Err((NodeStage::AwaitingDeletion, "waits for the deletion of the Node object".to_owned()))
+        }
+        WaitFor::Reboot if state.has_rebooted(node) => Ok("rebooted".to_owned()),
+        WaitFor::Reboot if is_complete => Ok("the Job needed no reboot".to_owned()),
+        WaitFor::Reboot => Err((NodeStage::AwaitingReboot, messages::not_rebooted(&node.boot_id))),
+        WaitFor::Upgrade if state.has_restarted(spec, node) => Ok(messages::upgraded(
+            state.kubelet_version.as_deref().unwrap_or_default(),
+            &node.kubelet_version,
+        )),
+        WaitFor::Upgrade if is_complete && target.is_none() => Ok("the Job needed no upgrade".to_owned()),
+        WaitFor::Upgrade => Err((
+            NodeStage::AwaitingUpgrade,
+            messages::not_upgraded(&node.kubelet_version, target, is_complete),
+        )),
+    }
+}
+
+/// Whether the replacement of an evicted pod finds no other node than this one. The node's own pods may need it, as they need DNS.
+fn is_needed_by_evicted_pods(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let fits = |pod: &Pod| pod.placement.as_deref().cloned().unwrap_or_default().admits(node);
+    let mut pods = draft.state.moved.keys().flat_map(|owner| ctx.cluster.pods_of(owner));
+    pods.any(|pod| pod.finds_no_node() && !pod.terminating() && fits(pod))
+}

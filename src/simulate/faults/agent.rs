@@ -1,0 +1,61 @@
+//! The reboot component. Its decisions are those of the real agent.
+
+use std::time::Duration;
+
+use super::pending::{FaultEvent, Reboot};
+use crate::api::names;
+use crate::cluster::Text;
+use crate::planner::Claim;
+use crate::planner::agent::{self, Machine, Step};
+use crate::simulate::components::NodeStep;
+use crate::simulate::setup::Delay;
+use crate::simulate::state::{Event, WorldState};
+use crate::simulate::trace::TraceEvent;
+
+/// How often the agent looks at its node.
+const INTERVAL: Duration = Duration::from_secs(5);
+/// How long a machine stays up after the agent has asked for its reboot, and how long it is down then.
+const SHUTDOWN: Duration = Duration::from_secs(10);
+const BOOT: Duration = Duration::from_secs(15);
+
+/// Lets a machine need a reboot until it has another boot ID.
+pub(super) fn require_reboot(world: &mut WorldState, name: &str) {
+    let Some(node) = world.store.cluster().node(name).cloned() else { return };
+    let reboot = Reboot { boot_id: node.boot_id.clone(), is_asked: false };
+    if world.faults.reboots.insert(node.name.clone(), reboot).is_none() {
+        look(world, &node.name);
+    }
+}
+
+/// Lets the agent take its next step. It looks again as long as the machine needs a reboot or the node has the label.
+pub(super) fn look(world: &mut WorldState, name: &Text) {
+    let Some(mut reboot) = world.faults.reboots.remove(name) else { return };
+    let Some(node) = world.store.cluster().node(name).cloned() else { return };
+    let machine = Machine { needs_reboot: node.boot_id == reboot.boot_id, boot_id: &node.boot_id };
+    if !machine.needs_reboot && node.labels.get(names::REBOOT_REQUIRED).is_none() {
+        return;
+    }
+    let plan = Claim::on(&node).and_then(|claim| world.store.plan(claim.plan));
+    let step = if world.is_silent(name) {
+        Step::Wait
+    } else {
+        agent::next(&node, plan.map(AsRef::as_ref), &machine)
+    };
+    world.store.edit_node(name, |node| match &step {
+        Step::Label(wanted) => {
+            node.labels = node.labels.with(names::REBOOT_REQUIRED, wanted.then_some("true"));
+        }
+        Step::Record(record) => _ = node.annotations.insert(names::REBOOTING.into(), record.as_str().into()),
+        Step::Wait | Step::Reboot => {}
+    });
+    if matches!(step, Step::Record(_) | Step::Reboot) && !reboot.is_asked {
+        reboot.is_asked = true;
+        world.count_fault("the agent asks for a reboot");
+        let step =
+            NodeStep::Reboot { node: name.to_string(), away: BOOT, well: Delay::After(Duration::ZERO) };
+        world.after(SHUTDOWN, Event::Node(Box::new(step)));
+        world.record(TraceEvent::RebootAsked { node });
+    }
+    world.faults.reboots.insert(name.clone(), reboot);
+    world.after(INTERVAL, Event::Fault(FaultEvent::Agent(name.clone())));
+}

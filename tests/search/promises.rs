@@ -1,0 +1,81 @@
+//! The promises, checked against the truth about the machines.
+
+use drainplan::api::names;
+use drainplan::cluster::Node;
+use drainplan::planner::{Claim, CordonedNode, has_drained_label};
+
+use crate::setups::{DISK, DISKS, Kind, Setup};
+use crate::state::{Power, State};
+
+const EMPTY: &str = "a reboot is ordered and begun only on a cordoned, empty node";
+const PENDING: &str = "no node is uncordoned whose reboot may still come";
+const QUORUM: &str = "a control-plane node gets its order only while the others are up";
+const KEPT_OUT: &str = "a node that is kept out returns only by a person or after its repair";
+const STOP: &str = "a bad update stops at its first node";
+const REASON: &str = "each cordon of drainplan has a reason, and each claim ends";
+const WORKS: &str = "undisturbed plans do their work, and leave only a broken node cordoned";
+
+/// An order ends at its deadline. If a person then puts the node back, a machine that reboots even later is not protected.
+fn is_overruled(state: &State) -> bool {
+    state.was_late && state.person_has_decided
+}
+
+/// A stated limit: the overdue reboot of an earlier Job passes for that of the next one.
+fn repeats_late_job(state: &State) -> bool {
+    let status = state.plans[0].as_ref().and_then(|plan| plan.status.as_ref());
+    state.was_late && status.is_some_and(|status| status.job_attempts > 1)
+}
+
+/// Checks a patch of a node by the controller or the command.
+pub fn patched(setup: &Setup, state: &mut State, index: usize, after: &Node) {
+    let (before, machine) = (state.nodes[index].clone(), state.machines[index].clone());
+    if has_drained_label(after) && !has_drained_label(&before) {
+        state.check(EMPTY, after.unschedulable && !machine.has_pod);
+        let mut others = (0..state.nodes.len()).filter(|other| *other != index);
+        let is_alone = others.all(|other| {
+            state.machines[other].power == Power::Up
+                && !(state.machines[other].needs_reboot && has_drained_label(&state.nodes[other]))
+        });
+        state.check(QUORUM, setup.kind != Kind::ControlPlane || is_alone || is_overruled(state));
+    }
+    // A command may take back its own cordon from a new Node. The state at rest shows whether the old cordon has come back.
+    if before.unschedulable && !after.unschedulable && !machine.has_lost_marks {
+        let is_sick = after.conditions.iter().any(|condition| *condition.kind == *DISK);
+        state.check(PENDING, machine.power == Power::Up || is_overruled(state) || repeats_late_job(state));
+        state.check(KEPT_OUT, !(machine.is_kept_by_person || (machine.is_kept_for_disk && is_sick)));
+        state.check(STOP, !machine.has_bad_update || state.person_has_decided);
+        state.machines[index].is_kept_for_disk = false;
+    } else if after.unschedulable
+        && after.annotations.get(names::KEPT_CORDONED).is_some_and(|plan| **plan == *DISKS)
+    {
+        state.machines[index].is_kept_for_disk = true;
+    }
+}
+
+/// Checks the moment in which today's agent asks for a reboot.
+pub fn reboot_asked(state: &mut State, index: usize) {
+    state.check(EMPTY, state.nodes[index].unschedulable && !state.machines[index].has_pod);
+}
+
+/// Checks the moment in which a machine gets the bad update.
+pub fn updated(state: &mut State) {
+    let is_first = state.machines.iter().all(|machine| !machine.has_bad_update);
+    state.check(STOP, is_first || state.person_has_decided);
+}
+
+/// Checks a state in which nothing more happens by itself.
+pub fn at_rest(setup: &Setup, state: &mut State) {
+    for (index, (node, machine)) in state.nodes.clone().iter().zip(state.machines.clone()).enumerate() {
+        let has_reason = machine.is_kept_by_person
+            || CordonedNode::of(node).is_some_and(|node| node.reason != "KeptByHand");
+        state.check(
+            REASON,
+            Claim::on(node).is_none() && !has_drained_label(node) && (!node.unschedulable || has_reason),
+        );
+        state.check(KEPT_OUT, node.unschedulable || !(machine.is_kept_by_person || machine.is_kept_for_disk));
+        if state.disturbances == 0 {
+            let is_broken = index == 0 && setup.ends_cordoned();
+            state.check(WORKS, node.unschedulable == is_broken && (is_broken || !machine.needs_reboot));
+        }
+    }
+}
