@@ -20,7 +20,7 @@ is_ours() {
 # files. An ending process loses its command line before that.
 has_ended() {
     local status
-    status=$(<"/proc/$2/status") || return 0
+    status=$(cat "/proc/$2/status") || return 0
     # The first thread may end before the others, which keep ports and files.
     [[ $status != *$'\nState:\t'[ZX]*$'\nThreads:\t1\n'* ]] || return 0
     [[ -n $(tr -d '\0' <"/proc/$2/cmdline") ]] && ! is_ours "$1" "$2"
