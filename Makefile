@@ -1,4 +1,4 @@
-# Eight commands to remember: check, test, test-extended, test-nodes, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
+# Nine commands to remember: check, test, test-extended, test-nodes, test-machine, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -25,7 +25,7 @@ SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed
 
 # ── Commands: a comment after ## is shown by `make help`
 
-.PHONY: help check test test-extended test-nodes test-neighbours test-slow bench demo
+.PHONY: help check test test-extended test-nodes test-machine test-neighbours test-slow bench demo
 help:
 	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
@@ -41,6 +41,12 @@ test-nodes: ## Runs the image, the chart and the reboot component on real kubele
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
 	@$(STAGE) "cases on real nodes" cargo test --locked --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+
+test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot component; needs root. [ONLY=word]
+	@$(STAGE) "QEMU and the guest" e2e/machine/testbed build
+	@$(STAGE) "image and chart" env HELM="$$(e2e/machine/testbed bin)/helm" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
+	@$(STAGE) "cases on a real machine" cargo test --locked --test nodes \
+		--config 'target."cfg(unix)".runner = ["e2e/machine/testbed", "run", "$(or $(CARGO_TARGET_DIR),target)/machine"]' -- --machine $(ONLY)
 
 test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter and k9s; needs micromamba. [ONLY="argocd flux karpenter k9s"]
 	@$(STAGE) "real neighbours" e2e/neighbours/run $(DEBUG) $(ONLY)

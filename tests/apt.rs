@@ -1,7 +1,7 @@
 //! The scripts of the samples that call apt, with the real apt-get, apt-mark and dpkg.
 //!
 //! All their directories and the repository are in a temporary folder. The scripts find only the programs in its `bin/`, where
-//! `systemctl`, `kubeadm` and `sleep` are stand-ins. The other files that they name are in that folder too.
+//! `systemctl`, `systemd-run`, `kubeadm` and `sleep` are stand-ins. The other files that they name are in that folder too.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
 
@@ -29,9 +29,10 @@ pub fn obstacle() -> Option<String> {
         .then(|| "these tests need apt-get, as on Debian or Ubuntu".to_owned())
 }
 
+const REBOOT: &str = "systemd-run --on-active=20 --timer-property=AccuracySec=1 systemctl reboot";
 /// Each sample, and its last command.
 const SAMPLES: [(&str, &str); 2] =
-    [("update-and-reboot", "systemctl reboot"), ("upgrade-kubelet", "systemctl restart kubelet")];
+    [("update-and-reboot", REBOOT), ("upgrade-kubelet", "systemctl restart kubelet")];
 const LOCKS: [&str; 4] = [
     "var/lib/apt/lists/lock",
     "var/cache/apt/archives/lock",
@@ -68,7 +69,7 @@ impl Machine {
         for program in ["/usr/bin/apt-get", "/usr/bin/apt-mark", "/usr/bin/find", "/bin/sed"].map(Path::new) {
             symlink(program, machine.0.join("bin").join(program.file_name().unwrap())).unwrap();
         }
-        for program in ["systemctl", "kubeadm", "sleep"] {
+        for program in ["systemctl", "systemd-run", "kubeadm", "sleep"] {
             machine.stand_in(program, "");
         }
         machine
@@ -277,8 +278,8 @@ fn reboots_only_if_an_update_needs_it() {
         machine.write("proc/stat", &format!("ctxt 7\nbtime {booted}\nprocesses 9\n"));
         let output = machine.run("update-and-reboot");
         assert!(output.status.success() && machine.upgraded_packages() == 2, "{file}, {booted}: {output:?}");
-        let (calls, message) = if reboots { ("systemctl reboot\n", "") } else { ("", "complete\n") };
-        assert_eq!(machine.read("calls"), calls, "{file}, {booted}");
+        let (calls, message) = if reboots { (REBOOT, "") } else { ("", "complete\n") };
+        assert_eq!(machine.read("calls").trim_end(), calls, "{file}, {booted}");
         assert_eq!(machine.read("dev/termination-log"), message, "{file}, {booted}");
     }
 }

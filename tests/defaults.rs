@@ -46,6 +46,7 @@ fn in_effect(spec: &Value) -> String {
         &pods.one_at_a_time().map(|wait| wait.value()),
         &spec.wait_for(),
         &spec.then(),
+        &spec.always_reboots(),
         &spec.awaits_volumes_detached(),
         &spec.awaits_node_pods(),
     ];

@@ -9,7 +9,7 @@ use std::process::Command;
 
 use drainplan::api::{DrainPlan, names};
 use drainplan::cluster::ObjectKind;
-use k8s_openapi::api::apps::v1::{DaemonSet, Deployment};
+use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::networking::v1::NetworkPolicy;
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use k8s_openapi::api::rbac::v1::{ClusterRole, PolicyRule, Role};
@@ -290,18 +290,6 @@ fn both_samples_upgrade_a_kubelet_in_the_same_way() {
 
 #[test]
 fn samples_select_nodes_by_the_maintenance_label() {
-    let drained = [(names::STATE.to_owned(), names::DRAINED.to_owned())].into();
-    let mut seen = 0;
-    for (file, written) in
-        documents("samples").into_iter().filter(|(_, written)| written["kind"] == "DaemonSet")
-    {
-        let set: DaemonSet = serde_json::from_value(written.clone()).unwrap();
-        assert_eq!(serde_json::to_value(&set).unwrap(), written, "{file}");
-        let pod = set.spec.template.spec.unwrap();
-        assert_eq!(pod.node_selector.as_ref(), Some(&drained), "{file}");
-        seen += 1;
-    }
-    assert_eq!(seen, 1);
     let script = read("samples/maintenance.sh");
     for name in [format!("{}={}", names::STATE, names::DRAINED), format!("{}=", names::RELEASE)] {
         assert!(script.contains(&name), "{name}");

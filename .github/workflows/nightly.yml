@@ -50,6 +50,16 @@ jobs:
       env:
         PART: ${{ matrix.part }}
 
+  machine:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+    - uses: mamba-org/setup-micromamba@v2.0.5
+    - run: sudo --preserve-env env "PATH=$PATH" make test-machine
+
   neighbours:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

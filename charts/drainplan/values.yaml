@@ -118,6 +118,10 @@ components:
 reboot:
   # This command must exit with 0 if the machine needs a reboot, and with 1 if not. Default: test -e /var/run/reboot-required
   sentinelCommand: ""
+  # How often the sentinel command runs.
+  sentinelIntervalSeconds: 10
+  # The resources of the container that runs both commands. Default: requests of 1m and 8Mi, and a limit of 256Mi
+  resources: {}
   # This command reboots the machine. Default: systemctl reboot
   rebootCommand: ""
   # An image with busybox, for example from your own registry. Default: busybox:1.37

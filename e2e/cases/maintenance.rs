@@ -284,7 +284,7 @@ async fn sample_script_releases_nodes(env: CaseEnv) -> Result<()> {
 async fn sample_daemon_set_runs_on_nodes_in_maintenance(env: CaseEnv) -> Result<()> {
     let nodes = with_pods(&env, ["a"]).await?;
     let [a] = &nodes;
-    let sample = std::fs::read_to_string(harness::in_repository("manifests/samples/reboot.yaml"))?;
+    let sample = std::fs::read_to_string(harness::in_repository("e2e/released/b6490d3/samples/reboot.yaml"))?;
     let set = sample.split("\n---\n").nth(1).context("no DaemonSet in the sample")?;
     let file = env.installation.testbed.dir().join(format!("{}.yaml", env.name));
     std::fs::write(&file, set)?;

@@ -35,14 +35,20 @@ impl Cluster {
         Ok(Self { client: Client::try_default().await?, packages })
     }
 
-    /// Runs a script in the repository. Returns what it prints.
-    pub async fn sh(&self, script: &str) -> Result<String> {
+    /// Returns the command that runs a script in the repository.
+    pub fn bash(&self, script: &str) -> Result<Command> {
         let mut bash = Command::new("bash");
         bash.args(["-euo", "pipefail", "-c", script]).current_dir(in_repository(""));
         bash.env("PATH", format!("{}/bin:{}", self.packages.display(), std::env::var("PATH")?));
         bash.env("PACKAGES", &self.packages)
             .env("REGISTRY", "registry.example.com/platform")
             .env("VERSION", "0.1.0");
+        Ok(bash)
+    }
+
+    /// Runs a script in the repository. Returns what it prints.
+    pub async fn sh(&self, script: &str) -> Result<String> {
+        let mut bash = self.bash(script)?;
         let output = tokio::task::spawn_blocking(move || bash.stdin(Stdio::null()).output()).await??;
         let [printed, complaint] = [&output.stdout, &output.stderr].map(|text| String::from_utf8_lossy(text));
         ensure!(

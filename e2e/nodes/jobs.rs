@@ -18,6 +18,8 @@ pub const COMPONENT: &str = "--set components.jobs=true";
 const UPGRADE: &str = "upgrade-kubelet";
 /// The version in that sample. The testbed has such a kubelet.
 const VERSION: &str = "1.34.3";
+/// The reboot command of the samples.
+pub const REBOOT: &str = "systemd-run --on-active=20 --timer-property=AccuracySec=1 systemctl reboot";
 const KUBELET_RESTART: [(&str, &str); 2] =
     [("systemctl daemon-reload", "true"), ("systemctl restart kubelet", "restart-this-kubelet")];
 
@@ -170,10 +172,10 @@ pub async fn a_job_updates_each_node_and_reboots_if_needed(cluster: &Cluster) ->
         .sh("testbed exec n1 touch /var/run/reboot-required; testbed exec n2 touch /boot/vmlinuz-new")
         .await?;
     let pods = cluster.record_pods(NAMESPACE).await?;
-    // `systemctl reboot` returns before the machine stops, so either may come first. On n1 the Job succeeds, and the reboot
+    // The report of a slow kubelet may come too late. On n1 the Job succeeds, and the reboot
     // follows. On n2 the reboot cuts the Job off.
     let reboot = format!("test $NODE_NAME = n1 || {{ {RESTART}; sleep inf; }}");
-    let plan = apply(cluster, "update-and-reboot", &[("systemctl reboot", reboot.as_str())]).await?;
+    let plan = apply(cluster, "update-and-reboot", &[(REBOOT, reboot.as_str())]).await?;
     ended_as(&pods, &[("n1", "Succeeded")]).await?;
     let drained = r"jsonpath={.metadata.labels.drainplan\.dev/state}=drained";
     cluster.sh(&format!("kubectl wait node/n1 --for='{drained}' --timeout=1m; testbed restart n1")).await?;

@@ -11,6 +11,8 @@ mod forecasts;
 mod installation;
 mod isolation;
 mod jobs;
+#[path = "../machine/cases.rs"]
+mod machine;
 mod pods;
 mod reboots;
 mod requests;
@@ -48,6 +50,7 @@ const CASES: &[Case] = cases![
     installation::installs_drains_upgrades_and_removes,
     failures::survives_a_power_cut_of_the_leader,
     reboots::a_broken_reboot_component_says_so,
+    reboots::the_component_checks_its_machine_and_waits_for_locks,
     requests::surge_and_drain_lose_no_request,
     standing::a_condition_reboots_one_node_but_not_all,
     jobs::a_job_updates_each_node_and_reboots_if_needed,
@@ -60,11 +63,23 @@ const CASES: &[Case] = cases![
     isolation::the_cluster_reaches_nothing_outside,
 ];
 
+/// The cases of `make test-machine`, in their order. The last one removes the reboot component from the guest.
+const ON_MACHINE: &[Case] = cases![
+    machine::weekly_reboots_evict_and_reboot,
+    machine::waits_for_apt_and_for_an_inhibitor,
+    machine::an_uncordon_prevents_the_reboot,
+    machine::the_sample_reboots_once_with_a_graceful_shutdown,
+    machine::the_update_job_succeeds_and_reboots,
+];
+
 fn main() -> Result<ExitCode> {
     if let [_, inside, name] = &std::env::args().collect::<Vec<_>>()[..]
         && inside == INSIDE
     {
         return run_inside(name).map(|()| ExitCode::SUCCESS);
+    }
+    if std::env::args().nth(1).as_deref() == Some("--machine") {
+        return run_on_machine(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS);
     }
     let mut arguments = Arguments::from_args();
     arguments.test_threads.get_or_insert(CLUSTERS);
@@ -107,4 +122,20 @@ async fn run_inside(name: &str) -> Result<()> {
         cluster.save_state().await;
     }
     result
+}
+
+/// Runs the cases with a word in their name, under `e2e/machine/testbed run`. They share the guest, so the first failure ends them.
+#[tokio::main(flavor = "current_thread")]
+async fn run_on_machine(word: &str) -> Result<()> {
+    ensure!(std::env::var_os("TESTBED_HAS_GUEST").is_some(), "there is no guest: run make test-machine");
+    let cases: Vec<&Case> = ON_MACHINE.iter().filter(|(name, _)| name.contains(word)).collect();
+    ensure!(!cases.is_empty(), "no case has {word} in its name");
+    let cluster = Cluster::connect(directory().join("packages")).await?;
+    let mut controller = machine::set_up(&cluster).await?;
+    for (name, case) in cases {
+        let began = Instant::now();
+        case(&cluster).await.context(*name)?;
+        println!("{name} has passed in {} s", began.elapsed().as_secs());
+    }
+    Ok(controller.kill()?)
 }

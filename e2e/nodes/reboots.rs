@@ -77,7 +77,9 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     // The page says to change the windows.
     let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
     let sample = edited(SAMPLE, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
-    let command = format!("{COMPONENT} --set reboot.rebootCommand={RESTART}");
+    let command = format!(
+        "{COMPONENT} --set reboot.rebootCommand={RESTART} --set reboot.sentinelCommand='test -e /run/reboot-required'"
+    );
     // A reader waits for the labels that the page announces.
     let listed = format!("kubectl get nodes -l {}", names::REBOOT_REQUIRED);
     let awaited = format!(
@@ -150,19 +152,64 @@ pub async fn a_broken_reboot_component_says_so(cluster: &Cluster) -> Result<()> 
     ensure_reboots([0, 0, 0])
 }
 
-/// Applies the plan and the DaemonSet that reboot each node once.
+pub async fn the_component_checks_its_machine_and_waits_for_locks(cluster: &Cluster) -> Result<()> {
+    // No node has a hook for kernels, and only n1 has the reboot command.
+    let prepare = format!(
+        "for node in n1 n2 n3; do testbed exec $node sh -c 'test ! -d /etc/kernel || mount -t tmpfs none /etc/kernel'; done
+        testbed exec n1 sh -c 'ln -s $(command -v {RESTART}) /run/{RESTART}'
+        testbed exec n2 touch /run/reboot-required"
+    );
+    cluster.sh(&prepare).await?;
+    let values = "reboot.sentinelIntervalSeconds=3,reboot.resources.limits.memory=300Mi";
+    cluster.install(&format!("{COMPONENT} --set reboot.rebootCommand=/run/{RESTART},{values}")).await?;
+    says(cluster, "no kernel update creates /var/run/reboot-required", &NODES).await?;
+    says(cluster, &format!("cannot run the reboot command, because it has no /run/{RESTART}"), &NODES)
+        .await?;
+    cluster
+        .prints(&format!("kubectl get nodes --selector {} --output name", names::REBOOT_REQUIRED), "")
+        .await?;
+    let set = "{..containers[1].resources.limits.memory} {..containers[1].env[2].value}";
+    cluster
+        .prints(
+            &format!("kubectl get daemonsets --namespace {NAMESPACE} --output 'jsonpath={set}'"),
+            "300Mi 3",
+        )
+        .await?;
+
+    let lock = "/run/unattended-upgrades.lock";
+    let hold = format!(
+        "testbed exec n1 flock {lock} sh -c 'touch /run/busy; while test -e /run/busy; do sleep 0.1; done'"
+    );
+    cluster.sh(&format!("{hold} &>/dev/null & testbed exec n1 timeout 60 sh -c 'until test -e /run/busy; do sleep 0.1; done'")).await?;
+    let spec = json!({"nodes": {"names": ["n1"]}, "afterDrain": {"waitFor": "Reboot", "reboot": "Always"}});
+    let plan = cluster.plan("reboot", spec).await?;
+    let names_lock = |status: &DrainPlanStatus| {
+        status.nodes.iter().flat_map(|node| &node.message).any(|message| message.contains(lock))
+    };
+    plan.shows("the lock", TIMEOUT, names_lock).await?;
+    ensure_reboots([0, 0, 0])?;
+    cluster.sh("testbed exec n1 rm /run/busy").await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    ensure_reboots([1, 0, 0])
+}
+
+/// Installs drainplan, and applies the plan that reboots each node once.
 async fn apply_sample(cluster: &Cluster) -> Result<PlanRun> {
+    cluster
+        .install(&format!(
+            "{COMPONENT} --set reboot.rebootCommand={RESTART} --set reboot.sentinelCommand='exit 1'"
+        ))
+        .await?;
+    are_unready(cluster, &[]).await?;
     let plan = PlanRun::watch(cluster.client.clone(), "reboot").await?;
-    let sample = edited("manifests/samples/reboot.yaml", &[("systemctl reboot", RESTART)])?;
-    cluster.sh(&format!("kubectl apply -f {sample}")).await?;
+    cluster.sh("kubectl apply -f manifests/samples/reboot.yaml").await?;
     Ok(plan)
 }
 
-/// Installs drainplan, and a DaemonSet that behaves differently after a reboot.
+/// Creates a DaemonSet that behaves differently after a reboot.
 async fn with_daemon_set(cluster: &Cluster, name: &str) -> Result<()> {
     cluster.sh("for node in n1 n2 n3; do testbed exec $node sh -c 'mkdir /run/boot; touch /run/boot/first-boot'; done").await?;
     cluster.create(name).await?;
-    cluster.install("").await?;
     cluster
         .sh(&format!("kubectl rollout status daemonset/{name} --namespace kube-system --timeout=3m"))
         .await
@@ -218,9 +265,7 @@ pub async fn a_slow_daemon_set_never_misses_two_pods(cluster: &Cluster) -> Resul
 }
 
 pub async fn the_sample_reboots_each_node_once(cluster: &Cluster) -> Result<()> {
-    cluster.install("").await?;
     apply_sample(cluster).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     cluster.nodes_are_clean().await?;
-    cluster.sh("kubectl wait pods --namespace kube-system --selector app.kubernetes.io/name=reboot --for=delete --timeout=2m").await?;
     ensure_reboots([1, 1, 1])
 }

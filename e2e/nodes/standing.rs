@@ -90,7 +90,7 @@ pub async fn a_condition_reboots_one_node_but_not_all(cluster: &Cluster) -> Resu
     let jobs = cluster.record_pods(NAMESPACE).await?;
     let reboot = format!("{RESTART}; sleep inf");
     let replacements = [
-        ("systemctl reboot", reboot.as_str()),
+        (super::jobs::REBOOT, reboot.as_str()),
         ("for: 5m", "for: 5s"),
         // The default pause would hold a second run even without the limit of signals.
         ("\n  repeat: WhenNeeded", "\n  repeat: WhenNeeded\n  pace: {soak: 0s}"),

@@ -20,3 +20,4 @@ conda_bin() {
 }
 
 conda_kubernetes() { conda_bin kubernetes "$CONDA_KUBERNETES" kubernetes-server kubernetes-client; }
+conda_helm() { conda_bin helm 4.2.0 kubernetes-helm; }

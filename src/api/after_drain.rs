@@ -16,6 +16,8 @@ use super::{KubeletVersion, PlanDuration};
 #[x_kube(validation = Rule::new("!has(self.kubeletVersion) || \
         self.kubeletVersion.matches('^v?[0-9]{1,9}[.][0-9]{1,9}[.][0-9]{1,9}([-+][-+.0-9A-Za-z]+)?$')")
     .message(AfterDrain::NO_VERSION))]
+#[x_kube(validation = Rule::new("!has(self.reboot) || (has(self.waitFor) && self.waitFor == 'Reboot')")
+    .message(AfterDrain::REBOOT_NEEDS_WAIT))]
 pub struct AfterDrain {
     /// If true, a node counts as empty only when its volumes are detached. The plan ignores the volumes of pods that stay on the
     /// node, such as DaemonSet pods. Default: true.
@@ -25,6 +27,9 @@ pub struct AfterDrain {
     /// own tool has to do the work. During the maintenance, the node has the label drainplan.dev/state=drained. Default: Nothing.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub wait_for: Option<WaitFor>,
+    /// Which drained machines the reboot component reboots. This field needs waitFor: Reboot. Default: IfRequired.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub reboot: Option<Reboot>,
     /// The version that each kubelet must have after its upgrade. This field needs waitFor: Upgrade. A version without a suffix
     /// matches any suffix: v1.35.2 matches v1.35.2+k3s1. The plan does not drain a node that already has this version or a newer
     /// version. No default.
@@ -52,6 +57,14 @@ impl AfterDrain {
         "afterDrain.kubeletVersion is the end of an upgrade: set afterDrain.waitFor: Upgrade";
     const NO_VERSION: &str =
         "afterDrain.kubeletVersion must be a whole version: write it like v1.35.2 or v1.35.2+k3s1";
+    const REBOOT_NEEDS_WAIT: &str = "afterDrain.reboot applies to a reboot: set afterDrain.waitFor: Reboot";
+
+    /// Returns why the schema would refuse `reboot` or `kubeletVersion`.
+    #[must_use]
+    pub fn problem(&self) -> Option<&'static str> {
+        let lacks_wait = self.reboot.is_some() && self.wait_for != Some(WaitFor::Reboot);
+        self.version_problem().or(lacks_wait.then_some(Self::REBOOT_NEEDS_WAIT))
+    }
 
     /// Returns why the schema would refuse `kubeletVersion`. A plan in a file has not passed the schema.
     #[must_use]
@@ -85,6 +98,15 @@ impl WaitFor {
     pub fn restarts(self) -> bool {
         matches!(self, Self::Reboot | Self::Upgrade)
     }
+}
+
+/// Which drained machines the reboot component reboots.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, JsonSchema)]
+pub enum Reboot {
+    /// Reboot a machine only if its sentinel command says that it needs a reboot.
+    IfRequired,
+    /// Reboot each machine once, whether it needs a reboot or not.
+    Always,
 }
 
 /// What to do with a node that is done.

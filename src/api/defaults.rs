@@ -4,7 +4,7 @@ use jiff::SignedDuration;
 
 use super::{
     Canary, DrainPlanSpec, DurationOrZero, JobStep, KubeletVersion, NodeOrder, OnNodeTimeout, OnWindowEnd,
-    PlanDuration, PodPolicy, Repeat, Then, WaitFor, WhenCordoned,
+    PlanDuration, PodPolicy, Reboot, Repeat, Then, WaitFor, WhenCordoned,
 };
 
 impl DrainPlanSpec {
@@ -171,6 +171,12 @@ impl DrainPlanSpec {
     #[must_use]
     pub fn awaits_restart(&self) -> bool {
         self.wait_for().restarts()
+    }
+
+    /// Whether the plan asks for the reboot of machines that need none.
+    #[must_use]
+    pub fn always_reboots(&self) -> bool {
+        self.after_drain.as_ref().is_some_and(|after| after.reboot == Some(Reboot::Always))
     }
 
     /// Returns the name of the template for a Job.

@@ -33,7 +33,7 @@ mod visible;
 mod window;
 pub(crate) mod words;
 
-pub use after_drain::{AfterDrain, Then, WaitFor};
+pub use after_drain::{AfterDrain, Reboot, Then, WaitFor};
 pub use checks::{Check, CheckResult, CheckStatus, CheckedObjects};
 pub(crate) use duration::after;
 pub use duration::{DurationOrZero, PlanDuration};
@@ -99,6 +99,8 @@ pub mod names {
     pub const ORDER: &str = "drainplan.dev/order";
     /// Annotation by which the reboot agent records that it carries out an order: `<claim>/<boot ID of the kernel>`.
     pub const REBOOTING: &str = "drainplan.dev/rebooting";
+    /// The annotation in which the reboot agent says what delays an ordered reboot, such as a lock of dpkg.
+    pub const REBOOT_DELAYED: &str = "drainplan.dev/reboot-delayed";
     /// Annotation on a node that standing plans have worked on: the last result of each, as JSON by the plan's name. It stays when a plan
     /// is deleted.
     pub const LAST_RESULT: &str = "drainplan.dev/last-result";

@@ -110,7 +110,7 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         let message = "afterDrain.then is missing: write KeepCordoned or Uncordon".to_owned();
         draft.stall(StallReason::InvalidSpec, message);
     }
-    if let Some(problem) = draft.plan.spec.after_drain.as_ref().and_then(AfterDrain::version_problem) {
+    if let Some(problem) = draft.plan.spec.after_drain.as_ref().and_then(AfterDrain::problem) {
         draft.stall(StallReason::InvalidSpec, problem.to_owned());
     }
     let problem = match Calendar::of(&draft.plan.spec) {

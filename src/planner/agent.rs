@@ -43,7 +43,7 @@ pub fn next(node: &Node, plan: Option<&DrainPlan>, machine: &Machine<'_>) -> Ste
     // The controller withdraws the order in these cases, but it may be late or down.
     let is_withdrawn = !node.unschedulable || keepers::was_cordoned_anew(node) || plan.spec.suspend;
     // The label stays until the reboot: a controller of an earlier release uncordons a node that its plan no longer selects.
-    if !machine.needs_reboot || is_withdrawn || status.pods_left > 0 {
+    if !(machine.needs_reboot || plan.spec.always_reboots()) || is_withdrawn || status.pods_left > 0 {
         return Step::Wait;
     }
     match order::begun_in_boot(node) {

@@ -202,8 +202,15 @@
 {{- end }}
 {{- with $reboot.helperImage }}
 {{- $_ := set $machine "image" . }}
+{{- $_ := set (first $pod.initContainers) "image" . }}
 {{- end }}
 {{- $commands := dict "IS_REBOOT_REQUIRED" $reboot.sentinelCommand "REBOOT" $reboot.rebootCommand }}
+{{- with $reboot.sentinelIntervalSeconds }}
+{{- $_ := set $commands "SENTINEL_SECONDS" (toString (int .)) }}
+{{- end }}
+{{- with $reboot.resources }}
+{{- $_ := mergeOverwrite $machine.resources . }}
+{{- end }}
 {{- range $variable := $machine.env }}
 {{- with index $commands $variable.name }}
 {{- /* Kubernetes reads $$ as $. */}}

@@ -23,7 +23,7 @@ fence_cluster() {
     [[ ! -e /etc/resolv.conf ]] || mount --bind "$STATE/resolv.conf" /etc/resolv.conf
     printf '#!/bin/sh\necho "a node of the testbed has no real reboot: use restart-this-node" >&2\nexit 126\n' >"$STATE/refuse"
     chmod +x "$STATE/refuse"
-    for program in {/usr,}/{s,}bin/{systemctl,reboot,shutdown,poweroff,halt}; do
+    for program in {/usr,}/{s,}bin/{systemctl,systemd-run,reboot,shutdown,poweroff,halt}; do
         [[ ! -e $program ]] || mount --bind "$STATE/refuse" "$program"
     done
 }

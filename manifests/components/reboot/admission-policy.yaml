@@ -1,5 +1,5 @@
 # RBAC cannot limit a patch to one label of one node. So this policy does: an agent changes only the label
-# drainplan.dev/reboot-required and the annotation drainplan.dev/rebooting, and only on the node that its pod runs on.
+# drainplan.dev/reboot-required and two annotations, and only on the node that its pod runs on.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -24,6 +24,8 @@ spec:
     expression: "has(object.metadata.labels) ? object.metadata.labels : {}"
   - name: record
     expression: "'drainplan.dev/rebooting'"
+  - name: own
+    expression: "[variables.record, 'drainplan.dev/reboot-delayed']"
   - name: old
     expression: "has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}"
   - name: new
@@ -35,11 +37,11 @@ spec:
     message: the reboot agent may change only the node that its pod runs on
   - expression: >-
       object.spec == oldObject.spec && object.status == oldObject.status &&
-      variables.new.all(name, name == variables.record || (name in variables.old && variables.old[name] == variables.new[name])) &&
-      variables.old.all(name, name == variables.record || name in variables.new) &&
+      variables.new.all(name, name in variables.own || (name in variables.old && variables.old[name] == variables.new[name])) &&
+      variables.old.all(name, name in variables.own || name in variables.new) &&
       variables.after.all(name, name == variables.key || (name in variables.before && variables.before[name] == variables.after[name])) &&
       variables.before.all(name, name == variables.key || name in variables.after)
-    message: the reboot agent may change only the label drainplan.dev/reboot-required and the annotation drainplan.dev/rebooting
+    message: the reboot agent may change only the label drainplan.dev/reboot-required and the annotations drainplan.dev/rebooting and reboot-delayed
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

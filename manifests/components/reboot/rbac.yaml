@@ -9,10 +9,10 @@ kind: ClusterRole
 metadata:
   name: drainplan-reboot
 rules:
-# Write the label drainplan.dev/reboot-required and the annotation drainplan.dev/rebooting. admission-policy.yaml refuses everything else.
+# Wait for an order, and write one label and two annotations. admission-policy.yaml refuses every other change.
 - apiGroups: [""]
   resources: [nodes]
-  verbs: [get, patch]
+  verbs: [get, list, watch, patch]
 # See whether the plan that has drained the node waits for a reboot.
 - apiGroups: [drainplan.dev]
   resources: [drainplans]

@@ -30,10 +30,10 @@ spec:
             image: busybox:1.37
             securityContext:
               privileged: true
-            # The reboot may end this Job before it has succeeded. That is no failure, and the Job does not run again.
+            # The delay lets the kubelet report the success of this Job. A Job that the reboot cuts off would show as Failed.
             command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
-            - systemctl reboot
+            - systemd-run --on-active=20 --timer-property=AccuracySec=1 systemctl reboot
 ---
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan

@@ -4,9 +4,6 @@
 #   kubectl get drainplan update-and-reboot --watch
 # The plan starts at once, on the nodes with the label pool=workers. If an update fails, the node is not rebooted: it stays cordoned,
 # and the plan fails. Before you begin, hold the packages that must keep their version: apt-mark hold kubelet kubeadm.
-#
-# This file is tested on real kubelets, where apt-get and the reboot are imitated. The script alone is also tested with the real
-# apt-get. No test reboots a machine with systemd.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -66,8 +63,8 @@ spec:
               booted=$(sed -n 's/^btime //p' /proc/stat)
               kernels=$(find /boot -maxdepth 1 '(' -name 'vmlinu*' -o -name 'initrd*' ')' -newerct "@$booted")
               if [ -e /var/run/reboot-required ] || [ -n "$kernels" ]; then
-                  # The reboot may end this Job before it has succeeded. That is no failure, and the Job does not run again.
-                  systemctl reboot
+                  # The delay lets the kubelet report the success of this Job. A Job that the reboot cuts off would show as Failed.
+                  systemd-run --on-active=20 --timer-property=AccuracySec=1 systemctl reboot
               else
                   # This message ends the plan's wait for a new boot ID.
                   echo complete >&4

@@ -3,45 +3,45 @@
 //! The agent marks its node when the machine needs a reboot, and has it rebooted when a plan has drained the node.
 //!
 //! The agent has no rights on the machine. A second container next to it has them, and no access to the API server. The two
-//! exchange files in a shared directory: `required` exists while the machine needs a reboot, and `reboot` asks for it.
-//! `agent` is empty while the agent works, and has its problem otherwise. The readiness probe of the pod prints it, so the kubelet
-//! reports it in an event.
+//! exchange files in a shared directory.
 
-use std::path::{Path, PathBuf};
+mod shared;
+
+use std::path::PathBuf;
 use std::time::Duration;
 
 use anyhow::Context as _;
+use futures::{Stream, StreamExt as _};
 use k8s_openapi::api::core::v1::Node;
 use kube::api::{Patch, PatchParams};
+use kube::runtime::{WatchStreamExt as _, watcher};
 use kube::{Api, Client};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
-use crate::api::names::{FIELD_MANAGER, REBOOT_REQUIRED, REBOOTING};
+use crate::api::names::{DRAINED, FIELD_MANAGER, ORDER, REBOOT_DELAYED, REBOOT_REQUIRED, REBOOTING, STATE};
 use crate::api::{DrainPlan, syntax};
 use crate::cluster;
 use crate::controller::process::error_text::sentence;
 use crate::controller::process::shutdown;
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::connection::{Access, Pings};
-use crate::planner::Claim;
 use crate::planner::agent::{Machine, Step, next};
+use crate::planner::{Claim, has_drained_label};
+use shared::Host;
 
-/// The file that exists while the machine needs a reboot.
-const REQUIRED: &str = "required";
-/// The file that asks for the reboot.
-const REBOOT: &str = "reboot";
-/// The file with the problem of the agent. It is written at each look, so that its age shows an agent that hangs.
-const PROBLEM: &str = "agent";
 /// The file in which Linux shows its boot ID, also to containers.
 const BOOT_ID: &str = "/proc/sys/kernel/random/boot_id";
 const CANNOT_RECORD: &str = "the agent reboots nothing, because it cannot set the annotation drainplan.dev/rebooting; the admission \
                              policy drainplan-reboot must be of the same version as the agent";
-/// How often the agent looks at the file.
+/// How often the agent looks at the shared directory, and reads a node that is drained.
 const INTERVAL: Duration = Duration::from_secs(5);
-/// How often the agent reads its node while the node has the label and no plan works on it. After an update all nodes of a
-/// cluster may have the label.
-const IDLE_INTERVAL: Duration = Duration::from_mins(1);
+/// How often it looks at the shared directory while its node is drained.
+const DRAINED_INTERVAL: Duration = Duration::from_millis(200);
+/// How often the agent checks that its node still has the label. After an update all nodes of a cluster may have it.
+const LABELLED_INTERVAL: Duration = Duration::from_mins(5);
+/// The longest pause after a failure.
+const MAX_PAUSE: Duration = Duration::from_mins(1);
 /// How often in a row the agent sets a label that does not stay.
 const MAX_LABELS: u32 = 3;
 
@@ -64,62 +64,74 @@ pub async fn run(agent: RebootAgent) -> anyhow::Result<()> {
     let target = agent.access.target().await?;
     tracing::info!("{}", target.describe());
     let client = target.connect(agent_name, Pings::default(), None).await?;
-    shutdown.run_until_cancelled(Box::pin(follow_machine(&client, &agent))).await;
+    let changes = changes_while_drained(&client, &agent.node).boxed();
+    shutdown.run_until_cancelled(Box::pin(follow_machine(&client, &agent, changes))).await;
     Ok(())
 }
 
+/// Yields when the node gets or loses the label `state=drained`, or changes in between. The API server sends nothing about an idle
+/// node. A failure yields too, so that the agent then finds its order by reading the node.
+fn changes_while_drained(client: &Client, node: &str) -> impl Stream<Item = ()> + use<> {
+    let only = watcher::Config::default()
+        .fields(&format!("metadata.name={node}"))
+        .labels(&format!("{STATE}={DRAINED}"));
+    watcher(Api::<Node>::all(client.clone()), only).default_backoff().touched_objects().map(|change| {
+        if let Err(error) = change {
+            tracing::warn!(%error, "cannot watch the node; a reboot may begin a minute late");
+        }
+    })
+}
+
 /// Looks at the shared directory again and again, and at the node when that is needed.
-async fn follow_machine(client: &Client, agent: &RebootAgent) {
+async fn follow_machine(client: &Client, agent: &RebootAgent, mut changes: impl Stream<Item = ()> + Unpin) {
     // An earlier agent may have set the label, so the node is always read at first.
     let mut last = None;
+    let mut has_changed = false;
     let mut labelled = 0;
     let mut problem = String::new();
     let mut failures = 0_u32;
     loop {
-        let is_required = agent.directory.join(REQUIRED).exists();
-        let is_due = last.as_ref().is_none_or(|(seen, state, at): &(bool, State, Instant)| {
-            *seen != is_required
+        let host = Host::read(&agent.directory);
+        let is_due = last.as_ref().is_none_or(|(seen, state, at): &(Host, State, Instant)| {
+            *seen != host
                 || match state {
                     // Most machines need no reboot, and then the API server is not asked.
-                    State::Unlabelled => is_required,
-                    State::Idle => at.elapsed() >= IDLE_INTERVAL,
-                    State::Claimed => true,
-                    State::Failed => at.elapsed() >= INTERVAL.saturating_mul(failures).min(IDLE_INTERVAL),
+                    State::Unlabelled => has_changed || host.needs_reboot,
+                    State::Labelled => has_changed || at.elapsed() >= LABELLED_INTERVAL,
+                    State::Drained => has_changed || at.elapsed() >= INTERVAL,
+                    State::Failed => at.elapsed() >= INTERVAL.saturating_mul(failures).min(MAX_PAUSE),
                 }
         });
         if is_due {
             problem.clear();
             let tries_label = matches!(last, None | Some((_, State::Failed, _)));
-            let state = step(client, agent, is_required, tries_label, &mut labelled).await;
+            let state = step(client, agent, &host, tries_label, &mut labelled).await;
             failures = if state.is_ok() { 0 } else { failures.saturating_add(1) };
             let state = state.unwrap_or_else(|error| {
                 problem = sentence(&error);
                 tracing::warn!(node = agent.node, "{problem}");
                 State::Failed
             });
-            last = Some((is_required, state, Instant::now()));
+            last = Some((host, state, Instant::now()));
         }
-        if let Err(error) = report(&agent.directory, &problem) {
+        if let Err(error) = shared::report(&agent.directory, &problem) {
             tracing::warn!(node = agent.node, %error, "cannot write to the shared directory; the pod is not Ready");
         }
-        sleep(INTERVAL).await;
+        let pause = if matches!(last, Some((_, State::Drained, _))) { DRAINED_INTERVAL } else { INTERVAL };
+        has_changed = tokio::select! {
+            Some(()) = changes.next() => true,
+            () = sleep(pause) => false,
+        };
     }
-}
-
-/// Replaces the file with the problem at once, so that no probe reads half of it.
-fn report(directory: &Path, problem: &str) -> std::io::Result<()> {
-    let new = directory.join(PROBLEM).with_extension("new");
-    std::fs::write(&new, problem)?;
-    std::fs::rename(new, directory.join(PROBLEM))
 }
 
 /// What the agent has last seen of its node.
 enum State {
     Unlabelled,
-    /// The machine needs a reboot or the node has the label, and no plan works on it.
-    Idle,
-    /// A plan has claimed the node.
-    Claimed,
+    /// The node has the label `reboot-required`.
+    Labelled,
+    /// The node has the label `state=drained`, or has lost it and is still claimed.
+    Drained,
     /// The last step has failed.
     Failed,
 }
@@ -129,7 +141,7 @@ enum State {
 async fn step(
     client: &Client,
     agent: &RebootAgent,
-    is_required: bool,
+    host: &Host,
     tries_label: bool,
     labelled: &mut u32,
 ) -> anyhow::Result<State> {
@@ -145,25 +157,22 @@ async fn step(
         _ => None,
     };
     let mut has_label = node.labels.get(REBOOT_REQUIRED).is_some();
-    if has_label || !is_required {
+    if has_label || !host.needs_reboot {
         *labelled = 0;
     }
     // Without the file, only the boot ID of the Node shows a reboot.
     let boot_id = std::fs::read_to_string(BOOT_ID).unwrap_or_default();
-    let step = next(&node, plan.as_ref(), &Machine { needs_reboot: is_required, boot_id: boot_id.trim() });
-    if step != Step::Reboot {
-        // The other container may not have read the request for a withdrawn order yet.
-        let _ = std::fs::remove_file(agent.directory.join(REBOOT));
-    }
+    let step =
+        next(&node, plan.as_ref(), &Machine { needs_reboot: host.needs_reboot, boot_id: boot_id.trim() });
+    follow_order(&nodes, &node, agent, host, &step).await?;
     match step {
         Step::Wait if tries_label => {
             label(&nodes, &agent.node, true, true).await?;
-            patch(&nodes, &agent.node, json!({"annotations": {REBOOTING: ""}}), true)
+            patch(&nodes, &agent.node, json!({"annotations": {REBOOTING: "", REBOOT_DELAYED: ""}}), true)
                 .await
                 .context(CANNOT_RECORD)?;
         }
-        Step::Record(value) if !record(&nodes, &node, &value).await? => {}
-        Step::Wait => {}
+        Step::Wait | Step::Record(_) | Step::Reboot => {}
         Step::Label(true) if *labelled >= MAX_LABELS => anyhow::bail!(
             "the machine needs a reboot, but a webhook or another program removes the label {REBOOT_REQUIRED}; \
              allow the label, and delete this pod"
@@ -175,16 +184,47 @@ async fn step(
             let done = if wanted { "set" } else { "removed" };
             tracing::info!(node = agent.node, "{done} the label {REBOOT_REQUIRED}");
         }
-        Step::Record(_) | Step::Reboot => {
-            std::fs::write(agent.directory.join(REBOOT), "").context("cannot ask for the reboot")?;
-            tracing::info!(node = agent.node, "the node is drained: asked for the reboot");
-        }
     }
-    Ok(match Claim::on(&node) {
-        _ if !has_label => State::Unlabelled,
-        Some(_) => State::Claimed,
-        None => State::Idle,
+    Ok(if has_drained_label(&node) || (Claim::on(&node).is_some() && node.annotations.contains_key(ORDER)) {
+        State::Drained
+    } else if has_label {
+        State::Labelled
+    } else {
+        State::Unlabelled
     })
+}
+
+/// Asks for an ordered reboot unless the machine is busy, and takes the request back when the order ends.
+async fn follow_order(
+    nodes: &Api<Node>,
+    node: &cluster::Node,
+    agent: &RebootAgent,
+    host: &Host,
+    step: &Step,
+) -> anyhow::Result<()> {
+    let set = |file, exists| {
+        shared::set(&agent.directory, file, exists).context("cannot write to the shared directory")
+    };
+    let is_ordered = matches!(step, Step::Record(_) | Step::Reboot);
+    let may_begin = host.busy.is_none() && is_ordered;
+    if !may_begin {
+        set(shared::REBOOT, false)?;
+    }
+    set(shared::ORDERED, is_ordered)?;
+    let delay = host.busy.as_deref().filter(|why| is_ordered && !why.is_empty());
+    let mut annotations = serde_json::Map::new();
+    if delay != node.annotations.get(REBOOT_DELAYED).map(AsRef::as_ref) {
+        annotations.insert(REBOOT_DELAYED.into(), json!(delay));
+    }
+    if may_begin && let Step::Record(value) = step {
+        annotations.insert(REBOOTING.into(), json!(value));
+    }
+    let is_recorded = annotations.is_empty() || record(nodes, node, annotations.into()).await?;
+    if may_begin && is_recorded {
+        set(shared::REBOOT, true)?;
+        tracing::info!(node = agent.node, "the node is drained: asked for the reboot");
+    }
+    Ok(())
 }
 
 /// Sets or removes the label.
@@ -195,9 +235,9 @@ async fn label(nodes: &Api<Node>, node: &str, wanted: bool, dry_run: bool) -> an
         .with_context(|| format!("cannot change the label {REBOOT_REQUIRED}"))
 }
 
-/// Records on the node that the agent acts. Returns false if the node has changed since it was read: the order may be withdrawn.
-async fn record(nodes: &Api<Node>, node: &cluster::Node, value: &str) -> anyhow::Result<bool> {
-    let metadata = json!({"resourceVersion": &*node.resource_version, "annotations": {REBOOTING: value}});
+/// Annotates the node. Returns false if the node has changed since it was read: the order may be withdrawn.
+async fn record(nodes: &Api<Node>, node: &cluster::Node, annotations: Value) -> anyhow::Result<bool> {
+    let metadata = json!({"resourceVersion": &*node.resource_version, "annotations": annotations});
     match patch(nodes, &node.name, metadata, false).await {
         Ok(()) => Ok(true),
         Err(error) if error.code() == Some(409) => Ok(false),
@@ -220,12 +260,16 @@ mod tests {
     async fn sets_a_label_that_does_not_stay_three_times() {
         let directory = std::env::temp_dir().join(format!("drainplan-agent-{}", std::process::id()));
         std::fs::create_dir_all(&directory).unwrap();
-        std::fs::write(directory.join(REQUIRED), "").unwrap();
+        std::fs::write(directory.join(shared::REQUIRED), "").unwrap();
         let api = FakeApi::default();
         api.restore("/api/v1/nodes/a", json!({"metadata": {"name": "a", "resourceVersion": "5"}}));
         let agent = RebootAgent { access: Access::default(), node: "a".to_owned(), directory };
-        let _ = tokio::time::timeout(Duration::from_hours(1), follow_machine(&api.client().0, &agent)).await;
-        let problem = std::fs::read_to_string(agent.directory.join(PROBLEM)).unwrap();
+        let _ = tokio::time::timeout(
+            Duration::from_hours(1),
+            follow_machine(&api.client().0, &agent, futures::stream::pending()),
+        )
+        .await;
+        let problem = std::fs::read_to_string(agent.directory.join(shared::PROBLEM)).unwrap();
         std::fs::remove_dir_all(&agent.directory).unwrap();
         assert!(problem.contains("another program removes the label"), "{problem}");
         assert_eq!(api.take_log().iter().filter(|request| request.starts_with("PATCH")).count(), 3);

@@ -24,6 +24,9 @@ use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::{as_stored, next_second};
 use crate::planner::{gates, messages};
 
+/// How many bytes of the reason for a delayed reboot a status shows.
+const MAX_DELAY: usize = 400;
+
 /// The progress of a maintenance, with a sentence.
 pub enum Progress {
     Over(String),
@@ -197,6 +200,11 @@ impl Maintenance<'_, '_> {
         let node = self.node;
         if !node.is_ready() {
             awaited = format!("{}, and {awaited}", messages::node_not_ready(&node.ready));
+        } else if let Some(why) = node.annotations.get(names::REBOOT_DELAYED) {
+            awaited = format!(
+                "{awaited}; the reboot is delayed: {}",
+                messages::bounded(why.to_string(), MAX_DELAY)
+            );
         } else if order::begun_in_boot(node).is_some() {
             awaited = format!("{awaited}; the reboot agent has asked the machine to reboot");
         }
@@ -380,7 +388,7 @@ pub fn work(plan: &str, spec: &DrainPlanSpec, node: &Node, state: &NodeState, is
             Err((NodeStage::AwaitingDeletion, "waits for the deletion of the Node object".to_owned()))
         }
         WaitFor::Reboot if state.has_rebooted(node) => Ok("rebooted".to_owned()),
-        WaitFor::Reboot if is_complete => Ok("the Job needed no reboot".to_owned()),
+        WaitFor::Reboot if is_complete && !spec.always_reboots() => Ok("the Job needed no reboot".to_owned()),
         WaitFor::Reboot => Err((NodeStage::AwaitingReboot, messages::not_rebooted(&node.boot_id))),
         WaitFor::Upgrade if state.has_restarted(spec, node) => Ok(messages::upgraded(
             state.kubelet_version.as_deref().unwrap_or_default(),

@@ -156,6 +156,31 @@ fn the_agent_waits_for_pods_that_have_arrived() {
 }
 
 #[test]
+fn a_machine_that_needs_no_reboot_gets_one_only_on_request() {
+    let mut world = ordered();
+    assert_eq!(agent_step(&world, false, "boot"), Step::Wait);
+    world.edit_plan("p", |plan| {
+        plan.spec.after_drain.as_mut().unwrap().reboot = Some(crate::api::Reboot::Always);
+    });
+    let Step::Record(record) = agent_step(&world, false, "boot") else { panic!("the record comes first") };
+    world.change("a", |node| _ = node.annotations.insert(names::REBOOTING.into(), record.into()));
+    assert_eq!(agent_step(&world, false, "boot"), Step::Reboot);
+    assert_eq!(agent_step(&world, false, "boot+"), Step::Wait);
+}
+
+#[test]
+fn the_status_says_what_delays_a_reboot() {
+    let mut world = ordered();
+    world.change("a", |node| {
+        _ = node.annotations.insert(names::REBOOT_DELAYED.into(), "dpkg\u{1b} works".into());
+    });
+    world.after(10);
+    world.assert_says("the reboot is delayed: dpkg<U+001B> works");
+    world.change("a", new_boot);
+    assert!(!world.cluster.node("a").unwrap().annotations.contains_key(names::REBOOT_DELAYED));
+}
+
+#[test]
 fn the_agent_acts_once_on_an_order() {
     let mut world = ordered();
     let Step::Record(record) = agent_step(&world, true, "boot") else { panic!("the record comes first") };
