@@ -283,6 +283,11 @@ fn wrong_maintenance() -> Vec<Wrong> {
         limit("1d", DURATION),
         limit("99999h99999h99999h99999h", "may not be more than 20"),
         version("Reboot", "v1.35.2", "set afterDrain.waitFor: Upgrade"),
+        wrong(
+            json!({"afterDrain": {"waitFor": "Upgrade", "reboot": "Always"}}),
+            "set afterDrain.waitFor: Reboot",
+        ),
+        wrong(json!({"afterDrain": {"waitFor": "Reboot", "reboot": "always"}}), "afterDrain.reboot"),
         version("Upgrade", "1.35", "must be a whole version"),
         version("Upgrade", &format!("1.35.2+{}", "a".repeat(60)), "may not be more than 63"),
         wrong(
