@@ -117,7 +117,11 @@ async fn commands_and_a_plan_share_nodes(env: CaseEnv) -> Result<()> {
     service(&env, 6, &slow()).await?;
     env.nodes(["spare"], 110).await?;
     let kubeconfig = env.installation.testbed.kubeconfig();
-    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
+    // A plan that named the nodes would lift the cordon of a command that was faster.
+    let hosts = json!({"key": "kubernetes.io/hostname", "operator": "In", "values": nodes});
+    let mut spec = over(&nodes, "15m", "Uncordon");
+    spec["nodes"] = json!({"selector": {"matchExpressions": [hosts]}});
+    let plan = env.plan("plan", spec).await?;
     let drains = ["alice", "alice", "bob"].map(|user| start(kubeconfig, user, &["drain", a, b]));
     let drains = drains.into_iter().collect::<Result<Vec<Child>>>()?;
     for output in try_join_all(drains.into_iter().map(ended)).await? {
