@@ -400,7 +400,8 @@ spec:
                     description: |-
                       How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a
                       fault, the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state
-                      KeptOut) count too. The value is a number, or a percentage, rounded up: 20% of 12 nodes is 3 nodes. Default: 20%.
+                      KeptOut) count too. A plan with repeat: WhenNeeded also keeps at most this many nodes cordoned for labels.
+                      The value is a number, or a percentage, rounded up: 20% of 12 nodes is 3 nodes. Default: 20%.
                     maxLength: 4
                     x-kubernetes-int-or-string: true
                     x-kubernetes-validations:
@@ -601,8 +602,6 @@ spec:
                   rule: "!(has(self.selector) && has(self.names) && size(self.names) > 0)"
                 - message: "nodes.whenNone needs nodes.selector: a name without a node is taken for a typing mistake"
                   rule: "!has(self.whenNone) || has(self.selector)"
-                - message: "nodes.maxSignalled counts the nodes with a condition or a taint of nodes.when: set one"
-                  rule: "!has(self.maxSignalled) || (has(self.when) && self.when.exists(signal, !has(signal.label)))"
               onNodeTimeout:
                 description: |-
                   What to do with a node that still has pods when timeouts.node has passed. With Uncordon and with KeepCordoned, the node
@@ -1370,6 +1369,8 @@ spec:
               rule: "!has(self.repeat) || self.repeat != 'EachWindow' || !(has(self.onNodeTimeout) && self.onNodeTimeout in ['KeepCordoned', 'Keep'])"
             - message: "repeat: WhenNeeded must know which nodes need the plan: set nodes.when or afterDrain.kubeletVersion"
               rule: "!has(self.repeat) || self.repeat != 'WhenNeeded' || (has(self.nodes.when) && size(self.nodes.when) > 0) || (has(self.afterDrain) && has(self.afterDrain.kubeletVersion))"
+            - message: "nodes.maxSignalled counts the nodes with a condition or a taint of nodes.when: set one"
+              rule: "!has(self.nodes.maxSignalled) || (has(self.repeat) && self.repeat == 'WhenNeeded') || (has(self.nodes.when) && self.nodes.when.exists(signal, !has(signal.label)))"
           status:
             default:
               observedGeneration: -1
@@ -2602,6 +2603,26 @@ spec:
                   How many nodes are done. For example, 5/12 means that 5 of the plan's 12 nodes
                   are done.
                 type: string
+              reported:
+                description: "Internal: the problems that have had their chat message, for as long as they last."
+                items:
+                  description: A problem that has had its chat message.
+                  properties:
+                    at:
+                      description: When the problem was reported.
+                      format: date-time
+                      type: string
+                    cause:
+                      description: The reason, and the PodDisruptionBudget if there is one.
+                      type: string
+                    node:
+                      description: Name of the node. The field is absent for a problem of the whole plan.
+                      type: string
+                  required:
+                  - at
+                  - cause
+                  type: object
+                type: array
               run:
                 description: >-
                   Number of the current run, counted from 1. A run is one pass over the nodes.

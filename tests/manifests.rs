@@ -334,3 +334,29 @@ fn alerts_and_dashboard_use_existing_metrics() {
         );
     }
 }
+
+#[test]
+fn the_sample_for_deadlocks_has_a_monitor_that_notices_other_runtimes_than_docker() {
+    let monitor: Value =
+        serde_json::from_str(include_str!("../manifests/node-problem-detector/runtime-hung.json")).unwrap();
+    let [condition, pattern] = ["condition", "pattern"].map(|key| monitor["rules"][0][key].as_str().unwrap());
+    assert!(
+        include_str!("../manifests/samples/jobs/kernel-deadlock.yaml")
+            .contains(&format!("- condition: {condition}"))
+    );
+    // node-problem-detector wants the match at the end of the line.
+    let pattern = regex::Regex::new(&format!("{pattern}$")).unwrap();
+    for (task, is_runtime) in [
+        ("containerd", true),
+        ("containerd-shim", true),
+        ("runc:[2:INIT]", true),
+        ("crio", true),
+        ("java", false),
+    ] {
+        assert_eq!(
+            pattern.is_match(&format!("INFO: task {task}:812 blocked for more than 120 seconds.")),
+            is_runtime,
+            "{task}"
+        );
+    }
+}

@@ -11,10 +11,11 @@ spec:
     selector:
       matchLabels:
         pool: workers
-    # The plan takes a node that has had the condition or the taint for five minutes.
+    # The plan takes a node that has had one of these signals for five minutes.
     when:
-    # node-problem-detector sets this condition.
+    # node-problem-detector sets these conditions.
     - condition: ReadonlyFilesystem
+    - condition: XfsShutdown
     # Replace this key with the taint that your disk monitoring sets.
     - taint: example.com/disk-failing
     # The plan starts no node while more than 20% of the workers report one of these faults or are kept cordoned.
@@ -25,7 +26,8 @@ spec:
   pods:
     # Evict deletes the data in emptyDir volumes. With Refuse, the default, a pod with an emptyDir volume would block its node.
     emptyDir: Evict
-    # If one pod can never be evicted, the plan still evicts the other pods. The node then fails, and stays cordoned.
+    # If one pod can never be evicted, the plan still evicts the other pods. The node then stays cordoned, and the plan
+    # tries the last pod again every hour.
     whenBlocked: EvictOthers
   afterDrain:
     then: KeepCordoned

@@ -83,6 +83,19 @@ impl DrainPlanSpec {
         written.unwrap_or_else(|| selected.div_ceil(5))
     }
 
+    /// Whether it is a standing plan whose nodes stay cordoned when they are done.
+    #[must_use]
+    pub fn keeps_nodes_out(&self) -> bool {
+        self.is_standing() && self.then() == Some(Then::KeepCordoned) && self.wait_for() != WaitFor::Deletion
+    }
+
+    /// Whether it is a standing plan whose nodes stay cordoned when they are done, or when they time out.
+    #[must_use]
+    pub fn may_keep_nodes_out(&self) -> bool {
+        self.keeps_nodes_out()
+            || (self.is_standing() && self.on_node_timeout() == OnNodeTimeout::KeepCordoned)
+    }
+
     /// Returns how many of `total` nodes may fail before the plan gives up.
     #[must_use]
     pub fn max_failed_nodes(&self, total: usize) -> usize {

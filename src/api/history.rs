@@ -67,3 +67,16 @@ pub struct LongestWait {
     /// How long the wait lasted, in seconds.
     pub seconds: i64,
 }
+
+/// A problem that has had its chat message.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct ReportedProblem {
+    /// Name of the node. The field is absent for a problem of the whole plan.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub node: String,
+    /// The reason, and the PodDisruptionBudget if there is one.
+    pub cause: String,
+    /// When the problem was reported.
+    pub at: Time,
+}

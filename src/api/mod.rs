@@ -37,7 +37,7 @@ pub use after_drain::{AfterDrain, Reboot, Then, WaitFor};
 pub use checks::{Check, CheckResult, CheckStatus, CheckedObjects};
 pub(crate) use duration::after;
 pub use duration::{DurationOrZero, PlanDuration};
-pub use history::{LastRun, LongestWait, PlanPhase};
+pub use history::{LastRun, LongestWait, PlanPhase, ReportedProblem};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
 pub use maintenance_status::{CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning};

@@ -112,5 +112,7 @@ reasons! {
         AwaitingNodePods,
         /// The Job `jobs.afterReturn` runs.
         AfterReturnJob,
+        /// The node is back, and still has a condition or a taint of `nodes.when`.
+        AwaitingRecovery,
     }
 }

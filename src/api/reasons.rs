@@ -225,6 +225,8 @@ reasons! {
         LeavingLoadBalancers,
         /// The node is Ready after its maintenance, and its DaemonSet pods, static pods or devices are not.
         AwaitingNodePods,
+        /// The node still has its signal after a reboot or another maintenance.
+        AwaitingRecovery,
         /// The node has reached its deadline, and the pods that are left are being deleted.
         DeletingPods,
         /// The kubelet had afterDrain.kubeletVersion already, or a newer version.
@@ -272,11 +274,11 @@ impl NodeReason {
             Blocked | ControlPlaneAtRisk | NodeNotReady | AwaitingDaemonSet | AwaitingControlPlane => true,
             PreflightOnly | AwaitingWindow | WindowTooShort | AwaitingHealth | AwaitingReplacements
             | AwaitingCapacity | AwaitingSoak | AwaitingCheck | AwaitingJob | AwaitingCanary
-            | AwaitingOtherPlan | CordonedByOther | UpToDate | ClaimedByOther | AwaitingSlot
-            | AwaitingDomain | CordonRefused | VolumesAttached | PodsMayReturn | PodsArrived
-            | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone | UncordonedByHand
-            | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed | CanaryFailed
-            | AwaitingSignal | SignalReturned | PlanEnded => false,
+            | AwaitingRecovery | AwaitingOtherPlan | CordonedByOther | UpToDate | ClaimedByOther
+            | AwaitingSlot | AwaitingDomain | CordonRefused | VolumesAttached | PodsMayReturn
+            | PodsArrived | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone
+            | UncordonedByHand | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed
+            | CanaryFailed | AwaitingSignal | SignalReturned | PlanEnded => false,
         }
     }
 }
@@ -346,6 +348,8 @@ reasons! {
         SignalReturned,
         /// A node has its label or its old version after its maintenance.
         NeedRemains,
+        /// New nodes need the plan run after run, probably because of their image.
+        NewNodesNeedPlan,
         /// `nodes.maxSignalled` can never be exceeded.
         NoSignalLimit,
         /// The run would end much sooner with `pace.order: Fastest`. This is a hint, and its event has the type Normal.

@@ -11,7 +11,7 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
-use super::{IntOrPercent, NodeSignal, name_rules, signals};
+use super::{IntOrPercent, NodeSignal, name_rules};
 
 /// The nodes of a plan, by labels or by names.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -22,8 +22,6 @@ use super::{IntOrPercent, NodeSignal, name_rules, signals};
     .message("nodes.selector and nodes.names exclude each other: set one of them"))]
 #[x_kube(validation = Rule::new("!has(self.whenNone) || has(self.selector)")
     .message("nodes.whenNone needs nodes.selector: a name without a node is taken for a typing mistake"))]
-#[x_kube(validation = Rule::new("!has(self.maxSignalled) || (has(self.when) && self.when.exists(signal, !has(signal.label)))")
-    .message(signals::NO_SIGNALS))]
 pub struct Nodes {
     /// Selects the nodes by their labels. The plan drains the nodes in the order of their names, unless pace sets another order.
     #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -40,7 +38,8 @@ pub struct Nodes {
     pub when: Vec<NodeSignal>,
     /// How many of the selected nodes may report a fault by a condition or a taint of nodes.when. While more nodes report a
     /// fault, the plan starts no node, because the fault detector may be wrong. Nodes that the plan keeps cordoned (state
-    /// KeptOut) count too. The value is a number, or a percentage, rounded up: 20% of 12 nodes is 3 nodes. Default: 20%.
+    /// KeptOut) count too. A plan with repeat: WhenNeeded also keeps at most this many nodes cordoned for labels.
+    /// The value is a number, or a percentage, rounded up: 20% of 12 nodes is 3 nodes. Default: 20%.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub max_signalled: Option<IntOrPercent>,
     /// What to do if the selector matches no node. Default: Stall.

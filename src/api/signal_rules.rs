@@ -23,7 +23,7 @@ impl DrainPlanSpec {
             })
             .or_else(|| is_endless.then(|| ENDLESS.to_owned()))
             .or_else(|| {
-                (self.nodes.max_signalled.is_some() && !self.nodes.watches_faults())
+                (self.nodes.max_signalled.is_some() && !self.nodes.watches_faults() && !self.is_standing())
                     .then(|| NO_SIGNALS.to_owned())
             })
     }

@@ -82,6 +82,9 @@ use super::{
 #[x_kube(validation = Rule::new("!has(self.repeat) || self.repeat != 'WhenNeeded' || (has(self.nodes.when) && size(self.nodes.when) > 0) || \
         (has(self.afterDrain) && has(self.afterDrain.kubeletVersion))")
     .message(signals::ENDLESS))]
+#[x_kube(validation = Rule::new("!has(self.nodes.maxSignalled) || (has(self.repeat) && self.repeat == 'WhenNeeded') || \
+        (has(self.nodes.when) && self.nodes.when.exists(signal, !has(signal.label)))")
+    .message(signals::NO_SIGNALS))]
 pub struct DrainPlanSpec {
     /// The nodes to drain. Set either selector or names.
     pub nodes: Nodes,

@@ -8,9 +8,9 @@ use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
 use super::{
-    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, Needs,
-    NodeCounts, NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind, WaitingFor,
-    enum_values, lenient, shared,
+    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, NeedState,
+    Needs, NodeCounts, NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind,
+    ReportedProblem, WaitingFor, enum_values, lenient, shared,
 };
 
 /// Types of conditions.
@@ -132,6 +132,9 @@ pub struct DrainPlanStatus {
     /// Internal: up to 100 nodes that a repeating plan has maintained within the last 24 hours.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub maintained: Vec<MaintainedNode>,
+    /// Internal: the problems that have had their chat message, for as long as they last.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub reported: Vec<ReportedProblem>,
     /// The Jobs of the nodes in progress, and Jobs of other nodes that have not ended.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub jobs: Vec<JobStatus>,
@@ -183,6 +186,12 @@ pub struct DrainPlanStatus {
 }
 
 impl DrainPlanStatus {
+    /// Returns what the plan does about a node that needs it.
+    #[must_use]
+    pub fn need_of(&self, node: &str) -> Option<NeedState> {
+        Some(self.needs.as_ref()?.node(node)?.state)
+    }
+
     /// Whether the plan has ended, or is between two runs.
     #[must_use]
     pub fn run_has_ended(&self) -> bool {

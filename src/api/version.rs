@@ -6,7 +6,7 @@ use std::fmt;
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct KubeletVersion<'a> {
     numbers: [u32; 3],
-    /// What a distribution adds, such as `+k3s1` or `-eks-1a2b3c`. Suffixes have no order.
+    /// What a distribution adds, such as `+k3s1` or `-eks-1a2b3c`. Only the revisions of k3s, RKE2 and k0s have an order.
     suffix: &'a str,
 }
 
@@ -37,7 +37,25 @@ impl<'a> KubeletVersion<'a> {
     /// Whether a kubelet is newer than this version.
     #[must_use]
     pub fn is_older_than(self, kubelet: &str) -> bool {
-        KubeletVersion::parse(kubelet).is_some_and(|kubelet| self.numbers < kubelet.numbers)
+        let Some(kubelet) = KubeletVersion::parse(kubelet) else { return false };
+        let revisions = ["k3s", "rke2r", "k0s."]
+            .into_iter()
+            .find_map(|name| self.revision(name).zip(kubelet.revision(name)));
+        let (own, other) = revisions.unwrap_or_default();
+        (self.numbers, own) < (kubelet.numbers, other)
+    }
+
+    /// Returns the number after the name of a distribution: 3 for `+rke2r3`.
+    fn revision(self, distribution: &str) -> Option<u32> {
+        self.suffix.get(1..)?.strip_prefix(distribution)?.parse().ok()
+    }
+
+    /// Returns the first minor version that an upgrade of a kubelet would leave out, such as `v1.33`.
+    #[must_use]
+    pub fn skipped_minor(self, kubelet: &str) -> Option<String> {
+        let [major, minor, _] = KubeletVersion::parse(kubelet)?.numbers;
+        let next = minor.checked_add(1)?;
+        (self.numbers > [major, next, u32::MAX]).then(|| format!("v{major}.{next}"))
     }
 
     /// Whether a kubelet needs no upgrade to this version.
@@ -80,6 +98,10 @@ mod tests {
             ("v1.35.9", "v1.35.10", false, true),
             ("v1.35.2", "v1.9.30", false, false),
             ("v1.35.2", "", false, false),
+            ("v1.35.2+rke2r1", "v1.35.2+rke2r3", false, true),
+            ("v1.35.2-k3s9", "v1.35.2+k3s10", false, true),
+            ("v1.35.3+rke2r1", "v1.35.2+rke2r3", false, false),
+            ("v1.35.2-eks-1", "v1.35.2-eks-2", false, false),
         ] {
             let version = KubeletVersion::parse(target).unwrap();
             let found = (version.matches(kubelet), version.is_older_than(kubelet));

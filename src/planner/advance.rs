@@ -17,7 +17,7 @@ use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
-use crate::api::{AfterDrain, NodeReason, StallReason};
+use crate::api::{AfterDrain, NodeReason, StallReason, WarningReason};
 use crate::cluster::Text;
 
 /// More nodes do not fit into a status.
@@ -159,11 +159,15 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let holds_nodes = ctx.claimed.contains_key(draft.uid());
     if draft.is_next_run_due() && draft.state.finished.is_some() && !holds_nodes && draft.stalled.is_none() {
+        let warning = standing::outdated_image(draft, ctx);
         let number = draft.state.run.checked_add(1).unwrap_or(1);
         let PlanState { last, missing, moved, job_attempts, maintained, .. } =
             std::mem::take(&mut draft.state);
         draft.state =
             PlanState { run: number, last, missing, moved, job_attempts, maintained, ..PlanState::default() };
+        if let Some(warning) = warning {
+            draft.state.warn(WarningReason::NewNodesNeedPlan, warning);
+        }
     }
 }
 

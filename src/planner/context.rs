@@ -46,7 +46,9 @@ pub struct Context<'a> {
     /// Claimed nodes whose release is not to be expected: the API server has not accepted it, or an order has a distant deadline.
     pub overdue_releases: HashSet<Text>,
     /// Nodes that are cordoned for a plan, will be, or were left cordoned by one.
-    pub cordoned: HashSet<Text>,
+    pub cordoned: BTreeSet<Text>,
+    /// The node that a plan would start now but for other plans, by the uid of the plan.
+    pub next_in_turn: HashMap<String, Text>,
     /// Nodes in progress of plans that wait for a maintenance. Their pods are down, or will be.
     pub going_down: BTreeSet<Text>,
     /// Those of them that are in maintenance.

@@ -39,6 +39,7 @@ pub use lifecycle::warnings::of_spec as warnings_of_spec;
 pub use messages::pod_message;
 pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};
+pub use report::news::{Notice, notices, record as record_news};
 pub use request::{Evict, JobAction, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 pub use state::claims::Claim;
 pub use state::marks::Mark;
@@ -106,7 +107,8 @@ pub fn decide(
         holders: BTreeMap::new(),
         without_deadline: HashSet::default(),
         overdue_releases: HashSet::default(),
-        cordoned: HashSet::default(),
+        cordoned: BTreeSet::new(),
+        next_in_turn: HashMap::default(),
         going_down: BTreeSet::new(),
         in_maintenance: BTreeSet::new(),
         abandoned_orders: Vec::new(),
@@ -127,8 +129,10 @@ pub fn decide(
     let mut cleanup = holders::find_holders(&mut ctx, &known, &plans.unreadable);
     holders::add_unwritten(&mut ctx, &known, &plans.nodes_being_written);
     cleanup.extend(surge::restore(&ctx, &known));
-    let mut drafts: Vec<PlanDraft<'_>> =
-        known.iter().map(|known| advance::advance(&mut ctx, known)).collect();
+    let in_turn = order::turns::in_turn(&known, cluster).into_iter();
+    let by_age: BTreeMap<usize, _> =
+        in_turn.map(|(age, known)| (age, advance::advance(&mut ctx, known))).collect();
+    let mut drafts: Vec<PlanDraft<'_>> = by_age.into_values().collect();
     let judged = drafts.iter().flat_map(|draft| draft.pods.values()).flat_map(|pods| &pods.pods);
     let mut follow_up = ctx.explainer.follow_up(judged.map(|judged| (&*judged.pod, &*judged.judgement)));
     follow_up.permissions.extend(deletions::permissions(&drafts, &ctx));

@@ -38,7 +38,7 @@ use crate::cluster::{self, Cluster, ObservedObject, OwnerRef, Text};
 use crate::memory::{ExpectedCourse, FirstSeen, Memory};
 use crate::planner::{
     Cache, Decision, Decisions, Evict, NodeChange, Plans, Request, Settings, StatusWrite, decide,
-    events_between,
+    events_between, record_news,
 };
 use budget_changes::{allows_eviction, scales_to_check};
 use eviction_pace::EvictionPace;
@@ -334,7 +334,7 @@ impl Reconciler {
 
     /// Queues a write of the status, if it has changed enough.
     fn write_status(&mut self, decision: &mut Decision, now: Now) {
-        let Some(status) = decision.status.take() else {
+        let Some(mut status) = decision.status.take() else {
             return self
                 .status_writes
                 .due(&decision.uid, now.steady)
@@ -349,8 +349,9 @@ impl Reconciler {
         if !self.tasks.begin(Task::Status(decision.uid.clone()), now.steady) {
             return;
         }
-        self.status_writes.begin(decision.uid.clone(), &status);
         let events = events_between(&decision.plan, plan.status.as_ref(), &status);
+        record_news(&plan, &mut status, &events, now.wall);
+        self.status_writes.begin(decision.uid.clone(), &status);
         let counted = self.memory.evictions.unreported();
         let write = StatusWrite { plan, status, counted, events };
         self.requests.push(Request::WriteStatus(Box::new(write)));

@@ -6,14 +6,8 @@
 {{- if not .Values.components.reboot }}
 {{- fail "reboot.plan.enabled needs components.reboot" }}
 {{- end }}
-{{- $labels := merge (dict "kubernetes.io/os" "linux") ($reboot.nodeSelector | default dict) }}
-{{- $spec := dict
-    "nodes" (dict "selector" (dict "matchLabels" $labels) "when" (list (dict "label" "drainplan.dev/reboot-required")))
-    "repeat" "WhenNeeded"
-    "onWindowEnd" "Finish"
-    "maxFailedNodes" 1
-    "timeouts" (dict "node" "30m" "maintenance" "20m")
-    "afterDrain" (dict "waitFor" "Reboot") }}
+{{- $spec := .Files.Get "reboot-plan.yaml" | fromYaml }}
+{{- $_ := merge $spec.nodes.selector.matchLabels ($reboot.nodeSelector | default dict) }}
 {{- $spec = mergeOverwrite $spec ($plan.spec | default dict) }}
 {{- if $spec.nodes.names }}
 {{- $_ := unset $spec.nodes "selector" }}

@@ -4,6 +4,9 @@
 #   kubectl drainplan status kernel-deadlock
 # The plan never ends, and acts at any time of the day. If a node does not become empty, the plan does not reboot it, and tries again
 # after an hour.
+#
+# By itself, node-problem-detector sets KernelDeadlock only when Docker hangs. For containerd, CRI-O and the kubelet, give it the
+# monitor manifests/node-problem-detector/runtime-hung.json, which sets RuntimeHung.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -46,6 +49,8 @@ spec:
         pool: workers
     when:
     - condition: KernelDeadlock
+      for: 5m
+    - condition: RuntimeHung
       for: 5m
     # The plan starts no node while more than 20% of the workers have the condition or are kept cordoned.
     maxSignalled: 20%

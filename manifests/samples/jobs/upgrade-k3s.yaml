@@ -4,8 +4,8 @@
 #   kubectl apply -f manifests/samples/jobs/upgrade-k3s.yaml
 #   kubectl get drainplans --watch
 # The plans start at once, on all nodes, and delete the data in emptyDir volumes. A node that has the version already is not touched.
-# If a Job fails, its node stays cordoned, and its plan fails. Do not skip a minor version. For the next version, delete both plans
-# and apply this file again.
+# If a Job fails, its node stays cordoned, and its plan fails. The plans start no node if the version is more than one minor
+# version ahead of a server. For the next version, delete both plans and apply this file again.
 #
 # For RKE2, change only these three places: the image is rancher/rke2-upgrade:v1.35.2-rke2r1, and the version is v1.35.2+rke2r1.
 #

@@ -4,28 +4,25 @@
 //! The address is a secret: no log line may have it, also none of a library.
 
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 use std::sync::mpsc::{SyncSender, sync_channel};
-use std::sync::{Arc, Mutex, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use anyhow::Context as _;
-use foldhash::HashMap;
 use http::StatusCode;
 use http::header::CONTENT_TYPE;
 use kube::ResourceExt as _;
 use kube::client::Body;
 use serde_json::{Value, json};
 
-use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, Reason, visible_line};
+use crate::api::{DrainPlan, DrainPlanStatus, visible_line};
 use crate::controller::transport::connection::web::WebClient;
-use crate::planner::{PlanEvent, Severity, Subject};
+use crate::planner::{Notice, PlanEvent, notices};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// The pauses before further attempts, if the receiver has certainly not shown the message.
 const RETRIES: [Duration; 3] = [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(20)];
 const MAX_QUEUED: usize = 100;
-/// A plan that is blocked or stalled again for the same reason gets no new message for so long.
-const COOLDOWN: Duration = Duration::from_mins(30);
 /// Discord accepts 2,000 characters.
 const MAX_CHARACTERS: usize = 1500;
 
@@ -42,17 +39,6 @@ pub struct NotifyOptions {
 pub struct Notifier {
     queue: Option<SyncSender<Value>>,
     cluster_name: Option<Arc<str>>,
-    /// When each plan, by uid and run, last had a message for a reason.
-    sent: Arc<Mutex<HashMap<(String, &'static str), Instant>>>,
-}
-
-/// What happened to a plan.
-#[derive(Debug, PartialEq, Eq)]
-struct Notice {
-    verb: &'static str,
-    /// The reason of a wait, which may come and go.
-    wait: Option<&'static str>,
-    sentence: String,
 }
 
 impl Notifier {
@@ -64,24 +50,12 @@ impl Notifier {
         let (queue, messages) = sync_channel(MAX_QUEUED);
         std::thread::Builder::new()
             .spawn(move || messages.iter().for_each(|message| deliver(&runtime, &file, &message)))?;
-        Ok(Self { queue: Some(queue), cluster_name: cluster_name.map(Into::into), sent: Arc::default() })
+        Ok(Self { queue: Some(queue), cluster_name: cluster_name.map(Into::into) })
     }
 
     /// Queues the messages about a status that was written, with its events.
     pub fn written(&self, before: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) {
-        if self.queue.is_none() || before.spec.preflight_only {
-            return;
-        }
-        let run = format!("{}/{}", before.uid().unwrap_or_default(), status.current_run());
-        let mut sent = self.sent.lock().unwrap_or_else(PoisonError::into_inner);
-        sent.retain(|_, at| at.elapsed() < COOLDOWN);
-        for Notice { verb, wait, sentence } in notices(before.status.as_ref(), status, events) {
-            if let Some(reason) = wait {
-                if sent.contains_key(&(run.clone(), reason)) {
-                    continue;
-                }
-                sent.insert((run.clone(), reason), Instant::now());
-            }
+        for Notice { verb, sentence } in notices(before, status, events) {
             let run = status.run.map(|run| format!(", run {run},")).unwrap_or_default();
             let plan = before.name_any();
             self.say(Some(&plan), &format!("DrainPlan {plan}{run} {verb}"), &sentence);
@@ -96,54 +70,6 @@ impl Notifier {
             tracing::warn!(plan, title, "a notification is dropped: {MAX_QUEUED} wait for the receiver");
         }
     }
-}
-
-/// Returns the start of a run, and the most important kind of the other events.
-fn notices(old: Option<&DrainPlanStatus>, new: &DrainPlanStatus, events: &[PlanEvent]) -> Vec<Notice> {
-    // A repeating plan often finds no node that needs it.
-    let is_stalled = new.needs.is_some() && new.stalled_reason().is_some();
-    if new.run_has_ended() && !is_stalled && new.node_counts.as_ref().is_none_or(|counts| counts.total == 0) {
-        return Vec::new();
-    }
-    let is_new_run = new.started_at.is_some()
-        && old.is_none_or(|old| old.started_at.is_none() || old.current_run() != new.current_run());
-    let start = new
-        .node_counts
-        .as_ref()
-        .filter(|_| is_new_run && !new.run_has_ended() && new.phase == Some(PlanPhase::Running));
-    let needs = new.needs.as_ref().map(|needs| format!("; {needs}")).unwrap_or_default();
-    let start =
-        start.map(|counts| Notice { verb: "has started", wait: None, sentence: format!("{counts}{needs}") });
-    let ranked = events.iter().filter(|event| event.subject == Subject::Plan).filter_map(|event| {
-        let (rank, verb, wait) = match event.reason {
-            "Completed" => (0, "has completed", None),
-            "Failed" => (0, "has failed", None),
-            reason if new.stalled_reason() == Some(reason) => (1, "is stalled", Some(reason)),
-            _ if event.severity == Severity::Warning && event.action == "Wait" => {
-                (2, "is blocked", Some(cause(new, events, event)))
-            }
-            _ => return None,
-        };
-        Some((rank, Notice { verb, wait, sentence: event.note.clone() }))
-    });
-    let ranked: Vec<(i32, Notice)> = ranked.collect();
-    let best = ranked.iter().map(|(rank, _)| *rank).min();
-    start
-        .into_iter()
-        .chain(ranked.into_iter().filter(|(rank, _)| Some(*rank) == best).map(|(_, notice)| notice))
-        .collect()
-}
-
-/// Returns the reason of a wait. For a blocked node it is that of its worst pod.
-fn cause(status: &DrainPlanStatus, events: &[PlanEvent], event: &PlanEvent) -> &'static str {
-    // The node gets the same event as the plan.
-    let node = events.iter().find_map(|twin| match &twin.subject {
-        Subject::Node { name, .. } if twin.reason == "NodeBlocked" && twin.note == event.note => {
-            status.nodes.iter().find(|node| node.name == *name)
-        }
-        _ => None,
-    });
-    node.and_then(|node| Reason::parse(&node.waiting.first()?.reason)).map_or(event.reason, Reason::as_str)
 }
 
 /// Returns the JSON for a message. Slack shows the block, which is never parsed. Its relatives show the text, as code.
@@ -253,7 +179,8 @@ mod tests {
             serde_json::from_value::<DrainPlanStatus>(status).unwrap()
         };
         let verbs = |old: Option<&DrainPlanStatus>, new: &DrainPlanStatus| {
-            notices(old, new, &events_between("p", old, new))
+            let plan = json!({"metadata": {"name": "p"}, "spec": {"nodes": {"names": ["a"]}}, "status": old});
+            notices(&serde_json::from_value(plan).unwrap(), new, &events_between("p", old, new))
                 .into_iter()
                 .map(|notice| notice.verb)
                 .collect::<Vec<_>>()

@@ -124,7 +124,7 @@ fn reached_its_deadline(spec: &DrainPlanSpec, state: &NodeState) -> bool {
 }
 
 /// Whether a node can take pods. All its own pods count, because nothing says which of them an earlier maintenance has broken.
-fn is_healthy(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node) -> bool {
+pub fn is_healthy(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node) -> bool {
     let ignores_pods = spec.after_drain.as_ref().is_some_and(|after| after.await_node_pods == Some(false));
     node.is_ready()
         && !node.lacks_network()

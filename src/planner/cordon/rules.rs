@@ -6,6 +6,7 @@ use super::keepers::{self, Keeper};
 use crate::api::{DrainPlan, NodeSignal, WhenCordoned};
 use crate::cluster::Node;
 use crate::planner::state::claims::Claim;
+use crate::planner::state::record;
 use crate::planner::state::selection::shows;
 
 /// A plan or a command that takes a node.
@@ -47,6 +48,11 @@ impl<'a> Claimant<'a> {
         let spec = &self.plan.spec;
         keepers::of(self.node).into_iter().find(|keeper| match keeper {
             Keeper::Foreign | Keeper::Command => spec.skips_cordoned(),
+            Keeper::Signal { plan, .. }
+                if self.is(plan) && record::failed_drain(self.node, plan).is_some() =>
+            {
+                false
+            }
             Keeper::Signal { signals, .. }
                 if signals.iter().any(|signal| self.repairs(signal) && shows(self.node, signal)) =>
             {

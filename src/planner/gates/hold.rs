@@ -15,6 +15,8 @@ pub struct Hold {
     pub is_upcoming: bool,
     /// Whether the workers of an upgrade wait, if the node belongs to the control plane.
     pub delays_workers: bool,
+    /// Whether the plans that come later in turn must not prolong the wait.
+    pub keeps_turn: bool,
     /// The message for a node that fails with this hold, if `message` would no longer be true.
     pub if_failed: Option<String>,
 }
@@ -66,7 +68,16 @@ pub enum Moment {
 
 impl Hold {
     pub fn new(reason: NodeReason, scope: Scope, ends: Ends, message: String) -> Self {
-        Self { reason, message, scope, ends, is_upcoming: true, delays_workers: true, if_failed: None }
+        Self {
+            reason,
+            message,
+            scope,
+            ends,
+            is_upcoming: true,
+            delays_workers: true,
+            keeps_turn: false,
+            if_failed: None,
+        }
     }
 }
 

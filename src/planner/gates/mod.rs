@@ -13,6 +13,7 @@ pub mod domain;
 mod earlier_jobs;
 pub mod health;
 pub mod hold;
+mod other_plans;
 pub mod replacements;
 pub mod round;
 pub mod shared_checks;
@@ -69,6 +70,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("foreign cordon", &[Choice], EachNode(|c| unavailable::cordoned(c.draft, c.node))),
     Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),
     Gate("Job placement", &[Preflight, Choice], EachNode(|c| unavailable::not_admitted(c.draft, c.node))),
+    Gate("skipped version", &[Preflight, Choice], EachNode(|c| version_skew::skips_minor(c.draft, c.ctx, c.node))),
     Gate("blocked pods", &[Preflight, Choice], EachNode(|c| blocked_pods::hold(c.draft, c.ctx, c.node, &mut c.pods))),
     Gate("control plane", &[Preflight, Queue, Start, Maintenance], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
     Gate("upgrade order", &[Queue, Start], EachNode(|c| control_plane::hold_worker(c.draft, c.ctx, c.node, c.round.member.as_ref()?))),
@@ -79,6 +81,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
     Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.ctx, c.node))),
+    Gate("nodes kept out", &[Queue, Start], EachNode(|c| slots::kept_out(c.draft, c.ctx, c.node, &c.round.in_progress))),
     Gate("node health", &[Queue, Start], EachNode(|c| c.draft.health.hold(c.node))),
     Gate("replacements", &[Queue, Start], EachNode(|c| c.round.replacements.hold(c.draft, c.ctx, c.node))),
     Gate("space for owners", &[Start], EachNode(|c| c.round.space_for_owners(c.draft, c.ctx, c.node))),
@@ -90,6 +93,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("shared checks", &[Start], Once(shared_checks::hold)),
     Gate("checks", &[Start], Once(checks::hold)),
     Gate("window", &[Queue, Start], EachNode(|c| window::hold(c.draft, c.ctx))),
+    Gate("other plans", &[Start], EachNode(|c| c.round.other_plans(c.draft, c.ctx, c.node))),
     Gate("capacity", &[Start], EachNode(|c| c.round.capacity(c.draft, c.ctx, c.node))),
 ]};
 

@@ -25,6 +25,7 @@ use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::moved_owners;
+use crate::planner::state::plan_state::PlanState;
 
 /// A replacement is overdue after twice the usual time of its owner's pods, and this much for its image.
 const MARGIN: SignedDuration = SignedDuration::from_secs(30);
@@ -55,13 +56,13 @@ impl Replacements {
             return held;
         }
         let mut is_too_new = false;
-        for (owner, awaited) in short_owners(draft, ctx) {
+        for (owner, awaited) in short_owners(draft, ctx, &draft.state) {
             if owner.gone_since.is_some() {
-                return Self { all: Some(describe(ctx, owner, awaited)), ..Self::default() };
+                return Self { all: Some(describe(ctx, "this plan", owner, awaited)), ..Self::default() };
             }
             let pods = draft.plan.spec.is_fastest().then(|| Pods::of(draft, ctx, owner));
             let Some(pods) = pods.filter(|pods| pods.start_as_usual(ctx, awaited)) else {
-                let why = describe(ctx, owner, awaited);
+                let why = describe(ctx, "this plan", owner, awaited);
                 let why = if draft.plan.spec.is_fastest() { messages::unusual_start(&why) } else { why };
                 return Self { all: Some(why), ..Self::default() };
             };
@@ -90,7 +91,7 @@ impl Replacements {
     pub fn hold(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
         let own = || {
             let ShortOwner { owner, awaited, message } = &**self.nodes.get(&node.name)?;
-            Some(message.get_or_init(|| describe(ctx, owner, *awaited)).clone())
+            Some(message.get_or_init(|| describe(ctx, "this plan", owner, *awaited)).clone())
         };
         self.all.clone().or_else(own).map(|message| self.waiting(draft, ctx, message))
     }
@@ -102,20 +103,22 @@ impl Replacements {
         };
         let are_starting = || {
             draft.state.in_progress().next().is_some()
-                || (ctx.is_before(overdue_at(draft, ctx)) && short_owners(draft, ctx).all(will_have))
+                || (ctx.is_before(overdue_at(&draft.state, ctx))
+                    && short_owners(draft, ctx, &draft.state).all(will_have))
         };
         let ends = Ends::by_itself_if(*self.are_starting.get_or_init(are_starting));
         Hold::new(NodeReason::AwaitingReplacements, Scope::NodeAndLater, ends, message)
     }
 }
 
-fn describe(ctx: &Context<'_>, owner: &MovedOwner, awaited: i32) -> String {
+/// Says which pods an owner lacks after the evictions of a plan.
+pub fn describe(ctx: &Context<'_>, plan: &str, owner: &MovedOwner, awaited: i32) -> String {
     let lacks = match owner.gone_since {
         Some(_) => format!("{} {} was deleted, and may be created again", owner.kind, owner.name),
         None => ctx.explainer.lacks(&moved_owners::reference(owner), awaited),
     };
     format!(
-        "pods that this plan moved are not back (pace.awaitReplacements), namespace {}: {lacks}",
+        "pods that {plan} moved are not back (pace.awaitReplacements), namespace {}: {lacks}",
         owner.namespace
     )
 }
@@ -207,8 +210,7 @@ pub fn hold_back_pods(draft: &PlanDraft<'_>, ctx: &Context<'_>, since: Timestamp
 
 /// Returns when the replacements have had their time to start. It counts from the end of the last node, not from the creation of a
 /// pod: a pod that is deleted every few minutes is always young.
-fn overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
-    let state = &draft.state;
+pub fn overdue_at(state: &PlanState, ctx: &Context<'_>) -> Timestamp {
     let ended = state.nodes.values().filter_map(|node| node.finished_at);
     let released =
         state.yielded.iter().map(|node| node.at.0).chain(state.unanswered.iter().map(|node| node.at.0));
@@ -219,12 +221,13 @@ fn overdue_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Timestamp {
 }
 
 /// Returns the owners with too few available pods, and how many each needs.
-fn short_owners<'r>(
+pub fn short_owners<'r>(
     draft: &'r PlanDraft<'_>,
     ctx: &'r Context<'_>,
+    evicting: &'r PlanState,
 ) -> impl Iterator<Item = (&'r Arc<MovedOwner>, i32)> {
     let cordoned = cordoned_for(draft, ctx);
-    let owners = draft.state.moved.values();
+    let owners = evicting.moved.values();
     let short = owners.filter_map(|owner| Some((owner, moved_owners::awaited_pods(ctx, owner)?)));
     short.filter(move |(owner, awaited)| {
         owner.gone_since.is_some() || !waits_for_this_plan(ctx, &cordoned, owner, *awaited)

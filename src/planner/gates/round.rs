@@ -2,6 +2,7 @@
 
 use super::capacity::Capacity;
 use super::hold::{Hold, Scope};
+use super::other_plans::OtherPlans;
 use super::replacements::Replacements;
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
@@ -22,6 +23,7 @@ pub struct Round<'a> {
     pub is_incomplete: bool,
     pub precedence: Precedence,
     pub replacements: Replacements,
+    pub other_plans: Option<OtherPlans>,
     /// The answers of the gates that are asked once, by their row.
     pub answers: Vec<Option<Hold>>,
     /// The first class with a node that later classes must not pass, and its hold.
@@ -41,6 +43,12 @@ impl<'a> Round<'a> {
     /// Returns what the fastest order knows about the budgets.
     pub fn ranking(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>) -> &mut Ranking<'a> {
         self.ranking.get_or_insert_with(|| Ranking::of(draft, ctx))
+    }
+
+    /// Holds a node for the work of other plans.
+    pub fn other_plans(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+        let others = self.other_plans.get_or_insert_with(|| OtherPlans::of(draft, ctx));
+        others.hold(draft, ctx, node, self.in_progress.len())
     }
 
     /// Holds a node while the status has no space for the owners of its pods.

@@ -6,6 +6,7 @@ use super::hold::{Ends, Hold, Scope};
 use crate::api::NodeReason;
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
@@ -71,7 +72,7 @@ fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Op
 pub fn cordon_limit(ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let limit = ctx.max_cordoned();
     let is_full = ctx.cordoned.len() >= limit && !ctx.cordoned.contains(&node.name);
-    is_full.then(|| waiting(ctx, messages::too_many_cordoned(ctx.cordoned.len(), limit)))
+    is_full.then(|| waiting(ctx, messages::too_many_cordoned(&ctx.cordoned, limit)))
 }
 
 /// Holds a node while the status has no space for its DaemonSet pods and static pods.
@@ -83,4 +84,17 @@ pub fn space_for_pods(
 ) -> Option<Hold> {
     let fit = daemon_pods::fit(&draft.plan.spec, ctx.cluster, node, in_progress);
     (!fit).then(|| waiting(ctx, messages::too_many_node_pods(in_progress)))
+}
+
+/// Holds a node that a standing plan would keep out beyond `nodes.maxSignalled`, once its nodes in progress have ended.
+pub fn kept_out(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, in_progress: &[Text]) -> Option<Hold> {
+    if !draft.plan.spec.keeps_nodes_out() {
+        return None;
+    }
+    let limit = draft.plan.spec.max_signalled(draft.needs.as_ref()?.selected);
+    let kept = ctx.cluster.marked_nodes().filter(|node| keepers::is_kept_by(node, draft.name()));
+    let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
+    let out: BTreeSet<&Text> = kept.map(|node| &node.name).chain(claimed).chain(in_progress).collect();
+    let is_full = out.len() >= limit && !out.contains(&node.name);
+    is_full.then(|| waiting(ctx, messages::too_many_kept_out(&Vec::from_iter(out), limit)))
 }

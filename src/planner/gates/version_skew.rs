@@ -57,6 +57,17 @@ pub fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
     Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
 }
 
+/// Holds a control-plane node whose upgrade would leave out a minor version. Kubernetes supports that only for workers.
+pub fn skips_minor(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    if !ctx.cluster.is_control_plane(&node.name) {
+        return None;
+    }
+    let target = draft.plan.spec.target_version()?;
+    let message =
+        messages::skips_minor(target, &node.kubelet_version, &target.skipped_minor(&node.kubelet_version)?);
+    Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
+}
+
 /// Whether a plan is in a run, or starts one as soon as a node needs it.
 fn will_run(known: &KnownPlan) -> bool {
     known.is_active() || (known.plan.spec.is_standing() && known.plan.metadata.deletion_timestamp.is_none())

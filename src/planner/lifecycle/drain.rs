@@ -2,6 +2,7 @@
 
 use jiff::Timestamp;
 
+use super::early_reboot;
 use super::jobs::{self, Unfinished};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
@@ -18,6 +19,7 @@ use crate::planner::pods::{accepted_returns, deletions, judge, operators, return
 use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
+use crate::planner::windows::window_state::grace;
 use crate::planner::{messages, needs};
 
 /// What keeps a cordoned node in the phase Draining.
@@ -168,7 +170,8 @@ impl Drain<'_, '_> {
         }
         let Some(left) = self.left(&mut step.state, pods) else {
             step.warning = accepted_returns::warning(draft, ctx, &node.name);
-            return maintenance::begin(draft, ctx, node, &mut step.state);
+            let rebooted = early_reboot::step(&draft.plan.spec, ctx, node, &mut step.state, deadline);
+            return rebooted.unwrap_or_else(|| maintenance::begin(draft, ctx, node, &mut step.state));
         };
         let next = if ctx.now >= deadline {
             Some(self.at_deadline(step, &left, pods))
@@ -225,6 +228,13 @@ impl Drain<'_, '_> {
         let Self { draft, ctx, node, since, .. } = self;
         if let Some(why) = command_end::reason(ctx, since, pods) {
             return Some(Next::Fail(NodeReason::Blocked, why));
+        }
+        let timeout = draft.plan.spec.node_timeout().value();
+        let had_its_time =
+            !draft.plan.spec.suspend && ctx.now.duration_until(self.deadline) <= grace(timeout);
+        if draft.must_stop_for_window() && had_its_time && draft.window.next_cuts_off(timeout) {
+            // Otherwise the node would use up each window, and never reach its deadline.
+            return Some(Next::Fail(NodeReason::TimedOut, pods.timed_out()));
         }
         if !draft.allows_evictions() {
             return draft.must_stop_for_window().then_some(Next::Requeue(Requeue::GivenUp));

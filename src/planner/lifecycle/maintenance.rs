@@ -24,6 +24,7 @@ use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch::has_drained_label;
 use crate::planner::state::plan_state::{NodeState, has_changed};
 use crate::planner::state::seconds::as_stored;
+use crate::planner::state::selection::fault_on;
 
 /// How many start-up taints of a node a status remembers.
 const MAX_TAINTS: usize = 10;
@@ -155,6 +156,14 @@ fn time_out(
     stage: NodeStage,
     awaited: &str,
 ) -> Next {
+    if stage == NodeStage::AwaitingRecovery
+        && let Some(fault) = node.and_then(|node| fault_on(spec, node))
+    {
+        let message = messages::not_repaired(&step.name, fault);
+        (step.state.maintenance.signal_returned, step.state.canary) = (true, None);
+        step.warning = Some((WarningReason::SignalReturned, message.clone()));
+        return Next::KeepOut(message);
+    }
     let timeout = spec.maintenance_timeout();
     let is_ordered = step.state.maintenance.ordered.is_some();
     let is_broken = node.is_some_and(|node| {

@@ -6,7 +6,9 @@ use jiff::Timestamp;
 
 use super::jobs::{self, Unfinished};
 use super::step::Step;
-use crate::api::{DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeStage, Then, WaitFor, after, names};
+use crate::api::{
+    DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeSignal, NodeStage, Then, WaitFor, after, names,
+};
 use crate::cluster::{Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::cordon::claim::{self, Wanted};
@@ -22,6 +24,7 @@ use crate::planner::state::marks;
 use crate::planner::state::node_patch::has_drained_label;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::{as_stored, next_second};
+use crate::planner::state::selection::fault_on;
 use crate::planner::{gates, messages};
 
 /// How many bytes of the reason for a delayed reboot a status shows.
@@ -77,7 +80,7 @@ pub struct Maintenance<'s, 'a> {
     pub deadline: Timestamp,
 }
 
-impl Maintenance<'_, '_> {
+impl<'s> Maintenance<'s, '_> {
     /// Does what the stage of a node asks for, and patches the node if it goes on waiting.
     pub fn advance(self, step: &mut Step) -> Progress {
         let arrived = self.arrived_pods(step);
@@ -103,6 +106,11 @@ impl Maintenance<'_, '_> {
         };
         let (stage, reason, awaited) = match self.after_return(step, progress) {
             Progress::Waiting(stage, reason, awaited) => (stage, reason, awaited),
+            Progress::Over(event) if let Some(fault) = self.remaining_fault() => (
+                NodeStage::AwaitingRecovery,
+                Some(NodeReason::AwaitingRecovery),
+                messages::fault_remains(&event, fault),
+            ),
             Progress::Failed(stage, why) if self.awaits_claim() => (stage, None, why),
             end => return end,
         };
@@ -124,6 +132,13 @@ impl Maintenance<'_, '_> {
     pub fn awaits_claim(self) -> bool {
         Claim::on(self.node).is_none_or(|claim| claim.uid != self.draft.uid())
             && !self.ctx.memory.refused_cordons.contains_key(&self.node.name)
+    }
+
+    /// Returns the fault that delays the uncordon of a node that is back. An uncordon by a person ends that wait.
+    fn remaining_fault(self) -> Option<&'s NodeSignal> {
+        let will_uncordon =
+            self.spec.then() == Some(Then::Uncordon) && (self.node.unschedulable || self.awaits_claim());
+        if will_uncordon { fault_on(self.spec, self.node) } else { None }
     }
 
     fn stage(self, step: &mut Step) -> Stage {
@@ -344,7 +359,8 @@ impl Maintenance<'_, '_> {
             return Progress::Over(format!("{event}{ready}"));
         };
         if may_uncordon && matches!(problem, NotHealthy::NotReady(_)) && !state.maintenance.uncordoned_early {
-            state.maintenance.uncordoned_early = is_needed_by_evicted_pods(draft, ctx, node);
+            state.maintenance.uncordoned_early =
+                self.remaining_fault().is_none() && is_needed_by_evicted_pods(draft, ctx, node);
         }
         let message =
             messages::awaiting_node_pods(event, &problem.describe(time), state.maintenance.uncordoned_early);

@@ -3,6 +3,7 @@
 pub mod command_end;
 pub mod devices;
 pub mod drain;
+mod early_reboot;
 pub mod in_progress;
 pub mod job_requests;
 pub mod jobs;

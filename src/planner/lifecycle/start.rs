@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::early_reboot;
 use super::transition::{self, Next};
 use super::warnings;
 use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after};
@@ -125,6 +126,9 @@ fn start_candidates<'c>(
         if let Some(hold) = hold {
             if starts_now {
                 round.count_hold(draft, ctx, &node, &hold);
+                if hold.keeps_turn {
+                    ctx.next_in_turn.entry(draft.uid().to_owned()).or_insert_with(|| node.name.clone());
+                }
             }
             if (has_slot || too_short.is_some()) && matches!(hold.scope, Scope::Plan | Scope::NodeAndLater) {
                 shared = Some(hold.clone());
@@ -173,6 +177,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     } else if canary::is_needed(draft, ctx, &node.name) {
         state.canary = Some(CanaryPhase::Observed);
     }
+    early_reboot::remember(&draft.plan.spec, node, &mut state);
     control_plane::warn_of_skew(draft, ctx, &node.name);
     for (reason, warning) in warnings::of(draft, ctx, node, draft.pods.get(&node.name)) {
         draft.state.warn(reason, warning);
@@ -252,7 +257,10 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
         return;
     }
     let since = *draft.state.idle_since.insert(before.unwrap_or(ctx.now));
-    let timeout = draft.plan.spec.idle_timeout().value().saturating_add(ctx.memory.watch_gaps.since(since));
+    let timeout = draft
+        .window
+        .idle_time(draft.plan.spec.idle_timeout().value())
+        .saturating_add(ctx.memory.watch_gaps.since(since));
     let until = draft.window.idle_until(since, timeout);
     let fails_at = Some(until).filter(|at| draft.window.changes().all(|closes| *at < closes));
     draft.fails_at = fails_at.filter(|_| !ctx.is_before(after(since, SHORT_IDLING)));

@@ -18,7 +18,7 @@ pub enum Next {
     Done(Option<String>),
     /// It needs no upgrade, and is done without a start.
     UpToDate(String),
-    /// It is empty and gets no maintenance, because its fault has come back after the last one.
+    /// It stays cordoned, because its fault has outlasted a maintenance, or has come back.
     KeepOut(String),
     Fail(NodeReason, String),
     /// Its Node object is gone, or somebody else has cordoned it.

@@ -3,6 +3,7 @@
 mod checks_and_jobs;
 mod maintenance;
 mod needs;
+mod other_plans;
 mod outage;
 mod room;
 mod surge;
@@ -11,6 +12,7 @@ mod versions;
 pub use checks_and_jobs::*;
 pub use maintenance::*;
 pub use needs::*;
+pub use other_plans::*;
 pub use outage::*;
 pub use room::*;
 pub use surge::*;
@@ -228,15 +230,6 @@ pub fn protected_too_long(message: &str, timeout: &PlanDuration) -> String {
 /// The status cannot hold more owners of moved pods.
 pub fn too_many_moved(owners: usize) -> String {
     format!("pods of {} are being moved, and the status has no space for more", count(owners, "owner"))
-}
-
-/// Too many nodes are cordoned for plans.
-pub fn too_many_cordoned(cordoned: usize, limit: usize) -> String {
-    format!(
-        "{} {} cordoned for plans, and the controller's flag --max-cordoned-nodes allows {limit}",
-        count(cordoned, "node"),
-        plural(cordoned, "is", "are")
-    )
 }
 
 /// Some pods cannot be evicted. `first` is a sentence about one of them.

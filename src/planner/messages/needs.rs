@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use crate::api::words::{count, instant, list, plural};
-use crate::api::{NeedState, Needs, NodeNeed};
+use crate::api::{NeedState, Needs, NodeNeed, NodeSignal};
 use crate::cluster::Text;
 
 /// The cause of a node that lacks the target version.
@@ -107,7 +107,7 @@ pub fn no_signal_limit(limit: usize, selected: usize) -> String {
 pub fn maintenance_has_failed(nodes: &[Text]) -> String {
     let first = nodes.first().map_or("", AsRef::as_ref);
     format!(
-        "the maintenance of {} has failed, and might break the next node too. No run starts until the spec changes, or {} deleted or \
+        "the maintenance of {} has failed, and might break the next node too, so correct the cause first. No run starts until the spec changes, or {} deleted or \
          uncordoned by hand (kubectl uncordon {first})",
         list(nodes),
         plural(nodes.len(), "the node is", "these nodes are")
@@ -131,4 +131,48 @@ pub fn signal_returned(node: &str) -> String {
         "node {node} reports a fault again within 24 hours of its repair, so the plan drains the node and keeps it cordoned. When \
          the node is healthy, run: kubectl uncordon {node}"
     )
+}
+
+/// A node is back from its maintenance with a fault.
+pub fn fault_remains(event: &str, fault: &NodeSignal) -> String {
+    format!("{event}; waits until the {fault} has cleared")
+}
+
+/// The maintenance has not ended the fault of a node.
+pub fn not_repaired(node: &str, fault: &NodeSignal) -> String {
+    format!(
+        "node {node} still has the {fault} after its maintenance, so the plan keeps it cordoned. When the node is healthy, run: \
+         kubectl uncordon {node}"
+    )
+}
+
+/// A standing plan keeps as many nodes cordoned as it may.
+pub fn too_many_kept_out(nodes: &[impl AsRef<str>], limit: usize) -> String {
+    let names = if nodes.is_empty() { String::new() } else { format!(" ({})", list(nodes)) };
+    format!(
+        "the plan keeps {} cordoned{names}, and nodes.maxSignalled allows {limit}. To let the plan drain the next node, uncordon or \
+         delete a node, or raise nodes.maxSignalled",
+        count(nodes.len(), "node")
+    )
+}
+
+/// Nodes need the plan as soon as they join.
+pub fn new_nodes_need_plan(node: &str, cause: &str) -> String {
+    format!(
+        "new nodes need the plan run after run, now {node} ({cause}). The likely cause is the node image: update the image from \
+         which new machines are created"
+    )
+}
+
+/// Names the nodes that need a plan and are not Ready, if there are any.
+pub fn dead_nodes(nodes: &[&NodeNeed]) -> Option<String> {
+    let names: Vec<&str> = nodes.iter().map(|node| node.name.as_str()).collect();
+    Some(format!(
+        "{} {} the plan ({}), but {} not Ready. Evicted pods would never finish terminating there: repair or delete {}",
+        list(&names),
+        plural(nodes.len(), "needs", "need"),
+        nodes.first()?.cause,
+        plural(nodes.len(), "is", "are"),
+        plural(nodes.len(), "the node", "the nodes")
+    ))
 }

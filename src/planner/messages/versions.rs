@@ -38,3 +38,11 @@ pub fn target_too_new(target: KubeletVersion<'_>, member: &str, version: &str) -
          control plane before the workers get {target}"
     )
 }
+
+/// The upgrade of a control-plane node would leave out a minor version.
+pub fn skips_minor(target: KubeletVersion<'_>, version: &str, skipped: &str) -> String {
+    format!(
+        "a control-plane node cannot go from {version} to {target}, because that skips a minor version: upgrade to {skipped} first \
+         (afterDrain.kubeletVersion)"
+    )
+}

@@ -59,6 +59,9 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         let message = messages::too_many_signals(&survey.faulty, &survey.kept_out, survey.selected, limit);
         draft.stall(StallReason::TooManySignals, message);
         draft.state.idle_since = None;
+    } else if spec.may_keep_nodes_out() && survey.kept_out.len() >= limit && !survey.wanted.is_empty() {
+        draft.stall(StallReason::TooManySignals, messages::too_many_kept_out(&survey.kept_out, limit));
+        draft.state.idle_since = None;
     }
     draft.needs = Some(survey);
 }

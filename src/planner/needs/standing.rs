@@ -14,11 +14,13 @@ use crate::planner::messages;
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::record::Record;
+use crate::planner::state::record::{Outcome, Record};
 use crate::planner::state::seconds::as_stored;
 
 /// How many records one decision writes.
 pub const MAX_RECORDS: usize = 20;
+/// A need that shows so soon after the creation of a Node has come with its machine.
+const FIRST_BOOT: jiff::SignedDuration = jiff::SignedDuration::from_hours(1);
 
 /// Returns why a standing plan would start no run now. Stalls and `suspend` have their own words.
 pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
@@ -56,6 +58,24 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
     None
 }
 
+/// Returns a warning if a node has needed the plan since it joined, and the run that has ended had a new node too.
+pub fn outdated_image(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
+    let (status, needs) = (draft.plan.status.as_ref()?, draft.needs.as_ref()?);
+    let earlier_start = status.earlier_runs.iter().filter_map(|run| Some(run.started_at.as_ref()?.0)).max();
+    let earlier_start = earlier_start.or(draft.plan.metadata.creation_timestamp.as_ref().map(|at| at.0));
+    let mut done = draft.state.nodes.iter().filter(|(_, state)| state.was_done());
+    // An autoscaler may have removed its node again.
+    if !done.any(|(name, _)| ctx.cluster.node(name).is_none_or(|node| node.created > earlier_start)) {
+        return None;
+    }
+    needs.status.nodes.iter().find_map(|need| {
+        let created = ctx.cluster.node(&need.name)?.created?;
+        let came_with_need =
+            Some(created) > draft.state.started_at && need.since.0 <= after(created, FIRST_BOOT);
+        came_with_need.then(|| messages::new_nodes_need_plan(&need.name, &need.cause))
+    })
+}
+
 /// Returns the patch that stores the result of a node that has ended, unless the node has it.
 pub fn record(
     draft: &PlanDraft<'_>,
@@ -65,7 +85,7 @@ pub fn record(
 ) -> Option<Request> {
     let state = draft.written.node(&node.name)?;
     // A failure must also stop the plan if git creates it again.
-    if !draft.plan.spec.is_standing() || (draft.is_being_deleted() && !state.maintenance_failed()) {
+    if !draft.repeats() || (draft.is_being_deleted() && !state.maintenance_failed()) {
         return None;
     }
     let before = Record::on(node, draft.name());
@@ -81,13 +101,27 @@ pub fn record(
         return None;
     }
     let at = state.finished_at.unwrap_or(as_stored(ctx.now).0);
-    Some(Record::of(&draft.plan.spec, (&state, at), node, stays_cordoned, before)?.write(node, draft.name()))
+    let spec = &draft.plan.spec;
+    if !spec.is_standing() {
+        // A plan for each window only needs to know which nodes go last.
+        let result = match state.phase {
+            NodePhase::Failed if state.started_at.is_some() && state.drained_at.is_none() => {
+                Outcome::DrainFailed
+            }
+            NodePhase::Done if before?.result == Outcome::DrainFailed => Outcome::Done,
+            _ => return None,
+        };
+        return Some(Record::new(result, at).write(node, draft.name()));
+    }
+    let stays_cordoned =
+        stays_cordoned || (state.phase == NodePhase::Failed && keepers::is_kept_by(node, draft.name()));
+    Some(Record::of(spec, (&state, at), node, stays_cordoned, before)?.write(node, draft.name()))
 }
 
 /// Stores the results of nodes that have failed without a claim. The others get theirs before their release.
 pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let written = &draft.written;
-    if !draft.plan.spec.is_standing() || written.recorded_run == Some(written.run) {
+    if !draft.repeats() || written.recorded_run == Some(written.run) {
         return;
     }
     let listed =
@@ -95,10 +129,13 @@ pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let failed =
         listed.chain(written.unlisted.failed.iter()).filter_map(|name: &Text| ctx.cluster.node(name));
     let unclaimed = failed.filter(|node| Claim::on(node).is_none_or(|claim| claim.uid != draft.uid()));
-    let patches =
-        unclaimed.filter_map(|node| record(draft, ctx, node, keepers::is_kept_by(node, draft.name())));
+    let patches = unclaimed.filter_map(|node| record(draft, ctx, node, false));
     let patches: Vec<Request> = patches.take(MAX_RECORDS).collect();
-    if patches.is_empty() && written.finished.is_some() && !ctx.claimed.contains_key(draft.uid()) {
+    if draft.plan.spec.is_standing()
+        && patches.is_empty()
+        && written.finished.is_some()
+        && !ctx.claimed.contains_key(draft.uid())
+    {
         draft.state.recorded_run = Some(written.run);
     }
     draft.requests.extend(patches);

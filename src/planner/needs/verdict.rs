@@ -80,17 +80,21 @@ impl Judge<'_> {
         let first = verdicts.min_by_key(|it| {
             (it.state != NeedState::Due, it.until.unwrap_or(Timestamp::MAX), !it.has_returned, it.since)
         });
-        // After a correction of the spec, the node whose maintenance has failed is tried again.
+        // After a correction of the spec, the node whose maintenance has failed is tried again. So is the drain of a sick node.
         let is_retried = |record: &&Record| {
-            record.result == Outcome::MaintenanceFailed && !self.has_failed(watched) && first.is_some()
+            let is_corrected = record.result == Outcome::MaintenanceFailed && !self.has_failed(watched);
+            first.is_some() && (is_corrected || (record.undrained && watched.has_fault))
         };
         if let Some(record) = record.filter(|_| is_kept(watched)).filter(|record| !is_retried(record)) {
             return Some(Verdict::new(NeedState::KeptOut, first.and_then(|it| it.signal), record.at));
         }
         let (first, node) = (first?, &watched.node);
         let state = match first.state {
-            NeedState::Due if self.spec.is_standing() && !node.is_ready() => NeedState::NotReady,
             NeedState::Due if self.spec.is_standing() && watched.is_skipped => NeedState::CordonedByOther,
+            // A node that another plan reboots is not dead.
+            NeedState::Due if self.spec.is_standing() && !node.is_ready() && Claim::on(node).is_none() => {
+                NeedState::NotReady
+            }
             state => state,
         };
         Some(Verdict { state, ..first })
@@ -151,7 +155,9 @@ impl Judge<'_> {
             Outcome::Uncordoned | Outcome::UncordonedAndCleared if !is_fault => {
                 (NeedState::UncordonedByHand, Some(after(record.at, DAY)))
             }
-            Outcome::DrainFailed => (NeedState::AwaitingRetry, Some(after(record.at, RETRY))),
+            Outcome::DrainFailed | Outcome::KeptOut => {
+                (NeedState::AwaitingRetry, Some(after(record.at, RETRY)))
+            }
             _ => (NeedState::AwaitingRetry, remains.map(|back| after(back, DAY))),
         };
         if until.is_some_and(|until| self.now < until) && until > verdict.until {

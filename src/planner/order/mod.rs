@@ -3,3 +3,4 @@
 pub mod fastest;
 pub mod precedence;
 pub mod queue;
+pub mod turns;

@@ -1,21 +1,38 @@
 //! The order in which pending nodes start.
 //!
-//! In an upgrade the control plane comes first, and a canary is a node without broken pods. Then the domain in progress follows, and
-//! nodes that were uncordoned to resolve a deadlock come last. Among nodes that are equal in all this, `pace.order` decides.
+//! In an upgrade the control plane comes first, and a canary is a node without broken pods. Sick nodes go before routine work. Nodes
+//! whose last drain has failed come late, the latest failure last, and so do nodes that were uncordoned to resolve a deadlock. Then the
+//! domain in progress counts. Among nodes that are equal in all this, `pace.order` decides.
+
+use foldhash::HashMap;
+use jiff::Timestamp;
 
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::{canary, control_plane, domain};
+use crate::planner::state::record;
+use crate::planner::state::selection::fault_on;
 
 /// Nodes of a lower class start first.
-pub type Class = (bool, bool, Option<usize>, bool);
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[allow(clippy::struct_excessive_bools, reason = "each field is a rule of its own")]
+pub struct Class {
+    follows_control_plane: bool,
+    is_doubtful_canary: bool,
+    is_routine: bool,
+    failed_at: Option<Timestamp>,
+    yielded: Option<usize>,
+    is_in_other_domain: bool,
+}
 
 /// What counts more than `pace.order`.
 #[derive(Default)]
 pub struct Precedence {
     domain: Option<(String, Text)>,
     chooses_canary: bool,
+    /// When the last drain of a pending node has failed.
+    failed: HashMap<Text, Timestamp>,
 }
 
 impl Precedence {
@@ -24,17 +41,22 @@ impl Precedence {
         Self {
             domain: domain::current_domain(draft, ctx),
             chooses_canary: has_slot && canary::is_chosen_next(draft, ctx),
+            failed: failed_before(draft, ctx),
         }
     }
 
     /// Returns the class of a node.
     pub fn class(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> Class {
-        (
-            !control_plane::goes_first(draft, ctx, node),
-            self.chooses_canary && canary::is_doubtful(ctx, node),
-            draft.state.yielded.iter().position(|yielded| *yielded.name == **node),
-            domain::is_in_other_domain(ctx, self.domain.as_ref(), node),
-        )
+        let spec = &draft.plan.spec;
+        Class {
+            follows_control_plane: !control_plane::goes_first(draft, ctx, node),
+            is_doubtful_canary: self.chooses_canary && canary::is_doubtful(ctx, node),
+            is_routine: spec.nodes.watches_faults()
+                && ctx.cluster.node(node).is_none_or(|node| fault_on(spec, node).is_none()),
+            failed_at: self.failed.get(node).copied(),
+            yielded: draft.state.yielded.iter().position(|yielded| *yielded.name == **node),
+            is_in_other_domain: domain::is_in_other_domain(ctx, self.domain.as_ref(), node),
+        }
     }
 
     /// Returns the pending nodes by class, if there are several classes.
@@ -42,11 +64,27 @@ impl Precedence {
         let mut members = ctx.cluster.control_plane_nodes().map(|member| &member.name);
         let has_first =
             members.any(|name| control_plane::goes_first(draft, ctx, name) && draft.is_pending(name));
-        if self.domain.is_none() && draft.state.yielded.is_empty() && !has_first && !self.chooses_canary {
+        let has_last = !draft.state.yielded.is_empty() || !self.failed.is_empty();
+        if self.domain.is_none()
+            && !has_first
+            && !has_last
+            && !self.chooses_canary
+            && !draft.plan.spec.nodes.watches_faults()
+        {
             return None;
         }
         let mut nodes: Vec<&Text> = draft.pending_nodes().collect();
         nodes.sort_by_cached_key(|node| (self.class(draft, ctx, node), draft.selection.position(node)));
         Some(nodes.into_iter().cloned().collect())
     }
+}
+
+/// Reads from the pending nodes when their last drain has failed. Otherwise the same nodes could end each run before the others start.
+fn failed_before(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> HashMap<Text, Timestamp> {
+    let has_failures = draft.state.last.as_ref().is_some_and(|last| last.node_counts.failed > 0);
+    if !has_failures && !draft.plan.spec.is_standing() {
+        return HashMap::default();
+    }
+    let nodes = draft.pending_nodes().filter_map(|name| ctx.cluster.node(name));
+    nodes.filter_map(|node| Some((node.name.clone(), record::failed_drain(node, draft.name())?))).collect()
 }

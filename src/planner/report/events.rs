@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
-    CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
-    Reason, StallReason, SurgedDeployment, WaitingPod, WarningReason, condition,
+    CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook,
+    PlanPhase, Reason, StallReason, SurgedDeployment, WaitingPod, WarningReason, condition,
 };
 use crate::cluster::Node;
 use crate::planner::event::{PlanEvent, Severity, Subject};
@@ -35,6 +35,7 @@ pub fn between(plan: &str, old: Option<&DrainPlanStatus>, new: &DrainPlanStatus)
             new.needs.as_ref().and_then(|needs| needs.node(&node.name)).map(|need| need.cause.as_str());
         events.extend(of_node(plan, before.get(node.name.as_str()).copied(), node, cause));
     }
+    events.extend(of_dead_nodes(old, new));
     events.extend(of_yielded_nodes(old, new));
     events.extend(of_surges(plan, old, new));
     events.extend(of_checks(old, new));
@@ -204,6 +205,20 @@ fn is_blocked(node: &NodeStatus) -> bool {
 
 fn is_held_by_other(node: &NodeStatus) -> bool {
     node.phase == NodePhase::Pending && node.reason.as_deref() == Some(NodeReason::ClaimedByOther.as_str())
+}
+
+/// Nodes that need a standing plan, and are not Ready. No run takes them, so nothing else would report them.
+fn of_dead_nodes(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Option<PlanEvent> {
+    let dead = new.needs.as_ref()?.nodes.iter().filter(|node| node.state == NeedState::NotReady);
+    let dead: Vec<_> = dead.filter(|node| old.need_of(&node.name) != Some(NeedState::NotReady)).collect();
+    let note = messages::dead_nodes(&dead)?;
+    Some(PlanEvent {
+        subject: Subject::Plan,
+        severity: Severity::Warning,
+        reason: NodeReason::NodeNotReady.as_str(),
+        action: "Skip",
+        note,
+    })
 }
 
 /// Nodes that were uncordoned to resolve a deadlock.

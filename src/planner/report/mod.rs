@@ -5,6 +5,7 @@ pub mod conditions;
 pub mod counts;
 pub mod events;
 mod history;
+pub mod news;
 pub mod size_limit;
 pub mod status;
 pub mod summary;

@@ -168,6 +168,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
             .map(Time),
         lost_canaries: draft.state.lost_canaries.clone(),
         maintained: draft.state.maintained.clone(),
+        reported: old.reported.clone(),
         jobs: draft.state.jobs.clone(),
         job_attempts: draft.state.job_attempts,
         yielded: draft.state.yielded.clone(),

@@ -59,7 +59,8 @@ pub fn kept_out(draft: &PlanDraft<'_>) -> String {
     let done = draft.state.nodes.iter().filter(|(_, state)| state.was_done()).map(|(name, _)| name);
     let names: Vec<_> =
         done.filter(|_| spec.is_standing() && spec.then() == Some(Then::KeepCordoned)).collect();
-    if names.is_empty() { String::new() } else { format!("kept cordoned: {}", messages::list(&names)) }
+    let Some(first) = names.first() else { return String::new() };
+    format!("kept cordoned: {} (to bring a node back: kubectl uncordon {first})", messages::list(&names))
 }
 
 /// Says which nodes are in progress.

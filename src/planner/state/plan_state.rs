@@ -229,7 +229,14 @@ impl PlanState {
             missing: status.missing_nodes.iter().cloned().collect(),
             control_plane_members: status.control_plane_members,
             // A preflight only foresees risks.
-            warnings: if status.started_at.is_some() { status.warnings.clone() } else { Vec::new() },
+            warnings: status
+                .warnings
+                .iter()
+                .filter(|warning| {
+                    status.started_at.is_some() || warning.reason == WarningReason::NewNodesNeedPlan.as_str()
+                })
+                .cloned()
+                .collect(),
             nodes,
             unlisted: Arc::new(unlisted),
         }

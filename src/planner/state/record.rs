@@ -1,4 +1,4 @@
-//! What a standing plan has last done with a node. It is stored on the Node, so that it survives runs, restarts and the plan itself.
+//! What a repeating plan has last done with a node. It is stored on the Node, so that it survives runs, restarts and the plan itself.
 
 use std::collections::BTreeMap;
 use std::hash::Hasher as _;
@@ -30,6 +30,9 @@ pub struct Record {
     /// The [`digest`] of the spec whose maintenance has failed.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub spec: String,
+    /// Whether the node is kept out with pods on it, because its drain has failed.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub undrained: bool,
 }
 
 /// How the work on a node has ended.
@@ -66,7 +69,7 @@ impl Record {
 
     /// Returns a record with only a result.
     pub fn new(result: Outcome, at: Timestamp) -> Self {
-        Self { result, at, back: None, version: String::new(), spec: String::new() }
+        Self { result, at, back: None, version: String::new(), spec: String::new(), undrained: false }
     }
 
     /// Returns the record for a node that has ended at a time; `None` if the plan has given it up without a result.
@@ -81,6 +84,12 @@ impl Record {
             Self { spec: digest(spec), ..Self::new(Outcome::MaintenanceFailed, at) }
         } else if state.ended_by(NodeReason::UncordonedByHand) {
             Self::new(Outcome::Uncordoned, at)
+        } else if stays_cordoned && state.phase == NodePhase::Failed {
+            Self {
+                undrained: true,
+                back: before.and_then(|before| before.back),
+                ..Self::new(Outcome::KeptOut, at)
+            }
         } else if stays_cordoned {
             Self::new(Outcome::KeptOut, at)
         } else if state.was_done() {
@@ -107,6 +116,17 @@ impl Record {
         patch.annotate(names::LAST_RESULT, &value);
         patch.into_request(NodeChange::Record { value })
     }
+}
+
+/// Returns when the drain of a node has failed, if that is the last result of a plan.
+pub fn failed_drain(node: &Node, plan: &str) -> Option<Timestamp> {
+    // Each decision asks about all pending nodes, and few have failed.
+    let text = node.annotations.get(names::LAST_RESULT)?;
+    if !text.contains("DrainFailed") && !text.contains("undrained") {
+        return None;
+    }
+    let record = Record::on(node, plan)?;
+    (record.result == Outcome::DrainFailed || record.undrained).then_some(record.at)
 }
 
 /// Ends the records that keep a node out. Otherwise their plans would take the uncordon for the decision of a person.

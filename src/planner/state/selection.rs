@@ -262,6 +262,11 @@ pub fn shows(node: &Node, signal: &NodeSignal) -> bool {
     find(signal, node).is_ok()
 }
 
+/// Returns a condition or a taint of `nodes.when` that a node has.
+pub fn fault_on<'s>(spec: &'s DrainPlanSpec, node: &Node) -> Option<&'s NodeSignal> {
+    spec.nodes.when.iter().find(|signal| signal.is_fault() && shows(node, signal))
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;

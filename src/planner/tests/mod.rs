@@ -41,6 +41,8 @@ mod returning_pods;
 mod room;
 mod rules;
 mod shared_checks;
+mod sharing;
+mod sick_nodes;
 mod standing;
 mod status;
 mod surge;
@@ -67,6 +69,7 @@ use crate::cluster::{
 };
 use crate::memory::{Memory, Permission, Right};
 use crate::planner::{Cache, Decisions, Evict, NodeChange, Plans, Request, Settings, decide};
+use crate::planner::{events_between, notices, record_news};
 
 const START: Timestamp = Timestamp::constant(1_800_000_000, 0);
 
@@ -80,6 +83,8 @@ struct World {
     evicted: Vec<String>,
     /// Every change of a node, in order.
     changes: Vec<(String, NodeChange)>,
+    /// Every chat message, in order.
+    chat: Vec<String>,
     /// The result of all checks; `None` if they get no answer.
     answer: Option<crate::api::CheckResult>,
     /// What all templates say.
@@ -98,6 +103,7 @@ impl World {
             settings: Settings::default(),
             evicted: vec![],
             changes: vec![],
+            chat: vec![],
             answer: None,
             template: crate::memory::Template::default(),
         }
@@ -195,7 +201,12 @@ impl World {
             let plan =
                 self.plans.readable.iter_mut().find(|plan| plan.metadata.uid.as_ref() == Some(&decision.uid));
             let plan = Arc::make_mut(plan.unwrap());
-            if let Some(status) = decision.status {
+            if let Some(mut status) = decision.status {
+                let events = events_between(&decision.plan, plan.status.as_ref(), &status);
+                record_news(plan, &mut status, &events, self.now);
+                self.chat.extend(
+                    notices(plan, &status, &events).iter().map(|it| format!("{}: {}", it.verb, it.sentence)),
+                );
                 // As the server keeps it: times have whole seconds.
                 plan.status = serde_json::from_value(serde_json::to_value(status).unwrap()).unwrap();
             }

@@ -168,6 +168,7 @@ fn a_repair_brings_a_sick_node_back_only_if_the_signal_clears() {
         assert!(world.announced("a"));
         world.set_node("a", condition(DISK, status));
         world.change("a", new_boot);
+        world.after(600);
         assert_eq!((world.cordoned("a"), world.claimed("a")), (stays, false));
         assert!(!world.marks("a")[names::LAST_RESULT].contains("Uncordoned"), "no person has acted");
     }

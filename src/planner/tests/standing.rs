@@ -9,7 +9,7 @@ const NODES: [&str; 3] = ["a", "b", "c"];
 const HOUR: i64 = 3600;
 
 /// Returns a fleet whose plan reboots nodes with the condition Sick, without a pause between them.
-fn repairing(changes: &Value) -> World {
+pub(super) fn repairing(changes: &Value) -> World {
     let mut spec = json!({"nodes": {"when": [{"condition": "Sick", "for": "60s"}]}, "repeat": "WhenNeeded", "pace": {"soak": "0s"}});
     json_patch::merge(&mut spec, changes);
     let mut world = fleet(&NODES, "Reboot", &spec);
@@ -17,14 +17,14 @@ fn repairing(changes: &Value) -> World {
     world
 }
 
-fn labelled(changes: &Value) -> World {
+pub(super) fn labelled(changes: &Value) -> World {
     let mut spec = json!({"nodes": {"when": [{"label": "patch"}]}});
     json_patch::merge(&mut spec, changes);
     repairing(&spec)
 }
 
 impl World {
-    fn report(&mut self, node: &str, is_sick: bool) {
+    pub(super) fn report(&mut self, node: &str, is_sick: bool) {
         let status = if is_sick { "True" } else { "False" }.into();
         let condition = NodeCondition {
             kind: "Sick".into(),
@@ -36,18 +36,18 @@ impl World {
     }
 
     /// Reports the node as sick until its signal has lasted.
-    fn sicken(&mut self, node: &str) {
+    pub(super) fn sicken(&mut self, node: &str) {
         self.report(node, true);
         self.run(None);
         self.after(60);
     }
 
-    fn uncordon_by_hand(&mut self, node: &str) {
+    pub(super) fn uncordon_by_hand(&mut self, node: &str) {
         self.set_node(node, |node| (node.unschedulable, node.cordon.ours) = (false, false));
         self.run(None);
     }
 
-    fn change_spec(&mut self, edit: impl FnOnce(&mut crate::api::DrainPlanSpec)) {
+    pub(super) fn change_spec(&mut self, edit: impl FnOnce(&mut crate::api::DrainPlanSpec)) {
         self.edit_plan("p", |plan| {
             edit(&mut plan.spec);
             plan.metadata.generation = plan.metadata.generation.map(|generation| generation + 1);
@@ -55,16 +55,16 @@ impl World {
         self.run(None);
     }
 
-    fn need(&self, node: &str) -> Option<NeedState> {
+    pub(super) fn need(&self, node: &str) -> Option<NeedState> {
         Some(self.status("p").needs.as_ref()?.node(node)?.state)
     }
 
-    fn ready(&self) -> String {
+    pub(super) fn ready(&self) -> String {
         let ready = self.status("p").condition(condition::READY).unwrap();
         format!("{} {}", ready.status, ready.reason)
     }
 
-    fn drains(&self, node: &str) -> usize {
+    pub(super) fn drains(&self, node: &str) -> usize {
         self.changes
             .iter()
             .filter(|(name, change)| name == node && matches!(change, NodeChange::Claim { .. }))
@@ -182,6 +182,7 @@ fn a_false_alarm_that_clears_node_by_node_drains_none() {
 fn a_flapping_signal_drains_once_and_one_that_returns_keeps_the_node_out() {
     let mut world = repairing(&json!({}));
     world.sicken("a");
+    world.report("a", false);
     world.maintain("a");
     for _ in 0..5 {
         world.after(290);
@@ -400,6 +401,7 @@ fn a_plan_that_runs_once_waits_for_its_signals_and_then_ends() {
     world.after(599);
     assert_eq!(world.state("b"), "Pending AwaitingSignal");
     world.after(1);
+    world.report("b", false);
     world.maintain("b");
     assert_eq!(
         (world.phase("p"), world.status("p").progress.as_deref()),

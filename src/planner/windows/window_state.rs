@@ -54,6 +54,19 @@ impl WindowState {
         self.next.and_then(|next| next.opens)
     }
 
+    /// Returns how long a plan may idle. The time begins anew in each window, so it has to fit into one.
+    pub fn idle_time(&self, timeout: SignedDuration) -> SignedDuration {
+        match self.open.and_then(length) {
+            Some(length) if length < timeout => length / 2,
+            _ => timeout,
+        }
+    }
+
+    /// Whether a drain with this timeout would be cut off by the end of the next window, even if it began at once.
+    pub fn next_cuts_off(&self, timeout: SignedDuration) -> bool {
+        self.next.and_then(length).is_some_and(|length| length <= timeout)
+    }
+
     /// Returns when an idle plan ends. The end of a window would stop the idle time, so a small rest is waived then.
     pub fn idle_until(&self, since: Timestamp, timeout: SignedDuration) -> Timestamp {
         let until = after(since, timeout);
@@ -68,4 +81,8 @@ impl WindowState {
 /// A window may be exactly as long as the timeout, and no decision falls on its first instant.
 pub fn grace(timeout: SignedDuration) -> SignedDuration {
     (timeout / 20).min(MAX_GRACE)
+}
+
+fn length(open: Open) -> Option<SignedDuration> {
+    Some(open.closes?.duration_since(open.opens?))
 }

@@ -1,0 +1,57 @@
+//! A reboot during the drain that ends the signal counts as the maintenance. A cloud does not wait for a slow drain.
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::transition::{Next, Wait};
+use crate::api::after;
+use crate::api::{DrainPlanSpec, NodeReason, NodeStage, WaitFor};
+use crate::cluster::Node;
+use crate::planner::context::Context;
+use crate::planner::cordon::release::is_healthy;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::next_second;
+use crate::planner::state::selection::shows;
+
+/// How long a detector may take to notice the reboot.
+const DETECTION: SignedDuration = SignedDuration::from_mins(5);
+
+/// Stores the boot ID of a node whose drain begins.
+pub fn remember(spec: &DrainPlanSpec, node: &Node, state: &mut NodeState) {
+    if applies(spec) && !state.maintenance.signal_returned && !node.boot_id.is_empty() {
+        state.boot_id = Some(node.boot_id.to_string());
+    }
+}
+
+fn applies(spec: &DrainPlanSpec) -> bool {
+    spec.wait_for() == WaitFor::Reboot && !spec.nodes.when.is_empty()
+}
+
+/// Returns what becomes of an empty node that has rebooted; `None` if the node needs its maintenance.
+pub fn step(
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    node: &Node,
+    state: &mut NodeState,
+    deadline: Timestamp,
+) -> Option<Next> {
+    if applies(spec) && state.has_rebooted(node) {
+        let since = state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now)).0;
+        let (awaited, until) = match spec.nodes.when.iter().find(|signal| shows(node, signal)) {
+            Some(signal) => (format!("the {signal} has cleared"), after(since, DETECTION).min(deadline)),
+            None if is_healthy(ctx, spec, node) => {
+                // The node has shown nothing about the maintenance of this plan.
+                (state.drained_at, state.canary) = (Some(ctx.now), None);
+                return Some(Next::Done(Some(
+                    "rebooted during the drain, which has ended the signal".to_owned(),
+                )));
+            }
+            None => ("the node and its DaemonSet pods are Ready".to_owned(), deadline),
+        };
+        if ctx.is_before(until) {
+            let message = format!("rebooted during the drain; waits until {awaited}");
+            return Some(Next::Stay(Wait::new(NodeStage::Empty, NodeReason::AwaitingRecovery, message)));
+        }
+    }
+    (state.boot_id, state.maintenance.ready_since) = (None, None);
+    None
+}

@@ -1,0 +1,27 @@
+//! The order in which plans may take free slots.
+
+use jiff::Timestamp;
+
+use crate::api::NeedState;
+use crate::cluster::Cluster;
+use crate::planner::state::plan_state::KnownPlan;
+use crate::planner::state::selection::fault_on;
+
+/// Returns the plans with their indexes: first those with a sick node, then those that have waited longest, then the oldest.
+pub fn in_turn<'p>(plans: &'p [KnownPlan], cluster: &Cluster) -> Vec<(usize, &'p KnownPlan)> {
+    let mut ordered: Vec<_> = plans.iter().enumerate().collect();
+    ordered.sort_by_cached_key(|(_, known)| (!has_sick_node(known, cluster), waits_since(known)));
+    ordered
+}
+
+fn has_sick_node(KnownPlan { plan, .. }: &KnownPlan, cluster: &Cluster) -> bool {
+    let needs = plan.status.iter().filter_map(|status| status.needs.as_ref()).flat_map(|needs| &needs.nodes);
+    let waiting = needs.filter(|need| matches!(need.state, NeedState::Due | NeedState::Observed));
+    waiting.filter_map(|need| cluster.node(&need.name)).any(|node| fault_on(&plan.spec, node).is_some())
+}
+
+/// Returns when a plan has last started a node, or else its run. Within one second, the plan with fewer starts has waited longer.
+fn waits_since(KnownPlan { state, .. }: &KnownPlan) -> (Timestamp, usize) {
+    let (Some(run), None) = (state.started_at, state.finished) else { return (Timestamp::MAX, 0) };
+    (state.nodes.values().filter_map(|node| node.started_at).fold(run, Timestamp::max), state.node_count())
+}

@@ -1,0 +1,214 @@
+//! What is worth a chat message. `status.reported` lists the problems that have had one, so that neither the next attempt nor the next
+//! leader repeats it.
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{
+    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
+    ReportedProblem, StallReason, WaitingPod,
+};
+use crate::planner::event::{PlanEvent, Severity, Subject};
+use crate::planner::messages;
+use crate::planner::state::seconds::as_stored;
+
+/// How many problems of nodes a status remembers, and how many others. Further ones get no message of their own.
+const MAX_PROBLEMS: usize = 30;
+/// A stall or a dead node that ends and returns within this time is no news.
+const FLAPPING: SignedDuration = SignedDuration::from_mins(30);
+/// The causes of a node that is not Ready, and of a run whose drains have failed.
+const DEAD: &str = "NotReady";
+const FAILED: &str = "Failed";
+
+/// What has happened to a plan.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Notice {
+    /// What follows the name of the plan, such as "has failed".
+    pub verb: &'static str,
+    pub sentence: String,
+}
+
+/// A notice that may have been sent before.
+struct Candidate {
+    /// Of the candidates of one status, only those with the lowest rank are sent.
+    rank: u8,
+    notice: Notice,
+    /// Whether it is news even if its problems are known.
+    is_progress: bool,
+    /// The node, which may be empty, and the cause of each problem.
+    problems: Vec<(String, String)>,
+}
+
+/// Brings `reported` up to date in a status that is about to be written.
+pub fn record(plan: &DrainPlan, status: &mut DrainPlanStatus, events: &[PlanEvent], now: Timestamp) {
+    let mut reported = std::mem::take(&mut status.reported);
+    reported.retain(|problem| lasts(plan, status, problem, now));
+    for (node, cause) in candidates(plan, status, events).into_iter().flat_map(|candidate| candidate.problems)
+    {
+        let is_known = reported.iter().any(|known| known.node == node && known.cause == cause);
+        let alike = reported.iter().filter(|known| known.node.is_empty() == node.is_empty()).count();
+        if !is_known && alike < MAX_PROBLEMS {
+            reported.push(ReportedProblem { node, cause, at: as_stored(now) });
+        }
+    }
+    status.reported = reported;
+}
+
+/// Whether a problem is still the one that was reported.
+fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, now: Timestamp) -> bool {
+    let is_recent = now.duration_since(problem.at.0) < FLAPPING;
+    if StallReason::parse(&problem.cause).is_some_and(|stall| stall != StallReason::AllBlocked) {
+        return is_recent || status.stalled_reason() == Some(&problem.cause);
+    }
+    if !plan.spec.is_standing() {
+        return !status.run_has_ended();
+    }
+    let Some(needs) = &status.needs else { return true };
+    match status.need_of(&problem.node) {
+        _ if problem.node.is_empty() => {
+            let has_failed = status.ended_run().is_none_or(|run| run.phase == PlanPhase::Failed);
+            needs.needed > 0
+                && (has_failed || needs.nodes.iter().any(|need| need.state == NeedState::AwaitingRetry))
+        }
+        state if problem.cause == DEAD => is_recent || state == Some(NeedState::NotReady),
+        Some(state) => state != NeedState::KeptOut,
+        None => needs.unlisted_since.is_some(),
+    }
+}
+
+/// Returns the messages about a status that was written. `plan` has the status before.
+#[must_use]
+pub fn notices(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) -> Vec<Notice> {
+    let known = plan.status.as_ref().map_or(&[][..], |old| &old.reported);
+    let mut new: Vec<_> = status.reported.iter().filter(|problem| !known.contains(problem)).collect();
+    let mut news = candidates(plan, status, events);
+    news.retain(|candidate| {
+        let before = new.len();
+        new.retain(|problem| !candidate.problems.contains(&(problem.node.clone(), problem.cause.clone())));
+        candidate.is_progress || new.len() < before
+    });
+    let best = news.iter().map(|candidate| candidate.rank).min();
+    let news =
+        news.into_iter().filter(|candidate| Some(candidate.rank) == best).map(|candidate| candidate.notice);
+    start(plan, status).into_iter().chain(news).collect()
+}
+
+/// Returns the start of a run, unless the run only tries again what has failed.
+fn start(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<Notice> {
+    let is_new = plan
+        .status
+        .as_ref()
+        .is_none_or(|old| old.started_at.is_none() || old.current_run() != status.current_run());
+    if !is_new || status.started_at.is_none() || status.phase != Some(PlanPhase::Running) {
+        return None;
+    }
+    if plan.spec.is_standing() && is_retry(status) {
+        return None;
+    }
+    let needs = status.needs.as_ref().map(|needs| format!("; {needs}")).unwrap_or_default();
+    Some(Notice { verb: "has started", sentence: format!("{}{needs}", status.node_counts.as_ref()?) })
+}
+
+/// Whether all nodes of a run have needed the plan since before a failure.
+fn is_retry(status: &DrainPlanStatus) -> bool {
+    let failed =
+        status.earlier_runs.iter().chain(&status.last_run).filter(|run| run.phase == PlanPhase::Failed);
+    let failed_at = failed.map(|run| run.finished_at.0).max();
+    let mut needs =
+        status.needs.iter().flat_map(|needs| &needs.nodes).filter(|need| need.state <= NeedState::Due);
+    status.reported.iter().any(|problem| problem.cause == FAILED)
+        && needs.all(|need| Some(need.since.0) <= failed_at)
+}
+
+fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) -> Vec<Candidate> {
+    if plan.spec.preflight_only {
+        return Vec::new();
+    }
+    let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
+    of_plan.filter_map(|event| candidate(plan, status, events, event)).collect()
+}
+
+fn candidate(
+    plan: &DrainPlan,
+    status: &DrainPlanStatus,
+    events: &[PlanEvent],
+    event: &PlanEvent,
+) -> Option<Candidate> {
+    let mut sentence = event.note.clone();
+    let (rank, verb, problems) = match event.reason {
+        "Completed" | "Failed" => return end(plan, status, event),
+        reason if reason == NodeReason::NodeNotReady.as_str() && event.action == "Skip" => {
+            let dead = status.needs.as_ref()?.nodes.iter().filter(|need| need.state == NeedState::NotReady);
+            (0, "cannot drain a node", dead.map(|need| (need.name.clone(), DEAD.to_owned())).collect())
+        }
+        reason if status.stalled_reason() == Some(reason) => {
+            let is_blocked = reason == StallReason::AllBlocked.as_str();
+            if is_blocked {
+                sentence.extend(remedy(status));
+            }
+            (u8::from(is_blocked), "is stalled", vec![(String::new(), reason.to_owned())])
+        }
+        _ if event.severity == Severity::Warning && event.action == "Wait" => {
+            (2, "is blocked", vec![(String::new(), cause(status, events, event))])
+        }
+        _ => return None,
+    };
+    Some(Candidate { rank, notice: Notice { verb, sentence }, is_progress: false, problems })
+}
+
+/// Returns the end of a run. A repeating plan often finds no node that needs it.
+fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<Candidate> {
+    let counts = status.node_counts.as_ref().filter(|counts| counts.total > 0)?;
+    let reasons = || status.nodes.iter().filter_map(|node| NodeReason::parse(node.reason.as_deref()?));
+    let (mut sentence, mut problems) = (event.note.clone(), Vec::new());
+    let verb = if event.reason == "Failed" {
+        sentence.extend(remedy(status));
+        if plan.spec.is_standing() && !reasons().any(NodeReason::is_failed_maintenance) {
+            problems = failures(status);
+        }
+        "has failed"
+    } else if reasons().any(|reason| reason == NodeReason::SignalReturned) {
+        "could not repair a node"
+    } else {
+        "has completed"
+    };
+    let is_progress = problems.is_empty() || counts.done > 0;
+    Some(Candidate { rank: 0, notice: Notice { verb, sentence }, is_progress, problems })
+}
+
+/// Returns the problems of a run that has failed.
+fn failures(status: &DrainPlanStatus) -> Vec<(String, String)> {
+    let mut failures = vec![(String::new(), FAILED.to_owned())];
+    for node in status.nodes.iter().filter(|node| node.phase == NodePhase::Failed) {
+        let cause = worst_pod(node).map(messages::cause_of).or_else(|| node.reason.clone());
+        failures.push((node.name.clone(), cause.unwrap_or_default()));
+    }
+    failures
+}
+
+fn worst_pod(node: &NodeStatus) -> Option<&WaitingPod> {
+    node.waiting.iter().rev().max_by_key(|pod| pod.outlook).map(AsRef::as_ref)
+}
+
+/// Names one pod for each of the first causes, and says what to change.
+fn remedy(status: &DrainPlanStatus) -> Vec<String> {
+    let mut pods: Vec<&WaitingPod> =
+        status.nodes.iter().filter_map(worst_pod).filter(|pod| pod.outlook != Outlook::WillClear).collect();
+    pods.sort_by_key(|pod| &pod.reason);
+    pods.dedup_by_key(|pod| pod.reason.clone());
+    pods.iter()
+        .take(2)
+        .map(|pod| format!("; pod {}/{}: {}", pod.namespace, pod.pod, pod.message.trim_end_matches('.')))
+        .collect()
+}
+
+/// Returns the cause of a wait. For a blocked node it is that of its worst pod.
+fn cause(status: &DrainPlanStatus, events: &[PlanEvent], event: &PlanEvent) -> String {
+    // The node gets the same event as the plan.
+    let node = events.iter().find_map(|twin| match &twin.subject {
+        Subject::Node { name, .. } if twin.reason == "NodeBlocked" && twin.note == event.note => {
+            status.nodes.iter().find(|node| node.name == *name)
+        }
+        _ => None,
+    });
+    node.and_then(worst_pod).map_or(event.reason, |pod| &pod.reason).to_owned()
+}
