@@ -21,7 +21,7 @@ PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features plante
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
-SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted search search-planted parity parity-errors e2e-slow
+SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted year search search-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
@@ -32,7 +32,7 @@ help:
 check: fmt-check clippy-quick unit ## Checks the format, and runs clippy and the unit tests. For each commit.
 
 test: ## Runs make check, all lints, a short fuzz run and search, and one case for each capability on a real control plane. [PLANES=5]
-	@start=$$(date +%s); $(MAKE) disk-space check lints fuzz-quick search-quick first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+	@start=$$(date +%s); $(MAKE) disk-space check lints fuzz-quick season search-quick first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
 test-extended: ## Runs the other cases, the situations, the demo and the tutorial. For a change that touches them. [PLANES=5]
 	@start=$$(date +%s); $(MAKE) disk-space download-check second-tier tutorial-check && echo && echo "make test-extended: all passed in $$(($$(date +%s) - start)) s"
@@ -131,6 +131,13 @@ fuzz-long: # Runs fuzz for 1,000,000 steps and outlooks for 20,000 clusters.
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
 	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" hack/planted/run $(LONG_FUZZ) --features planted
+
+.PHONY: year season
+year: # Simulates years in which the shipped plans share a cluster, from a random seed on. [YEARS=100 WEEKS=52 SEED=n TRACE=chat|all]
+	@$(STAGE) "years" env YEARS=$(or $(YEARS),100) $(LONG_FUZZ)
+
+season: # Runs year for eight weeks.
+	@$(STAGE) "a season of eight weeks" env YEARS=1 WEEKS=8 SEED=1 $(FUZZ)
 
 .PHONY: search search-quick search-planted
 search: # Searches all interleavings of plans, a command, the reboot agent and a person for a broken promise. [DISTURBANCES=3 ONLY=word]

@@ -216,6 +216,8 @@ pub(super) fn react(world: &mut WorldState) {
                 Object::Node(node) => {
                     world.room.update_node(node);
                     maintenance::node_changed(world, node);
+                    #[cfg(feature = "faults")]
+                    faults::wake_agent(world, &node.name);
                     nodes_changed(world);
                 }
                 Object::Pdb(budget) => disruption::wake_budget(world, &budget.key()),

@@ -33,6 +33,7 @@ mod signals;
 mod spec;
 mod surges;
 mod twin;
+mod year;
 
 use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::process::ExitCode;
@@ -91,6 +92,11 @@ fn main() -> ExitCode {
     #[cfg(feature = "planted")]
     if let Ok(which) = std::env::var("PLANTED") {
         return if planted::are_noticed(&which) { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    }
+    if let Some(years) = number("YEARS") {
+        let result = year::run(number("SEED").unwrap_or_else(random), years, number("WEEKS").unwrap_or(52));
+        println!("{}", result.as_ref().unwrap_or_else(|failure| failure));
+        return if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
     // Runs both parts, unless the environment selects one.
     let (steps, clusters) = match (number("STEPS"), number("CLUSTERS")) {

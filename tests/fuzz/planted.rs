@@ -94,15 +94,24 @@ const SAID: &[(Planted, &str)] = &[
     (Planted::ReplacedForSure, "pods without a known replacement are WillClear"),
 ];
 
+/// Errors that only show over weeks.
+const SLOW: &[(Planted, &str)] = &[
+    (Planted::FailedGoFirst, "year: nodes that have failed starve the others"),
+    (Planted::DeadNodeUnreported, "year: a dead node starves without a message"),
+    (Planted::NewsRepeated, "year: each attempt repeats its messages"),
+];
+
 /// Plants one error after the other, all or those whose description contains `which`. Returns whether each was
 /// noticed.
 pub fn are_noticed(which: &str) -> bool {
-    let all = ERRORS.iter().map(|error| (error, false)).chain(SAID.iter().map(|error| (error, true)));
+    type Test = fn(Planted) -> Result<String, String>;
+    let tests: [(_, Test); 3] = [(ERRORS, violates), (SAID, |_| confuses()), (SLOW, |_| breaks_a_year())];
+    let all = tests.into_iter().flat_map(|(errors, test)| errors.iter().map(move |error| (error, test)));
     let chosen: Vec<_> = all.filter(|((_, words), _)| which == "all" || words.contains(which)).collect();
     let mut noticed = 0;
-    for &(&(error, words), is_said) in &chosen {
+    for &(&(error, words), test) in &chosen {
         plant(error as u8);
-        let result = if is_said { confuses() } else { violates(error) };
+        let result = test(error);
         plant(0);
         noticed += usize::from(result.is_ok());
         match result {
@@ -140,4 +149,10 @@ fn confuses() -> Result<String, String> {
     let mut outlooks = Outlooks::default();
     let failure = outlooks.run(CLUSTERS, 1).ok_or_else(|| format!("{} clusters", outlooks.clusters()))?;
     Ok(format!("{:>6} clusters: {}", outlooks.clusters(), failure.confused.rule))
+}
+
+/// Returns the promise that one of the first years breaks.
+fn breaks_a_year() -> Result<String, String> {
+    let failure = crate::year::run(1, 30, 52).err().ok_or("30 years")?;
+    Ok(format!("some weeks: {failure}"))
 }

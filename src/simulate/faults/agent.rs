@@ -21,41 +21,56 @@ const BOOT: Duration = Duration::from_secs(15);
 /// Lets a machine need a reboot until it has another boot ID.
 pub(super) fn require_reboot(world: &mut WorldState, name: &str) {
     let Some(node) = world.store.cluster().node(name).cloned() else { return };
-    let reboot = Reboot { boot_id: node.boot_id.clone(), is_asked: false };
-    if world.faults.reboots.insert(node.name.clone(), reboot).is_none() {
+    let is_awake = world.faults.reboots.get(name).is_some_and(|reboot| reboot.is_awake);
+    world
+        .faults
+        .reboots
+        .insert(node.name.clone(), Reboot { boot_id: node.boot_id.clone(), asked_in: None, is_awake });
+    if !is_awake {
         look(world, &node.name);
     }
 }
 
-/// Lets the agent take its next step. It looks again as long as the machine needs a reboot or the node has the label.
+/// Lets the agent of a node that has changed look again.
+pub fn wake_agent(world: &mut WorldState, node: &Text) {
+    if let Some(reboot) = world.faults.reboots.get_mut(node).filter(|reboot| !reboot.is_awake) {
+        reboot.is_awake = true;
+        world.after(INTERVAL, Event::Fault(FaultEvent::Agent(node.clone())));
+    }
+}
+
+/// Lets the agent take its next step. Looks that could change nothing are left out, so that weeks pass quickly.
 pub(super) fn look(world: &mut WorldState, name: &Text) {
     let Some(mut reboot) = world.faults.reboots.remove(name) else { return };
     let Some(node) = world.store.cluster().node(name).cloned() else { return };
     let machine = Machine { needs_reboot: node.boot_id == reboot.boot_id, boot_id: &node.boot_id };
-    if !machine.needs_reboot && node.labels.get(names::REBOOT_REQUIRED).is_none() {
-        return;
-    }
     let plan = Claim::on(&node).and_then(|claim| world.store.plan(claim.plan));
     let step = if world.is_silent(name) {
         Step::Wait
     } else {
         agent::next(&node, plan.map(AsRef::as_ref), &machine)
     };
-    world.store.edit_node(name, |node| match &step {
-        Step::Label(wanted) => {
-            node.labels = node.labels.with(names::REBOOT_REQUIRED, wanted.then_some("true"));
-        }
-        Step::Record(record) => _ = node.annotations.insert(names::REBOOTING.into(), record.as_str().into()),
-        Step::Wait | Step::Reboot => {}
-    });
-    if matches!(step, Step::Record(_) | Step::Reboot) && !reboot.is_asked {
-        reboot.is_asked = true;
+    if step != Step::Wait {
+        world.store.edit_node(name, |node| match &step {
+            Step::Label(wanted) => {
+                node.labels = node.labels.with(names::REBOOT_REQUIRED, wanted.then_some("true"));
+            }
+            Step::Record(record) => {
+                _ = node.annotations.insert(names::REBOOTING.into(), record.as_str().into())
+            }
+            Step::Wait | Step::Reboot => {}
+        });
+    }
+    if matches!(step, Step::Record(_) | Step::Reboot) && reboot.asked_in.as_ref() != Some(&node.boot_id) {
+        reboot.asked_in = Some(node.boot_id.clone());
         world.count_fault("the agent asks for a reboot");
         let step =
             NodeStep::Reboot { node: name.to_string(), away: BOOT, well: Delay::After(Duration::ZERO) };
         world.after(SHUTDOWN, Event::Node(Box::new(step)));
-        world.record(TraceEvent::RebootAsked { node });
+        world.record(TraceEvent::RebootAsked { node: node.clone() });
     }
-    world.faults.reboots.insert(name.clone(), reboot);
-    world.after(INTERVAL, Event::Fault(FaultEvent::Agent(name.clone())));
+    world.faults.reboots.insert(name.clone(), Reboot { is_awake: false, ..reboot });
+    if crate::planner::has_drained_label(&node) {
+        wake_agent(world, name);
+    }
 }

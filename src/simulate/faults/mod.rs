@@ -15,6 +15,7 @@ mod scenario;
 mod updates;
 mod watches;
 
+pub(super) use agent::wake_agent;
 pub(super) use apply_step::{apply_step, handle};
 pub(super) use calls::{disturb_request, disturb_response};
 pub(super) use crash_loop::recover_pod;

@@ -69,8 +69,10 @@ pub struct PendingFaults {
 pub struct Reboot {
     /// The boot that it ends.
     pub(super) boot_id: Text,
-    /// Whether the agent has asked for it.
-    pub(super) is_asked: bool,
+    /// The boot in which the agent has last asked for a reboot.
+    pub(super) asked_in: Option<Text>,
+    /// Whether the next look of the agent is scheduled.
+    pub(super) is_awake: bool,
 }
 
 /// The checks that fail, and the Jobs of the API server.

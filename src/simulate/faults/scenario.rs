@@ -147,6 +147,8 @@ pub enum PlanEdit {
     Repeat(bool),
     /// Ends `preflightOnly`.
     PreflightIsOver,
+    /// Sets `afterDrain.kubeletVersion`.
+    KubeletVersion(String),
 }
 
 /// A fault of a request.

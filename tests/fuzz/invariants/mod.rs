@@ -29,7 +29,7 @@ mod seen;
 mod signals;
 mod statuses;
 mod surge;
-mod verdict;
+pub mod verdict;
 mod windows;
 
 use std::hash::{DefaultHasher, Hash as _};
@@ -200,7 +200,7 @@ fn content(fact: &TraceEvent) -> Option<String> {
 }
 
 /// Describes an event in one line.
-fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
+pub fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
     let what = match fact {
         TraceEvent::StepApplied(act) => format!("acted: {act:?}"),
         TraceEvent::Decided { .. } | TraceEvent::Requested { .. } => return None,

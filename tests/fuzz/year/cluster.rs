@@ -1,0 +1,117 @@
+//! The cluster of a year, and its plans as they are shipped.
+
+use std::time::Duration;
+
+use drainplan::api::{DrainPlan, IntOrPercent};
+use drainplan::cluster::{only_plan, yaml_documents};
+use drainplan::planner::Settings;
+use drainplan::simulate::{
+    BudgetSetup, Delay, MaintenanceSetup, NodeSetup, OwnerKind, Timing, Work, WorkloadSetup, World,
+};
+use serde_json::{Value, json};
+
+use crate::chance::Chance;
+use crate::run::{START, later};
+use crate::scenario::plan;
+
+pub const UPGRADES: &str = "kubelet-version";
+/// How many workers there are before the autoscaler adds some.
+pub const WORKERS: u64 = 16;
+/// The database has so many pods, on the first workers by name, and one of these nodes to spare.
+pub const DATABASES: i32 = 3;
+
+/// Returns a cluster whose pods are Ready, with the controller.
+pub fn world(chance: &mut Chance, seed: u64) -> World {
+    let limit = if chance.percent(70) { "20%" } else { "100%" };
+    let settings =
+        Settings { max_cordoned_nodes: IntOrPercent::Percent(limit.to_owned()), ..Settings::default() };
+    let mut world = World::new(START, Timing::default(), settings, seed);
+    for number in 0..3 {
+        let mut member = node(&format!("control-{number}"), "control");
+        member.labels.push(("node-role.kubernetes.io/control-plane".to_owned(), String::new()));
+        world.add_node(&member);
+    }
+    for number in 0..WORKERS {
+        let mut worker = node(&format!("worker-{number:02}"), "workers");
+        worker.labels.push(("storage".to_owned(), (number <= DATABASES.unsigned_abs().into()).to_string()));
+        world.add_node(&worker);
+    }
+    for (name, replicas, (key, value)) in [
+        ("web", 2, ("pool", "workers")),
+        ("queue", 2, ("pool", "workers")),
+        ("db", DATABASES, ("storage", "true")),
+    ] {
+        let mut workload = WorkloadSetup::deployment("shop", name, replicas);
+        workload.template.node_selector = Some((key.to_owned(), value.to_owned()));
+        (workload.template.spread, workload.template.ready) = (true, Delay::millis(20_000));
+        world.add_workload(workload);
+    }
+    world.add_workload(WorkloadSetup {
+        kind: OwnerKind::DaemonSet,
+        ..WorkloadSetup::deployment("system", "network", 1)
+    });
+    for name in ["queue", "db"] {
+        world.add_budget(&BudgetSetup::max_unavailable("shop", name, 1));
+    }
+    world.set_maintenance("kernel-deadlock", job(Work::Reboot, true));
+    world.set_maintenance(UPGRADES, job(Work::Upgrade, true));
+    world.run(later(START, Duration::from_mins(2)));
+    world.add_process();
+    world
+}
+
+pub fn node(name: &str, pool: &str) -> NodeSetup {
+    let mut node = NodeSetup::new(name, pool, 8);
+    node.labels.push(("kubernetes.io/os".to_owned(), "linux".to_owned()));
+    node
+}
+
+/// Returns what the Job of a sample does to its machine.
+pub fn job(work: Work, comes_back: bool) -> MaintenanceSetup {
+    let well = if comes_back { Delay::millis(5_000) } else { Delay::Never };
+    MaintenanceSetup { begins: Delay::Never, work, takes: Duration::from_mins(1), well }
+}
+
+/// Draws the standing plans of a team: at least one for reboots.
+pub fn plans(chance: &mut Chance) -> Vec<DrainPlan> {
+    let mut plans = match chance.number(0, 9) {
+        0 => vec![sample("nightly-reboots"), of_chart(chance)],
+        1..5 => vec![sample("nightly-reboots")],
+        _ => vec![of_chart(chance)],
+    };
+    for file in ["failing-disk", "jobs/kernel-deadlock", "jobs/kubelet-version"] {
+        if chance.percent(80) {
+            plans.insert(chance.count(0, 1), sample(file));
+        }
+    }
+    plans
+}
+
+fn read(file: &str) -> String {
+    std::fs::read_to_string(format!("{}/{file}.yaml", env!("CARGO_MANIFEST_DIR"))).expect(file)
+}
+
+/// Reads a sample. The simulation tells by the name of a template what its Job does.
+pub fn sample(file: &str) -> DrainPlan {
+    let mut plan = only_plan(file, &read(&format!("manifests/samples/{file}"))).expect(file);
+    if let Some(jobs) = &mut plan.spec.jobs {
+        jobs.maintenance = Some("orders".to_owned());
+    }
+    plan
+}
+
+/// Returns the plan of the chart, with values that a team might write.
+fn of_chart(chance: &mut Chance) -> DrainPlan {
+    let text = read("charts/drainplan/reboot-plan");
+    let json = yaml_documents(&text).next().expect("a document").expect("YAML");
+    let mut spec: Value = serde_json::from_str(&json).expect("a spec");
+    spec["windows"] = match chance.number(0, 3) {
+        0 => json!([]),
+        1 => json!([{"schedule": "0 3 * * *", "duration": "20m"}]),
+        _ => json!([{"schedule": "0 22 * * SAT", "duration": "6h"}]),
+    };
+    if chance.percent(30) {
+        spec["pace"] = json!({"maxConcurrentNodes": 3, "order": "Fastest"});
+    }
+    plan("drainplan-reboot", &spec)
+}

@@ -1,0 +1,261 @@
+//! What happens to a cluster in a year, and what is true of its machines.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::Duration;
+
+use drainplan::simulate::{BudgetSetup, Delay, PlanEdit, ScenarioStep, TraceEvent, Work, World};
+use jiff::{SignedDuration, Timestamp};
+
+use super::DAY;
+use super::cluster::{self, DATABASES, UPGRADES, WORKERS};
+use crate::chance::Chance;
+
+const DISK: &str = "ReadonlyFilesystem";
+const DEADLOCK: &str = "RuntimeHung";
+const MINUTE: SignedDuration = SignedDuration::from_mins(1);
+
+#[derive(Debug, Clone)]
+pub enum Happening {
+    Step(ScenarioStep),
+    PatchDay,
+    /// Git gets the next version, which may break each machine.
+    Version {
+        is_bad: bool,
+    },
+    /// A worker gets a condition.
+    Fault(&'static str),
+    /// The autoscaler adds a node, and removes it some days later.
+    ScaleUp,
+    ScaleDown(String),
+    /// The budget of a workload begins to block.
+    Block(&'static str),
+    /// The team of the workload is asked to correct that, which takes up to three weeks.
+    AskTeam(&'static str),
+    Unblock(&'static str),
+    /// Git suspends a plan for a day.
+    Freeze,
+    /// A person repairs a machine, and uncordons its node.
+    Repair(String),
+    /// A person replaces a bad version.
+    CorrectVersion,
+}
+
+pub struct Year {
+    pub world: World,
+    pub end: Timestamp,
+    /// What is printed: nothing, `chat` or `all`.
+    pub trace: String,
+    /// The nodes whose machines need a reboot.
+    pub unpatched: BTreeSet<String>,
+    /// The nodes that the bad version has reached, while git has one.
+    pub broken: Option<BTreeSet<String>>,
+    /// The workloads whose budgets block, and whether their teams know.
+    pub blocked: BTreeMap<&'static str, bool>,
+    /// When something has last happened that could be news. A restart of the controller is none.
+    pub changed_at: Timestamp,
+    patch_version: u32,
+    chance: Chance,
+    agenda: BTreeMap<Timestamp, Vec<Happening>>,
+}
+
+impl Year {
+    pub fn new(seed: u64, weeks: u64) -> Self {
+        let mut chance = Chance::new(seed);
+        let world = cluster::world(&mut chance, seed);
+        let (now, weeks) = (world.now(), i32::try_from(weeks).expect("some weeks"));
+        let mut year = Self {
+            world,
+            end: now + DAY * 7 * weeks,
+            trace: std::env::var("TRACE").unwrap_or_default(),
+            unpatched: BTreeSet::new(),
+            broken: None,
+            blocked: BTreeMap::new(),
+            changed_at: now,
+            patch_version: 2,
+            chance,
+            agenda: BTreeMap::new(),
+        };
+        for (number, plan) in (0..).zip(cluster::plans(&mut year.chance)) {
+            year.after(MINUTE * number, Happening::Step(ScenarioStep::CreatePlan(Box::new(plan))));
+        }
+        year.after(MINUTE * 10, Happening::PatchDay);
+        for week in 0..weeks {
+            year.draw_week(DAY * 7 * week);
+        }
+        year
+    }
+
+    fn draw_week(&mut self, start: SignedDuration) {
+        let crash =
+            ScenarioStep::CrashAfterCalls(self.chance.int(1, 60).unsigned_abs(), Duration::from_secs(20));
+        let percentages = [
+            (30, Happening::PatchDay),
+            (8, Happening::Version { is_bad: false }),
+            (4, Happening::Version { is_bad: true }),
+            (10, Happening::Fault(DISK)),
+            (10, Happening::Fault(DEADLOCK)),
+            (25, Happening::ScaleUp),
+            (3, Happening::Block("db")),
+            (3, Happening::Block("queue")),
+            (8, Happening::Freeze),
+            (50, Happening::Step(crash)),
+        ];
+        for (percent, happening) in percentages {
+            if self.chance.percent(percent) {
+                // Half of all happens on Saturday night, when the windows open.
+                let minute = if self.chance.percent(50) {
+                    self.chance.int(36 * 60, 38 * 60 + 20)
+                } else {
+                    self.chance.int(20, 7 * 24 * 60)
+                };
+                self.after(start + MINUTE * minute, happening);
+            }
+        }
+    }
+
+    pub fn after(&mut self, wait: SignedDuration, happening: Happening) {
+        self.agenda.entry(self.world.now() + wait).or_default().push(happening);
+    }
+
+    pub fn next_happening(&self) -> Timestamp {
+        self.agenda.keys().next().copied().unwrap_or(self.end)
+    }
+
+    pub fn log(&self, line: impl FnOnce() -> String) {
+        if !self.trace.is_empty() {
+            println!("{} {}", self.world.now(), line());
+        }
+    }
+
+    /// Lets everything happen that is due.
+    pub fn let_happen(&mut self) {
+        while let Some(due) = self.agenda.first_entry().filter(|entry| *entry.key() <= self.world.now()) {
+            for happening in due.remove() {
+                self.log(|| format!("{happening:?}"));
+                if !matches!(
+                    happening,
+                    Happening::Step(ScenarioStep::CrashAfterCalls(..)) | Happening::AskTeam(_)
+                ) {
+                    self.changed_at = self.world.now();
+                }
+                self.happen(happening);
+            }
+        }
+    }
+
+    fn happen(&mut self, happening: Happening) {
+        match happening {
+            Happening::Step(step) => self.world.apply(step),
+            Happening::PatchDay => {
+                self.unpatched =
+                    self.world.store().cluster().nodes().map(|node| node.name.to_string()).collect();
+                for node in &self.unpatched {
+                    self.world.apply(ScenarioStep::RequireReboot(node.clone()));
+                }
+            }
+            Happening::Version { is_bad } if self.broken.is_none() => self.publish(is_bad),
+            Happening::CorrectVersion if self.broken.is_some() => self.publish(false),
+            Happening::Fault(kind) => self.sicken(kind),
+            Happening::ScaleUp => {
+                let name = format!("scaled-{:06}", self.chance.number(0, 999_999));
+                self.world.apply(ScenarioStep::AddNode(cluster::node(&name, "workers")));
+                let hours = self.chance.int(1, 14 * 24);
+                self.after(MINUTE * 60 * hours, Happening::ScaleDown(name));
+            }
+            Happening::ScaleDown(name) => self.scale_down(name),
+            Happening::Block(workload) => {
+                self.blocked.entry(workload).or_insert(false);
+                self.world.apply(set_blocking(workload, true));
+            }
+            Happening::AskTeam(workload) if self.blocked.get(workload) == Some(&false) => {
+                self.blocked.insert(workload, true);
+                let days = self.chance.int(0, 21);
+                self.after(DAY * days, Happening::Unblock(workload));
+            }
+            Happening::Unblock(workload) => {
+                self.blocked.remove(workload);
+                self.world.apply(set_blocking(workload, false));
+            }
+            Happening::Freeze => {
+                let plans: Vec<_> =
+                    self.world.store().plans().filter_map(|plan| plan.metadata.name.clone()).collect();
+                let plan = self.chance.pick(&plans).expect("a plan").clone();
+                self.world.apply(ScenarioStep::EditPlan(plan.clone(), PlanEdit::Suspend(true)));
+                self.after(DAY, Happening::Step(ScenarioStep::EditPlan(plan, PlanEdit::Suspend(false))));
+            }
+            Happening::Repair(name) => self.repair(name),
+            Happening::Version { .. } | Happening::CorrectVersion | Happening::AskTeam(_) => {}
+        }
+    }
+
+    fn publish(&mut self, is_bad: bool) {
+        self.patch_version += 1;
+        self.broken = is_bad.then(BTreeSet::new);
+        self.world.set_maintenance(UPGRADES, cluster::job(Work::Upgrade, !is_bad));
+        let version = PlanEdit::KubeletVersion(format!("v1.37.{}", self.patch_version));
+        self.world.apply(ScenarioStep::EditPlan(UPGRADES.to_owned(), version));
+    }
+
+    fn sicken(&mut self, kind: &str) {
+        let node = format!("worker-{:02}", self.chance.number(0, WORKERS - 1));
+        self.world.apply(ScenarioStep::SetCondition(node.clone(), kind.to_owned(), true));
+        if self.chance.percent(15) {
+            self.world.apply(ScenarioStep::KubeletDies(node));
+        }
+    }
+
+    /// The autoscaler removes only a node without work.
+    fn scale_down(&mut self, name: String) {
+        let cluster = self.world.store().cluster();
+        if cluster.node(&name).is_some_and(|node| node.unschedulable)
+            || cluster.pods_on(&name).any(|pod| !pod.stays())
+        {
+            return self.after(DAY * 3, Happening::ScaleDown(name));
+        }
+        self.world.apply(ScenarioStep::DeleteNode(name));
+    }
+
+    /// The person first looks whether the node still needs help.
+    fn repair(&mut self, name: String) {
+        let Some(node) = self.world.store().cluster().node(&name) else { return };
+        if drainplan::planner::Claim::on(node).is_some() {
+            return self.after(MINUTE * 37, Happening::Repair(name));
+        }
+        if !node.is_ready() {
+            self.world.apply(ScenarioStep::Reboot {
+                node: name.clone(),
+                away: Duration::from_secs(1),
+                well: Delay::millis(0),
+            });
+        }
+        for kind in [DISK, DEADLOCK] {
+            self.world.apply(ScenarioStep::SetCondition(name.clone(), kind.to_owned(), false));
+        }
+        self.world.apply(ScenarioStep::Uncordon(name));
+    }
+
+    /// Notes what a reboot or an upgrade does to a machine. It ends most deadlocks.
+    pub fn follow(&mut self, fact: &TraceEvent) {
+        let TraceEvent::StepApplied(
+            ScenarioStep::Reboot { node, well, .. } | ScenarioStep::Upgrade { node, well, .. },
+        ) = fact
+        else {
+            return;
+        };
+        self.unpatched.remove(node);
+        if let (Some(broken), Delay::Never) = (&mut self.broken, well) {
+            broken.insert(node.clone());
+        }
+        if self.chance.percent(70) {
+            self.world.apply(ScenarioStep::SetCondition(node.clone(), DEADLOCK.to_owned(), false));
+        }
+    }
+}
+
+/// The budget of the queue can never allow an eviction. That of the database waits for a pod without room, so its drains time out.
+fn set_blocking(workload: &str, blocks: bool) -> ScenarioStep {
+    match workload {
+        "db" => ScenarioStep::Scale("shop/db".to_owned(), if blocks { DATABASES + 2 } else { DATABASES }),
+        _ => ScenarioStep::PutBudget(BudgetSetup::max_unavailable("shop", workload, i32::from(!blocks))),
+    }
+}

@@ -1,0 +1,254 @@
+//! The five promises over a year, the size of what drainplan stores, and its messages.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use drainplan::api::{DrainPlan, NodePhase, names};
+use drainplan::cluster::{Node, Text};
+use drainplan::planner::{CordonedNode, Notice, selects};
+use drainplan::simulate::{ScenarioStep, TraceEvent};
+use jiff::{SignedDuration, Timestamp};
+use kube::ResourceExt as _;
+
+use super::DAY;
+use super::happenings::Year;
+use crate::invariants::verdict::{Verdict, hold};
+
+const ORDERS: &str = "promise 1, only a cordoned and empty node reboots";
+const KEPT_OUT: &str = "promise 2, a sick node stays out";
+const BAD_UPDATE: &str = "promise 3, a bad update stops at the first node";
+const TURN: &str = "promise 4, each node gets its turn or a message";
+const REASON: &str = "promise 5, each cordon has a reason";
+const BOUNDED: &str = "status and annotations stay small";
+const NEWS: &str = "no news is sent twice";
+const SERVICE: &str = "two plans do not take a service to zero pods";
+
+/// The figures of all years together.
+#[derive(Default)]
+pub struct Figures {
+    reboots: usize,
+    messages: BTreeMap<&'static str, usize>,
+    /// The longest waits without a message, of routine work and of a sick node.
+    unpatched: SignedDuration,
+    sick: SignedDuration,
+    status_bytes: usize,
+    annotation_bytes: usize,
+}
+
+/// A node that needs a plan.
+struct Need {
+    /// Since when neither a message nor a suspension excuses the wait.
+    since: Timestamp,
+    /// The budgets that a message has blamed for it.
+    blamed: BTreeSet<String>,
+}
+
+pub struct Judge<'f> {
+    figures: &'f mut Figures,
+    /// By plan and node.
+    needs: BTreeMap<(String, Text), Need>,
+    /// The boot in which a reboot or an upgrade was asked for, by node.
+    asked: BTreeMap<Text, Text>,
+    cordoned_since: BTreeMap<Text, Timestamp>,
+    /// When each message was sent, without its times and the number of its run.
+    sent: BTreeMap<String, Timestamp>,
+    /// The plan that has last evicted a pod of the service without a budget, and when.
+    evicted: Option<(String, Timestamp)>,
+}
+
+impl<'f> Judge<'f> {
+    pub fn new(figures: &'f mut Figures) -> Self {
+        Self {
+            figures,
+            needs: BTreeMap::new(),
+            asked: BTreeMap::new(),
+            cordoned_since: BTreeMap::new(),
+            sent: BTreeMap::new(),
+            evicted: None,
+        }
+    }
+
+    pub fn fact(&mut self, year: &Year, fact: &TraceEvent) -> Verdict {
+        let cluster = year.world.store().cluster();
+        match fact {
+            TraceEvent::RebootAsked { node } => self.ordered(year, node),
+            TraceEvent::JobStarted { job, .. } => {
+                self.ordered(year, cluster.node(&job.node).expect("a node"))
+            }
+            TraceEvent::NodePatched { before, after, .. } => self.patched(year, before, after),
+            TraceEvent::StepApplied(ScenarioStep::Uncordon(node)) => {
+                self.asked.remove(node.as_str());
+                Ok(())
+            }
+            TraceEvent::Evicted { eviction, code: 201, .. } if eviction.pod.name.starts_with("web") => {
+                let plan = cluster
+                    .node(&eviction.node)
+                    .and_then(|node| CordonedNode::of(node))
+                    .map(|node| node.plan)
+                    .unwrap_or_default();
+                let (now, has_pod) = (
+                    year.world.now(),
+                    year.world.pods_of("shop/web").iter().any(|pod| pod.ready && !pod.terminating()),
+                );
+                let other = self
+                    .evicted
+                    .replace((plan.clone(), now))
+                    .filter(|(other, at)| *other != plan && now.duration_since(*at).as_secs() < 20);
+                hold(SERVICE, has_pod || other.is_none(), || {
+                    format!("{plan} evicts the last pod after {other:?}")
+                })
+            }
+            _ => Ok(()),
+        }
+    }
+
+    fn ordered(&mut self, year: &Year, node: &Node) -> Verdict {
+        self.figures.reboots += 1;
+        self.asked.insert(node.name.clone(), node.boot_id.clone());
+        self.needs.retain(|(_, name), _| *name != node.name);
+        let is_empty = year.world.store().cluster().pods_on(&node.name).all(|pod| pod.stays());
+        hold(ORDERS, node.unschedulable && is_empty, || format!("{node:?}"))
+    }
+
+    fn patched(&mut self, year: &Year, before: &Node, after: &Node) -> Verdict {
+        let change = || format!("{before:?} becomes {after:?}");
+        let bytes = after.annotations.iter().map(|(key, value)| key.len() + value.len()).sum();
+        self.figures.annotation_bytes = self.figures.annotation_bytes.max(bytes);
+        hold(BOUNDED, bytes < 4 << 10, change)?;
+        if !before.unschedulable || after.unschedulable {
+            return Ok(());
+        }
+        self.cordoned_since.remove(&after.name);
+        hold(ORDERS, self.asked.get(&after.name) != Some(&after.boot_id), change)?;
+        hold(BAD_UPDATE, !year.broken.iter().any(|broken| broken.contains(&*after.name)), change)?;
+        let keeper = before.annotations.get(names::KEPT_CORDONED).map(ToString::to_string);
+        let repairer = CordonedNode::of(before)
+            .filter(|_| before.annotations.contains_key(names::ORDER))
+            .map(|node| node.plan);
+        let mut plans = keeper.into_iter().chain(repairer).filter_map(|plan| year.world.store().plan(&plan));
+        hold(KEPT_OUT, !plans.any(|plan| is_sick(plan, after)), change)
+    }
+
+    pub fn message(&mut self, year: &Year, plan: &DrainPlan, notice: &Notice) -> Verdict {
+        let (name, status, now) =
+            (plan.name_any(), plan.status.as_ref().expect("a status"), year.world.now());
+        *self.figures.messages.entry(notice.verb).or_default() += 1;
+        let bytes = serde_json::to_vec(status).expect("JSON").len();
+        self.figures.status_bytes = self.figures.status_bytes.max(bytes);
+        hold(BOUNDED, bytes < 64 << 10, || format!("the status of {name} has {bytes} bytes"))?;
+
+        for ((_, node), need) in self.needs.iter_mut().filter(|((of, _), _)| *of == name) {
+            let listed =
+                status.nodes.iter().find(|listed| *listed.name == **node && listed.phase != NodePhase::Done);
+            // To be left over by a run that has failed is no cause.
+            let has_cause = match notice.verb {
+                "has started" | "has completed" => false,
+                "cannot drain a node" => notice.sentence.contains(&**node),
+                "is stalled" => true,
+                _ => listed.is_some(),
+            };
+            if has_cause {
+                need.since = now;
+                let budgets = listed.iter().flat_map(|node| &node.waiting).flat_map(|pod| &pod.budgets);
+                need.blamed.extend(budgets.cloned());
+            }
+        }
+
+        let words = notice
+            .sentence
+            .split(' ')
+            .filter(|word| !word.starts_with(|letter: char| letter.is_ascii_digit()));
+        let text = format!("{name} {}: {}", notice.verb, words.collect::<Vec<_>>().join(" "));
+        let has_done_work =
+            status.run_has_ended() && status.node_counts.as_ref().is_some_and(|counts| counts.done > 0);
+        let before = self.sent.insert(text.clone(), now);
+        hold(NEWS, has_done_work || before < Some(year.changed_at), || {
+            format!("after {before:?} again: {text}")
+        })
+    }
+
+    /// Checks what takes time to go wrong.
+    pub fn look(&mut self, year: &Year) -> Verdict {
+        hold(BAD_UPDATE, year.broken.iter().all(|broken| broken.len() <= 1), || {
+            format!("{:?}", year.broken)
+        })?;
+        let store = year.world.store();
+        for node in store.cluster().nodes() {
+            self.look_at_cordon(year, node)?;
+            for plan in store.plans() {
+                self.look_at_need(year, plan, node)?;
+            }
+        }
+        Ok(())
+    }
+
+    /// The person is told of each cordon that stays, so only a budget can make one last.
+    fn look_at_cordon(&mut self, year: &Year, node: &Node) -> Verdict {
+        hold(REASON, !node.unschedulable || CordonedNode::of(node).is_some(), || format!("{node:?}"))?;
+        if !node.unschedulable || !year.blocked.is_empty() {
+            self.cordoned_since.remove(&node.name);
+            return Ok(());
+        }
+        let since = *self.cordoned_since.entry(node.name.clone()).or_insert(year.world.now());
+        hold(REASON, year.world.now() < since + DAY * 9, || format!("cordoned since {since}: {node:?}"))
+    }
+
+    fn look_at_need(&mut self, year: &Year, plan: &DrainPlan, node: &Node) -> Verdict {
+        let (spec, now, key) = (&plan.spec, year.world.now(), (plan.name_any(), node.name.clone()));
+        let is_empty =
+            || node.unschedulable && year.world.store().cluster().pods_on(&node.name).all(|pod| pod.stays());
+        let is_needed = match spec.target_version() {
+            Some(target) => !target.is_reached_by(&node.kubelet_version),
+            None if spec.nodes.watches_faults() => is_sick(plan, node),
+            None => {
+                year.unpatched.contains(&*node.name)
+                    && (node.is_ready() || node.labels.get(names::REBOOT_REQUIRED).is_some())
+            }
+        };
+        // A plan that keeps a node out answers for it.
+        let is_kept_by_other = node.annotations.get(names::KEPT_CORDONED).is_some_and(|by| **by != *key.0);
+        if !is_needed || spec.suspend || is_kept_by_other || is_empty() || !selects(&spec.nodes, node) {
+            self.needs.remove(&key);
+            return Ok(());
+        }
+        let need = self.needs.entry(key).or_insert(Need { since: now, blamed: BTreeSet::new() });
+        if need.blamed.iter().any(|budget| year.blocked.get(budget.as_str()) == Some(&true)) {
+            need.since = now;
+        }
+        let waited = now.duration_since(need.since);
+        let longest =
+            if spec.nodes.watches_faults() { &mut self.figures.sick } else { &mut self.figures.unpatched };
+        *longest = waited.max(*longest);
+        // A node may miss one weekly window, for example while it is repaired.
+        let limit = if spec.windows.is_empty() { DAY * 3 } else { DAY * 15 };
+        hold(TURN, waited <= limit, || {
+            let status = plan.status.as_ref().map(|status| &status.conditions[0].message);
+            format!("{} has needed {} since {}: {status:?}", node.name, plan.name_any(), need.since)
+        })
+    }
+}
+
+fn is_sick(plan: &DrainPlan, node: &Node) -> bool {
+    let mut faults = node.conditions.iter().filter(|condition| &*condition.status == "True");
+    faults.any(|fault| {
+        plan.spec.nodes.when.iter().any(|signal| signal.condition.as_deref() == Some(&*fault.kind))
+    })
+}
+
+impl fmt::Display for Figures {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        writeln!(f, "reboots and upgrades: {}", self.reboots)?;
+        writeln!(f, "messages: {} {:?}", self.messages.values().sum::<usize>(), self.messages)?;
+        writeln!(
+            f,
+            "longest time without a message: {} h unpatched, {} h sick",
+            self.unpatched.as_hours(),
+            self.sick.as_hours()
+        )?;
+        write!(
+            f,
+            "most bytes: {} in a status, {} in the annotations of a node",
+            self.status_bytes, self.annotation_bytes
+        )
+    }
+}
