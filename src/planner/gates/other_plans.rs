@@ -9,6 +9,7 @@ use kube::ResourceExt as _;
 use super::hold::{Ends, Hold, Scope};
 use super::replacements;
 use crate::api::{MovedOwner, NodeReason};
+use crate::budget::scaled_owner;
 use crate::cluster::{Node, OwnerRef, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -56,7 +57,7 @@ impl OtherPlans {
         for (namespace, owner) in owners_on(ctx, node) {
             self.workloads
                 .entry(owner.uid.clone())
-                .or_insert_with(|| waiting(true, messages::other_plan_evicts(plan, node, namespace, owner)));
+                .or_insert_with(|| waiting(true, messages::other_plan_evicts(plan, node, namespace, &owner)));
         }
     }
 
@@ -119,9 +120,9 @@ fn is_ours(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> bool {
 }
 
 /// Returns the owners of the pods that a drain would move, each with its namespace.
-fn owners_on<'c>(ctx: &'c Context<'_>, node: &'c Text) -> impl Iterator<Item = (&'c str, &'c OwnerRef)> {
+fn owners_on<'c>(ctx: &'c Context<'_>, node: &'c Text) -> impl Iterator<Item = (&'c str, OwnerRef)> {
     let pods = ctx.cluster.pods_on(node).filter(|pod| !pod.stays() && !pod.finished() && !pod.terminating());
-    pods.filter_map(|pod| Some((&*pod.namespace, pod.owner.as_deref()?)))
+    pods.filter_map(|pod| Some((&*pod.namespace, scaled_owner(ctx.cluster, pod)?)))
 }
 
 /// Whether a pod that was created during a run is not Ready.

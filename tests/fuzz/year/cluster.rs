@@ -19,6 +19,8 @@ pub const UPGRADES: &str = "kubelet-version";
 pub const WORKERS: u64 = 16;
 /// The database has so many pods, on the first workers by name, and one of these nodes to spare.
 pub const DATABASES: i32 = 3;
+/// The pods of the service without a budget take longer to start than a machine takes to reboot.
+pub const WEB_SECONDS: i64 = 110;
 
 /// Returns a cluster whose pods are Ready, with the controller.
 pub fn world(chance: &mut Chance, seed: u64) -> World {
@@ -43,7 +45,8 @@ pub fn world(chance: &mut Chance, seed: u64) -> World {
     ] {
         let mut workload = WorkloadSetup::deployment("shop", name, replicas);
         workload.template.node_selector = Some((key.to_owned(), value.to_owned()));
-        (workload.template.spread, workload.template.ready) = (true, Delay::millis(20_000));
+        (workload.template.spread, workload.template.ready) =
+            (true, Delay::millis(if name == "web" { WEB_SECONDS.unsigned_abs() * 1000 } else { 20_000 }));
         world.add_workload(workload);
     }
     world.add_workload(WorkloadSetup {

@@ -6,12 +6,12 @@ use std::time::Duration;
 use drainplan::simulate::{BudgetSetup, Delay, PlanEdit, ScenarioStep, TraceEvent, Work, World};
 use jiff::{SignedDuration, Timestamp};
 
-use super::DAY;
 use super::cluster::{self, DATABASES, UPGRADES, WORKERS};
 use crate::chance::Chance;
 
 const DISK: &str = "ReadonlyFilesystem";
 const DEADLOCK: &str = "RuntimeHung";
+pub const DAY: SignedDuration = SignedDuration::from_hours(24);
 const MINUTE: SignedDuration = SignedDuration::from_mins(1);
 
 #[derive(Debug, Clone)]

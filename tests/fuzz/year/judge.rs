@@ -10,8 +10,7 @@ use drainplan::simulate::{ScenarioStep, TraceEvent};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
-use super::DAY;
-use super::happenings::Year;
+use super::happenings::{DAY, Year};
 use crate::invariants::verdict::{Verdict, hold};
 
 const ORDERS: &str = "promise 1, only a cordoned and empty node reboots";
@@ -90,10 +89,9 @@ impl<'f> Judge<'f> {
                     year.world.now(),
                     year.world.pods_of("shop/web").iter().any(|pod| pod.ready && !pod.terminating()),
                 );
-                let other = self
-                    .evicted
-                    .replace((plan.clone(), now))
-                    .filter(|(other, at)| *other != plan && now.duration_since(*at).as_secs() < 20);
+                let other = self.evicted.replace((plan.clone(), now)).filter(|(other, at)| {
+                    *other != plan && now.duration_since(*at).as_secs() < super::cluster::WEB_SECONDS
+                });
                 hold(SERVICE, has_pod || other.is_none(), || {
                     format!("{plan} evicts the last pod after {other:?}")
                 })
@@ -142,7 +140,7 @@ impl<'f> Judge<'f> {
                 status.nodes.iter().find(|listed| *listed.name == **node && listed.phase != NodePhase::Done);
             // To be left over by a run that has failed is no cause.
             let has_cause = match notice.verb {
-                "has started" | "has completed" => false,
+                "has started" | "has completed" | "has a warning about its next run" => false,
                 "cannot drain a node" => notice.sentence.contains(&**node),
                 "is stalled" => true,
                 _ => listed.is_some(),

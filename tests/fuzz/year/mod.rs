@@ -14,10 +14,9 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::invariants::describe;
 use crate::invariants::verdict::{Verdict, Wrong};
-use happenings::{Happening, Year};
+use happenings::{DAY, Happening, Year};
 use judge::{Figures, Judge};
 
-const DAY: SignedDuration = SignedDuration::from_hours(24);
 /// For so long the clock runs as usual before it may jump again.
 const AWAKE: SignedDuration = SignedDuration::from_secs(45);
 
