@@ -31,6 +31,9 @@ what the next node waits for: 400
 exclusions: 70
 repeated runs: 100
 standing plans: 402
+rehearsals: 440
+kustomizations: 442
+plans that share a workload: 443
 nodes that another plan keeps out: 431
 drains of others, and the read-only install: 403
 preflight: 101

@@ -11,6 +11,11 @@ rules:
 - apiGroups: [drainplan.dev]
   resources: [drainplans]
   verbs: [get, list, watch]
+# The Lease shows whether the controller runs, and with which limit.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  resourceNames: [drainplan-controller]
+  verbs: [list]
 ---
 # Anybody who may write a plan can drain any node.
 apiVersion: rbac.authorization.k8s.io/v1

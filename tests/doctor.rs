@@ -27,8 +27,14 @@ impl Folder {
     /// Returns the exit code, and all that was printed as one line.
     fn doctor(&self, flags: &[&str]) -> (i32, String) {
         let mut command = Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"));
-        let output =
-            command.current_dir(&self.0).arg("doctor").args(flags).args(["--from", "."]).output().unwrap();
+        let output = command
+            .env("PATH", "")
+            .current_dir(&self.0)
+            .arg("doctor")
+            .args(flags)
+            .args(["--from", "."])
+            .output()
+            .unwrap();
         let printed = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
         (output.status.code().unwrap(), printed.split_whitespace().collect::<Vec<_>>().join(" "))
     }
@@ -180,12 +186,20 @@ fn checks_environments_one_by_one() {
 }
 
 #[test]
-fn reads_a_kustomization_only_if_it_changes_nothing() {
+fn needs_kubectl_only_for_a_kustomization_that_changes_something() {
     let with = |more: &str| Folder::new("kustomize", &[("app.yaml", &app(3)), ("kustomization.yaml", more)]);
     with("resources: [app.yaml]\nimages: []\n").says(0, &["none of 1 budget"]);
     with("resources: [app.yaml]\nreplicas: [{name: web, count: 2}]\n")
-        .says(1, &["(replicas): kubectl kustomize . |"]);
-    with("resources: [../base]\n").says(1, &["includes \"../base\""]);
+        .says(1, &["cannot run kubectl", "kubectl kustomize . |"]);
+    with("resources: [example.invalid/base]\n")
+        .says(1, &["includes \"example.invalid/base\"", "fetches nothing"]);
+    with("resources: [.]\nnamespace: shop\n").says(1, &["includes itself"]);
+}
+
+#[test]
+fn names_the_autoscaler_that_decides_about_the_replicas() {
+    Folder::new("hpa-advice", &[("app.yaml", &app(3)), ("hpa.yaml", &autoscaler(2))])
+        .says(3, &["raise minReplicas of HorizontalPodAutoscaler web to at least 3"]);
 }
 
 #[test]
@@ -268,4 +282,12 @@ fn a_kustomization_has_only_the_files_that_it_lists() {
         ("kustomization.yaml", "resources: [./app.YAML]"),
     ];
     Folder::new("unlisted", &files).says(3, &["NeverAllows"]);
+}
+
+#[test]
+fn does_not_pass_what_flux_would_patch() {
+    let flux = "apiVersion: kustomize.toolkit.fluxcd.io/v1\nkind: Kustomization\nmetadata: {name: apps}\nspec: {patches: [{patch: x}]}\n";
+    let folder = Folder::new("flux", &[("app.yaml", &app(3)), ("flux.yaml", flux)]);
+    folder.says(0, &["Not checked: the paths, patches and charts of 1 object of Flux"]);
+    assert_eq!(folder.doctor(&["--strict"]).0, 3);
 }

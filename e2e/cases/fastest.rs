@@ -214,7 +214,10 @@ async fn two_plans_take_turns_with_devices(env: CaseEnv) -> Result<()> {
     let [a, b] = &nodes;
     let first = env.plan("first", all_at_once(std::slice::from_ref(a))).await?;
     first.starts_maintenance(a, TIMEOUT).await?;
-    let second = env.plan("second", all_at_once(std::slice::from_ref(b))).await?;
+    // The wait for the replacement of the first plan would come before the one for devices.
+    let mut spec = all_at_once(std::slice::from_ref(b));
+    spec["pace"]["awaitReplacements"] = json!(false);
+    let second = env.plan("second", spec).await?;
     says(&second, &[&format!("waits until node {a} is back"), "requests a resource from a DeviceClass"])
         .await?;
     ensure!(env.accepted()?.len() == 1, "evictions: {:#?}", env.evictions()?);

@@ -193,7 +193,7 @@ async fn leaves_an_unready_node_cordoned_after_maintenance(env: CaseEnv) -> Resu
         ensure!(event.type_.as_deref() == Some("Warning") && note.contains("Ready is False"), "{note}");
     }
     let said = ready(&status).2;
-    ensure!(said.contains("has timed out, so the plan starts no more nodes"), "{said}");
+    ensure!(said.contains("has timed out, so the plan drains no more nodes"), "{said}");
     env.node_becomes(b, false, &[]).await?;
     ensure!(
         status.node_counts.as_ref().is_some_and(|counts| counts.pending == 1),

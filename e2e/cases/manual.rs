@@ -112,6 +112,23 @@ fn pages() -> Result<Vec<String>> {
     Ok(names)
 }
 
+/// Returns the complete plans of the pages, each with its page and line. That of the README is first.
+pub(super) fn whole_plans() -> Result<Vec<(String, Value)>> {
+    let mut plans = Vec::new();
+    for name in pages()? {
+        for (line, block) in yaml_blocks(&fs::read_to_string(in_repository(&name))?) {
+            let documents: Vec<Value> = serde_saphyr::from_multiple(&block)?;
+            plans.extend(
+                documents
+                    .into_iter()
+                    .filter(|document| document["kind"] == "DrainPlan")
+                    .map(|plan| (format!("{name}:{line}"), plan)),
+            );
+        }
+    }
+    Ok(plans)
+}
+
 async fn accepts_each_example_of_the_manual(env: CaseEnv) -> Result<()> {
     let mut wrong = Report::default();
     wrong.check(&env, "wrong.md", WRONG_PAGE).await?;

@@ -40,6 +40,7 @@ mod quorum;
 mod reasons;
 mod reboots;
 mod refusals;
+mod rehearsal;
 mod released;
 mod removal;
 mod restart;
@@ -110,6 +111,7 @@ pub fn tests() -> Result<Vec<Test>> {
         network::cases(),
         spellings::cases(),
         standing::cases(),
+        rehearsal::cases(),
         storm::cases(),
         surge::cases(),
         care::cases(),

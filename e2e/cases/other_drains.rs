@@ -109,7 +109,7 @@ async fn explains_a_stuck_kubectl_drain_with_the_right_to_read(env: CaseEnv) -> 
     drain.await?;
     let metrics = measures(&controller, &[(waiting, None), (&blocking, None), (&held, None)]).await?;
     ensure!(value(&metrics, VISITS) > Some(0.0), "{metrics}");
-    answers(&env, "status", 0, &[&format!("{a} Empty cordon")]).await?;
+    answers(&env, "status", 3, &[&format!("{a} Empty cordon"), "The controller is read-only"]).await?;
     ensure!(
         published(&events, "Explain", 3).await?.len() == 3 && chat.has(1).await?.len() == 1,
         "more was reported"

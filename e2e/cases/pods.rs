@@ -60,15 +60,18 @@ async fn bare_pods_and_local_data_need_permission(env: CaseEnv) -> Result<()> {
     let watched = env.record_nodes().await?;
 
     let refusing = blocked_plan(&env, "refusing", over(&nodes, "15m", "KeepCordoned")).await?;
+    let blockers = [(a, &bare, "Unmanaged/NeverClears"), (b, &cache, "LocalData/NeverClears")];
+    for (_, pods, row) in blockers {
+        env.explains(row, &env.name, &pods.first().context("no pod")?.name_any()).await?;
+    }
     refusing.times_out_after("node", idles(&refusing)).await?;
     let status = refusing.ends(PlanPhase::Failed, TIMEOUT).await?;
-    for (node, pods, row) in [(a, &bare, "Unmanaged/NeverClears"), (b, &cache, "LocalData/NeverClears")] {
+    for (node, pods, row) in blockers {
         let report = report(&status, node)?;
         let failed_as = report.reason.as_deref();
         ensure!(failed_as == Some(NodeReason::Blocked.as_str()), "node {node} failed as {failed_as:?}");
         let pod = pods.first().context("no pod")?.name_any();
         env.says_for_next_plan(row, waiting(report, &pod)?)?;
-        env.explains(row, &env.name, &pod).await?;
         env.ensure_untouched(&watched, node)?;
     }
 

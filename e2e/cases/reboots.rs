@@ -66,6 +66,10 @@ impl Agent {
 
     /// Plays the reboot.
     async fn reboot(&self, env: &CaseEnv, node: &str) -> Result<()> {
+        env.node_until(node, "the sign of the agent", |node| {
+            node.annotations().contains_key(names::REBOOT_AGENT)
+        })
+        .await?;
         std::fs::remove_file(self.shared.join("required"))?;
         nodes::tells(env.client(), node, json!({"bootID": "another-boot"})).await?;
         // The plan waits for a new container of the agent's pod.

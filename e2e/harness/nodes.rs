@@ -117,7 +117,7 @@ pub fn drainplan_conditions(node: &Node) -> Vec<&str> {
     names
 }
 
-/// Returns the annotations, labels and taints of drainplan on a node, except the last result of standing plans, which stays.
+/// Returns the annotations, labels and taints of drainplan on a node, except those that stay: the last results and the sign of the agent.
 pub fn drainplan_keys(node: &Node) -> Vec<String> {
     let ours = |(key, value): (&String, &String)| {
         key.starts_with(drainplan::api::names::PREFIX).then(|| format!("{key}={value}"))
@@ -126,7 +126,9 @@ pub fn drainplan_keys(node: &Node) -> Vec<String> {
     let taints = taints.filter(|taint| taint.key.starts_with(drainplan::api::names::PREFIX));
     node.annotations()
         .iter()
-        .filter(|(key, _)| *key != drainplan::api::names::LAST_RESULT)
+        .filter(|(key, _)| {
+            ![drainplan::api::names::LAST_RESULT, drainplan::api::names::REBOOT_AGENT].contains(&key.as_str())
+        })
         // The details have a time. They count only if they have outlasted their cordon.
         .filter(|(key, _)| *key != drainplan::api::names::CORDON_DETAILS || !cordoned(node))
         .filter_map(ours)

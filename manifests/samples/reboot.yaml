@@ -15,8 +15,8 @@ spec:
   # One node may fail to drain. A second failed node ends the plan. A failed reboot always stops the plan.
   maxFailedNodes: 1
   pods:
-    # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
-    emptyDir: Refuse
+    # Evict deletes the data in emptyDir volumes. docs/blocked-pods.md says how to protect a pod whose data matters.
+    emptyDir: Evict
   timeouts:
     node: 15m
     maintenance: 20m

@@ -9,6 +9,7 @@ use kube::KubeSchema;
 use schemars::JsonSchema;
 use serde::{Deserialize, Serialize};
 
+use super::WarningReason;
 use super::{WaitFor, lenient};
 
 /// The course of a node's maintenance.
@@ -114,4 +115,18 @@ pub struct PlanWarning {
     pub reason: String,
     /// The risk, as a sentence.
     pub message: String,
+}
+
+impl PlanWarning {
+    /// Whether it is about the next run.
+    #[must_use]
+    pub fn is_of_rehearsal(&self) -> bool {
+        WarningReason::parse(&self.reason).is_some_and(WarningReason::is_of_rehearsal)
+    }
+
+    /// Whether it says that the next run will not do its work, unless somebody changes something.
+    #[must_use]
+    pub fn foresees_failure(&self) -> bool {
+        self.is_of_rehearsal() && self.reason != WarningReason::RebootUnknown.as_str()
+    }
 }

@@ -101,6 +101,14 @@ pub mod names {
     pub const REBOOTING: &str = "drainplan.dev/rebooting";
     /// The annotation in which the reboot agent says what delays an ordered reboot, such as a lock of dpkg.
     pub const REBOOT_DELAYED: &str = "drainplan.dev/reboot-delayed";
+    /// Annotation by which the reboot agent shows that it works. The value is the name of its pod, or empty outside a pod.
+    pub const REBOOT_AGENT: &str = "drainplan.dev/reboot-agent";
+    /// Label of the controller's Lease.
+    pub const CONTROLLER_LEASE: &str = "drainplan.dev/controller";
+    /// Annotations of that Lease, with the flags of the leader.
+    pub const MAX_CORDONED_NODES: &str = "drainplan.dev/max-cordoned-nodes";
+    pub const JOBS_IN: &str = "drainplan.dev/jobs-namespace";
+    pub const READ_ONLY: &str = "drainplan.dev/read-only";
     /// Annotation on a node that standing plans have worked on: the last result of each, as JSON by the plan's name. It stays when a plan
     /// is deleted.
     pub const LAST_RESULT: &str = "drainplan.dev/last-result";

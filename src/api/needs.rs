@@ -110,8 +110,14 @@ impl fmt::Display for Needs {
         if let Some(oldest) =
             self.nodes.iter().filter(|node| node.state.is_needed()).min_by_key(|node| node.since.0)
         {
-            let longest = plural(size(self.needed), "", "the longest ");
-            write!(f, ", {longest}{} since {} ({})", oldest.name, instant(oldest.since.0), oldest.cause)?;
+            let longest = plural(size(self.needed), "", " longest,");
+            write!(
+                f,
+                "; {} has waited{longest} since {} ({})",
+                oldest.name,
+                instant(oldest.since.0),
+                oldest.cause
+            )?;
         }
         if self.kept_out > 0 {
             let kept = self.nodes.iter().filter(|node| node.state == NeedState::KeptOut);

@@ -354,6 +354,22 @@ reasons! {
         NoSignalLimit,
         /// The run would end much sooner with `pace.order: Fastest`. This is a hint, and its event has the type Normal.
         FasterOrder,
+        /// Nodes would be blocked if the waiting plan ran now.
+        NodesWouldBlock,
+        /// The plan relies on the reboot component, which does not work on some of its nodes.
+        NoRebootAgent,
+        /// The plan waits for a label with the prefix of drainplan that drainplan does not set.
+        UnknownLabel,
+        /// Nothing is known that would reboot the nodes. A tool of the user may do so.
+        RebootUnknown,
+    }
+}
+
+impl WarningReason {
+    /// Whether the rehearsal of a waiting plan gives this warning.
+    #[must_use]
+    pub fn is_of_rehearsal(self) -> bool {
+        matches!(self, Self::NodesWouldBlock | Self::NoRebootAgent | Self::UnknownLabel | Self::RebootUnknown)
     }
 }
 

@@ -209,9 +209,9 @@ pub struct Forecast {
     /// By default, the forecast uses the time that the finished nodes of the plan took, or 5m if no node is done.
     #[arg(long, value_name = "DURATION")]
     pub maintenance: Option<Estimate>,
-    /// Assume that the controller runs with this value of its flag --max-cordoned-nodes, such as 3 or 20%.
-    #[arg(long, value_name = "NODES", default_value = "100%", value_parser = node_limit)]
-    pub max_cordoned_nodes: IntOrPercent,
+    /// Assume that the controller runs with this value of its flag --max-cordoned-nodes, such as 3 or 20% [default: its real value].
+    #[arg(long, value_name = "NODES", value_parser = node_limit)]
+    pub max_cordoned_nodes: Option<IntOrPercent>,
     #[command(flatten)]
     pub spec: SpecFlags,
 }
@@ -289,7 +289,9 @@ pub enum Which {
 
 /// Parses the command line, and checks what clap cannot.
 pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Error> {
-    let mut cli = Cli::try_parse_from(words.into_iter().map(with_dashes)).map_err(suggest)?;
+    let words: Vec<OsString> = words.into_iter().map(with_dashes).collect();
+    let mut cli = Cli::try_parse_from(&words)
+        .map_err(|error| short_help(&words, &error).unwrap_or_else(|| suggest(error)))?;
     cli.global.namespace.take_if(|namespace| namespace.is_empty());
     if let Command::Explain(what) = &cli.command
         && what.all == what.which.is_some()
@@ -399,4 +401,12 @@ fn check_pod(name: &str, global: &Global) -> Result<(), clap::Error> {
         ),
     };
     Err(Cli::command().error(kind, problem))
+}
+
+/// Returns the help of `drain` without the global options, which kubectl leaves out too.
+fn short_help(words: &[OsString], error: &clap::Error) -> Option<clap::Error> {
+    if error.kind() != ErrorKind::DisplayHelp || words.get(1)? != "drain" {
+        return None;
+    }
+    Cli::command().mut_args(|global| global.hide(true)).try_get_matches_from(words).err()
 }

@@ -1,4 +1,4 @@
-//! Tells from the Lease of the controller whether one is running.
+//! Tells from the Lease of the controller whether one is running, and with which flags.
 
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::api::coordination::v1::Lease;
@@ -6,21 +6,72 @@ use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt as _};
 
 use super::table::instant;
+use crate::api::names;
+use crate::planner::Settings;
 
 /// The default of `--lease-name`.
 const LEASE: &str = "drainplan-controller";
+const NAMESPACE: &str = "drainplan-system";
 /// How much later than promised a renewal may be. It covers clocks that differ and a change of the leader.
 const TOLERANCE: SignedDuration = SignedDuration::from_secs(30);
 
-/// Returns why no controller seems to be running. `None` means that one is, or that Leases may not be listed.
-pub(super) async fn problem(client: Client) -> Option<String> {
-    let leases: Api<Lease> = Api::all(client);
-    let by_name = ListParams::default().fields(&format!("metadata.name={LEASE}"));
-    let leases = leases.list(&by_name).await.ok()?.items;
-    describe(&leases, Timestamp::now())
+/// Returns the Leases of controllers; `None` if they may not be listed. Earlier releases have set no label.
+pub(super) async fn read(client: Client) -> Option<Vec<Lease>> {
+    let api: Api<Lease> = Api::all(client);
+    let mut leases =
+        api.list(&ListParams::default().fields(&format!("metadata.name={LEASE}"))).await.ok()?.items;
+    if describe(&leases, Timestamp::now()).is_some() {
+        match api.list(&ListParams::default().labels(names::CONTROLLER_LEASE)).await {
+            Ok(labelled) => leases.extend(labelled.items),
+            Err(_) if leases.is_empty() => return None,
+            Err(_) => {}
+        }
+    }
+    Some(trusted(leases))
 }
 
-fn describe(leases: &[Lease], now: Timestamp) -> Option<String> {
+/// A tenant may write such a Lease in its own namespace. It does not count beside one in the usual namespace.
+fn trusted(leases: Vec<Lease>) -> Vec<Lease> {
+    let (usual, others): (Vec<_>, Vec<_>) =
+        leases.into_iter().partition(|lease| lease.namespace().as_deref() == Some(NAMESPACE));
+    if usual.is_empty() { others } else { usual }
+}
+
+/// Returns why no controller seems to run plans. `None` means that one does, or that Leases may not be listed.
+pub(super) async fn problem(client: Client) -> Option<String> {
+    problem_of(&read(client).await?)
+}
+
+/// Returns why no controller with these Leases runs plans.
+pub(super) fn problem_of(leases: &[Lease]) -> Option<String> {
+    let is_read_only = flag(leases, names::READ_ONLY) == Some("true");
+    let read_only = "The controller is read-only, so it runs no plan. Install it without readOnly.";
+    describe(leases, Timestamp::now()).or_else(|| is_read_only.then(|| read_only.to_owned()))
+}
+
+/// Returns the settings of the controller, with the defaults for those that it has not published; `None` if Leases may not be listed.
+pub(super) async fn settings(client: Client) -> Option<Settings> {
+    let (leases, mut settings) = (read(client).await?, Settings::default());
+    if let Some(limit) = flag(&leases, names::MAX_CORDONED_NODES).and_then(|limit| limit.parse().ok()) {
+        settings.max_cordoned_nodes = limit;
+    }
+    if let Some(namespace) = flag(&leases, names::JOBS_IN).filter(|namespace| !namespace.is_empty()) {
+        settings.jobs_namespace = Some(namespace.to_owned());
+    }
+    Some(settings)
+}
+
+/// Returns a flag of the last leader, unless several namespaces claim to have the controller.
+fn flag<'l>(leases: &'l [Lease], key: &str) -> Option<&'l str> {
+    let last = leases.iter().max_by_key(|lease| Some(lease.spec.as_ref()?.renew_time.as_ref()?.0))?;
+    if leases.iter().any(|other| other.namespace() != last.namespace()) {
+        return None;
+    }
+    last.annotations().get(key).map(String::as_str)
+}
+
+/// Returns why no controller seems to be running.
+pub(super) fn describe(leases: &[Lease], now: Timestamp) -> Option<String> {
     let renewed = leases.iter().filter_map(|lease| {
         let spec = lease.spec.as_ref()?;
         let lasts = SignedDuration::from_secs(i64::from(spec.lease_duration_seconds.unwrap_or_default()));
@@ -46,6 +97,24 @@ mod tests {
     use serde_json::json;
 
     use super::*;
+
+    #[test]
+    fn takes_no_flag_from_the_lease_of_a_tenant() {
+        let lease = |namespace: &str| -> Lease {
+            serde_json::from_value(
+                json!({"metadata": {"namespace": namespace, "annotations": {names::JOBS_IN: namespace}}}),
+            )
+            .unwrap()
+        };
+        for (namespaces, believed) in
+            [(&[NAMESPACE, "shop"][..], Some(NAMESPACE)), (&["ops", "shop"], None), (&["ops"], Some("ops"))]
+        {
+            assert_eq!(
+                flag(&trusted(namespaces.iter().copied().map(lease).collect()), names::JOBS_IN),
+                believed
+            );
+        }
+    }
 
     #[test]
     fn notices_a_lease_that_nobody_renews() {

@@ -1,18 +1,15 @@
-//! `kubectl drainplan status` without a name: all drains in progress, whoever performs them.
+//! `kubectl drainplan status` without a name: whether all is well, and all drains in progress, whoever performs them.
 
 use std::collections::BTreeMap;
 
 use anyhow::Context as _;
 use jiff::Timestamp;
-use kube::Api;
-use kube::api::ListParams;
-use kube::core::DeserializeGuard;
-use kube::core::error_boundary::InvalidObject;
 use serde::Serialize;
 
 use super::args::{Global, Scope};
+use super::health::Health;
 use super::output::{Exit, Outcome, warn};
-use super::plans::{self, Plan};
+use super::plans::Plan;
 use super::source::{DUMP, Source};
 use super::status;
 use super::table::{self, Table, paragraph};
@@ -35,6 +32,7 @@ pub(super) struct DrainsReport {
     /// The plans that are running, or that hold a node.
     plans: Vec<Plan>,
     nodes: Vec<NodeReport>,
+    health: Health,
     /// The nodes that drainplan keeps cordoned, although nothing works on them.
     kept_cordoned: Vec<CordonedNode>,
     /// The flags that select the cluster, for commands to paste.
@@ -91,7 +89,9 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
         "no node was found, so it is not known which ones are being drained: status needs the permission to list nodes, or files \
          that have them"
     );
-    let mut running = plans_of(&source).await?;
+    let plans = source.plans().await?;
+    let health = Health::of(&source, plans.as_deref()).await;
+    let mut running: Vec<DrainPlan> = plans.into_iter().flatten().filter_map(|plan| plan.0.ok()).collect();
     let holds_node = |plan: &DrainPlan| {
         let mut claims = cluster.marked_nodes().filter_map(|node| Claim::on(node));
         claims.any(|claim| plan.metadata.uid.as_deref() == Some(claim.uid))
@@ -102,40 +102,11 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
     });
     let mut report = DrainsReport::new(&cluster, &running, Timestamp::now());
     report.cluster_flags = global.connection.cluster_flags();
-    let is_blocked = report.is_blocked() || running.iter().any(status::is_blocked);
+    report.health = health;
+    let is_blocked =
+        report.is_blocked() || report.health.needs_attention() || running.iter().any(status::is_blocked);
     let exit = if is_blocked { Exit::Blocked } else { Exit::Success };
     Outcome::of(global.output, &report, exit, || report.text(table::width()))
-}
-
-/// Returns the plans that can be read, and warns of the others. A plan of a newer version must not hide all drains.
-async fn plans_of(source: &Source) -> anyhow::Result<Vec<DrainPlan>> {
-    let readable = |DeserializeGuard(plan)| {
-        plan.map_err(|InvalidObject { metadata, error }| {
-            let name = metadata.name.unwrap_or_default();
-            warn(&format!("cannot read plan {name} ({error}), so it shows only by the nodes that it holds"));
-        })
-        .ok()
-    };
-    Ok(stored_plans(source).await?.into_iter().filter_map(readable).collect())
-}
-
-/// Returns the plans of a cluster. It has none without the controller.
-async fn stored_plans(source: &Source) -> anyhow::Result<Vec<DeserializeGuard<DrainPlan>>> {
-    let live = match source {
-        Source::Live(live) => live,
-        Source::Files { plans, .. } => {
-            return Ok(plans.iter().map(|json| serde_json::from_str(json)).collect::<Result<_, _>>()?);
-        }
-    };
-    match Api::<DeserializeGuard<DrainPlan>>::all(live.reader()).list(&ListParams::default()).await {
-        Ok(plans) => Ok(plans.items),
-        Err(kube::Error::Api(status)) if status.code == 404 => Ok(Vec::new()),
-        Err(kube::Error::Api(status)) if status.code == 403 => {
-            warn("you may not list DrainPlans, so plans show only by the nodes that they hold");
-            Ok(Vec::new())
-        }
-        Err(error) => Err(status::missing("", error)),
-    }
 }
 
 impl DrainsReport {
@@ -178,6 +149,7 @@ impl DrainsReport {
         Self {
             plans: plans.iter().map(Plan::of).collect(),
             nodes,
+            health: Health::default(),
             kept_cordoned,
             cluster_flags: String::new(),
             stuck,
@@ -190,19 +162,15 @@ impl DrainsReport {
     }
 
     pub(super) fn text(&self, width: usize) -> String {
-        let plans = (!self.plans.is_empty()).then(|| {
-            let hint = "`kubectl drainplan status PLAN` shows what the pods of a plan wait for.";
-            plans::table(&self.plans, width) + &paragraph(hint, width)
-        });
-        let parts: Vec<String> =
-            [plans, self.nodes_text(width), self.waits_text(width), self.kept_text(width)]
+        let mut parts: Vec<String> =
+            [self.health.text(width), self.nodes_text(width), self.waits_text(width), self.kept_text(width)]
                 .into_iter()
                 .flatten()
                 .collect();
-        if parts.is_empty() {
+        if self.plans.is_empty() && self.nodes.is_empty() && self.kept_cordoned.is_empty() {
             let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain. \
                            `kubectl drainplan doctor` finds the budgets that will block the next one.";
-            return paragraph(nothing, width);
+            parts.push(paragraph(nothing, width));
         }
         parts.join("\n")
     }
@@ -297,6 +265,7 @@ impl NodeReport {
             (false, ..) => State::Cordoned,
             (true, false, _) => State::Waiting,
             (true, true, true) => State::InProgress,
+            (true, true, false) if marked.has_pods => State::Cordoned,
             (true, true, false) => State::Empty,
         };
         Self {

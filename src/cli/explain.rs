@@ -10,10 +10,13 @@ use super::args::{Explain, Global, Scope, Which};
 use super::explain_report::ExplainReport;
 use super::output::{Exit, Outcome};
 use super::source::Source;
+use super::status;
 use super::{explain_table, table, verify};
-use crate::api::PodPolicy;
-use crate::cluster::{Cluster, Pod, PodKey};
+use crate::api::{DrainPlan, Eviction, Outlook, PodPolicy, Reason};
+use crate::cluster::{Cluster, DrainSign, Node, Pod, PodKey};
+use crate::explain::{Explainer, Judgement};
 use crate::memory::Memory;
+use crate::planner::{Claim, Settings, selects};
 
 pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
@@ -25,11 +28,72 @@ pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<
         let Source::Live(live) = &source else { anyhow::bail!("--verify needs a cluster: remove --from") };
         verified = verify::all(live, &pods, &mut memory).await?;
     }
-    let report =
-        ExplainReport::new(&cluster, &memory, &pods, verified, Timestamp::now(), &PodPolicy::default());
+    // Plans only refine the answer.
+    let plans = source.plans().await.ok().flatten().unwrap_or_default();
+    let plans: Vec<DrainPlan> = plans.into_iter().filter_map(|plan| plan.0.ok()).collect();
+    let settings =
+        if plans.is_empty() { Settings::default() } else { source.settings().await.unwrap_or_default() };
+    let policies: BTreeMap<_, _> = cluster
+        .nodes()
+        .filter_map(|node| Some((&node.name, plan_of(&plans, node)?.spec.pod_policy())))
+        .collect();
+    let report = ExplainReport::judged_by(
+        &cluster,
+        &memory,
+        &pods,
+        verified,
+        Timestamp::now(),
+        &settings,
+        |explainer, pod| match pod.node.as_ref().and_then(|node| policies.get(node)) {
+            Some(policy) => explainer.judge(pod, policy),
+            None => without_plan(explainer, pod),
+        },
+    );
     let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
     let is_one = matches!(selection, Selection::Pod(_));
     Outcome::of(global.output, &report, exit, || explain_table::text(&report, is_one, table::width()))
+}
+
+/// Returns the plan that holds a node. Otherwise it is one that will drain the node, the blocked ones first, unless another program does.
+fn plan_of<'p>(plans: &'p [DrainPlan], node: &Node) -> Option<&'p DrainPlan> {
+    if let Some(claim) = Claim::on(node) {
+        return plans.iter().find(|plan| plan.metadata.uid.as_deref() == Some(claim.uid));
+    }
+    if DrainSign::on(node).is_some() {
+        return None;
+    }
+    let coming = plans.iter().filter(|plan| !status::has_ended(plan) && selects(&plan.spec.nodes, node));
+    coming.min_by_key(|plan| !status::is_blocked(plan))
+}
+
+/// Judges a pod for a drain with unknown flags. A budget blocks each of them, so it says more than an emptyDir.
+fn without_plan(explainer: &Explainer<'_>, pod: &Pod) -> Judgement {
+    let judgement = explainer.judge(pod, &PodPolicy::default());
+    if !judgement
+        .wait
+        .as_ref()
+        .is_some_and(|wait| matches!(wait.reason, Reason::LocalData | Reason::Unmanaged))
+    {
+        return judgement;
+    }
+    let command = PodPolicy { is_command: true, ..PodPolicy::default() };
+    let forced = explainer.judge(
+        pod,
+        &PodPolicy { unmanaged: Some(Eviction::Evict), empty_dir: Some(Eviction::Evict), ..command.clone() },
+    );
+    let is_held = forced
+        .wait
+        .as_ref()
+        .is_some_and(|wait| wait.reason.is_about_budgets() && wait.outlook != Outlook::WillClear);
+    if is_held {
+        return forced;
+    }
+    let mut judgement = explainer.judge(pod, &command);
+    if let Some(wait) = &mut judgement.wait {
+        let field = if wait.reason == Reason::LocalData { "emptyDir" } else { "unmanaged" };
+        wait.remedy = format!("{} (in a DrainPlan: spec.pods.{field}: Evict)", wait.remedy);
+    }
+    judgement
 }
 
 /// The pods to explain.

@@ -9,9 +9,9 @@ use serde::Serialize;
 use super::verify::Verified;
 use crate::api::{Outlook, PodPolicy};
 use crate::cluster::{BudgetKey, Cluster, Pod, PodKey};
-use crate::explain::{Clock, Explainer, Judgement, Thresholds, Treatment};
+use crate::explain::{Clock, Explainer, Judgement, Treatment};
 use crate::memory::Memory;
-use crate::planner::Claim;
+use crate::planner::{Claim, Settings};
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]
@@ -53,17 +53,32 @@ impl ExplainReport {
         cluster: &Cluster,
         memory: &Memory,
         pods: &[Arc<Pod>],
-        mut verified: BTreeMap<PodKey, Verified>,
+        verified: BTreeMap<PodKey, Verified>,
         now: Timestamp,
         policy: &PodPolicy,
     ) -> Self {
-        let thresholds = Thresholds::default();
+        Self::judged_by(cluster, memory, pods, verified, now, &Settings::default(), |explainer, pod| {
+            explainer.judge(pod, policy)
+        })
+    }
+
+    /// Explains the pods, each for its own kind of drain.
+    pub(super) fn judged_by(
+        cluster: &Cluster,
+        memory: &Memory,
+        pods: &[Arc<Pod>],
+        mut verified: BTreeMap<PodKey, Verified>,
+        now: Timestamp,
+        settings: &Settings,
+        judge: impl Fn(&Explainer<'_>, &Pod) -> Judgement,
+    ) -> Self {
         let clock = Clock::new(now);
-        let explainer = Explainer::new(cluster, memory, &clock, &thresholds);
+        let explainer = Explainer::new(cluster, memory, &clock, &settings.thresholds)
+            .with_jobs_in(settings.jobs_namespace.as_deref());
         let mut evictable = Evictable::default();
         let mut plans: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         let describe = |pod: &Arc<Pod>| {
-            let judgement = explainer.judge(pod, policy);
+            let judgement = judge(&explainer, pod);
             if judgement.wait.is_none() && judgement.treatment != Treatment::Ignore {
                 evictable.add(&judgement);
                 if let Some((plan, node)) = draining_plan(cluster, pod) {

@@ -1,52 +1,43 @@
 //! Finds the files of manifests in folders.
 
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
-use serde_json::Value;
 
+use super::kustomize::{Kustomization, is_kustomization};
 use crate::api::shell_word;
-use crate::cluster::{Notes, read_text, yaml_documents};
+use crate::cluster::Notes;
 
 /// How many files and folders are looked at. Links can make a few folders look like millions.
 const MAX_ENTRIES: usize = 200_000;
 /// How deep folders may be nested.
 const MAX_DEPTH: usize = 64;
 
-const KUSTOMIZATIONS: [&str; 3] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
-/// The fields of a kustomization that change no name, label or number of pods.
-const HARMLESS: [&str; 9] = [
-    "apiVersion",
-    "kind",
-    "metadata",
-    "resources",
-    "images",
-    "commonAnnotations",
-    "configMapGenerator",
-    "secretGenerator",
-    "generatorOptions",
-];
-
-/// Returns these files, and the manifests in these folders. Notes what cannot be read without another tool.
+/// Returns these files, and the manifests in these folders. A kustomization that has to be rendered stands for its inputs.
 pub(super) fn files(paths: &[PathBuf], notes: &mut Notes) -> anyhow::Result<Vec<PathBuf>> {
-    let mut walk = Walk { files: Vec::new(), around: Vec::new(), entries: 0, notes };
+    let mut walk = Walk { files: Vec::new(), inputs: BTreeSet::new(), around: Vec::new(), entries: 0, notes };
     for path in paths {
         if path.is_dir() {
             walk.folder(path)?;
-        } else if KUSTOMIZATIONS.iter().any(|name| path.ends_with(name)) {
+        } else if is_kustomization(path) {
             walk.folder(path.parent().filter(|parent| parent.is_dir()).unwrap_or(Path::new(".")))?;
         } else {
             walk.files.push(path.clone());
         }
     }
     let mut seen = foldhash::HashSet::default();
-    walk.files.retain(|file| seen.insert(file.clone()));
+    walk.files.retain(|file| {
+        seen.insert(file.clone()) && !file.canonicalize().is_ok_and(|real| walk.inputs.contains(&real))
+    });
     Ok(walk.files)
 }
 
 struct Walk<'n> {
     files: Vec<PathBuf>,
+    /// The real paths of the files that kustomizations change. They are not applied as they are written.
+    inputs: BTreeSet<PathBuf>,
     /// The real paths of the folders that the walk is in.
     around: Vec<PathBuf>,
     entries: usize,
@@ -61,7 +52,7 @@ impl Walk<'_> {
         if self.around.iter().any(|around| around.starts_with(&real)) {
             return Ok(());
         }
-        let listed = match listed(folder) {
+        let listed = match self.listed(folder) {
             Ok(listed) => listed,
             Err(problem) => {
                 self.notes.skip(|| problem);
@@ -93,6 +84,29 @@ impl Walk<'_> {
         Ok(())
     }
 
+    /// Returns the files of a folder that are read as they are, if it has a kustomization.
+    fn listed(&mut self, folder: &Path) -> Result<Option<Vec<PathBuf>>, String> {
+        let name = folder.display().to_string();
+        if folder.join("Chart.yaml").exists() {
+            return Err(format!(
+                "{name} is a Helm chart: helm template {} | kubectl drainplan doctor --from -",
+                shell_word(&name)
+            ));
+        }
+        let Some(kustomization) = Kustomization::of(folder) else { return Ok(None) };
+        if let Some(resources) = kustomization.plain_resources() {
+            return Ok(Some(resources));
+        }
+        if Kustomization::is_circular(folder) {
+            return Err(format!("{name} is a kustomization that includes itself"));
+        }
+        if !kustomization.is_component() {
+            self.files.push(kustomization.file.clone());
+        }
+        self.inputs.extend(kustomization.inputs());
+        Ok(Some(Vec::new()))
+    }
+
     fn entry(&mut self, entry: &Path) -> anyhow::Result<()> {
         let is_manifest = entry
             .extension()
@@ -111,39 +125,4 @@ impl Walk<'_> {
         }
         Ok(())
     }
-}
-
-/// Returns the resources that the kustomization of a folder lists, if it has one. The error says how to render a folder whose
-/// files are not what is applied.
-fn listed(folder: &Path) -> Result<Option<Vec<PathBuf>>, String> {
-    let name = folder.display().to_string();
-    let then = format!("{} | kubectl drainplan doctor --from -", shell_word(&name));
-    if folder.join("Chart.yaml").exists() {
-        return Err(format!("{name} is a Helm chart: helm template {then}"));
-    }
-    let Some(file) = KUSTOMIZATIONS.iter().map(|name| folder.join(name)).find(|file| file.is_file()) else {
-        return Ok(None);
-    };
-    let refusal = |why: &str| format!("{name} is a kustomization that {why}: kubectl kustomize {then}");
-    let json = read_text(&file).ok().and_then(|text| yaml_documents(&text).next()?.ok());
-    let Some(Value::Object(fields)) = json.and_then(|json| serde_json::from_str(&json).ok()) else {
-        return Err(refusal("cannot be read"));
-    };
-    if let Some(key) = fields.keys().find(|key| !HARMLESS.contains(&key.as_str())) {
-        return Err(refusal(&format!("changes its objects ({key})")));
-    }
-    let inside = |resource: &Value| {
-        let path = resource.as_str().filter(|path| !path.contains("..") && Path::new(path).is_relative());
-        path.map(|path| folder.join(path))
-            .filter(|path| path.exists())
-            .ok_or_else(|| refusal(&format!("includes {resource}")))
-    };
-    fields
-        .get("resources")
-        .and_then(Value::as_array)
-        .into_iter()
-        .flatten()
-        .map(inside)
-        .collect::<Result<_, _>>()
-        .map(Some)
 }

@@ -23,7 +23,6 @@ use crate::forecast::{
     Assumptions, Forecast, NodeForecast, NotChecked, Progress, Question, forecast_on, lay_over, new_plan,
     page, span,
 };
-use crate::planner::Settings;
 
 /// How many nodes the table shows.
 const MAX_NODES: usize = 100;
@@ -97,8 +96,16 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         maintenance: arguments.maintenance.as_ref().map(|text| text.0),
         ..Assumptions::default()
     };
-    let settings =
-        Settings { max_cordoned_nodes: arguments.max_cordoned_nodes.clone(), ..Settings::default() };
+    let settings = source.settings().await;
+    if settings.is_none() && arguments.max_cordoned_nodes.is_none() {
+        warn(
+            "cannot read the Lease of the controller, so no limit is assumed; write --max-cordoned-nodes if it has one",
+        );
+    }
+    let mut settings = settings.unwrap_or_default();
+    if let Some(limit) = &arguments.max_cordoned_nodes {
+        settings.max_cordoned_nodes = limit.clone();
+    }
     let question = Question { cluster, plans, plan: name, now, settings, assumptions };
     let mut report = simulate(&question, global.output)?;
     if let Source::Files { warnings, .. } = source {
@@ -109,8 +116,12 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         }));
     }
     let fits = report.ends_at.is_some() && report.fits_window != Some(false);
-    let exit =
-        if fits && report.nodes.iter().all(|node| !node.blocked) { Exit::Success } else { Exit::Blocked };
+    let would_fail = report.warnings.iter().any(crate::api::PlanWarning::foresees_failure);
+    let exit = if fits && !would_fail && report.nodes.iter().all(|node| !node.blocked) {
+        Exit::Success
+    } else {
+        Exit::Blocked
+    };
     if global.output == Format::Html {
         return Ok(Outcome::page(page(&report), exit));
     }
@@ -203,7 +214,7 @@ pub(super) fn first_answer(forecast: &Forecast, width: usize) -> String {
             },
         ]);
         if let Some(message) = node.message.as_ref().filter(|_| node.blocked) {
-            nodes.shortened("  ", message, 4, "-o json has all of it");
+            nodes.shortened("  ", message, 8, "-o json has all of it");
         }
     }
     if let Some(more) = forecast.nodes.len().checked_sub(MAX_NODES).filter(|more| *more > 0) {
@@ -260,7 +271,7 @@ fn headline(forecast: &Forecast) -> String {
     let blocked = forecast.blocked_nodes();
     let (Some(start), Some(end), Some(seconds)) = (forecast.starts_at, forecast.ends_at, forecast.seconds)
     else {
-        let why = forecast.message.as_deref().unwrap_or("no node can be started");
+        let why = forecast.message.as_deref().unwrap_or("no drain can begin");
         return format!("{name} will not end: {}", visible_line(why));
     };
     if let Some(why) = forecast.message.as_ref().filter(|_| forecast.nodes.is_empty()) {

@@ -21,8 +21,9 @@ Exit status:
   3  A pod is blocked and waiting may not help, or a PDB has a problem.";
 
 pub const DRAIN: &str = "\
-This command takes the flags of `kubectl drain`, and needs no controller. The nodes stay cordoned unless you
-add --uncordon. Ctrl-C stops the evictions. The options -n and -A do not apply.
+This command takes the flags of `kubectl drain`, and needs no controller.
+The nodes stay cordoned unless you add --uncordon. Ctrl-C stops the evictions.
+`kubectl drainplan --help` lists the global options, such as --context.
 
 Examples:
   # Show what a drain would do, and change nothing.
@@ -64,8 +65,7 @@ Examples:
   kubectl drainplan budgets -n shop -o yaml";
 
 pub const EXPLAIN: &str = "\
-The command evicts nothing. It does not read your DrainPlans, so a plan that sets spec.pods may treat some
-pods differently.
+The command evicts nothing. It judges a pod by the spec.pods of the DrainPlan that holds or selects its node.
 
 Examples:
   # Explain the pods of one node.
@@ -95,13 +95,14 @@ pub const STATUS: &str = "\
 The options -n and -A do not apply, because a DrainPlan has no namespace.
 
 Examples:
-  # Show all drains in progress, including those of kubectl drain, Karpenter or a cloud provider.
+  # Check the controller and all plans, and show the drains of kubectl, Karpenter or a cloud provider.
   kubectl drainplan status
 
   # Follow the plan kernel until it has ended.
   kubectl drainplan status kernel --watch
 
-The exit status is 3 if a pod is blocked and waiting may not help, or if the plan is stalled or has failed.
+The exit status is 3 if a pod is blocked and waiting may not help, if a plan is stalled, has failed or
+would fail, or if no controller runs it.
 With --watch, the exit status is also 3 if the plan is deleted before it has ended.";
 
 pub const FORECAST: &str = "\

@@ -110,7 +110,9 @@ pub(super) fn say(format: Format, text: &str) {
 
 /// Prints a warning to the standard error.
 pub(super) fn warn(warning: &str) {
-    around(|| eprintln!("warning: {}", visible_line(warning)));
+    let line = format!("warning: {}", visible_line(warning));
+    let width = console::Term::stderr().size_checked().map_or(usize::MAX, |(_, columns)| columns.into());
+    around(|| eprint!("{}", super::table::fitted(&line, width)));
 }
 
 /// Shows the log on the standard error: with `-v` 4 or 5 each step, from 6 on each request. Problems with credentials are always shown.

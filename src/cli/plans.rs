@@ -58,6 +58,11 @@ pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
     let plans: Api<DrainPlan> = Api::all(live.once());
     let listed = plans.list(&ListParams::default()).await.map_err(|error| missing("", error))?;
+    if !listed.items.iter().all(super::status::has_ended)
+        && let Some(problem) = super::controller_lease::problem(live.once()).await
+    {
+        super::output::warn(&problem);
+    }
     let report = PlansReport { plans: listed.items.iter().map(Plan::of).collect() };
     Outcome::of(global.output, &report, Exit::Success, || table(&report.plans, table::width()))
 }

@@ -3,11 +3,17 @@
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
+use kube::api::{Api, ListParams};
+use kube::core::DeserializeGuard;
+
 use super::args::{Global, Scope};
 use super::folders;
 use super::live::Live;
 use super::output::warn;
+use super::{controller_lease, kustomize};
+use crate::api::DrainPlan;
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes};
+use crate::planner::Settings;
 
 /// How to create a complete dump.
 pub(super) const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,nodes,namespaces,pv,volumeattachments,crd -A -o \
@@ -47,7 +53,9 @@ pub(super) fn read(path: &Path) -> anyhow::Result<(String, String)> {
         let name = "standard input";
         return Ok((name.to_owned(), cluster::text_of(name, std::io::stdin().lock())?));
     }
-    Ok((path.display().to_string(), cluster::read_text(path)?))
+    let text =
+        if kustomize::is_kustomization(path) { kustomize::render(path)? } else { cluster::read_text(path)? };
+    Ok((path.display().to_string(), text))
 }
 
 /// Returns the objects of files and folders, and notes what cannot be read. Fails if a file that is named cannot be read.
@@ -114,6 +122,32 @@ impl Source {
             (Some(namespace), _, _) => Scope::One(namespace.clone()),
             (None, false, Self::Live(live)) => Scope::One(live.default_namespace().to_owned()),
             (None, _, _) => Scope::All,
+        }
+    }
+
+    /// Returns the settings of the controller, or their defaults; `None` if they may not be read.
+    pub(super) async fn settings(&self) -> Option<Settings> {
+        match self {
+            Self::Live(live) => controller_lease::settings(live.once()).await,
+            Self::Files { .. } => Some(Settings::default()),
+        }
+    }
+
+    /// Returns the plans, or `None` if they may not be listed. A cluster without the controller has none.
+    pub(super) async fn plans(&self) -> anyhow::Result<Option<Vec<DeserializeGuard<DrainPlan>>>> {
+        let live = match self {
+            Self::Live(live) => live,
+            Self::Files { plans, .. } => {
+                return Ok(Some(
+                    plans.iter().map(|json| serde_json::from_str(json)).collect::<Result<_, _>>()?,
+                ));
+            }
+        };
+        match Api::all(live.reader()).list(&ListParams::default()).await {
+            Ok(plans) => Ok(Some(plans.items)),
+            Err(kube::Error::Api(status)) if status.code == 404 => Ok(Some(Vec::new())),
+            Err(kube::Error::Api(status)) if status.code == 403 => Ok(None),
+            Err(error) => Err(anyhow::Error::new(error).context("cannot list the plans")),
         }
     }
 

@@ -11,9 +11,10 @@ use super::output::{Exit, Outcome};
 use super::table::{self, Table, instant};
 use crate::api::words::span;
 use crate::api::{
-    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, WaitingPod,
-    condition,
+    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
+    PlanWarning, WaitingPod, condition,
 };
+use crate::planner::Calendar;
 
 /// How many nodes, groups of waiting pods, and pods of a group are shown.
 const MAX_NODES: usize = 20;
@@ -34,7 +35,7 @@ pub(super) struct StatusReport<'a> {
 /// Returns the status of a plan in the format of the output.
 pub(super) fn format(global: &Global, plan: &DrainPlan, problem: Option<&str>) -> anyhow::Result<Outcome> {
     let report = StatusReport { plan: plan.name_any(), status: plan.status.as_ref() };
-    let exit = if is_blocked(plan) { Exit::Blocked } else { Exit::Success };
+    let exit = if is_blocked(plan) || problem.is_some() { Exit::Blocked } else { Exit::Success };
     Outcome::of(global.output, &report, exit, || table(plan, problem, table::width()))
 }
 
@@ -54,7 +55,23 @@ pub(super) fn missing(name: &str, error: kube::Error) -> anyhow::Error {
     }
 }
 
-/// Whether the plan needs attention: it is stalled, a check or a broken machine holds it, or a pod waits for more than time.
+/// Whether the plan has ended for good.
+pub(super) fn has_ended(plan: &DrainPlan) -> bool {
+    plan.status.as_ref().is_some_and(|status| status.finished_at.is_some())
+}
+
+/// Returns when the next window opens. The status of an idle standing plan leaves that out, because it would cost writes.
+pub(super) fn next_window(plan: &DrainPlan) -> Option<jiff::Timestamp> {
+    if let Some(next) = plan.status.as_ref().and_then(|status| status.next_window.as_ref()) {
+        return Some(next.0);
+    }
+    if !plan.spec.is_standing() {
+        return None;
+    }
+    Calendar::of(&plan.spec).ok()?.around(jiff::Timestamp::now()).1?.opens
+}
+
+/// Whether the plan needs attention: it is stalled or would fail, a check or a broken machine holds it, or a pod waits for more than time.
 pub(super) fn is_blocked(plan: &DrainPlan) -> bool {
     let Some(status) = plan.status.as_ref().filter(|status| status.phase.is_some()) else { return false };
     let is_true =
@@ -70,6 +87,7 @@ pub(super) fn is_blocked(plan: &DrainPlan) -> bool {
     (starts_nothing && reasons.any(needs_help))
         || (is_held && status.checks.iter().any(|check| check.result.is_bad()))
         || is_true(condition::STALLED)
+        || status.warnings.iter().any(PlanWarning::foresees_failure)
         || (status.finished_at.is_none() && is_true(condition::DRAIN_BLOCKED))
 }
 
@@ -84,7 +102,7 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
         );
     };
     let head = [Some(headline(plan, &name, status)), overview(status)];
-    let mut text: String = head.into_iter().flatten().flat_map(|line| [line, "\n".to_owned()]).collect();
+    let mut text: String = head.into_iter().flatten().map(|line| table::fitted(&line, width)).collect();
     let mut messages = Table::new(&[], width);
     let ready = status.condition(condition::READY);
     if let Some(ready) = ready {
@@ -133,19 +151,27 @@ fn headline(plan: &DrainPlan, name: &str, status: &DrainPlanStatus) -> String {
     let suspended = status.suspended_at.as_ref().map(|at| format!(" since {}", instant(at.0)));
     let parts = [
         times.or(suspended),
+        Some(and_stalled(status).to_owned()),
         status.run.map(|run| format!(", run {run}")),
-        status.next_window.as_ref().map(|next| format!(", next window {}", instant(next.0))),
+        next_window(plan).map(|next| format!(", next window {}", instant(next))),
         plan.metadata.deletion_timestamp.as_ref().map(|_| ", being deleted".to_owned()),
     ];
-    std::iter::once(format!("{name} is {phase}{}", and_stalled(status)))
-        .chain(parts.into_iter().flatten())
-        .collect()
+    std::iter::once(format!("{name} is {phase}")).chain(parts.into_iter().flatten()).collect()
 }
 
 /// Returns what follows the phase in a headline. `Scheduled` alone would look as if all were well.
 pub(super) fn and_stalled(status: &DrainPlanStatus) -> &'static str {
-    let is_stalled = status.phase == Some(PlanPhase::Scheduled) && status.stalled_reason().is_some();
-    if is_stalled { ", and stalled" } else { "" }
+    let is_stalled = matches!(status.phase, Some(PlanPhase::Scheduled | PlanPhase::Running))
+        && status.stalled_reason().is_some();
+    let would_fail = status.phase == Some(PlanPhase::Scheduled)
+        && status.warnings.iter().any(PlanWarning::foresees_failure);
+    if is_stalled {
+        ", and stalled"
+    } else if would_fail {
+        ", and would fail"
+    } else {
+        ""
+    }
 }
 
 /// Returns the progress of all nodes, with a bar for those that are done.

@@ -86,6 +86,17 @@ impl Table {
     pub(super) fn blank(&mut self) {
         self.lines.push(Line::Blank);
     }
+    /// Returns how many columns fit a narrow terminal. The other cells go below their row. A pipe gets all columns.
+    fn fitting_columns(&self, widths: &[usize]) -> usize {
+        if self.width >= MAX_WIDTH {
+            return widths.len();
+        }
+        let fits = |columns: &usize| {
+            widths.iter().take(*columns).map(|width| width + 3).sum::<usize>() <= self.width + 3
+        };
+        (1..=widths.len()).rfind(fits).unwrap_or(1)
+    }
+
     /// Formats the table. Without rows it has no header.
     pub(super) fn render(&self) -> String {
         let rows: Vec<&Vec<String>> = self
@@ -96,7 +107,7 @@ impl Table {
                 _ => None,
             })
             .collect();
-        let widths: Vec<usize> = self
+        let mut widths: Vec<usize> = self
             .header
             .iter()
             .enumerate()
@@ -105,13 +116,25 @@ impl Table {
                 cells.chain([name.width()]).max().unwrap_or_default()
             })
             .collect();
+        widths.truncate(self.fitting_columns(&widths));
         let mut text = String::new();
         if !rows.is_empty() {
             text += &aligned(self.header.iter().copied(), &widths);
         }
         for line in &self.lines {
             match line {
-                Line::Row(cells) => text += &aligned(cells.iter().map(String::as_str), &widths),
+                Line::Row(cells) => {
+                    text += &aligned(cells.iter().map(String::as_str), &widths);
+                    let rest = self
+                        .header
+                        .iter()
+                        .zip(cells)
+                        .skip(widths.len())
+                        .filter(|(_, cell)| !["", "-"].contains(&cell.as_str()));
+                    let rest: Vec<String> =
+                        rest.map(|(name, cell)| format!("{}: {cell}", name.to_lowercase())).collect();
+                    text += &marked("  ", &lines_of(&rest.join(", "), self.width.saturating_sub(4)));
+                }
                 Line::Sentence { mark, text: sentence } => {
                     text += &marked(mark, &lines_of(sentence, self.width.saturating_sub(4)));
                 }
@@ -158,6 +181,11 @@ pub(super) fn first(mut lines: Vec<String>, most: usize, whole: &str) -> Vec<Str
 /// Wraps a text like [`lines_of`], and ends its last line.
 pub(super) fn paragraph(text: &str, width: usize) -> String {
     lines_of(text, width).join("\n") + "\n"
+}
+
+/// Ends a line, and wraps it only if a narrow terminal would break it.
+pub(super) fn fitted(line: &str, width: usize) -> String {
+    if line.width() <= width || width >= MAX_WIDTH { format!("{line}\n") } else { paragraph(line, width) }
 }
 
 /// Wraps a text at words. A word that is too long is broken, and a backslash marks the break.
@@ -218,6 +246,13 @@ a-longer-namespace   x
 ";
         assert_eq!(table.render(), expected);
         assert_eq!(Table::new(&["A"], 60).render(), "");
+    }
+
+    #[test]
+    fn puts_cells_below_their_row_in_a_narrow_terminal() {
+        let (mut table, name) = (Table::new(&["NODE", "PHASE", "REASON", "STAGE"], 60), "n".repeat(45));
+        table.row(vec![name.clone(), "Draining".into(), "-".into(), "Evicting".into()]);
+        assert_eq!(table.render(), format!("{:48}PHASE\n{name}   Draining\n    stage: Evicting\n", "NODE"));
     }
 
     #[test]

@@ -14,6 +14,7 @@ use super::args::{Format, Global};
 use super::failure::sentence;
 use super::live::Live;
 use super::output::{Outcome, say, warn};
+use super::status::has_ended;
 use super::view::frame::{Subject, frame};
 use super::view::screen::Screen;
 use super::waits::Waits;
@@ -54,10 +55,6 @@ pub(super) async fn run(global: &Global, name: &str, watch: bool) -> anyhow::Res
     } else {
         status::format(global, &plan, problem.as_deref())
     }
-}
-
-fn has_ended(plan: &DrainPlan) -> bool {
-    plan.status.as_ref().is_some_and(|status| status.finished_at.is_some())
 }
 
 /// Shows the plan at every change until it has ended or is deleted. `problem` says why no controller seems to be running.

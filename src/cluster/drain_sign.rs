@@ -35,10 +35,13 @@ impl DrainSign {
         }
         let taint =
             |is_sign: fn(&Taint) -> bool| Some(node.taints.iter().find(|it| is_sign(it))?.key.clone());
+        // An interrupted `kubectl drain` leaves its condition, also after an uncordon.
+        let keeps_pods_away = node.unschedulable || node.taints.iter().any(is_like_cordon);
+        let has_condition = keeps_pods_away && node.maintenance.get(DRAIN_CONDITION) == Some(&false);
         let is_cordoned = node.is_out_of_use() && !node.annotations.contains_key(names::KEPT_CORDONED);
         taint(|taint| DRAIN_TAINTS.contains(&&*taint.key))
             .map(Self::DrainTaint)
-            .or_else(|| (node.maintenance.get(DRAIN_CONDITION) == Some(&false)).then_some(Self::Condition))
+            .or_else(|| has_condition.then_some(Self::Condition))
             .or_else(|| taint(is_like_cordon).map(Self::Taint))
             .or_else(|| is_cordoned.then_some(Self::Cordon))
     }

@@ -81,6 +81,8 @@ pub struct Cordon {
     pub command: bool,
     /// A person or another program has set it.
     pub foreign: bool,
+    /// When Kubernetes has added the taint of the cordon.
+    pub since: Option<Timestamp>,
 }
 
 impl Cordon {

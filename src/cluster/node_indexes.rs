@@ -19,8 +19,8 @@ type Nodes = BTreeMap<Text, Arc<Node>>;
 pub(super) struct NodeIndexes {
     /// A node is found faster here than among the sorted ones.
     pub(super) all: HashMap<Text, Arc<Node>>,
-    /// Nodes with a cordon, an annotation, a label, a taint or a condition of drainplan. The result of a standing plan is on all its nodes, and
-    /// does not count.
+    /// Nodes with a cordon, an annotation, a label, a taint or a condition of drainplan. The result of a standing plan and the sign
+    /// of the reboot agent are on all nodes, and do not count.
     pub(super) marked: Nodes,
     pub(super) with_drain_sign: Nodes,
     pub(super) unhealthy: Nodes,
@@ -34,15 +34,15 @@ pub(super) struct NodeIndexes {
 impl NodeIndexes {
     /// Takes in the new state of a node.
     pub(super) fn update(&mut self, node: &Arc<Node>) {
-        let is_marked =
-            node.annotations.keys().any(|key| key.starts_with(names::PREFIX) && **key != *names::LAST_RESULT)
-                || node.cordon.ours
-                || node.labels.get(names::STATE).is_some()
-                || node
-                    .taints
-                    .iter()
-                    .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
-                || node.maintenance.values().any(|is_ours| *is_ours);
+        let is_marked = node.annotations.keys().any(|key| {
+            key.starts_with(names::PREFIX) && ![names::LAST_RESULT, names::REBOOT_AGENT].contains(&&**key)
+        }) || node.cordon.ours
+            || node.labels.get(names::STATE).is_some()
+            || node
+                .taints
+                .iter()
+                .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
+            || node.maintenance.values().any(|is_ours| *is_ours);
         self.all.insert(node.name.clone(), Arc::clone(node));
         set(&mut self.marked, node, is_marked);
         set(&mut self.with_drain_sign, node, DrainSign::on(node).is_some());

@@ -129,7 +129,8 @@ pub fn run_within(
     let already_unplaced: BTreeSet<Text> = world.unplaced().map(|pod| pod.uid.clone()).collect();
     let until = question.now + HORIZON;
     let mut course = Course::default();
-    let mut next_window = None;
+    // The status of a plan that waits is not written again before its window opens.
+    let mut next_window = plan.status.as_ref().and_then(awaited_window);
     let mut changed_at = question.now;
     let mut stalled_since = plan.status.as_ref().is_some_and(cannot_start).then_some(question.now);
     let canary_soak = plan.spec.canary().map(Canary::soak).unwrap_or_default();
@@ -176,8 +177,7 @@ pub fn run_within(
             }
             changed_at = world.now();
             stalled_since = cannot_start(status).then(|| stalled_since.unwrap_or(changed_at));
-            let is_closed = status.phase == Some(PlanPhase::Scheduled);
-            next_window = status.next_window.as_ref().map(|next| next.0).filter(|_| is_closed);
+            next_window = awaited_window(status);
         }
     }
     let plan = world.store().plans().find(|plan| plan.name_any() == question.plan);
@@ -191,12 +191,21 @@ pub fn run_within(
     Ok(course)
 }
 
+fn awaited_window(status: &DrainPlanStatus) -> Option<Timestamp> {
+    if status.phase == Some(PlanPhase::Scheduled) { Some(status.next_window.as_ref()?.0) } else { None }
+}
+
 /// Returns a simulated cluster with the plans and a controller in it.
 fn world(question: &Question, cluster: Cluster) -> World {
     let learner = Learner::new(question);
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
-    let settings =
-        Settings { lookahead: 0, listed_done: 0, assumes_checks_pass: true, ..question.settings.clone() };
+    let settings = Settings {
+        lookahead: 0,
+        listed_done: 0,
+        assumes_checks_pass: true,
+        rehearses: false,
+        ..question.settings.clone()
+    };
     let timing = timing(&cluster);
     let mut world = World::of_cluster(question.now, timing, settings, cluster, |pod| learner.times(pod));
     // A preflight of another plan changes nothing, but never ends.

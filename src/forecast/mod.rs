@@ -40,7 +40,7 @@ use std::time::Duration;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::{DrainPlan, DrainPlanStatus};
+use crate::api::{DrainPlan, DrainPlanStatus, WarningReason};
 use crate::memory::{ExpectedCourse, Saving};
 use crate::simulate::TraceEvent;
 use course::Course;
@@ -93,12 +93,23 @@ pub fn forecast_on(
         Some(Err(limit)) => answer.slowest_declined = Some(limit.to_string()),
         None => {}
     }
+    // The simulation takes labels and reboots for granted, and sees no blocked node that it does not drain.
+    let foreseen =
+        plan.status.iter().flat_map(|status| &status.warnings).filter(|warning| warning.foresees_failure());
+    answer.warnings.extend(
+        foreseen
+            .filter(|warning| {
+                answer.nodes.is_empty() || warning.reason != WarningReason::NodesWouldBlock.as_str()
+            })
+            .cloned(),
+    );
     first(&answer);
     let mut trials = Trials::new(question, plan, workers);
     trials.prepare([pace::trials(plan, &course), faster::trials(question, &course)].concat());
     let budgets = faster::changes(question, &course, &mut trials).into_iter().map(report::budget).collect();
-    let pace::Advice { faster_by, enough_nodes } = pace::advice(question, plan, &course, &mut trials);
-    Ok(Forecast { budgets, faster_by, enough_nodes, ..answer })
+    let pace::Advice { faster_by, enough_nodes, cordon_limit } =
+        pace::advice(question, plan, &course, &mut trials);
+    Ok(Forecast { budgets, faster_by, enough_nodes, cordon_limit, ..answer })
 }
 
 type Simulated = Result<Course, Limit>;

@@ -8,6 +8,7 @@ use super::report::FasterBy;
 use super::trials::{Summary, Trial, Trials};
 use super::workers::Workers;
 use crate::api::DrainPlan;
+use crate::planner::CordonedNode;
 
 /// So many nodes at once are tried, or twice as many as the plan allows.
 const MANY: usize = 50;
@@ -22,6 +23,7 @@ const FASTEST: &str = "pace.order: Fastest";
 pub struct Advice {
     pub faster_by: Vec<FasterBy>,
     pub enough_nodes: Option<usize>,
+    pub cordon_limit: Option<usize>,
 }
 
 /// Returns the trials that [`advice`] will probably begin with, the longest one first.
@@ -87,7 +89,23 @@ pub fn advice(
             .push(FasterBy { change: format!("pace.maxConcurrentNodes: {nodes}{order}"), seconds });
     }
     advice.enough_nodes = Some(nodes).filter(|nodes| (1..total).contains(nodes) && !is_ceiling);
+    advice.cordon_limit = advice.enough_nodes.and_then(|nodes| reached_limit(question, nodes));
+    if advice.cordon_limit.is_some() {
+        advice.enough_nodes = None;
+    }
     advice
+}
+
+/// Returns the limit of the controller, if so many nodes in progress reach it.
+fn reached_limit(question: &Question, nodes: usize) -> Option<usize> {
+    let all = question.cluster.node_count();
+    let limit = question.settings.max_cordoned_nodes.of(all).filter(|limit| *limit < all)?.max(1);
+    let cordoned = CordonedNode::all(&question.cluster);
+    let kept = cordoned
+        .iter()
+        .filter(|node| !node.plan.is_empty() && node.reason != CordonedNode::IN_PROGRESS)
+        .count();
+    (nodes + kept >= limit).then_some(limit)
 }
 
 /// Whether more nodes at once are tried. A plan that does not wait for room would only take it from the pods.

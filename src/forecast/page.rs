@@ -62,7 +62,7 @@ pub fn body(forecast: &Forecast) -> String {
 fn answer(forecast: &Forecast) -> String {
     let (Some(start), Some(end), Some(seconds)) = (forecast.starts_at, forecast.ends_at, forecast.seconds)
     else {
-        let why = forecast.message.as_deref().unwrap_or("no node can be started");
+        let why = forecast.message.as_deref().unwrap_or("no drain can begin");
         return format!("<p class=\"answer bad\">The plan will not end: {}</p>\n", escape(why));
     };
     let mut html = format!(

@@ -39,6 +39,9 @@ pub struct Forecast {
     /// With `pace.order: Fastest`, more nodes at once than these do not make the plan end earlier.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub enough_nodes: Option<usize>,
+    /// The limit `--max-cordoned-nodes` of the controller, if it keeps the plan from taking more nodes at once.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub cordon_limit: Option<usize>,
     pub no_room_for: Vec<NoRoom>,
     /// The risks that the plan takes in order to go on.
     pub warnings: Vec<PlanWarning>,
@@ -80,7 +83,8 @@ impl Forecast {
             1 => "In the fastest order, more than 1 node at once gains nothing.".to_owned(),
             _ => format!("In the fastest order, more than {nodes} nodes at once gain nothing."),
         });
-        let sentences: Vec<String> = faster.chain(enough).collect();
+        let limit = self.cordon_limit.map(|limit| format!("The controller's flag --max-cordoned-nodes allows {limit}, so more nodes at once need a higher limit."));
+        let sentences: Vec<String> = faster.chain(enough).chain(limit).collect();
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
@@ -249,6 +253,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         budgets: costs.into_iter().map(budget).collect(),
         faster_by: Vec::new(),
         enough_nodes: None,
+        cordon_limit: None,
         no_room_for: course
             .without_room
             .into_iter()

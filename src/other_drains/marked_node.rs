@@ -30,6 +30,8 @@ pub struct MarkedNode<'a> {
     pub sign: DrainSign,
     /// Whether a pod is left that could be evicted now.
     pub has_evictable: bool,
+    /// Whether any pod is left that a drain would evict, also one that tolerates the cordon.
+    pub has_pods: bool,
     /// The pods that a budget holds, or that are terminating. None are listed unless the node looks drained.
     pub waiting: Vec<(&'a Arc<Pod>, Judgement)>,
     /// How many pods were judged.
@@ -41,10 +43,23 @@ impl<'a> MarkedNode<'a> {
     #[must_use]
     pub fn of(cluster: &'a Cluster, explainer: &Explainer<'_>, node: &'a Arc<Node>) -> Option<Self> {
         let (sign, policy) = (DrainSign::on(node)?, policy());
-        let mut marked = Self { node, sign, has_evictable: false, waiting: Vec::new(), judged: 0 };
+        let mut marked =
+            Self { node, sign, has_evictable: false, has_pods: false, waiting: Vec::new(), judged: 0 };
         for pod in cluster.pods_on(&node.name).filter(|pod| !pod.finished_by_itself()) {
             marked.judged += 1;
-            let judgement = explainer.judge(pod, &policy);
+            let mut judgement = explainer.judge(pod, &policy);
+            marked.has_pods |= judgement.treatment == Treatment::Evict;
+            if judgement.treatment == Treatment::Evict
+                && judgement.verdict.code == ACCEPTED
+                && has_come_back(node, pod)
+                && let Some(wait) = explainer.came_back(pod)
+            {
+                let message = "This pod tolerates the cordon, and has started on the node since the cordon. After an eviction it may come back again.".to_owned();
+                let remedy = "remove the toleration of node.kubernetes.io/unschedulable, or of all taints, from the workload of the pod".to_owned();
+                judgement.wait = Some(Wait { message, remedy, ..wait });
+                marked.waiting.push((pod, judgement));
+                continue;
+            }
             if wait(pod, &judgement).is_some() {
                 marked.waiting.push((pod, judgement));
                 continue;
@@ -69,6 +84,12 @@ impl<'a> MarkedNode<'a> {
     pub fn waits(&self) -> impl Iterator<Item = (&'a Arc<Pod>, &Wait)> {
         self.waiting.iter().filter_map(|(pod, judgement)| Some((*pod, judgement.wait.as_ref()?)))
     }
+}
+
+/// Whether a pod of a workload has started on a node despite its cordon. A Job may be what maintains the node.
+fn has_come_back(node: &Node, pod: &Pod) -> bool {
+    let is_of_job = pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "Job");
+    pod.tolerates_cordon() && !is_of_job && node.cordon.since.is_some_and(|since| pod.created >= Some(since))
 }
 
 /// Returns why any drainer has to wait for a pod. drainplan itself also waits for some pods whose eviction would be accepted.

@@ -66,6 +66,9 @@ impl HeldPod {
             DrainSign::DrainTaint(_) | DrainSign::Condition => {
                 format!("Node {node} is being drained, but not by drainplan ({sign})")
             }
+            _ if self.wait.reason == Reason::ReturnsToNode => {
+                format!("Node {node} is cordoned, but not by drainplan")
+            }
             DrainSign::Taint(_) => format!("Node {node} has the {sign}, and no pod on it can be evicted"),
             DrainSign::Cordon => {
                 format!("Node {node} is cordoned, but not by drainplan, and no pod on it can be evicted")
@@ -115,8 +118,10 @@ impl Stuck {
     /// Whether somebody has to change something. A pod that may finish by itself does not make its budget any better.
     #[must_use]
     pub fn is_lasting(&self) -> bool {
-        let lasts =
-            |wait: &Wait| wait.outlook == Outlook::NeverClears || wait.reason == Reason::BudgetNeverAllows;
+        let lasts = |wait: &Wait| {
+            wait.outlook == Outlook::NeverClears
+                || matches!(wait.reason, Reason::BudgetNeverAllows | Reason::ReturnsToNode)
+        };
         self.first.iter().any(|held| lasts(&held.wait))
     }
 

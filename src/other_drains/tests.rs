@@ -130,7 +130,7 @@ fn reads_the_signs_of_others_and_not_its_own() {
         (group, None),
         (taint("aws-node-termination-handler/spot-itn"), Some(false)),
         (taint("remediator.kubernetes.azure.com/unschedulable"), Some(false)),
-        (condition("KubectlDrain"), Some(true)),
+        (json!({"spec": {"unschedulable": true}, "status": condition("KubectlDrain")["status"]}), Some(true)),
         (condition(names::CONDITION_REASON), None),
         (annotated(names::CLAIM), None),
         (annotated(names::KEPT_CORDONED), None),
@@ -261,4 +261,25 @@ fn follows_a_thousand_blockers_and_keeps_to_those_that_it_knows() {
     }
     assert_eq!(fleet.after(20).len(), 1000);
     assert_eq!(&*fleet.stuck[0].first[0].pod.name, "first-0");
+}
+
+#[test]
+fn a_condition_that_has_outlasted_its_cordon_is_no_drain() {
+    let mut fleet = Fleet::default();
+    let conditions =
+        json!([{"type": "Ready", "status": "True"}, {"type": "DrainInProgress", "status": "True"}]);
+    fleet.node("a", &json!({"status": {"conditions": conditions}})).held("db", "a");
+    assert_eq!(fleet.after(600), [""; 0]);
+}
+
+#[test]
+fn reports_a_pod_that_has_come_back_to_a_cordoned_node() {
+    let mut fleet = Fleet::default();
+    let tolerant = json!({"spec": {"tolerations": [{"operator": "Exists"}]}});
+    fleet.node("a", &json!({})).pod("mesh", 0, "a", &tolerant).after(10);
+    let taint = json!({"key": "node.kubernetes.io/unschedulable", "effect": "NoSchedule", "timeAdded": fleet.clock().wall});
+    fleet.node("a", &json!({"spec": {"unschedulable": true, "taints": [taint]}}));
+    assert_eq!(fleet.after(600), [""; 0], "nobody has evicted the pod");
+    fleet.pod("mesh", 1, "a", &tolerant).after(10);
+    assert_eq!(fleet.stuck[0].events().map(|event| event.reason).collect::<Vec<_>>(), ["ReturnsToNode"; 2]);
 }

@@ -8,8 +8,8 @@ use super::gates::health::NodeHealth;
 use super::gates::{canary, check_queries, checks, control_plane, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
-    in_progress, job_requests, jobs, late_failure, not_back, plan_end, preflight, release, start, versions,
-    warnings,
+    in_progress, job_requests, jobs, late_failure, not_back, plan_end, preflight, rehearsal, release, start,
+    versions, warnings,
 };
 use super::messages;
 use super::needs::{self, standing};
@@ -48,6 +48,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         }
         warnings::check_spec(&mut draft, ctx);
         needs::warn(&mut draft);
+        rehearsal::warn(&mut draft, ctx);
     }
     job_requests::send(&mut draft, ctx);
     release::release_nodes(&mut draft, ctx);

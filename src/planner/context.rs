@@ -10,6 +10,7 @@ use jiff::Timestamp;
 
 use super::cache::known_capacity::KnownCapacity;
 use super::cache::known_pods::KnownPods;
+use super::cache::known_rehearsal::KnownRehearsal;
 use super::cache::long_preflight::LongPreflight;
 use super::input::Settings;
 use super::mode::Mode;
@@ -32,6 +33,8 @@ pub struct Context<'a> {
     pub known_capacity: RefCell<KnownCapacity>,
     /// Preflights over many nodes, by the uid of the plan.
     pub preflights: HashMap<String, LongPreflight>,
+    /// The rehearsals of waiting plans, by the uid of the plan.
+    pub rehearsals: HashMap<String, KnownRehearsal>,
     /// What is known about the signals of nodes, by the uid of the plan.
     pub needs: HashMap<String, KnownNeeds>,
     pub settings: &'a Settings,

@@ -69,6 +69,7 @@ impl UnreadablePlan {
 
 /// Waiting times and limits. They are arguments, so that tests need no waiting.
 #[derive(Debug, Clone)]
+#[allow(clippy::struct_excessive_bools, reason = "independent switches")]
 pub struct Settings {
     pub thresholds: Thresholds,
     /// How many pending nodes a decision checks beyond the first ones in order.
@@ -91,6 +92,8 @@ pub struct Settings {
     pub ended_commands: HashSet<String>,
     /// Whether all checks count as passing, without a request. A forecast cannot know their future.
     pub assumes_checks_pass: bool,
+    /// Whether waiting plans are rehearsed. A forecast runs them instead.
+    pub rehearses: bool,
     /// Whether no plan is run, and nothing that plans have left behind is removed.
     pub is_read_only: bool,
 }
@@ -111,6 +114,7 @@ impl Default for Settings {
             is_command: false,
             ended_commands: HashSet::default(),
             assumes_checks_pass: false,
+            rehearses: true,
             is_read_only: false,
         }
     }

@@ -99,6 +99,7 @@ pub fn decide(
         known_pods: RefCell::new(std::mem::take(&mut cache.known_pods)),
         known_capacity: RefCell::new(std::mem::take(&mut cache.known_capacity)),
         preflights: std::mem::take(&mut cache.preflights),
+        rehearsals: std::mem::take(&mut cache.rehearsals),
         needs: std::mem::take(&mut cache.needs),
         settings,
         mode: Mode::of(settings),
@@ -168,6 +169,7 @@ pub fn decide(
     cache.known_pods = ctx.known_pods.into_inner();
     cache.known_capacity = ctx.known_capacity.into_inner();
     cache.preflights = ctx.preflights;
+    cache.rehearsals = ctx.rehearsals;
     cache.needs = ctx.needs;
     Decisions {
         plans: decisions,

@@ -215,7 +215,7 @@ impl Reconciler {
 
     /// Forgets what the next decision could reuse. It is the same then, and takes longer.
     pub fn clear_cache(&mut self) {
-        self.cache = Cache::default();
+        self.cache.clear();
     }
 
     /// Whether the plans were read since this process last could not decide. Asks for them if not.

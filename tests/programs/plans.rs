@@ -72,9 +72,11 @@ fn status_lists_the_other_plans_if_one_cannot_be_read() {
     let home = Home::new("unreadable-plan");
     home.write(".kube/config", &kubeconfig(&[("a", &server.url, "t")]));
     let ended = home.plugin(&["status"]);
-    assert!(ended.code == Some(0) && ended.stdout.contains("Running"), "{ended:#?}");
+    assert!(ended.code == Some(3) && ended.stdout.contains("Running"), "{ended:#?}");
     assert!(
-        ended.stderr.contains("warning: cannot read plan newer (") && ended.stderr.contains("Random"),
+        ["cannot read plan newer (", "Random", "No controller seems to be running"]
+            .iter()
+            .all(|part| ended.stdout.contains(part)),
         "{ended:#?}"
     );
 }

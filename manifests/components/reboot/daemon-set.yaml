@@ -48,6 +48,8 @@ spec:
         env:
         - name: NODE_NAME
           valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+        - name: POD_NAME
+          valueFrom: {fieldRef: {fieldPath: metadata.name}}
         resources:
           requests: {cpu: 1m, memory: 16Mi}
           limits: {memory: 64Mi}

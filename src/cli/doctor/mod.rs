@@ -29,7 +29,7 @@ use super::output::{Outcome, warn};
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{Finding, visible};
 use crate::budget::{self, Numbers};
-use crate::cluster::{BudgetKey, Cluster, Pdb};
+use crate::cluster::{BudgetKey, Cluster, ObjectKind, Pdb};
 use crate::controller::transport::connection::url_path::segment;
 use manifests::{Budgets, key};
 use present::Present;
@@ -59,6 +59,17 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     };
     let cluster = live.read(&scope).await?;
     let (found, budgets) = examine(&live, &scope, &cluster).await?;
+    if let Scope::One(name) = &scope
+        && budgets.is_empty()
+        && cluster.pods().next().is_none()
+        && cluster.namespace(name).is_none()
+    {
+        ensure!(
+            !cluster.is_listed(ObjectKind::Namespace),
+            "there is no namespace {name}; kubectl get namespaces lists them"
+        );
+        ensure!(!arguments.strict, "namespace {name} has no pod and no budget, and may not exist");
+    }
     let remarks = pauses::of_live(&live, &scope, &cluster).await?;
     let changes: BTreeMap<&BudgetKey, &Value> =
         found.iter().filter_map(|of| Some((&of.budget, of.patch.as_ref()?))).collect();

@@ -69,6 +69,7 @@ pub fn check(
         services.retain(|service| service.metadata.namespace.as_deref().is_some_and(is_selected));
         let cluster = manifests::cluster(&manifests, notes);
         let (mut found, present) = examine(&cluster, &budgets, now);
+        name_autoscalers(&mut found, &cluster, &manifests);
         for diagnosis in found.iter_mut().filter(|_| !name.is_empty()) {
             diagnosis.notes.push(format!("found in the environment {name}"));
         }
@@ -92,6 +93,7 @@ pub fn check(
         );
     }
     report.budgets = checked.len();
+    note_deployers(&mut report, manifests);
     report.not_checked.retain(|of| {
         let key = BudgetKey { namespace: of.namespace.as_str().into(), name: of.name.as_str().into() };
         checked.get(&(of.file.clone().unwrap_or_default(), key)) != Some(&true)
@@ -103,6 +105,49 @@ pub fn check(
         ));
     }
     Ok(report)
+}
+
+/// Says that the objects by which Flux and Argo CD deploy other objects are not followed.
+fn note_deployers(report: &mut DoctorReport, objects: &[Manifest]) {
+    let is_deployer = |of: &&Manifest| {
+        let group = manifests::text(&of.object, "/apiVersion").split('/').next().unwrap_or_default();
+        matches!(
+            (group, manifests::kind(&of.object)),
+            ("kustomize.toolkit.fluxcd.io" | "helm.toolkit.fluxcd.io", _)
+                | ("argoproj.io", "Application" | "ApplicationSet")
+        )
+    };
+    let deployers: Vec<&Manifest> = objects.iter().filter(is_deployer).collect();
+    let Some(first) = deployers.first() else { return };
+    let (_, kind, name) = manifests::name(&first.object);
+    report.notes.push(format!(
+        "Not checked: the paths, patches and charts of {} of Flux or Argo CD, such as {kind} {name}. Name such a path with --from, or run doctor on the cluster.",
+        super::report::count(deployers.len(), "object")
+    ));
+    report.is_incomplete =
+        report.budgets == 0 || deployers.iter().any(|of| of.object.pointer("/spec/patches/0").is_some());
+}
+
+/// Corrects the advice to run more replicas, where an autoscaler would take them away again.
+fn name_autoscalers(found: &mut [Diagnosis], cluster: &Cluster, objects: &[&Manifest]) {
+    let autoscalers: BTreeMap<_, _> = objects
+        .iter()
+        .filter_map(|of| Some((manifests::scaled(&of.object)?.0, manifests::name(&of.object))))
+        .collect();
+    for diagnosis in found {
+        if let Some(budget) = cluster.budget(&diagnosis.budget)
+            && let Some(workload) = budget::selected(cluster, budget).find_map(|pod| cluster.workload_of(pod))
+            && let Some((_, kind, name)) = autoscalers.get(&(
+                budget.namespace.to_string(),
+                workload.kind.to_string(),
+                workload.name.to_string(),
+            ))
+        {
+            let field = if kind == "ScaledObject" { "minReplicaCount" } else { "minReplicas" };
+            let raise = format!("raise {field} of {kind} {name} to at least");
+            diagnosis.problem.remedy = diagnosis.problem.remedy.replace("run at least", &raise);
+        }
+    }
 }
 
 /// Whether the disruption controller has computed the present spec. `kubectl create --dry-run` writes a status of zeros.

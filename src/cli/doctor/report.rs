@@ -16,8 +16,8 @@ use crate::cli::table::{self, Table};
 use crate::cluster::BudgetKey;
 use crate::explain::NOT_FORESEEN;
 
-/// How many remarks and unchecked budgets the table names.
-const MAX_REMARKS: usize = 10;
+/// How many unchecked budgets the table names.
+const MAX_UNCHECKED: usize = 10;
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Default, Serialize)]
@@ -43,6 +43,9 @@ pub struct DoctorReport {
     pub budgets: usize,
     #[serde(skip)]
     pub unreadable: usize,
+    /// Whether a GitOps tool patches the objects, or deploys all budgets from elsewhere.
+    #[serde(skip)]
+    pub is_incomplete: bool,
     /// The flags that select the cluster, for commands to copy.
     #[serde(skip)]
     pub cluster_flags: String,
@@ -126,7 +129,7 @@ impl DoctorReport {
     /// Returns the outcome of the command. With `is_strict`, a budget that is not checked counts as one that blocks.
     pub fn outcome(&self, format: Format, is_strict: bool) -> anyhow::Result<Outcome> {
         let is_blocked = self.has_findings() || !self.blocked_now.is_empty();
-        let is_blocked = is_blocked || (is_strict && !self.not_checked.is_empty());
+        let is_blocked = is_blocked || (is_strict && (self.is_incomplete || !self.not_checked.is_empty()));
         let exit = if is_blocked { Exit::Blocked } else { Exit::Success };
         let outcome = Outcome::of(format, self, exit, || self.table(table::width()))?;
         Ok(if self.unreadable == 0 { outcome } else { outcome.failed() })
@@ -143,11 +146,10 @@ impl DoctorReport {
 
     pub fn table(&self, width: usize) -> String {
         let parts = [
-            self.remarks(width),
-            statements(&self.not_checked, "NOT CHECKED", MAX_REMARKS, width),
-            self.mistakes(width),
             statements(&self.blocked_now, "BLOCKS NOW", usize::MAX, width),
-            self.limits(width) + &self.summary(),
+            self.mistakes(width),
+            statements(&self.not_checked, "NOT CHECKED", MAX_UNCHECKED, width),
+            self.remarks(width) + &self.limits(width) + &self.summary(width),
         ];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n")
     }
@@ -201,7 +203,7 @@ impl DoctorReport {
     }
 
     /// Returns the last lines: what was corrected, and how many budgets block.
-    fn summary(&self) -> String {
+    fn summary(&self, width: usize) -> String {
         let fixed = self.findings.iter().filter(|found| found.fixed);
         let fixed: BTreeSet<String> =
             fixed.map(|found| format!("{}/{}", found.namespace, found.name)).collect();
@@ -231,27 +233,19 @@ impl DoctorReport {
             (self.unreadable > 0)
                 .then(|| format!("; {} in the files (see above)", count(self.unreadable, "error"))),
         ];
-        format!("{fixed}{result}{}\n", more.into_iter().flatten().collect::<String>())
+        fixed + &table::fitted(&(result + &more.into_iter().flatten().collect::<String>()), width)
     }
 
-    /// Names the workloads that may lose requests. They come first, so that the last line is about the budgets.
+    /// Counts the workloads that may lose requests.
     fn remarks(&self, width: usize) -> String {
         if self.remarks.is_empty() {
             return String::new();
         }
-        let mut table = Table::new(&["NAMESPACE", "NO PRESTOP PAUSE", "BEHIND SERVICE"], width);
-        for Unpaused { namespace, kind, name, services, .. } in self.remarks.iter().take(MAX_REMARKS) {
-            let services: Vec<String> = services.iter().cloned().collect();
-            table.row(vec![namespace.clone(), format!("{kind} {name}"), table::names(&services)]);
-        }
-        if let Some(more) = self.remarks.len().checked_sub(MAX_REMARKS).filter(|more| *more > 0) {
-            table.sentence(&format!("and {more} more (-o json lists all)"));
-        }
-        table.sentence("These pods block no drain, but requests may fail when they are evicted: they get SIGTERM while the Service still sends to them.");
-        table.remedy(
-            "unless the program waits itself, give a container lifecycle: {preStop: {sleep: {seconds: 5}}}",
-        );
-        table.render()
+        let workloads = count(self.remarks.len(), "workload");
+        table::paragraph(
+            &format!("{workloads} without a preStop pause may lose requests (-o yaml lists them)."),
+            width,
+        )
     }
 }
 

@@ -17,43 +17,37 @@ pub struct Drain {
     /// Drain the nodes with these labels, such as pool=workers.
     #[arg(short = 'l', long, value_name = "SELECTOR")]
     selector: Option<String>,
-    /// Drain a node even if it has DaemonSet pods. The DaemonSet pods stay on the node.
+    /// Drain a node even if it has DaemonSet pods, which stay.
     #[arg(long, switch = ())]
     pub ignore_daemonsets: bool,
-    /// Also evict pods with emptyDir volumes. The data in these volumes is lost.
+    /// Also evict pods with emptyDir volumes, whose data is lost.
     #[arg(long, switch = ())]
     pub delete_emptydir_data: bool,
-    /// Also evict pods that have no controller, such as a ReplicaSet. Nothing replaces these pods.
+    /// Also evict pods without a controller, which nothing replaces.
     #[arg(long, switch = ())]
     pub force: bool,
-    /// Give each pod this many seconds to terminate. With -1, each pod gets its own grace period.
+    /// Time for each pod to end; -1 is its own grace period.
     #[arg(long, value_name = "SECONDS", default_value_t = -1, allow_negative_numbers = true)]
     pub grace_period: i64,
-    /// Give up on a node when its drain has taken this long, such as 10m. With 0s, there is no time limit.
+    /// Give up on a node after this time; 0s is no limit.
     #[arg(long, value_name = "DURATION", default_value = "0s")]
     pub timeout: Timeout,
     /// Evict only the pods with these labels, such as app=web.
     #[arg(long, value_name = "SELECTOR")]
     pub pod_selector: Option<PodLabels>,
-    /// Stop waiting for a pod whose deletionTimestamp is this many seconds old. With 0, the command waits for every pod.
+    /// Ignore pods whose deletion is this overdue; 0 is never.
     #[arg(long, value_name = "SECONDS", default_value_t = 0, allow_negative_numbers = true)]
     pub skip_wait_for_delete_timeout: i32,
-    /// Delete the pods instead of evicting them. A deletion ignores PodDisruptionBudgets.
+    /// Delete the pods, which ignores PodDisruptionBudgets.
     #[arg(long, switch = ())]
     pub disable_eviction: bool,
-    /// Show what would happen, and change nothing.
-    ///
-    /// With client, the command only reads the cluster. With server, the command also sends the evictions as dry runs.
-    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
+    /// Change nothing: client only reads, and server tries the evictions.
+    #[arg(long, value_enum, value_name = "HOW", hide_default_value = true, hide_possible_values = true, num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
     pub dry_run: DryRun,
-    /// Uncordon each node when the node is empty, or when the command ends early.
-    ///
-    /// A node stays cordoned if a person has cordoned it, or if a plan keeps it out for a fault.
+    /// Uncordon at the end, unless a person or a fault keeps the node out.
     #[arg(long, switch = ())]
     pub uncordon: bool,
-    /// Drain this many nodes at once: a number, or a percentage such as 25% [default: all].
-    ///
-    /// The command drains at most 200 nodes at once. The other nodes stay schedulable until their turn.
+    /// Nodes at once, such as 2 or 25% [default: all, up to 200].
     #[arg(long, value_name = "N", value_parser = node_limit, allow_negative_numbers = true)]
     pub concurrency: Option<IntOrPercent>,
     /// All commands read in pages of a good size.

@@ -61,7 +61,9 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     }
     let mut plan = plan::of(arguments);
     let policy = plan.spec.pod_policy();
-    let (mut command, news) = Command::start_at(live.target(), USER_AGENT, plan.clone(), &nodes).await?;
+    let jobs = super::controller_lease::settings(live.once()).await.unwrap_or_default().jobs_namespace;
+    let (mut command, news) =
+        Command::start_at(jobs, live.target(), USER_AGENT, plan.clone(), &nodes).await?;
     sync(&mut command, &nodes, &arguments.timeout).await?;
     let forbidden = command.health().forbidden_kinds();
     let knows_budgets = !forbidden.contains(&ObjectKind::PodDisruptionBudget.name());

@@ -37,6 +37,7 @@ fn forecast() -> Forecast {
         waits: vec![wait(from + 1, until - 5)],
     };
     Forecast {
+        cordon_limit: None,
         plan: "kernel".to_owned(),
         now: at(-60),
         starts_at: Some(at(0)),

@@ -22,3 +22,14 @@ fn check_examples(command: &clap::Command) {
 fn each_command_has_valid_examples() {
     check_examples(&Cli::command());
 }
+
+#[test]
+fn the_help_of_drain_is_no_longer_than_that_of_kubectl() {
+    let help = args::parse(["drainplan", "drain", "--help"].map(OsString::from)).unwrap_err().to_string();
+    assert!(
+        help.lines().count() <= 55
+            && help.lines().all(|line| line.len() <= 80)
+            && help.contains("--ignore-daemonsets"),
+        "{help}"
+    );
+}

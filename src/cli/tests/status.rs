@@ -45,7 +45,8 @@ fn shows_a_running_plan() {
     );
     let expected = "\
 kernel is Running since 2026-12-05T22:00:00Z
-  ██████░░░░░░░░░░░░░░░░░░  1/4 nodes done, 1 draining, 2 pending, 1 of these blocked; pods: 12 evicted, 6 waiting, 1 terminating
+██████░░░░░░░░░░░░░░░░░░ 1/4 nodes done, 1 draining, 2 pending, 1 of these blocked; pods: 12
+evicted, 6 waiting, 1 terminating
     1 of 4 nodes done
     The controller has not processed the last change of the spec yet.
 

@@ -30,7 +30,7 @@ pub struct Subject<'a> {
 
 /// Lines that belong together. If room is short, the details go first.
 struct Block {
-    head: String,
+    head: Vec<String>,
     details: Vec<String>,
     remedy: Vec<String>,
 }
@@ -42,7 +42,8 @@ pub fn frame(subject: &Subject<'_>, now: Timestamp, (width, height): (usize, usi
     let nodes = nodes(subject.status, now, width);
     // The nodes leave half of the window to the blockers, if these need it.
     let room = height.saturating_sub(lines.len() + 2);
-    let needed: usize = blockers.iter().map(|block| 1 + block.details.len() + block.remedy.len()).sum();
+    let needed: usize =
+        blockers.iter().map(|block| block.head.len() + block.details.len() + block.remedy.len()).sum();
     let for_nodes = nodes.len().min(room.saturating_sub(needed.min(room / 2)));
     let nodes = first(nodes, for_nodes, "nodes");
     let blockers = fit(blockers, room.saturating_sub(nodes.len()));
@@ -72,7 +73,7 @@ fn first(mut lines: Vec<String>, most: usize, what: &str) -> Vec<String> {
 
 /// Shows as many blocks as fit with their remedies. The room that is left goes to the details, of the worst block first.
 fn fit(blocks: Vec<Block>, room: usize) -> Vec<String> {
-    let least = |block: &Block| 1 + block.remedy.len();
+    let least = |block: &Block| block.head.len() + block.remedy.len();
     let all = blocks.len();
     let room = room.saturating_sub(usize::from(all > 1 && blocks.iter().map(least).sum::<usize>() > room));
     let mut used = 0;
@@ -88,7 +89,7 @@ fn fit(blocks: Vec<Block>, room: usize) -> Vec<String> {
         let is_cut = !details.split_off(spare.min(details.len())).is_empty();
         details.last_mut().filter(|_| is_cut).into_iter().for_each(|last| last.push_str(" …"));
         spare -= details.len();
-        lines.extend(std::iter::once(head).chain(details).chain(remedy));
+        lines.extend(head.into_iter().chain(details).chain(remedy));
     }
     lines.truncate(room);
     lines.extend((more > 0).then(|| dim(&format!("and {more} more"))));
@@ -199,7 +200,7 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
     let status = subject.status;
     let wrapped = |text: &str| lines_of(&relative(text, now), width.saturating_sub(2));
     let note = |style: Style, head: &str, text: &str| Block {
-        head: paint(&style.bold(), head),
+        head: vec![paint(&style.bold(), head)],
         details: wrapped(text).iter().map(|line| format!("  {line}")).collect(),
         remedy: Vec::new(),
     };
@@ -224,7 +225,9 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
     }
     let mut with_command = BTreeSet::new();
     for group in &groups {
-        let Some((mut block, worst)) = of_pods(group, now, &wrapped).zip(group.worst()) else { continue };
+        let Some((mut block, worst)) = of_pods(group, now, width + 4, &wrapped).zip(group.worst()) else {
+            continue;
+        };
         // One command repairs all budgets of a namespace. It helps where a change of the budget does.
         let reason = Reason::parse(group.reason);
         let is_repairable = matches!(reason, Some(Reason::BudgetNeverAllows | Reason::BudgetCountsNone))
@@ -277,6 +280,7 @@ fn next_node(status: &DrainPlanStatus, is_idle: bool) -> Option<(String, String)
 fn of_pods(
     group: &WaitingGroup<'_>,
     now: Timestamp,
+    width: usize,
     wrapped: &impl Fn(&str) -> Vec<String>,
 ) -> Option<Block> {
     let worst = group.worst()?;
@@ -290,11 +294,10 @@ fn of_pods(
         .collect::<Vec<_>>()
         .join(" ");
     let since = span(now.duration_since(group.since()?));
-    let head = format!(
-        "{} {}",
-        paint(&colour(worst.outlook).bold(), &cause),
-        dim(&format!("· {} for {since} · {outlook}", group.count()))
-    );
+    let verdict = format!("· {} for {since} · {outlook}", group.count());
+    let fits = cause.width() + 1 + verdict.width() <= width;
+    let (cause, verdict) = (paint(&colour(worst.outlook).bold(), &cause), dim(&verdict));
+    let head = if fits { vec![format!("{cause} {verdict}")] } else { vec![cause, format!("  {verdict}")] };
     if worst.outlook == Outlook::WillClear {
         return Some(Block { head, details: Vec::new(), remedy: Vec::new() });
     }
@@ -358,6 +361,11 @@ BudgetNeverAllows shop/db-0 · 1 pod for 40s · waiting does not help
   → kubectl drainplan doctor --fix -n shop --context lab
 BudgetExhausted shop/web · 1 pod for 40s · waiting helps";
         assert_eq!(shown(1, (100, 24)).join("\n"), expected);
+    }
+
+    #[test]
+    fn never_cuts_off_the_verdict() {
+        assert!(shown(1, (60, 24)).iter().any(|line| line.ends_with("waiting does not help")));
     }
 
     fn lines_of_status(status: serde_json::Value) -> Vec<String> {

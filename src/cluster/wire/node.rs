@@ -41,6 +41,8 @@ struct WireTaint {
     #[serde(deserialize_with = "or_default")]
     value: SmolStr,
     effect: SmolStr,
+    #[serde(rename = "timeAdded")]
+    added: Option<SmolStr>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -80,7 +82,9 @@ impl WireNode {
         let applied = writers.iter().any(|writer| writer.operation == "Apply");
         let cordon =
             writers.iter().fold(Cordon::default(), |cordon, writer| cordon.with_manager(&writer.manager));
-        Ok(Self { cordon: Cordon { applied, ..cordon }, ..node })
+        let taint = node.spec.taints.iter().find(|taint| taint.key == "node.kubernetes.io/unschedulable");
+        let since = taint.and_then(|taint| taint.added.as_ref()?.parse().ok());
+        Ok(Self { cordon: Cordon { applied, since, ..cordon }, ..node })
     }
     pub(super) fn into_node(self, interner: &mut Interner) -> Node {
         let Self { metadata, spec, status, cordon } = self;

@@ -69,11 +69,12 @@ impl Command {
         agent: &'static str,
         plan: DrainPlan,
     ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<News>)> {
-        Self::start_at(&access.target().await?, agent, plan, &[]).await
+        Self::start_at(Settings::default().jobs_namespace, &access.target().await?, agent, plan, &[]).await
     }
 
     /// Does the same as [`Self::start`], for a cluster and nodes that are selected already.
     pub(crate) async fn start_at(
+        jobs_namespace: Option<String>,
         target: &Target,
         agent: &'static str,
         plan: DrainPlan,
@@ -98,7 +99,7 @@ impl Command {
         let worker = ApiWorker::for_command(client.clone(), receiver.clone(), metrics.clone(), plan.clone());
         // The user sees what happens. Nobody sends events.
         let (publisher, _) = Publisher::new(client.clone(), agent, RateLimit::default(), metrics.clone());
-        let settings = Settings { is_command: true, ..Settings::default() };
+        let settings = Settings { is_command: true, jobs_namespace, ..Settings::default() };
         let main_loop =
             MainLoop::new(settings, observations, receiver, worker, publisher, metrics, health.clone());
         Ok((Self { client, main_loop, observe, tasks, health, plan, leadership }, news))

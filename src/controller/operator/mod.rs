@@ -28,7 +28,7 @@ use crate::controller::transport::rate_limit::RateLimit;
 use lease::{Elector, Identity};
 use serve::Server;
 
-use crate::api::{DrainPlan, IntOrPercent};
+use crate::api::{DrainPlan, IntOrPercent, names};
 use crate::cluster::PodKey;
 use crate::controller::process::error_text;
 use crate::controller::transport::watch;
@@ -83,6 +83,7 @@ pub struct Options {
 pub async fn run(options: Options) -> anyhow::Result<()> {
     let shutdown = shutdown::on_signals().context("cannot listen for signals")?;
     let jobs_namespace = options.outside.jobs_namespace.clone();
+    let published = published_flags(&options);
     let hooks = Hooks::new(options.outside)?;
     let notifier = Notifier::start(options.notify)?;
     let target = options.access.target().await?;
@@ -153,7 +154,7 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
     // request has no response yet, the server may still carry it out. Then the lease is not released, but expires.
     let (loop_ended, all_answered) = (CancellationToken::new(), CancellationToken::new());
     let release_lease = all_answered.clone().cancelled_owned();
-    tasks.spawn(LEASE, async { Ok(elector.run(release_lease).await?) });
+    tasks.spawn(LEASE, async { Ok(elector.publishing(published).run(release_lease).await?) });
     let stop_events = loop_ended.clone().cancelled_owned();
     tasks.spawn(EVENTS, async {
         events.run(stop_events).await;
@@ -179,6 +180,19 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
     }
     result = result.and(tasks.finish(EVENTS).await);
     result.and(tasks.finish(SERVER).await)
+}
+
+/// Returns the flags that the commands need for the same answers as the controller.
+fn published_flags(options: &Options) -> Vec<(String, String)> {
+    let limit = match &options.max_cordoned_nodes {
+        IntOrPercent::Int(nodes) => nodes.to_string(),
+        IntOrPercent::Percent(text) => text.clone(),
+    };
+    vec![
+        (names::MAX_CORDONED_NODES.to_owned(), limit),
+        (names::JOBS_IN.to_owned(), options.outside.jobs_namespace.clone().unwrap_or_default()),
+        (names::READ_ONLY.to_owned(), options.is_read_only.to_string()),
+    ]
 }
 
 /// Waits until the server lists DrainPlans. Meanwhile `/readyz` and the log say what is missing.

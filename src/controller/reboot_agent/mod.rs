@@ -19,7 +19,9 @@ use kube::{Api, Client};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
-use crate::api::names::{DRAINED, FIELD_MANAGER, ORDER, REBOOT_DELAYED, REBOOT_REQUIRED, REBOOTING, STATE};
+use crate::api::names::{
+    DRAINED, FIELD_MANAGER, ORDER, REBOOT_AGENT, REBOOT_DELAYED, REBOOT_REQUIRED, REBOOTING, STATE,
+};
 use crate::api::{DrainPlan, syntax};
 use crate::cluster;
 use crate::controller::process::error_text::sentence;
@@ -185,6 +187,7 @@ async fn step(
             tracing::info!(node = agent.node, "{done} the label {REBOOT_REQUIRED}");
         }
     }
+    sign(&nodes, &node).await?;
     Ok(if has_drained_label(&node) || (Claim::on(&node).is_some() && node.annotations.contains_key(ORDER)) {
         State::Drained
     } else if has_label {
@@ -227,6 +230,16 @@ async fn follow_order(
     Ok(())
 }
 
+/// Shows on the node that this agent works. The controller trusts the sign while the pod that it names is Ready.
+async fn sign(nodes: &Api<Node>, node: &cluster::Node) -> anyhow::Result<()> {
+    let pod = std::env::var("POD_NAME").unwrap_or_default();
+    if node.annotations.get(REBOOT_AGENT).is_some_and(|sign| **sign == *pod) {
+        return Ok(());
+    }
+    let signed = patch(nodes, &node.name, json!({"annotations": {REBOOT_AGENT: pod}}), false).await;
+    signed.with_context(|| format!("cannot set the annotation {REBOOT_AGENT}"))
+}
+
 /// Sets or removes the label.
 async fn label(nodes: &Api<Node>, node: &str, wanted: bool, dry_run: bool) -> anyhow::Result<()> {
     let metadata = json!({"labels": {REBOOT_REQUIRED: wanted.then_some("true")}});
@@ -262,7 +275,10 @@ mod tests {
         std::fs::create_dir_all(&directory).unwrap();
         std::fs::write(directory.join(shared::REQUIRED), "").unwrap();
         let api = FakeApi::default();
-        api.restore("/api/v1/nodes/a", json!({"metadata": {"name": "a", "resourceVersion": "5"}}));
+        api.restore(
+            "/api/v1/nodes/a",
+            json!({"metadata": {"name": "a", "resourceVersion": "5", "annotations": {REBOOT_AGENT: ""}}}),
+        );
         let agent = RebootAgent { access: Access::default(), node: "a".to_owned(), directory };
         let _ = tokio::time::timeout(
             Duration::from_hours(1),

@@ -118,7 +118,9 @@ fn deliver(runtime: &tokio::runtime::Runtime, file: &Path, message: &Value) {
 async fn send(file: &Path, message: &Value) -> Result<(), (String, bool)> {
     let wrong = |error: anyhow::Error| (format!("--notify-url-file: {error}"), false);
     let web = WebClient::new(&receiver(file).map_err(wrong)?, None).map_err(wrong)?;
-    let request = http::Request::post(&web.path).header(CONTENT_TYPE, "application/json");
+    let request = http::Request::post(&web.path)
+        .header(CONTENT_TYPE, "application/json")
+        .header(http::header::USER_AGENT, concat!("drainplan/", env!("CARGO_PKG_VERSION")));
     let request =
         request.body(Body::from(message.to_string().into_bytes())).map_err(|error| wrong(error.into()))?;
     match tokio::time::timeout(TIMEOUT, web.client.send(request))

@@ -100,3 +100,11 @@ fn a_forecast_does_not_repeat_the_hint_of_the_status() {
     question.plans[0].status = serde_json::from_value(status).unwrap();
     assert_eq!(forecast(&question).unwrap().warnings, []);
 }
+
+#[test]
+fn names_the_limit_of_the_controller_where_more_nodes_would_help() {
+    let mut question = fleet(100, json!({"order": "Fastest", "maxConcurrentNodes": 8}));
+    question.settings.max_cordoned_nodes = crate::api::IntOrPercent::Int(1);
+    let advice = forecast(&question).unwrap().describe_pace().unwrap();
+    assert!(advice.contains("--max-cordoned-nodes allows 1") && !advice.contains("nothing"), "{advice}");
+}

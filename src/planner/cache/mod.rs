@@ -2,6 +2,7 @@
 
 pub mod known_capacity;
 pub mod known_pods;
+pub mod known_rehearsal;
 pub mod long_preflight;
 
 use std::sync::Arc;
@@ -15,6 +16,7 @@ use crate::api::DrainPlan;
 use crate::explain;
 use known_capacity::KnownCapacity;
 use known_pods::KnownPods;
+use known_rehearsal::KnownRehearsal;
 use long_preflight::LongPreflight;
 
 /// What a decision has found out, for the next one. With an empty cache a decision is the same, and takes longer.
@@ -26,6 +28,8 @@ pub struct Cache {
     pub(super) known_capacity: KnownCapacity,
     /// Preflights over many nodes, by the uid of the plan. With an empty cache they begin again.
     pub(super) preflights: HashMap<String, LongPreflight>,
+    /// The rehearsals of waiting plans, by the uid of the plan. With an empty cache they are due at once.
+    pub(super) rehearsals: HashMap<String, KnownRehearsal>,
     /// What is known about the signals of nodes, by the uid of the plan.
     pub(super) needs: HashMap<String, KnownNeeds>,
     /// The plans of the last decision, in order.
@@ -33,6 +37,11 @@ pub struct Cache {
 }
 
 impl Cache {
+    /// Forgets all that does not decide when a report is renewed.
+    pub fn clear(&mut self) {
+        *self = Self { rehearsals: std::mem::take(&mut self.rehearsals), ..Self::default() };
+    }
+
     /// Returns how many nodes the decisions with this cache have visited in order to find the nodes of their plans.
     #[must_use]
     pub fn visited_nodes(&self) -> usize {
@@ -56,6 +65,7 @@ impl Cache {
             self.selections.keep_only(plans);
             let exists = |uid: &String| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid));
             self.preflights.retain(|uid, _| exists(uid));
+            self.rehearsals.retain(|uid, _| exists(uid));
             self.needs.retain(|uid, _| exists(uid));
             self.known_capacity.refusals.retain(|uid, _| exists(uid));
         }

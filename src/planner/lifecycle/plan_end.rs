@@ -59,7 +59,7 @@ fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let message = match state.reason.as_deref().and_then(NodeReason::parse) {
         Some(NodeReason::CanaryFailed) => messages::canary_ends_plan(name),
         Some(NodeReason::MaintenanceJobFailed) => messages::job_ends_plan(name),
-        _ => format!("the maintenance of node {name} has timed out, so the plan starts no more nodes"),
+        _ => format!("the maintenance of node {name} has timed out, so the plan drains no more nodes"),
     };
     Some(EarlyEnd { message, fails: None })
 }

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::set_up;
 use super::{versions, warnings};
 use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
@@ -62,6 +63,9 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     }
     versions::warn(draft, ctx);
     capacity::check(draft, ctx);
+    for (reason, warning) in set_up::warnings(draft.plan, ctx, &nodes) {
+        draft.state.warn(reason, warning);
+    }
     if draft.preflight == Preflight::Incomplete && has_result(draft) {
         // Answers of the API server expire, and it is asked again. The last result counts meanwhile.
         draft.preflight = Preflight::Reused;
@@ -114,10 +118,12 @@ fn check_next(
 }
 
 /// Checks a node as if it was started.
-fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
+pub(super) fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
     let node = ctx.cluster.node(name)?;
     let cordoned = || gates::unavailable::cordoned(draft, node);
-    let up_to_date = versions::is_up_to_date(&draft.plan.spec, node).then(|| {
+    // A standing plan takes the node for its next version.
+    let is_final = !draft.plan.spec.is_standing() && versions::is_up_to_date(&draft.plan.spec, node);
+    let up_to_date = is_final.then(|| {
         Hold::new(
             NodeReason::UpToDate,
             Scope::Unavailable,

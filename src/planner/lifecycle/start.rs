@@ -268,7 +268,7 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
         fail_pending(draft, ctx);
     } else if best == Ends::ByChange {
         let fate = messages::blocked_nodes_fail(draft.holds().count(), fails_at);
-        let message = format!("no node can be started; {fate}; {}", summary::pending(draft));
+        let message = format!("no drain can begin; {fate}; {}", summary::pending(draft));
         draft.stall(StallReason::AllBlocked, message);
     }
 }

@@ -137,7 +137,7 @@ pub fn job_failed_too(before: Option<String>, job: &JobStatus) -> String {
 
 /// A failed Job ends the plan.
 pub fn job_ends_plan(node: &str) -> String {
-    format!("a Job for node {node} failed, so the plan starts no more nodes")
+    format!("a Job for node {node} failed, so the plan drains no more nodes")
 }
 
 /// A node has rebooted soon after its Job and its uncordon.

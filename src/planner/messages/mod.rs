@@ -5,6 +5,7 @@ mod maintenance;
 mod needs;
 mod other_plans;
 mod outage;
+mod rehearsal;
 mod room;
 mod surge;
 mod versions;
@@ -14,6 +15,7 @@ pub use maintenance::*;
 pub use needs::*;
 pub use other_plans::*;
 pub use outage::*;
+pub use rehearsal::*;
 pub use room::*;
 pub use surge::*;
 pub use versions::*;
@@ -132,12 +134,12 @@ pub fn between_runs(last: &LastRun, opens: Option<Timestamp>) -> String {
 
 /// A canary has failed.
 pub fn canary_ends_plan(node: &str) -> String {
-    format!("the canary {node} did not stay healthy, so the plan starts no more nodes")
+    format!("the canary {node} did not stay healthy, so the plan drains no more nodes")
 }
 
 /// The plan has been idling for some time.
 pub fn idles(until: Timestamp, why: &str) -> String {
-    format!("no node can be started, and the pending nodes fail at {} (timeouts.idle): {why}", instant(until))
+    format!("no drain can begin, and the pending nodes fail at {} (timeouts.idle): {why}", instant(until))
 }
 
 /// Says what becomes of the blocked nodes of an idle plan.
@@ -204,7 +206,7 @@ pub fn awaiting_domain(key: &str, domain: &str, node: &str) -> String {
 /// The pause after the last node is not over.
 pub fn awaiting_soak(node: Option<&str>, since: Timestamp, until: Timestamp) -> String {
     let what = node.map_or_else(|| "the last run".to_owned(), |node| format!("node {node}"));
-    format!("{what} was done at {}; the next node starts at {} (pace.soak)", instant(since), instant(until))
+    format!("{what} was done at {}; the next drain begins at {} (pace.soak)", instant(since), instant(until))
 }
 
 /// Adds why these replacements hold back all nodes, also in the fastest order.

@@ -28,7 +28,7 @@ pub fn observed(needs: &Needs) -> String {
         0 => String::new(),
         others => format!(", and signals of {} are observed", count(others, "more node")),
     };
-    format!("{} is taken if its {} lasts until {until}{others}", first.name, first.cause)
+    format!("{} will be drained if its {} lasts until {until}{others}", first.name, first.cause)
 }
 
 /// Says why the plan does not take a node that needs it.
@@ -46,7 +46,9 @@ pub fn need_is_held(node: &NodeNeed) -> String {
             )
         }
         (NeedState::CordonedByOther, _) => {
-            format!("somebody else has cordoned {name}, so it is left alone (nodes.whenCordoned)")
+            format!(
+                "a person or another plan keeps {name} cordoned, so it is left alone (nodes.whenCordoned)"
+            )
         }
         (NeedState::NotReady, _) => {
             format!(
@@ -82,7 +84,7 @@ pub fn too_many_signals(faulty: &[Text], kept_out: &[Text], selected: usize, lim
     };
     format!(
         "{} of {} {} a condition or a taint of nodes.when ({}), and nodes.maxSignalled allows {limit}. The detector may be wrong, so no \
-         node is started until the number falls; if it is right, raise nodes.maxSignalled{kept}",
+         drain begins until the number falls; if it is right, raise nodes.maxSignalled{kept}",
         faulty.len(),
         count(selected, "node"),
         plural(faulty.len(), "has", "have"),

@@ -109,6 +109,10 @@ pub fn warn(draft: &mut PlanDraft<'_>) {
 /// Leaves only those pending nodes in the run that need the plan. A node that was started is finished whatever its signal does.
 pub fn narrow(draft: &mut PlanDraft<'_>) {
     let Some(needs) = &draft.needs else { return };
+    if draft.is_preflight() && (draft.repeats() || !draft.window.is_open()) {
+        // Any node may need the plan by the time it runs.
+        return;
+    }
     let by_name: Vec<_> =
         needs.wanted.keys().filter(|name| draft.remaining.contains(name)).cloned().collect();
     let mut in_order = by_name.clone();

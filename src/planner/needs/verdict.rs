@@ -155,7 +155,10 @@ impl Judge<'_> {
             Outcome::Uncordoned | Outcome::UncordonedAndCleared if !is_fault => {
                 (NeedState::UncordonedByHand, Some(after(record.at, DAY)))
             }
-            Outcome::DrainFailed | Outcome::KeptOut => {
+            // A new spec may be the remedy. Earlier releases have not stored the old one.
+            Outcome::DrainFailed | Outcome::KeptOut
+                if record.spec.is_empty() || record.spec == self.digest =>
+            {
                 (NeedState::AwaitingRetry, Some(after(record.at, RETRY)))
             }
             _ => (NeedState::AwaitingRetry, remains.map(|back| after(back, DAY))),

@@ -165,6 +165,7 @@ pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed
     join([
         counts(status),
         summary::failed(status),
+        summary::kept_out(draft),
         pending,
         ending.unwrap_or_default(),
         summary::warnings(draft),
@@ -284,6 +285,8 @@ fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
         (false, "RepairNeeded")
     } else if checks::failing(draft).is_some() || draft.hooks.template.is_some() {
         (false, "ChecksNotPassing")
+    } else if draft.state.warnings.iter().any(crate::api::PlanWarning::foresees_failure) {
+        (false, "SetUpIncomplete")
     } else if has_unchecked {
         (false, "NodesNotChecked")
     } else {

@@ -99,7 +99,10 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
         }
     }
     for warning in new.warnings.iter().filter(|warning| !old.warnings.contains(warning)) {
-        if let Some(reason) = WarningReason::parse(&warning.reason) {
+        // The numbers of a rehearsal change with the cluster.
+        let is_known =
+            warning.is_of_rehearsal() && old.warnings.iter().any(|old| old.reason == warning.reason);
+        if !is_known && let Some(reason) = WarningReason::parse(&warning.reason) {
             // Warning events are forwarded as alerts, and a slower order is no fault.
             let severity =
                 if reason == WarningReason::FasterOrder { Severity::Normal } else { Severity::Warning };

@@ -5,7 +5,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{
     DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
-    ReportedProblem, StallReason, WaitingPod,
+    ReportedProblem, StallReason, WaitingPod, WarningReason,
 };
 use crate::planner::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
@@ -59,8 +59,12 @@ fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, 
     if StallReason::parse(&problem.cause).is_some_and(|stall| stall != StallReason::AllBlocked) {
         return is_recent || status.stalled_reason() == Some(&problem.cause);
     }
+    if WarningReason::parse(&problem.cause).is_some_and(WarningReason::is_of_rehearsal) {
+        return is_recent || status.warnings.iter().any(|warning| warning.reason == problem.cause);
+    }
     if !plan.spec.is_standing() {
-        return !status.run_has_ended();
+        return status.finished_at.is_none()
+            && status.ended_run().is_none_or(|run| run.phase == PlanPhase::Failed);
     }
     let Some(needs) = &status.needs else { return true };
     match status.need_of(&problem.node) {
@@ -124,7 +128,14 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
         return Vec::new();
     }
     let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
-    of_plan.filter_map(|event| candidate(plan, status, events, event)).collect()
+    let foreseen =
+        status.warnings.iter().filter(|warning| warning.is_of_rehearsal()).map(|warning| Candidate {
+            rank: 0,
+            notice: Notice { verb: "has a warning about its next run", sentence: warning.message.clone() },
+            is_progress: false,
+            problems: vec![(String::new(), warning.reason.clone())],
+        });
+    of_plan.filter_map(|event| candidate(plan, status, events, event)).chain(foreseen).collect()
 }
 
 fn candidate(
@@ -160,13 +171,19 @@ fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<
     let counts = status.node_counts.as_ref().filter(|counts| counts.total > 0)?;
     let reasons = || status.nodes.iter().filter_map(|node| NodeReason::parse(node.reason.as_deref()?));
     let (mut sentence, mut problems) = (event.note.clone(), Vec::new());
+    let unrepaired = status
+        .nodes
+        .iter()
+        .filter(|node| node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str()));
+    let unrepaired: Vec<&str> = unrepaired.filter_map(|node| node.message.as_deref()).collect();
     let verb = if event.reason == "Failed" {
         sentence.extend(remedy(status));
         if plan.spec.is_standing() && !reasons().any(NodeReason::is_failed_maintenance) {
             problems = failures(status);
         }
         "has failed"
-    } else if reasons().any(|reason| reason == NodeReason::SignalReturned) {
+    } else if !unrepaired.is_empty() {
+        sentence = unrepaired.join("; ");
         "could not repair a node"
     } else {
         "has completed"

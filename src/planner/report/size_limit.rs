@@ -121,7 +121,10 @@ fn size(status: &DrainPlanStatus) -> usize {
     let maintained: usize = status.maintained.iter().map(|node| 2 * UID + node.name.len()).sum();
     let needs = status.needs.iter().flat_map(|needs| &needs.nodes);
     let needs: usize = needs.map(|node| 4 * UID + node.name.len() + node.cause.len()).sum();
+    let reported: usize =
+        status.reported.iter().map(|problem| 2 * UID + problem.node.len() + problem.cause.len()).sum();
     CONDITIONS
+        + reported
         + needs
         + maintained
         + runs

@@ -14,7 +14,7 @@ use super::counts::{self, number};
 use super::{conditions, history, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, Needs, NodePhase, NodeReason, NodeStage, NodeStatus,
-    PlanPhase, StallReason, WaitingFor, WaitingPod, condition, names,
+    PlanPhase, Reason, StallReason, WaitingFor, WaitingPod, WarningReason, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -190,7 +190,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.progress = Some(format!("{}/{}", node_counts.done, node_counts.total));
     let failing = status.checks.iter().find(|check| !is_checked && check.result != CheckResult::Passing);
     let failing = failing.map(|check| format!("check {}", check.name));
-    status.blocked_on = failing.or_else(|| counts::blocked_on(&status.budgets, &status.nodes));
+    status.blocked_on = failing.or_else(|| blocked_on(&status));
     size_limit::apply(&mut status, ctx.settings.listed_done);
     status.pod_counts = Some(counts::pods(draft, &status.nodes));
     if draft.repeats() {
@@ -239,6 +239,15 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
     Some(WaitingFor { reason: reason.to_owned(), message, until, fails_at })
 }
 
+/// Returns what blocks the waiting pods, or else what would block the next run.
+fn blocked_on(status: &DrainPlanStatus) -> Option<String> {
+    let foreseen = status
+        .warnings
+        .iter()
+        .find(|warning| warning.is_of_rehearsal() && status.phase != Some(PlanPhase::Running));
+    counts::blocked_on(&status.budgets, &status.nodes).or_else(|| Some(foreseen?.reason.clone()))
+}
+
 fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {
     draft.hooks.checks.iter().filter(|_| !draft.is_at_rest()).map(|(status, _)| status.clone()).collect()
 }
@@ -259,6 +268,9 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
         }
     }
     status.phase = Some(phase(draft));
+    if status.blocked_on.as_deref().is_none_or(|cause| WarningReason::parse(cause).is_some()) {
+        status.blocked_on = blocked_on(&status);
+    }
     status.finished_at = draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at));
     status.next_window = next_window(draft);
     status.needs = needs(draft);
@@ -451,8 +463,16 @@ fn list_waiting(
     let mut waiting: Vec<_> = waiting.collect();
     waiting
         .sort_by_key(|(since, judged, ..)| (judged.rank(), *since, &judged.pod.namespace, &judged.pod.name));
+    let all = waiting.len();
+    if node.phase == NodePhase::Pending {
+        // Most pods of a cluster may have an emptyDir, and one change of the plan frees them all.
+        let mut seen = false;
+        waiting.retain(|(_, _, wait, _)| {
+            wait.reason != Reason::LocalData || !std::mem::replace(&mut seen, true)
+        });
+    }
     let listed = waiting.len().min(MAX_WAITING_OF_NODE).min(*space);
-    node.more_waiting = number(waiting.len() - listed);
+    node.more_waiting = number(all - listed);
     *space -= listed;
     let has_ended = node.phase.has_ended();
     node.waiting = waiting

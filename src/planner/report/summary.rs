@@ -2,13 +2,16 @@
 
 use std::borrow::Cow;
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, PlanWarning, Then, WarningReason};
+use crate::api::{
+    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, PlanWarning, WarningReason,
+};
 use crate::cluster::Text;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::{Hold, Scope};
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::state::plan_state::NodeState;
 
 /// How many reasons a line shows. Each names [`messages::MAX_NAMES`] nodes.
 const MAX_GROUPS: usize = 3;
@@ -45,7 +48,7 @@ pub fn pending(draft: &PlanDraft<'_>) -> String {
 
 /// Says which risks the plan takes.
 pub fn warnings(draft: &PlanDraft<'_>) -> String {
-    let warnings = draft.state.warnings.iter().take(MAX_GROUPS);
+    let warnings = draft.state.warnings.iter().filter(|warning| !warning.is_of_rehearsal()).take(MAX_GROUPS);
     let describe = |warning: &PlanWarning| {
         let is_hint = warning.reason == WarningReason::FasterOrder.as_str();
         format!("{}: {}", if is_hint { "hint" } else { "warning" }, warning.message)
@@ -53,12 +56,17 @@ pub fn warnings(draft: &PlanDraft<'_>) -> String {
     warnings.map(describe).collect::<Vec<_>>().join("; ")
 }
 
-/// Names the nodes that this run of a standing plan has drained and keeps cordoned, as its spec says.
+/// Names the nodes that this run of a standing plan keeps cordoned, as its spec says.
 pub fn kept_out(draft: &PlanDraft<'_>) -> String {
     let spec = &draft.plan.spec;
-    let done = draft.state.nodes.iter().filter(|(_, state)| state.was_done()).map(|(name, _)| name);
+    let is_kept = |state: &NodeState| {
+        (state.was_done() && spec.keeps_nodes_out())
+            || (state.ended_by(NodeReason::TimedOut)
+                && spec.is_standing()
+                && spec.on_node_timeout() == OnNodeTimeout::KeepCordoned)
+    };
     let names: Vec<_> =
-        done.filter(|_| spec.is_standing() && spec.then() == Some(Then::KeepCordoned)).collect();
+        draft.state.nodes.iter().filter(|(_, state)| is_kept(state)).map(|(name, _)| name).collect();
     let Some(first) = names.first() else { return String::new() };
     format!("kept cordoned: {} (to bring a node back: kubectl uncordon {first})", messages::list(&names))
 }
@@ -127,7 +135,7 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
     if let Some(needs) = &draft.needs {
         let wanted: Vec<&Text> = needs.wanted.keys().take(messages::MAX_NAMES).collect();
         let wanted = (!wanted.is_empty()).then(|| messages::list_first(&wanted, needs.wanted.len()));
-        text.extend(["; the plan would take ", wanted.as_deref().unwrap_or("no node now")]);
+        text.extend(["; the plan would drain ", wanted.as_deref().unwrap_or("no node now")]);
         if draft.plan.spec.nodes.watches_faults() {
             let limit = draft.plan.spec.max_signalled(needs.selected);
             text.extend(["; ", &messages::signal_limit(limit, needs.selected)]);
@@ -155,6 +163,9 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
     let missing: Vec<String> = draft.selection.missing.iter().map(ToString::to_string).collect();
     if !missing.is_empty() {
         text.extend(["; there is no node ", &messages::list(&missing)]);
+    }
+    for warning in draft.state.warnings.iter().filter(|warning| warning.foresees_failure()) {
+        text.extend(["; warning: ", &warning.message]);
     }
     let hooks = checks::failing(draft).or(draft.hooks.template.clone().map(|hold| hold.message));
     for more in

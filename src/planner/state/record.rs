@@ -27,7 +27,7 @@ pub struct Record {
     /// The version of the kubelet then.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub version: String,
-    /// The [`digest`] of the spec whose maintenance has failed.
+    /// The [`digest`] of the spec whose drain or maintenance has failed.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub spec: String,
     /// Whether the node is kept out with pods on it, because its drain has failed.
@@ -87,6 +87,7 @@ impl Record {
         } else if stays_cordoned && state.phase == NodePhase::Failed {
             Self {
                 undrained: true,
+                spec: digest(spec),
                 back: before.and_then(|before| before.back),
                 ..Self::new(Outcome::KeptOut, at)
             }
@@ -95,7 +96,12 @@ impl Record {
         } else if state.was_done() {
             Self { back: Some(at), version: node.kubelet_version.to_string(), ..Self::new(Outcome::Done, at) }
         } else if state.phase == NodePhase::Failed {
-            Self { result: Outcome::DrainFailed, at, ..before.unwrap_or(Self::new(Outcome::DrainFailed, at)) }
+            Self {
+                result: Outcome::DrainFailed,
+                at,
+                spec: digest(spec),
+                ..before.unwrap_or(Self::new(Outcome::DrainFailed, at))
+            }
         } else {
             return None;
         })

@@ -89,7 +89,7 @@ fn soak_delays_the_next_node() {
     assert_eq!(world.node_status("p", "n00").phase, NodePhase::Done);
     assert_eq!(world.status("p").idle_since, None, "a pause is no standstill");
     let (.., message) = condition(&world, "p", "Ready").unwrap();
-    let told = "n01 and n02: node n00 was done at 2027-01-15T08:00:00Z; the next node starts at 2027-01-15T08:01:30Z (pace.soak)";
+    let told = "n01 and n02: node n00 was done at 2027-01-15T08:00:00Z; the next drain begins at 2027-01-15T08:01:30Z (pace.soak)";
     assert!(message.contains(told), "{message}");
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(90)));
     world.wait(89);

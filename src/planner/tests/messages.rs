@@ -179,8 +179,7 @@ fn summarizes_a_failed_plan_in_one_line() {
     world.run(None);
     let which = "node-0, node-1, node-2 and 7 more: Blocked (BudgetNeverAllows of shop/web)";
     let stalled = condition(&world, "p", "Stalled").1;
-    let until =
-        "no node can be started; 10 nodes fail at 2027-01-15T08:01:00Z unless their blockers are removed";
+    let until = "no drain can begin; 10 nodes fail at 2027-01-15T08:01:00Z unless their blockers are removed";
     assert_eq!(stalled, format!("{until}; {which}"));
     world.wait(60);
     world.run(None);

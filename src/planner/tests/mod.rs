@@ -35,6 +35,7 @@ mod pace;
 mod pending_taint;
 mod permissions;
 mod preflight;
+mod rehearsal;
 mod repeat;
 mod results;
 mod returning_pods;
@@ -100,7 +101,8 @@ impl World {
             memory,
             plans: Plans::default(),
             now: START,
-            settings: Settings::default(),
+            // Few of these plans have something that would reboot their nodes.
+            settings: Settings { rehearses: false, ..Settings::default() },
             evicted: vec![],
             changes: vec![],
             chat: vec![],

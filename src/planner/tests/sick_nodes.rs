@@ -126,3 +126,14 @@ fn new_nodes_that_need_the_plan_run_after_run_point_to_their_image() {
         assert_eq!(warned, [false, is_warned]);
     }
 }
+
+#[test]
+fn a_change_of_the_spec_ends_the_pause_after_a_failed_drain() {
+    let mut world = labelled(&json!({})).service("db", &["a"], Some(("maxUnavailable", 0)));
+    world.add_label("a", "patch", "");
+    world.run(None);
+    world.after(60);
+    assert_eq!(world.need("a"), Some(NeedState::AwaitingRetry));
+    world.change_spec(|spec| spec.max_failed_nodes = Some(IntOrPercent::Int(1)));
+    assert_eq!(world.status("p").run, Some(2));
+}

@@ -416,12 +416,12 @@ fn a_preflight_names_the_nodes_and_the_limit() {
     let mut world = repairing(&json!({"preflightOnly": true}));
     world.sicken("b");
     world.assert_says(
-        "the plan would take b; nodes.maxSignalled allows a condition or a taint on 1 of 3 nodes",
+        "the plan would drain b; nodes.maxSignalled allows a condition or a taint on 1 of 3 nodes",
     );
-    assert!(world.changes.is_empty() && world.warned().is_empty());
+    assert!(world.changes.is_empty() && world.warned() == ["RebootUnknown"]);
     assert_eq!(
         repairing(&json!({"preflightOnly": true, "nodes": {"maxSignalled": 3}})).warned(),
-        ["NoSignalLimit"]
+        ["RebootUnknown", "NoSignalLimit"]
     );
 }
 

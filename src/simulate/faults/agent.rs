@@ -56,7 +56,7 @@ pub(super) fn look(world: &mut WorldState, name: &Text) {
                 node.labels = node.labels.with(names::REBOOT_REQUIRED, wanted.then_some("true"));
             }
             Step::Record(record) => {
-                _ = node.annotations.insert(names::REBOOTING.into(), record.as_str().into())
+                _ = node.annotations.insert(names::REBOOTING.into(), record.as_str().into());
             }
             Step::Wait | Step::Reboot => {}
         });

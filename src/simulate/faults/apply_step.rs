@@ -375,7 +375,7 @@ fn apply(plan: &mut DrainPlan, edit: PlanEdit) {
             spec.repeat = Some(if repeats { Repeat::EachWindow } else { Repeat::Once });
         }
         PlanEdit::KubeletVersion(version) => {
-            spec.after_drain.get_or_insert_default().kubelet_version = Some(version)
+            spec.after_drain.get_or_insert_default().kubelet_version = Some(version);
         }
         PlanEdit::PreflightIsOver => spec.preflight_only = false,
     }

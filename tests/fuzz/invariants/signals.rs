@@ -138,7 +138,9 @@ impl Signals {
             last.drained_at.is_some() || last.reason.as_deref() == Some(NodeReason::PodsArrived.as_str());
         let pause = SignedDuration::from_mins(if was_drained { 5 } else { 60 });
         let is_late_enough = last.finished_at.as_ref().is_some_and(|at| world.now() >= at.0 + pause);
-        hold(NO_LOOP, is_late_enough, || format!("{} is started again after {last:?}", node.name))
+        hold(NO_LOOP, is_late_enough || (self.is_edited && !was_drained), || {
+            format!("{} is started again after {last:?}", node.name)
+        })
     }
 }
 

@@ -62,6 +62,8 @@ pub struct Elector {
     metrics: Metrics,
     health: Health,
     leadership: watch::Sender<Leadership>,
+    /// The annotations by which the leader tells the commands its flags.
+    published: Vec<(String, String)>,
     /// The lease after the last successful write. `None` makes the next attempt read it first.
     own_lease: Option<Lease>,
     /// Whether this process has ever held the lease.
@@ -105,6 +107,7 @@ impl Elector {
             metrics,
             health,
             leadership,
+            published: Vec::new(),
             own_lease: None,
             has_held: false,
             write_time: Duration::ZERO,
@@ -115,6 +118,12 @@ impl Elector {
             release_requests,
         };
         (elector, receiver)
+    }
+
+    /// Lets each write of the lease set these annotations.
+    #[must_use]
+    pub fn publishing(self, published: Vec<(String, String)>) -> Self {
+        Self { published, ..self }
     }
 
     #[must_use]
@@ -339,12 +348,20 @@ impl Elector {
         timeout: Duration,
     ) -> Result<Lease, CallError> {
         let params = PostParams::default();
-        let response = if let Some(mut lease) = lease {
-            lease.spec = Some(spec);
+        let exists = lease.is_some();
+        let mut metadata = lease.map_or_else(
+            || ObjectMeta { name: Some(self.name.clone()), ..ObjectMeta::default() },
+            |lease| lease.metadata,
+        );
+        metadata
+            .labels
+            .get_or_insert_default()
+            .insert(crate::api::names::CONTROLLER_LEASE.to_owned(), "true".to_owned());
+        metadata.annotations.get_or_insert_default().extend(self.published.iter().cloned());
+        let lease = Lease { metadata, spec: Some(spec) };
+        let response = if exists {
             with_timeout(timeout, self.leases.replace(&self.name, &params, &lease)).await
         } else {
-            let metadata = ObjectMeta { name: Some(self.name.clone()), ..ObjectMeta::default() };
-            let lease = Lease { metadata, spec: Some(spec) };
             with_timeout(timeout, self.leases.create(&params, &lease)).await
         };
         self.metrics.lease_write(write_result(&response));

@@ -164,7 +164,10 @@ async fn leads_again_soon_after_another_client_changed_a_label() {
     }
     a.until_leader().await;
     assert!(changed.elapsed() <= Duration::from_secs(2));
-    assert_eq!(api.get(PATH).unwrap()["metadata"]["labels"], json!({"team": "nodes"}));
+    assert_eq!(
+        api.get(PATH).unwrap()["metadata"]["labels"],
+        json!({"drainplan.dev/controller": "true", "team": "nodes"})
+    );
     assert_eq!(spec(&api).lease_transitions, Some(0));
 }
 

@@ -27,8 +27,8 @@ const FIELDS: [Field; 5] = [
 pub struct Pattern {
     /// The five fields, with `*`, lists, ranges, steps and `#`.
     pub text: String,
-    /// Whether a day must match both day fields. As in a CronJob, it must if one of them has a star. Otherwise one match is enough
-    /// (robfig/cron: `spec.go: dayMatches`).
+    /// Whether a day must match both day fields. As in Vixie cron, it must if one of them has a star, also with a step. Otherwise one
+    /// match is enough.
     pub both_days: bool,
 }
 
@@ -76,7 +76,7 @@ impl Pattern {
 impl Field {
     fn read(&self, text: &str) -> Result<String, String> {
         let items: Vec<String> = text.split(',').map(|item| self.item(item)).collect::<Result<_, _>>()?;
-        Ok(items.join(","))
+        Ok(if items.iter().any(|item| item == "*") { "*".to_owned() } else { items.join(",") })
     }
 
     /// `*`, `5`, `5-10`, each with or without `/2`; or a day of week with `#1`.
@@ -90,6 +90,9 @@ impl Field {
             }
             // Croner finds no last Sunday if it is written as 7.
             return Ok(format!("{}#{nth}", self.value(item, day)? % 7));
+        }
+        if matches!((item, self.name), ("*/60", "minute") | ("*/24", "hour")) {
+            return Ok("0".to_owned());
         }
         let (base, step) = match item.split_once('/') {
             None => (item, None),
@@ -106,6 +109,10 @@ impl Field {
                 return Err(format!("{item} in the field {} ends before it begins", self.name));
             }
             format!("{from}-{to}")
+        } else if step.is_some() && self.names == WEEKDAYS {
+            // The week ends on Saturday. Croner would go on to 7, which is Sunday.
+            let from = self.value(item, base)?;
+            format!("{from}-{}", from.max(6))
         } else {
             self.value(item, base)?.to_string()
         };
@@ -138,4 +145,20 @@ impl Field {
 
 fn number(text: &str) -> Option<u16> {
     text.bytes().all(|byte| byte.is_ascii_digit()).then(|| text.parse().ok()).flatten()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn reads_steps_and_lists_as_a_cron_job_does() {
+        for (written, read) in [
+            ("0 22 * * MON/2", "0 22 * * 1-6/2"),
+            ("0 22 * * 6/1", "0 22 * * 6-6/1"),
+            ("*/60 */24 1,* * 1/3", "0 0 * * 1-6/3"),
+        ] {
+            assert_eq!(Pattern::parse(written).unwrap().text, read);
+        }
+    }
 }

@@ -1,0 +1,256 @@
+//! What a new user learns before the first window, on a cluster with the usual add-ons.
+
+use std::fs;
+
+use anyhow::{Context as _, Result, ensure};
+use drainplan::api::{NodePhase, PlanPhase, names};
+use harness::{CaseEnv, Check, PlanRun, Template, in_repository};
+use serde_json::{Value, json};
+
+use super::case::{Case, own, shared};
+use super::chat::Chat;
+use super::manual::whole_plans;
+use super::new_plans::answers;
+use super::support::{TIMEOUT, over};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        own!(440, status_says_today_what_would_fail_in_the_window),
+        own!(441, each_plan_of_the_manual_completes_beside_add_ons),
+        shared!(442, doctor_renders_the_overlays_of_a_repository),
+        shared!(443, a_plan_waits_for_the_replacements_of_another_plan),
+        own!(444, explains_a_node_that_somebody_else_drains),
+    ]
+}
+
+async fn add_ons(env: &CaseEnv) -> Result<[String; 6]> {
+    let (nodes, testbed) = (env.nodes(["a", "b", "c", "d", "e", "f"], 110).await?, &env.installation.testbed);
+    testbed.kubectl(&["label", "nodes", "--all", "pool=workers"]).await?;
+    testbed
+        .kubectl(&["apply", "-n", &env.name, "-f", &in_repository("e2e/add-ons.yaml").to_string_lossy()])
+        .await?;
+    let pods = [
+        ("gitops-controller", 1),
+        ("gitops-repositories", 1),
+        ("gitops-cache", 1),
+        ("monitoring", 2),
+        ("alerts", 3),
+        ("operators", 3),
+        ("node-metrics", 6),
+        ("secrets", 3),
+        ("mesh", 2),
+        ("metrics-server", 1),
+        ("shop", 6),
+    ];
+    for (app, count) in pods {
+        env.namespace.all_ready(app, count).await?;
+    }
+    for (budget, healthy) in [("monitoring", 2), ("alerts", 3), ("secrets", 3), ("mesh", 2)] {
+        env.namespace.budget_allows(budget, healthy, 1).await?;
+    }
+    Ok(nodes)
+}
+
+fn spec_of_readme(changes: &Value) -> Result<Value> {
+    let mut spec = whole_plans()?.remove(0).1["spec"].take();
+    json_patch::merge(&mut spec, changes);
+    Ok(spec)
+}
+
+async fn warns(plan: &PlanRun, reasons: &[&str]) -> Result<()> {
+    plan.shows(&format!("the warnings {reasons:?}"), TIMEOUT, |status| {
+        status.phase.is_some() && status.warnings.iter().map(|warning| &warning.reason).eq(reasons)
+    })
+    .await
+}
+
+async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result<()> {
+    let nodes = add_ons(&env).await?;
+    let (mut chat, _controller) = Chat::with_controller(&env, &["--max-cordoned-nodes", "1"]).await?;
+    let opens =
+        (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(72)).strftime("0 %H * * %w").to_string();
+    let mistakes = json!({"pods": null, "nodes": {"when": [{"label": "drainplan.dev/reboot-requried"}]}, "windows": [{"schedule": opens, "duration": "8h"}]});
+    let plan = env.plan("weekly", spec_of_readme(&mistakes)?).await?;
+    warns(&plan, &["NodesWouldBlock", "UnknownLabel"]).await?;
+    let said = [
+        "1 of 1 plan needs attention",
+        "6 of 6 nodes would be blocked",
+        "emptyDir: Evict",
+        "nearest label is drainplan.dev/reboot-required",
+    ];
+    answers(&env, "status", 3, &said).await?;
+    ensure!(env.installation.testbed.kubectl(&["get", "drainplans"]).await?.contains("NodesWouldBlock"));
+
+    plan.change(
+        json!({"pods": {"emptyDir": "Evict"}, "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}}),
+    )
+    .await?;
+    warns(&plan, &["NoRebootAgent"]).await?;
+    answers(&env, "status", 3, &["6 of 6 nodes have no working reboot agent"]).await?;
+    answers(&env, &format!("forecast {}", env.named("weekly")), 3, &["no working reboot agent"]).await?;
+    let told = chat.has(3).await?;
+    ensure!(told.len() == 3 && told.iter().all(|text| text.contains("about its next run")), "{told:#?}");
+
+    for node in &nodes {
+        env.annotate_node(node, names::REBOOT_AGENT, Some("")).await?;
+    }
+    env.installation
+        .testbed
+        .kubectl(&["label", "nodes", "--all", "drainplan.dev/reboot-required=true"])
+        .await?;
+    plan.change(json!({"pace": {"maxConcurrentNodes": 3, "order": "Fastest"}})).await?;
+    plan.shows("six nodes and no warning", TIMEOUT, |status| {
+        status.warnings.is_empty() && status.needs.iter().any(|needs| needs.needed == 6)
+    })
+    .await?;
+    answers(&env, "status", 0, &["6 nodes need the plan", "the next one opens at"]).await?;
+    answers(
+        &env,
+        &format!("forecast {}", env.named("weekly")),
+        0,
+        &["will be done", "--max-cordoned-nodes allows 1"],
+    )
+    .await
+    .map(drop)
+}
+
+async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Result<()> {
+    let (nodes, testbed) = (add_ons(&env).await?, &env.installation.testbed);
+    // The forecast plays the windows, checks, Jobs and machines.
+    let (plans, file) = (whole_plans()?, testbed.dir().join("plan.json"));
+    ensure!(plans.len() > 15, "only {} plans", plans.len());
+    let mut failures = Vec::new();
+    for (place, mut plan) in plans {
+        let spec = &mut plan["spec"];
+        let come_back =
+            spec["afterDrain"]["then"] != "KeepCordoned" && spec["afterDrain"]["waitFor"] != "Deletion";
+        let taken = if come_back { &nodes[..] } else { &nodes[..2] };
+        json_patch::merge(
+            spec,
+            &json!({"repeat": null, "exclusions": null, "afterDrain": {"kubeletVersion": null}}),
+        );
+        spec["nodes"] = json!({"names": taken});
+        fs::write(&file, plan.to_string())?;
+        let line = format!("forecast -f {} --termination 1s --maintenance 30s", file.display());
+        let printed = answers(&env, &line, 0, &[]).await.unwrap_or_else(|error| error.to_string());
+        // A plan may need two windows, depending on the time of this test.
+        if !printed.contains(" will be done at ") {
+            failures.push(format!("{place}: {printed}"));
+        }
+    }
+    ensure!(failures.is_empty(), "{}", failures.join("\n"));
+
+    testbed.kubectl(&["label", "nodes", "--all", "drainplan.dev/reboot-required=true"]).await?;
+    let plan = env.plan("weekly", spec_of_readme(&json!({"windows": null}))?).await?;
+    let mut left = nodes.to_vec();
+    while !left.is_empty() {
+        let node = plan
+            .until("the next maintenance", TIMEOUT, |status| {
+                let next = status
+                    .nodes
+                    .iter()
+                    .find(|node| node.phase == NodePhase::Maintenance && left.contains(&node.name));
+                next.map_or_else(
+                    || Check::NotYet(format!("{left:?} are left")),
+                    |node| Check::Found(node.name.clone()),
+                )
+            })
+            .await?;
+        left.retain(|other| *other != node);
+        env.node_in_maintenance(&node).await?;
+        testbed.run(&in_repository("e2e/testbed"), &["reboot", testbed.name(), &node]).await?;
+        // A simulated kubelet restarts no container.
+        testbed
+            .kubectl(&[
+                "delete",
+                "pods",
+                "-n",
+                &env.name,
+                "--field-selector",
+                &format!("spec.nodeName={node}"),
+            ])
+            .await?;
+    }
+    plan.shows("six nodes that are done", TIMEOUT, |status| {
+        status.last_run.iter().any(|run| run.phase == PlanPhase::Completed && run.node_counts.done == 6)
+    })
+    .await
+}
+
+async fn doctor_renders_the_overlays_of_a_repository(env: CaseEnv) -> Result<()> {
+    let testbed = env.installation.testbed.dir();
+    let patch = "{apiVersion: apps/v1, kind: Deployment, metadata: {name: mesh}, spec: {replicas: 1}}";
+    for (file, text) in [
+        ("base/all.yaml", &*fs::read_to_string(in_repository("e2e/add-ons.yaml"))?),
+        ("base/kustomization.yaml", "resources: [all.yaml]"),
+        ("prod/kustomization.yaml", "{namespace: prod, resources: [../base]}"),
+        (
+            "test/kustomization.yaml",
+            "{namespace: test, resources: [../base], patches: [{path: patches/small.yaml}]}",
+        ),
+        ("test/patches/small.yaml", patch),
+    ] {
+        let path = testbed.join("repository").join(file);
+        fs::create_dir_all(path.parent().context("no folder")?)?;
+        fs::write(path, text)?;
+    }
+    let mut doctor = tokio::process::Command::new(env!("CARGO_BIN_EXE_kubectl-drainplan"));
+    let output = doctor
+        .env("PATH", testbed.join("bin"))
+        .args(["doctor", "--from"])
+        .arg(testbed.join("repository"))
+        .output()
+        .await?;
+    let printed = String::from_utf8_lossy(&output.stdout);
+    ensure!(
+        output.status.code() == Some(3)
+            && printed.contains("test/mesh")
+            && printed.contains("1 of 8 budgets will block"),
+        "{output:?}"
+    );
+    answers(&env, "doctor -n no-such-namespace --strict", 1, &["there is no namespace no-such-namespace"])
+        .await
+        .map(drop)
+}
+
+async fn a_plan_waits_for_the_replacements_of_another_plan(env: CaseEnv) -> Result<()> {
+    // Each node has room for one pod, so the replacement has none until the spare node comes.
+    let [a, b] = env.nodes(["a", "b"], 1).await?;
+    env.namespace.deployment("web", 2, &Template::new()).await?;
+    env.namespace.all_ready("web", 2).await?;
+    let first =
+        env.plan("first", json!({"nodes": {"names": [a]}, "afterDrain": {"waitFor": "Release"}})).await?;
+    first.starts_maintenance(&a, TIMEOUT).await?;
+    let second = env.plan("second", over(&[b], "15m", "Uncordon")).await?;
+    second
+        .shows("the other plan", TIMEOUT, |status| {
+            status.waiting_for.iter().any(|wait| wait.message.contains("-first moved are not back"))
+        })
+        .await?;
+    env.nodes(["spare"], 110).await?;
+    second.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.annotate_node(&a, names::RELEASE, Some(&env.named("first"))).await?;
+    first.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+async fn explains_a_node_that_somebody_else_drains(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 10).await?;
+    env.namespace.deployment("db", 1, &Template::new().empty_dir("tmp")).await?;
+    env.namespace.budget("db", &["db"], json!({"maxUnavailable": 0})).await?;
+    env.namespace.budget_allows("db", 1, 0).await?;
+    let printed = answers(&env, &format!("explain node {a}"), 3, &["BudgetNeverAllows"]).await?;
+    ensure!(!printed.contains("the plan") && !printed.contains("emptyDir"), "{printed}");
+
+    env.set_cordon(&a, true).await?;
+    env.node_until(&a, "the taint of the cordon", |node| node.spec.iter().any(|spec| spec.taints.is_some()))
+        .await?;
+    env.namespace.deployment("mesh", 1, &Template::new()).await?;
+    let tolerates =
+        json!({"spec": {"template": {"spec": {"tolerations": [{"operator": "Exists"}]}}}}).to_string();
+    env.installation
+        .testbed
+        .kubectl(&["-n", &env.name, "patch", "deployment/mesh", "-p", &tolerates])
+        .await?;
+    env.namespace.all_ready("mesh", 1).await?;
+    answers(&env, "status", 3, &["ReturnsToNode", "remove the toleration"]).await.map(drop)
+}

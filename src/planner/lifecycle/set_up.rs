@@ -1,0 +1,71 @@
+//! Would anything label and reboot the nodes of a plan? If not, the plan would wait for ever, and look healthy.
+
+use jiff::SignedDuration;
+
+use crate::api::{DrainPlan, DrainPlanSpec, JobStep, WaitFor, WarningReason, names};
+use crate::cluster::{Node, Text};
+use crate::planner::context::Context;
+use crate::planner::messages;
+
+/// The DaemonSet of the reboot component.
+const COMPONENT: &str = "drainplan-reboot";
+/// How long a pod of the component may take to start.
+const STARTING: SignedDuration = SignedDuration::from_mins(2);
+
+/// Returns the warnings about a plan with these nodes.
+pub fn warnings(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(WarningReason, String)> {
+    let spec = &plan.spec;
+    let unknown = labels(spec).find(|key| {
+        key.starts_with("drainp")
+            && key.contains('/')
+            && ![names::REBOOT_REQUIRED, names::STATE].contains(key)
+    });
+    if let Some(key) = unknown {
+        return vec![(WarningReason::UnknownLabel, messages::unknown_label(key))];
+    }
+    let is_on_label = labels(spec).any(|key| key == names::REBOOT_REQUIRED);
+    let has_job = spec.job(JobStep::Maintenance).is_some();
+    let up = nodes.iter().filter_map(|name| ctx.cluster.node(name)).filter(|node| node.is_ready());
+    let mut warnings = Vec::new();
+    if is_on_label || (spec.always_reboots() && !has_job) {
+        let without: Vec<&Text> = up.filter(|node| !has_agent(ctx, node)).map(|node| &node.name).collect();
+        if !without.is_empty() {
+            warnings.push((WarningReason::NoRebootAgent, messages::no_reboot_agent(&without, nodes.len())));
+        }
+        if !spec.has_maintenance() {
+            warnings.push((WarningReason::RebootUnknown, messages::orders_no_reboot()));
+        }
+    } else if spec.wait_for() == WaitFor::Reboot && !has_job && !has_rebooted_a_node(plan) {
+        let unknown = up.filter(|node| node.labels.get(names::REBOOT_REQUIRED).is_none()).count();
+        if unknown > 0 {
+            warnings.push((WarningReason::RebootUnknown, messages::reboot_unknown(unknown, nodes.len())));
+        }
+    }
+    warnings
+}
+
+/// Returns the keys of the labels that a node must have.
+fn labels(spec: &DrainPlanSpec) -> impl Iterator<Item = &str> {
+    let selected = spec.nodes.selector.iter().flat_map(|selector| selector.match_labels.keys());
+    spec.nodes.when.iter().filter_map(|signal| signal.label.as_ref()).chain(selected).map(String::as_str)
+}
+
+/// Whether the agent of a node works, or is starting. Its sign outlasts its pod, so it counts only while that pod is Ready.
+fn has_agent(ctx: &Context<'_>, node: &Node) -> bool {
+    let sign = node.annotations.get(names::REBOOT_AGENT);
+    if sign.is_some_and(|pod| pod.is_empty() || ctx.holders.contains_key(&node.name)) {
+        return true;
+    }
+    ctx.cluster.pods_on(&node.name).any(|pod| {
+        let is_new = pod.created.is_some_and(|at| ctx.now.duration_since(at) < STARTING);
+        let is_starting = is_new && pod.daemon_set().is_some_and(|owner| *owner.name == *COMPONENT);
+        is_starting || (sign == Some(&pod.name) && (pod.ready || pod.terminating()))
+    })
+}
+
+/// Whether a tool of the user has shown that it follows the orders of the plan.
+fn has_rebooted_a_node(plan: &DrainPlan) -> bool {
+    let Some(status) = &plan.status else { return false };
+    let earlier = status.earlier_runs.iter().chain(&status.last_run).map(|run| &run.node_counts);
+    earlier.chain(&status.node_counts).any(|counts| counts.done > 0)
+}

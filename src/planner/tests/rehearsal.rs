@@ -1,0 +1,139 @@
+//! A plan that waits says what would fail.
+
+use super::machines::*;
+use super::*;
+
+/// Returns three nodes whose agents work, and the plan of the README with changes.
+fn weekly(changes: &Value) -> World {
+    let mut spec = json!({"nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}, "repeat": "WhenNeeded",
+        "windows": [{"schedule": "0 22 * * SAT", "duration": "8h"}]});
+    json_patch::merge(&mut spec, changes);
+    let mut world = fleet(&["a", "b", "c"], "Reboot", &spec);
+    world.settings.rehearses = true;
+    for name in ["a", "b", "c"] {
+        world.set_node(name, |node| {
+            _ = node.annotations.insert(names::REBOOT_AGENT.into(), format!("agent-{name}").into());
+        });
+    }
+    world.run(None);
+    world
+}
+
+fn blocked(changes: &Value) -> World {
+    let mut world = weekly(changes).service("db", &["a", "b"], Some(("maxUnavailable", 0)));
+    world.run(None);
+    world
+}
+
+fn warning(world: &World) -> &str {
+    &world.status("p").warnings[0].message
+}
+
+#[test]
+fn a_plan_that_would_work_has_no_warning() {
+    let world = weekly(&json!({}));
+    assert!(world.warned().is_empty() && world.chat.is_empty());
+    assert_eq!(world.cluster.marked_nodes().count(), 0, "each decision visits these");
+}
+
+#[test]
+fn blocked_nodes_are_told_once_and_until_they_are_free() {
+    let always =
+        |repeat| json!({"repeat": repeat, "nodes": {"when": null}, "afterDrain": {"reboot": "Always"}});
+    let version =
+        json!({"nodes": {"when": null}, "afterDrain": {"waitFor": "Upgrade", "kubeletVersion": "v1.37.2"}});
+    for changes in [json!({}), always("Once"), always("EachWindow"), version] {
+        let mut world = blocked(&changes);
+        let said = warning(&world);
+        assert!(
+            said.starts_with("2 of 3 nodes would be blocked. BudgetNeverAllows of shop/db")
+                && said.contains("maxUnavailable: 1"),
+            "{said}"
+        );
+        assert_eq!(world.status("p").blocked_on.as_deref(), Some("NodesWouldBlock"));
+        assert_eq!(world.status("p").conditions, weekly(&changes).status("p").conditions);
+        let before = world.status_of("p");
+        world.after(3600);
+        assert_eq!((world.status_of("p"), world.chat.len(), world.changes.len()), (before, 1, 0));
+
+        world.cluster.apply_budget(pdb("db", "maxUnavailable", 1));
+        world.report_budgets();
+        world.after(10);
+        assert!(world.warned().is_empty() && world.status("p").blocked_on.is_none());
+    }
+}
+
+#[test]
+fn a_run_does_not_make_a_warning_news_again() {
+    let mut world = blocked(&json!({"windows": null}));
+    world.after(3600);
+    world.add_label("c", names::REBOOT_REQUIRED, "true");
+    world.run(None);
+    world.maintain("c");
+    assert_eq!(world.warned(), ["NodesWouldBlock"]);
+    assert_eq!(
+        world.chat.iter().filter(|said| said.contains("would be blocked")).count(),
+        1,
+        "{:#?}",
+        world.chat
+    );
+}
+
+#[test]
+fn the_sign_of_an_agent_counts_while_its_pod_is_ready() {
+    let mut world = weekly(&json!({}));
+    world.set_node("a", |node| node.annotations.clear());
+    world.set_pod("agent-b", |pod| pod.ready = false);
+    world.cluster.delete_pod(&agent("c").key());
+    world.run(None);
+    assert!(warning(&world).starts_with("3 of 3 nodes have no working reboot agent (a, b and c)"));
+}
+
+#[test]
+fn plans_that_would_never_reboot_a_node_say_so() {
+    for (changes, said) in [
+        (
+            json!({"nodes": {"when": [{"label": "drainplan.dev/reboot-requried"}]}}),
+            "The nearest label is drainplan.dev/reboot-required",
+        ),
+        (
+            json!({"nodes": {"when": [{"label": "drainplan.io/reboot-required"}]}}),
+            "drainplan sets no label drainplan.io/",
+        ),
+        (json!({"nodes": {"when": null}, "repeat": "EachWindow"}), "nothing that would reboot 3 of 3 nodes"),
+        (json!({"afterDrain": {"waitFor": "Nothing", "then": "Uncordon"}}), "orders none"),
+    ] {
+        assert!(warning(&weekly(&changes)).contains(said), "{changes}");
+    }
+}
+
+#[test]
+fn a_preflight_checks_the_nodes_that_have_no_signal_yet() {
+    blocked(&json!({"preflightOnly": true})).assert_says("preflight: 1 of 3 nodes can be drained");
+}
+
+#[test]
+fn many_nodes_are_rehearsed_at_once_for_a_new_spec_and_slowly_afterwards() {
+    let mut world = (0..497).fold(weekly(&json!({})), |world, number| world.node(&format!("n{number}")));
+    let mut cache = Cache::default();
+    let mut seconds_until = |world: &mut World, reason: &str| {
+        let start = world.now;
+        loop {
+            let decisions =
+                decide(&world.plans, &world.cluster, &world.memory, world.now, &world.settings, &mut cache);
+            if decisions.plans[0]
+                .status
+                .iter()
+                .flat_map(|status| &status.warnings)
+                .any(|warning| warning.reason == reason)
+            {
+                return world.now.duration_since(start).as_secs();
+            }
+            world.now = decisions.wake_at.unwrap().min(world.now + SignedDuration::from_secs(10));
+            assert!(world.now.duration_since(start).as_secs() < 1000);
+        }
+    };
+    assert_eq!(seconds_until(&mut world, "NoRebootAgent"), 0);
+    let mut world = world.service("db", &["a"], Some(("maxUnavailable", 0)));
+    assert_eq!(seconds_until(&mut world, "NodesWouldBlock"), 100);
+}
