@@ -6,7 +6,7 @@ use std::sync::{Arc, Mutex};
 use drainplan::api::{CheckResult, DrainPlan, DrainPlanStatus, NodePhase, names};
 use drainplan::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use drainplan::memory::{CheckAnswer, JobView, Memory, Permission};
-use drainplan::planner::{Cache, Decisions, JobAction, Plans, Request, Settings, decide};
+use drainplan::planner::{Cache, Claim, Decisions, JobAction, Plans, Request, Settings, decide};
 use jiff::SignedDuration;
 use kube::ResourceExt as _;
 
@@ -48,7 +48,9 @@ impl Planner {
                 writes
             });
             for (target, write) in writes.iter() {
-                state.writes.entry((actor, *target)).or_insert_with(|| write.clone());
+                if !is_overtaken_claim(state, write) {
+                    state.writes.entry((actor, *target)).or_insert_with(|| write.clone());
+                }
             }
         }
     }
@@ -94,6 +96,19 @@ impl Planner {
     }
 }
 
+/// The reconciler sends no claim while it writes a status that gives the node up (`Reconciler::is_outdated`).
+fn is_overtaken_claim(state: &State, write: &Write) -> bool {
+    let Write::Node(index, node) = write else { return false };
+    let (None, Some(claim)) = (Claim::on(&state.nodes[*index]), Claim::on(node)) else { return false };
+    state.writes.values().any(|write| match write {
+        Write::Plan(_, plan) if plan.name_any() == claim.plan => {
+            let mut listed = plan.status.iter().flat_map(|status| &status.nodes);
+            !listed.any(|listed| *listed.name == *node.name && listed.phase.is_in_progress())
+        }
+        _ => false,
+    })
+}
+
 fn nodes_being_written(state: &State, actor: Actor) -> Vec<(String, Text)> {
     let mut nodes = Vec::new();
     for ((by, _), write) in &state.writes {
@@ -132,7 +147,7 @@ fn ask(state: &State, actor: Actor, plans: &Plans) -> Decisions {
     for (name, view) in &state.jobs {
         memory.jobs.record(name.clone(), JobView::clone(view), now - SignedDuration::from_mins(1));
     }
-    let settings = Settings { is_command: actor == Actor::Command, ..Settings::default() };
+    let settings = Settings { is_command: actor == Actor::Command, rehearses: false, ..Settings::default() };
     loop {
         let decisions = decide(plans, &cluster, &memory, now, &settings, &mut Cache::default());
         let mut has_answers = false;

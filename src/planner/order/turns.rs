@@ -20,8 +20,12 @@ fn has_sick_node(KnownPlan { plan, .. }: &KnownPlan, cluster: &Cluster) -> bool 
     waiting.filter_map(|need| cluster.node(&need.name)).any(|node| fault_on(&plan.spec, node).is_some())
 }
 
-/// Returns when a plan has last started a node, or else its run. Within one second, the plan with fewer starts has waited longer.
-fn waits_since(KnownPlan { state, .. }: &KnownPlan) -> (Timestamp, usize) {
-    let (Some(run), None) = (state.started_at, state.finished) else { return (Timestamp::MAX, 0) };
-    (state.nodes.values().filter_map(|node| node.started_at).fold(run, Timestamp::max), state.node_count())
+/// Returns when a plan has last started a node or a run, or was created. Within one second, fewer starts mean a longer wait.
+fn waits_since(KnownPlan { plan, state }: &KnownPlan) -> (Timestamp, usize) {
+    if state.finished.is_some() {
+        return (Timestamp::MAX, 0);
+    }
+    let created = plan.metadata.creation_timestamp.as_ref().map(|at| at.0);
+    let since = state.started_at.or(created).unwrap_or_default();
+    (state.nodes.values().filter_map(|node| node.started_at).fold(since, Timestamp::max), state.node_count())
 }
