@@ -25,8 +25,12 @@ pub const WEB_SECONDS: i64 = 110;
 /// Returns a cluster whose pods are Ready, with the controller.
 pub fn world(chance: &mut Chance, seed: u64) -> World {
     let limit = if chance.percent(70) { "20%" } else { "100%" };
-    let settings =
-        Settings { max_cordoned_nodes: IntOrPercent::Percent(limit.to_owned()), ..Settings::default() };
+    // Rehearsals double the time of a year, so only each tenth one has them.
+    let settings = Settings {
+        max_cordoned_nodes: IntOrPercent::Percent(limit.to_owned()),
+        rehearses: seed % 10 == 1,
+        ..Settings::default()
+    };
     let mut world = World::new(START, Timing::default(), settings, seed);
     for number in 0..3 {
         let mut member = node(&format!("control-{number}"), "control");

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use drainplan::cluster::Text;
 use drainplan::simulate::{BudgetSetup, Delay, PlanEdit, ScenarioStep, TraceEvent, Work, World};
 use jiff::{SignedDuration, Timestamp};
 
@@ -53,6 +54,8 @@ pub struct Year {
     pub blocked: BTreeMap<&'static str, bool>,
     /// When something has last happened that could be news. A restart of the controller is none.
     pub changed_at: Timestamp,
+    /// The boot that each machine has last shut down.
+    ended_boots: BTreeMap<Text, Text>,
     patch_version: u32,
     chance: Chance,
     agenda: BTreeMap<Timestamp, Vec<Happening>>,
@@ -71,6 +74,7 @@ impl Year {
             broken: None,
             blocked: BTreeMap::new(),
             changed_at: now,
+            ended_boots: BTreeMap::new(),
             patch_version: 2,
             chance,
             agenda: BTreeMap::new(),
@@ -147,10 +151,13 @@ impl Year {
         match happening {
             Happening::Step(step) => self.world.apply(step),
             Happening::PatchDay => {
-                self.unpatched =
-                    self.world.store().cluster().nodes().map(|node| node.name.to_string()).collect();
-                for node in &self.unpatched {
-                    self.world.apply(ScenarioStep::RequireReboot(node.clone()));
+                // A machine that is down installs nothing.
+                let nodes: Vec<_> = self.world.store().cluster().nodes().cloned().collect();
+                for node in
+                    nodes.iter().filter(|node| self.ended_boots.get(&node.name) != Some(&node.boot_id))
+                {
+                    self.unpatched.insert(node.name.to_string());
+                    self.world.apply(ScenarioStep::RequireReboot(node.name.to_string()));
                 }
             }
             Happening::Version { is_bad } if self.broken.is_none() => self.publish(is_bad),
@@ -243,6 +250,9 @@ impl Year {
             return;
         };
         self.unpatched.remove(node);
+        if let Some(node) = self.world.store().cluster().node(node) {
+            self.ended_boots.insert(node.name.clone(), node.boot_id.clone());
+        }
         if let (Some(broken), Delay::Never) = (&mut self.broken, well) {
             broken.insert(node.clone());
         }
