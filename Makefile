@@ -21,7 +21,7 @@ PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features plante
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
-SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted year search search-planted parity parity-errors e2e-slow
+SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check release-rehearsal plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted year search search-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
@@ -151,6 +151,7 @@ search-planted: # Checks that search finds each deliberate error.
 
 monitoring-check: # Tests the alerts and the dashboard with promtool, which Go builds first: about 5 minutes, once.
 	@$(STAGE) "alerts and dashboard" hack/monitoring/check
+	@$(STAGE) "inhibit rule" hack/monitoring/inhibit-check
 
 # Everything below needs a control plane.
 .PHONY: disk-space testbed prometheus testbed-check download-check conformance
@@ -269,14 +270,23 @@ site-images: site # Takes the pictures of the lab in docs/images.
 live-view-picture: testbed build # Takes docs/images/live-view.png from a real drain. Needs tmux.
 	@$(STAGE) "picture of the live view" hack/live-view-picture $(DEBUG)
 
-.PHONY: dist workflows-check install-check plugin-check cross-check clean
+.PHONY: publish install-plugin dist release-rehearsal workflows-check install-check plugin-check cross-check clean
+publish: # Builds the image and the chart, and pushes them to your registry. [REGISTRY=registry.example.com/platform]
+	@$(STAGE) "image and chart" release/publish
+
+install-plugin: # Installs the plugin of the same build. [BIN=~/.cargo/bin]
+	@built=$$(hack/static-build) && install -D --verbose --target-directory $(or $(BIN),"$${CARGO_HOME:-$$HOME/.cargo}/bin") "$$built/kubectl-drainplan"
+
+release-rehearsal: testbed workflows-check # Runs the steps of a release with a registry on this machine, and installs from its files. [PROGRAMS=directory]
+	@$(STAGE) "rehearsal of a release" env RELEASE=1 e2e/install-check
+
 dist: # Writes all files of a release into target/dist. [VERSION=0.1.0 PROGRAMS=directory PLUGINS=directory REGISTRY=ghcr.io/drainplan]
 	@$(STAGE) "packages" release/dist $(VERSION)
 
 workflows-check: # Checks .github/workflows.
 	@$(STAGE) "workflows" hack/tool actionlint
 
-install-check: testbed workflows-check # Follows docs/install.md with the files of make dist. [PROGRAMS=directory of ready programs]
+install-check: testbed workflows-check # Follows docs/install.md with a registry on this machine. [PROGRAMS=directory of ready programs]
 	@$(STAGE) "install, upgrade, remove" e2e/install-check
 
 plugin-check: testbed # Installs the plugin from git, the crate and the archive; each drains a node and serves the lab. [ONLY="git crate archive" PROGRAMS=directory]

@@ -1190,7 +1190,8 @@ spec:
                       - message: >-
                           must be five cron fields (minute, hour, day of month, month, day of week), such
                           as 0 22 * * SAT
-                        rule: self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+\\s*$')
+                        rule: >-
+                          self.matches('^\\s*(([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+|@(hourly|daily|midnight|weekly|monthly|yearly|annually))\\s*$')
                     timeZone:
                       description: "IANA time zone of the schedule, such as Europe/Berlin. Default: UTC."
                       maxLength: 64

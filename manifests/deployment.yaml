@@ -24,10 +24,10 @@ spec:
       serviceAccountName: drainplan-controller
       priorityClassName: drainplan-controller
       enableServiceLinks: false
+      nodeSelector: {kubernetes.io/os: linux}
+      # The image names its user. OpenShift assigns another one, and would refuse runAsUser.
       securityContext:
         runAsNonRoot: true
-        runAsUser: 65532
-        runAsGroup: 65532
         seccompProfile: {type: RuntimeDefault}
       # The replicas run on different nodes, and in different zones if possible. Cordoned nodes do not count: if only one
       # node is left, both replicas run there.

@@ -31,6 +31,17 @@ spec:
       operations: [CREATE]
       resources: [configmaps]
       resourceNames: [drainplan-removal]
+    # Before that, Helm marks its record of the release. With that mark it would refuse each later upgrade.
+    - apiGroups: [""]
+      apiVersions: [v1]
+      operations: [UPDATE]
+      resources: [secrets, configmaps]
+  matchConditions:
+  - name: removal
+    # The chart writes the name of its release here.
+    expression: >-
+      request.operation != 'UPDATE' ||
+      ['owner', 'name', 'status'].map(key, object.metadata.?labels[?key].orValue('')) == ['helm', 'drainplan', 'uninstalling']
   validations:
   # Evaluated for each plan. A plan has this finalizer from its first node until all its nodes are cleaned up.
   - expression: "!params.metadata.?finalizers.orValue([]).exists(name, name == 'drainplan.dev/nodes')"

@@ -28,3 +28,7 @@ rules:
 - apiGroups: [drainplan.dev]
   resources: [drainplans]
   verbs: [get, list, watch, create, update, patch, delete, deletecollection]
+# `retry` and `create` check which nodes exist.
+- apiGroups: [""]
+  resources: [nodes]
+  verbs: [list]

@@ -82,3 +82,29 @@ fn actions_of_others_are_named_with_a_whole_version() {
     }
     assert!(seen > 10, "{seen}");
 }
+
+#[test]
+fn a_tag_is_checked_before_anything_is_built() {
+    let check = |change: &str, tag: &str| {
+        run("check", &format!("cp \"$ROOT\"/{{Cargo.*,CHANGELOG.md}} .; {change}; release/run {tag} check"))
+    };
+    let tag = concat!("v", env!("CARGO_PKG_VERSION"));
+    assert_eq!(check("true", tag), (true, String::new(), String::new()));
+    for (change, tag, words) in [
+        ("true", "v9.9.9", "write 9.9.9 into"),
+        ("true", "v1", "must be like"),
+        (">CHANGELOG.md", tag, "no changes"),
+    ] {
+        let (has_succeeded, _, error) = check(change, tag);
+        assert!(!has_succeeded && error.contains(words), "{error}");
+    }
+}
+
+#[test]
+fn only_a_candidate_is_a_prerelease() {
+    for (tag, is_prerelease) in [("v1.0.0", false), ("v1.0.0-rc.1", true)] {
+        let (_, command, _) =
+            run("page", &format!("gh() {{ echo \"$@\"; }}; export -f gh; release/run {tag} page"));
+        assert!(command.contains(tag) && command.contains("--prerelease") == is_prerelease, "{command}");
+    }
+}

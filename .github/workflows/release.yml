@@ -7,11 +7,25 @@ name: release
 on:
   push:
     tags: ["v*"]
+  # A trial builds everything, and publishes nothing.
+  workflow_dispatch:
+    inputs:
+      tag: {description: "The tag to try, such as v0.1.0", required: true}
+env:
+  TAG: ${{ inputs.tag || github.ref_name }}
 permissions:
   contents: read
 
 jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+    - uses: actions/checkout@v6
+    - run: release/run "$TAG" check
+
   programs:
+    needs: check
     strategy:
       matrix:
         include:
@@ -21,7 +35,7 @@ jobs:
     timeout-minutes: 60
     steps:
     - uses: actions/checkout@v6
-    - run: hack/static-build programs/${{ matrix.architecture }}
+    - run: PROFILE=lto hack/static-build programs/${{ matrix.architecture }}
     - uses: actions/upload-artifact@v5
       with:
         name: programs-${{ matrix.architecture }}
@@ -30,6 +44,7 @@ jobs:
 
   # Only the plugin: the controller runs on Linux.
   plugins:
+    needs: check
     strategy:
       matrix:
         include:
@@ -48,8 +63,8 @@ jobs:
     # The program contains the files of the lab, with the same line ends on all systems.
     - run: git config --global core.autocrlf false
     - uses: actions/checkout@v6
-    - run: cargo build --release --locked --bin kubectl-drainplan
-    - run: mkdir -p "${PLUGIN%/*}" && cp "target/release/${PLUGIN##*/}" "$PLUGIN"
+    - run: cargo build --profile lto --locked --bin kubectl-drainplan
+    - run: mkdir -p "${PLUGIN%/*}" && cp "target/lto/${PLUGIN##*/}" "$PLUGIN"
     - name: Run the plugin once
       # The file has a budget that blocks, so the exit code is 3.
       run: |
@@ -85,38 +100,42 @@ jobs:
       with: {path: plugins, pattern: plugins-*, merge-multiple: true}
     # Artifacts lose the permission to execute.
     - run: chmod +x programs/*/*
-    - name: Read version and names
+    - name: Read the addresses
       run: |
-        version=${GITHUB_REF_NAME#v}
-        grep -q "^## \[$version\]" CHANGELOG.md || { echo "::error::CHANGELOG.md has no section [$version]"; exit 1; }
         {
-          echo "VERSION=$version"
           echo "REGISTRY=ghcr.io/${GITHUB_REPOSITORY_OWNER,,}"
-          echo "DOWNLOADS=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$GITHUB_REF_NAME"
+          echo "DOWNLOADS=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/releases/download/$TAG"
         } >>"$GITHUB_ENV"
-    - run: make dist
+    - run: release/run "$TAG" build
 
     - uses: docker/login-action@v3.7.0
+      if: github.event_name == 'push'
       with:
         registry: ghcr.io
         username: ${{ github.actor }}
         password: ${{ secrets.GITHUB_TOKEN }}
     - name: Push image and chart
+      if: github.event_name == 'push'
       id: push
-      run: release/push "$VERSION" >>"$GITHUB_OUTPUT"
+      run: release/run "$TAG" push >>"$GITHUB_OUTPUT"
 
     - uses: sigstore/cosign-installer@v4.1.2
+      if: github.event_name == 'push'
     - run: cosign sign --yes "$REGISTRY/drainplan-controller@${{ steps.push.outputs.image }}" "$REGISTRY/charts/drainplan@${{ steps.push.outputs.chart }}"
+      if: github.event_name == 'push'
     - uses: actions/attest-build-provenance@v3
+      if: github.event_name == 'push'
       with:
         subject-checksums: target/dist/SHA256SUMS
     - uses: actions/attest-build-provenance@v3
+      if: github.event_name == 'push'
       with:
         subject-name: ${{ env.REGISTRY }}/drainplan-controller
         subject-digest: ${{ steps.push.outputs.image }}
         push-to-registry: true
 
     - name: Publish the release
-      run: gh release create "$GITHUB_REF_NAME" --verify-tag --title "drainplan $VERSION" --notes-file target/dist/release-notes.md target/dist/*
+      if: github.event_name == 'push'
+      run: release/run "$TAG" page
       env:
         GH_TOKEN: ${{ github.token }}

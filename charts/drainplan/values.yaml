@@ -34,11 +34,14 @@ extraArgs: []
 resources:
   requests: {cpu: 50m, memory: 128Mi}
   limits: {memory: 1Gi}
+# The chart adds kubernetes.io/os: linux.
 nodeSelector: {}
 tolerations: []
 affinity: {}
 podLabels: {}
 podAnnotations: {}
+# The pods run as the user of the image, 65532, or as the user that OpenShift assigns. Example: {runAsUser: 1000}
+podSecurityContext: {}
 
 networkPolicy:
   # Creates a NetworkPolicy, so that only Prometheus can connect to the controller. Outgoing connections are not limited.
@@ -82,7 +85,7 @@ proxy:
   # More hosts, domains and networks to reach directly (NO_PROXY), besides .svc and .cluster.local. Example: [.example.com, 10.0.0.0/8]
   noProxy: []
 
-# Chat messages about plans, for Slack or any service that accepts Slack's webhook format. See docs/notifications.md.
+# Chat messages about plans, for Slack, Teams, Google Chat, Mattermost, Rocket.Chat or Discord. See docs/notifications.md.
 notifications:
   # The name of a Secret that contains the URL of the webhook, and the key of the URL in that Secret.
   # Create the Secret first, in the namespace of the release.
@@ -90,6 +93,13 @@ notifications:
   key: url
   # The name of this cluster in the messages
   clusterName: ""
+  # slack, teams or google-chat. Default: the host of the URL decides, and an unknown host gets the format of Slack
+  format: ""
+  # The certificate of a private CA: the name of a ConfigMap or of a Secret, and the key in it. Default: the public CAs
+  ca:
+    configMap: ""
+    secret: ""
+    key: ca.crt
 
 # Monitoring of the controller, for clusters with the Prometheus Operator and Grafana. See docs/metrics.md.
 monitoring:
@@ -97,6 +107,8 @@ monitoring:
   podMonitor: false
   # Creates a PrometheusRule with the alerts.
   alerts: false
+  # Creates an alert for each node in progress, with which Alertmanager can mute the other alerts about that node.
+  nodeInProgress: false
   # Creates a ConfigMap with the dashboard, which the sidecar of Grafana loads.
   dashboard: false
   # Labels of the PodMonitor and the PrometheusRule. kube-prometheus-stack ignores both without {release: NAME-OF-ITS-RELEASE}
@@ -122,6 +134,8 @@ reboot:
   sentinelIntervalSeconds: 10
   # The resources of the container that runs both commands. Default: requests of 1m and 8Mi, and a limit of 256Mi
   resources: {}
+  # The resources of the container that talks to the API server. Both values are merged into the defaults.
+  agentResources: {}
   # This command reboots the machine. Default: systemctl reboot
   rebootCommand: ""
   # An image with busybox, for example from your own registry. Default: busybox:1.37

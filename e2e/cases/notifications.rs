@@ -14,7 +14,36 @@ pub fn cases() -> Vec<Case> {
     vec![
         own!(373, a_chat_hears_of_each_change_once),
         own!(404, a_chat_hears_of_the_breaker_and_of_a_node_that_is_kept_out),
+        own!(445, a_test_message_reaches_a_chat_with_a_private_ca),
     ]
+}
+
+async fn a_test_message_reaches_a_chat_with_a_private_ca(env: CaseEnv) -> Result<()> {
+    let (sender, received) = std::sync::mpsc::channel();
+    let receive =
+        async move |headers: http::HeaderMap, body: String| _ = sender.send(format!("{headers:?} {body}"));
+    let testbed = &env.installation.testbed;
+    let chat = harness::Https::start(testbed, |_| axum::Router::new().fallback(receive)).await?;
+    std::fs::write(testbed.dir().join("webhook"), format!("{}/{SECRET}", chat.url()))?;
+    let send = async |flags: &[&str]| {
+        let mut command = tokio::process::Command::new(env!("CARGO_BIN_EXE_drainplan-controller"));
+        command
+            .current_dir(testbed.dir())
+            .args(["test-chat", "--notify-url-file=webhook", "--log=trace"])
+            .args(flags);
+        command.output().await.map(|output| (output.status.success(), format!("{output:?}")))
+    };
+    let (is_sent, said) = send(&[]).await?;
+    ensure!(!is_sent && said.contains("its certificate") && !said.contains(SECRET), "{said}");
+    let (is_sent, said) =
+        send(&["--notify-ca-file=pki/ca.crt", "--notify-format=teams", "--cluster-name=lab"]).await?;
+    ensure!(is_sent && !said.contains(SECRET), "{said}");
+    let request = received.try_recv()?;
+    ensure!(
+        ["\"drainplan/", "AdaptiveCard", "lab: This is a test"].iter().all(|part| request.contains(part)),
+        "{request}"
+    );
+    Ok(())
 }
 
 async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {

@@ -357,7 +357,7 @@ fn wrong_windows() -> Vec<Wrong> {
             "must have at most 100 items",
         ),
     ];
-    for schedule in ["", "@daily", "0 22 * *", "0 22 * * SAT *", "0 22 5#2 * *", "TZ=UTC 22 * * *"] {
+    for schedule in ["", "@reboot", "0 22 * *", "0 22 * * SAT *", "0 22 5#2 * *", "TZ=UTC 22 * * *"] {
         table.push(wrong(window(json!({"schedule": schedule})), FIELDS));
     }
     for zone in ["", "Europe Berlin", "../etc", "+01:00", "Europe/", "Europe/Berln", "Local"] {

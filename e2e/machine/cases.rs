@@ -16,21 +16,15 @@ const TIMEOUT: Duration = Duration::from_mins(15);
 const COMPONENT_IS_READY: &str =
     "kubectl --namespace drainplan-reboot rollout status daemonset/drainplan-reboot --timeout=10m";
 
-/// Installs the chart, and follows the guide up to its preflight. Returns the process of the controller.
+/// Installs the chart. Returns the process of the controller.
 pub async fn set_up(cluster: &Cluster) -> Result<Child> {
     cluster.sh("kubectl label node simulated pool=system").await?;
-    cluster.install("--set components.jobs=true --set nodeSelector.pool=system").await?;
+    cluster
+        .install("--set components.jobs=true,components.reboot=true --set nodeSelector.pool=system,reboot.nodeSelector.pool=workers")
+        .await?;
     let controller = cluster
         .bash("exec testbed controller --jobs-namespace drainplan-jobs &>$LOGS/controller.log")?
         .spawn()?;
-
-    // The guide says to change the window.
-    let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
-    save("weekly-reboots.yaml", &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
-    save("reboot-values.yaml", &[])?;
-    let url = [("webhook-url.txt", "<(echo https://chat.invalid)")];
-    cluster.follow(GUIDE, "1. Store the URL of the chat", &url).await?;
-    cluster.follow(GUIDE, "3. Apply both files", &[("helm upgrade", "cd $WORK; helm upgrade")]).await?;
     cluster.sh(COMPONENT_IS_READY).await?;
     Ok(controller)
 }
@@ -113,10 +107,12 @@ pub async fn weekly_reboots_evict_and_reboot(cluster: &Cluster) -> Result<()> {
     guest_until(cluster, "loginctl list-sessions | grep -q visitor").await?;
     guest(cluster, "DPKG_MAINTSCRIPT_PACKAGE=linux-image /etc/kernel/postinst.d/unattended-upgrades").await?;
 
-    let plan = PlanRun::watch(cluster.client.clone(), "weekly-reboots").await?;
-    let edit =
-        "cd $WORK; sed -i 's/preflightOnly: true/preflightOnly: false/' weekly-reboots.yaml; kubectl apply";
-    cluster.follow(GUIDE, "5. Switch the reboots on", &[("kubectl apply", edit)]).await?;
+    // The guide says to change the window. The chart's Job needs the guest's real kubelet, and the controller runs outside.
+    let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
+    save("reboots.yaml", &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
+    let plan = PlanRun::watch(cluster.client.clone(), "drainplan-reboot").await?;
+    let flags = "--set replicas=0,reboot.nodeSelector.pool=workers,nodeSelector.pool=workers --values $WORK/reboots.yaml";
+    cluster.follow(GUIDE, "2. Install the chart", &[("--values reboots.yaml", flags)]).await?;
     plan.starts_maintenance("guest", TIMEOUT).await?;
     let ordered = jiff::Timestamp::now();
     plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await?;

@@ -5,6 +5,7 @@
 
 #![allow(clippy::indexing_slicing, reason = "a test fails when something is missing")]
 
+mod chart;
 mod cluster;
 mod failures;
 mod forecasts;
@@ -45,6 +46,8 @@ macro_rules! cases {
 const CASES: &[Case] = cases![
     reboots::a_slow_daemon_set_never_misses_two_pods,
     jobs::a_failed_job_stops_the_plan_and_a_good_one_upgrades_kubelets,
+    chart::the_plan_follows_its_values_with_helm_3,
+    chart::the_plan_follows_its_values_with_helm_4,
     reboots::replaces_kured,
     forecasts::forecasts_after_restarts_of_kubelets,
     installation::installs_drains_upgrades_and_removes,

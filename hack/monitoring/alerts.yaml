@@ -322,3 +322,20 @@ tests:
           They were not drained or maintained in time. `kubectl drainplan status reboots` says why. This alert ends with
           the next run of the plan, or when the plan is deleted.
   - {alertname: DrainplanNodesFailed, eval_time: 8m}
+
+- name: a node is in progress through a change of the leader, but not when it is left cordoned
+  interval: 1m
+  input_series:
+  - series: drainplan_node_cordoned{node="n", reason="InProgress", pod="a"}
+    values: 1x2 stale
+  - series: drainplan_node_cordoned{node="n", reason="InProgress", pod="b"}
+    values: _x5 1x2 stale
+  - series: drainplan_node_cordoned{node="n", reason="LeftCordoned", pod="b"}
+    values: _x8 1x10
+  alert_rule_test:
+  - alertname: DrainplanNodeInProgress
+    eval_time: 4m
+    exp_alerts:
+    - exp_labels: {severity: none, node: "n"}
+      exp_annotations: {summary: drainplan drains or maintains node n}
+  - {alertname: DrainplanNodeInProgress, eval_time: 13m}

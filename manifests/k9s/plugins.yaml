@@ -1,14 +1,16 @@
 # Keys for k9s that run `kubectl drainplan`. Copy this file to ~/.config/k9s/plugins/drainplan.yaml; see docs/k9s.md.
 #
 # The shell only keeps the output on the screen. Names are its arguments, and never a part of its script.
-# The kubeconfig is passed as a variable, because it may be empty or a list of files.
+# The kubeconfig is passed as a variable, because it may be empty or a list of files. A single file also becomes a flag, which
+# suggested commands repeat. printenv reads it, because k9s would write the value of a variable into the script.
 plugins:
   drainplan-explain-node:
     shortCut: x
     description: Explain drain
     scopes: [nodes]
     command: env
-    args: [KUBECONFIG=$KUBECONFIG, sh, -c, &run 'kubectl drainplan "$@"; printf "\nPress Enter to return to k9s. "; read -r _', sh,
+    args: [KUBECONFIG=$KUBECONFIG, sh, -c, &run '[ ! -f "$(printenv KUBECONFIG)" ] || set -- "$@" --kubeconfig "$(printenv KUBECONFIG)";
+      kubectl drainplan "$@"; printf "\nPress Enter to return to k9s. "; read -r _', sh,
       explain, node, $NAME, --context=$CONTEXT, --cluster=$CLUSTER]
   drainplan-explain-pod:
     shortCut: x

@@ -17,7 +17,7 @@ pub struct Window {
     /// When the window opens, as five cron fields like in a CronJob: minute, hour, day of month, month and day of week. For
     /// example, 0 22 * * SAT is each Saturday at 22:00. SAT#1 is the first Saturday of the month, and SAT#L is the last Saturday.
     #[schemars(length(max = 100))]
-    #[x_kube(validation = Rule::new(r"self.matches('^\\s*([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+\\s*$')")
+    #[x_kube(validation = Rule::new(r"self.matches('^\\s*(([0-9A-Za-z*/,?-]+\\s+){4}[0-9A-Za-z*/,?#-]+|@(hourly|daily|midnight|weekly|monthly|yearly|annually))\\s*$')")
         .message("must be five cron fields (minute, hour, day of month, month, day of week), such as 0 22 * * SAT"))]
     pub schedule: String,
     /// How long the window stays open. A window of 6h lasts six real hours, even if daylight saving time begins or ends

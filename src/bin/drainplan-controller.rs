@@ -14,7 +14,9 @@ use drainplan::controller::error_text::sentence;
 use drainplan::controller::lease::Identity;
 use drainplan::controller::log::{VisibleFields, VisibleJson};
 use drainplan::controller::reboot_agent::{self, RebootAgent};
-use drainplan::controller::{self, HookOptions, NotifyOptions, OwnPod, evaluator};
+use drainplan::controller::{self, ChatFormat, HookOptions, NotifyOptions, OwnPod, evaluator};
+use tracing::instrument::WithSubscriber as _;
+use tracing::subscriber::NoSubscriber;
 use tracing_subscriber::EnvFilter;
 use tracing_subscriber::filter::LevelFilter;
 
@@ -30,6 +32,11 @@ const REBOOT_AGENT_EXAMPLES: &str = "\
 Examples:
   # Run the agent for worker-1. The directory /shared is mounted from that machine.
   drainplan-controller reboot-agent --node worker-1 --directory /shared";
+
+const TEST_CHAT_EXAMPLES: &str = "\
+Examples:
+  # Send the message from the pod of the controller.
+  kubectl exec -n drainplan-system deployment/drainplan-controller -- /drainplan-controller test-chat";
 
 /// Run the controller that drains Kubernetes nodes as DrainPlans describe.
 ///
@@ -137,16 +144,8 @@ struct Arguments {
     /// The namespace for the Jobs of spec.jobs and for their CronJob templates. Without this flag, no plan can run a Job
     #[arg(long, value_name = "NAMESPACE", value_parser = namespace)]
     jobs_namespace: Option<String>,
-    /// A file with the URL of a Slack webhook, or of a compatible webhook of another chat.
-    ///
-    /// The controller sends a message when a plan starts, is blocked, stalls, fails or completes.
-    ///
-    /// The controller also sends a message when the drain of another program is stuck.
-    #[arg(long, value_name = "FILE")]
-    notify_url_file: Option<PathBuf>,
-    /// The name of the cluster in chat messages
-    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
-    cluster_name: Option<String>,
+    #[command(flatten)]
+    chat: Chat,
     /// The format of log lines
     #[arg(long, value_enum, default_value_t = LogFormat::Text, global = true)]
     log_format: LogFormat,
@@ -159,6 +158,37 @@ struct Arguments {
         default_value = "info,kube_client=off,kube_runtime=off"
     )]
     log: String,
+}
+
+#[derive(clap::Args)]
+struct Chat {
+    /// A file with the URL of the webhook of a chat.
+    ///
+    /// The controller sends a message when a plan starts, is blocked, stalls, fails or completes.
+    ///
+    /// The controller also sends a message when the drain of another program is stuck.
+    #[arg(long, value_name = "FILE")]
+    notify_url_file: Option<PathBuf>,
+    /// The name of the cluster in chat messages
+    #[arg(long, value_name = "NAME", value_parser = NonEmptyStringValueParser::new())]
+    cluster_name: Option<String>,
+    /// The format of chat messages. Default: the host of the URL decides, and an unknown host gets slack
+    #[arg(long, value_name = "FORMAT")]
+    notify_format: Option<ChatFormat>,
+    /// A PEM file with the certificate authority (CA) of the chat. Default: the public CAs
+    #[arg(long, value_name = "FILE")]
+    notify_ca_file: Option<PathBuf>,
+}
+
+impl From<Chat> for NotifyOptions {
+    fn from(chat: Chat) -> Self {
+        Self {
+            url_file: chat.notify_url_file,
+            cluster_name: chat.cluster_name,
+            format: chat.notify_format,
+            ca_file: chat.notify_ca_file,
+        }
+    }
 }
 
 #[derive(Subcommand)]
@@ -176,6 +206,18 @@ enum Role {
         /// The file `required` exists there while the machine needs a reboot. The agent creates the files `reboot` and `agent`.
         #[arg(long, value_name = "DIRECTORY")]
         directory: PathBuf,
+    },
+    /// Send a test message to the chat. Without --notify-url-file, use the flags of the controller in this container.
+    #[command(after_help = TEST_CHAT_EXAMPLES)]
+    TestChat(Chat),
+    /// Apply the plan of the Helm chart. A Job of the chart runs this command.
+    #[command(hide = true)]
+    ApplyPlan {
+        /// The plan, in JSON
+        plan: String,
+        /// The ClusterRole that owns the plan
+        #[arg(long, value_name = "NAME", value_parser = object_name)]
+        owner: Option<String>,
     },
 }
 
@@ -214,8 +256,15 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         context: arguments.context.clone(),
         ..Access::default()
     };
-    if let Some(Role::RebootAgent { node, directory }) = arguments.role {
-        return Box::pin(reboot_agent::run(RebootAgent { access, node, directory })).await;
+    match arguments.role {
+        Some(Role::RebootAgent { node, directory }) => {
+            return Box::pin(reboot_agent::run(RebootAgent { access, node, directory })).await;
+        }
+        Some(Role::TestChat(chat)) => return test_chat(chat).await,
+        Some(Role::ApplyPlan { plan, owner }) => {
+            return Box::pin(controller::chart_plan::apply(&access, &plan, owner.as_deref())).await;
+        }
+        None => {}
     }
     let options = controller::Options {
         access,
@@ -229,7 +278,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         explains_other_drains: arguments.explain_other_drains,
         is_read_only: arguments.read_only,
         kube_api_qps: arguments.kube_api_qps,
-        notify: NotifyOptions { url_file: arguments.notify_url_file, cluster_name: arguments.cluster_name },
+        notify: arguments.chat.into(),
         outside: HookOptions {
             prometheus_url: arguments.prometheus_url,
             prometheus_ca_file: arguments.prometheus_ca_file,
@@ -241,6 +290,20 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         },
     };
     controller::run(options).await
+}
+
+async fn test_chat(mut chat: Chat) -> anyhow::Result<()> {
+    if chat.notify_url_file.is_none() {
+        // In its container the controller is the first process.
+        let command = std::fs::read_to_string("/proc/1/cmdline").unwrap_or_default();
+        if let Ok(controller) = Arguments::try_parse_from(command.split_terminator('\0')) {
+            chat = controller.chat;
+        }
+    }
+    // The log of a library could show the address.
+    NotifyOptions::from(chat).send_test().with_subscriber(NoSubscriber::default()).await?;
+    println!("The webhook has accepted the message. Check that your chat shows it.");
+    Ok(())
 }
 
 fn identity(arguments: &Arguments) -> Identity {

@@ -80,8 +80,11 @@ pub struct Connection {
         default_value_t = 0
     )]
     pub verbosity: u32,
-    /// These are about kubectl's own cache, log and preferences.
-    #[arg(long = "cache-dir", global = true, hide = true, aliases = ["kuberc", "log-flush-frequency", "profile", "profile-output", "vmodule"])]
+    /// File with kubectl's preferences. Only its policy for credential plugins applies.
+    #[arg(long, global = true, hide_short_help = true, value_name = "FILE")]
+    kuberc: Option<String>,
+    /// These are about kubectl's own cache and log.
+    #[arg(long = "cache-dir", global = true, hide = true, aliases = ["log-flush-frequency", "profile", "profile-output", "vmodule"])]
     _without_effect: Option<OsString>,
     #[arg(long = "disable-compression", global = true, hide = true, aliases = ["match-server-version", "warnings-as-errors"], switch = ())]
     _switches_without_effect: bool,
@@ -131,6 +134,7 @@ impl Connection {
             impersonate_uid: given(self.as_uid.as_ref()),
             impersonate_extra,
             request_timeout: self.request_timeout.filter(|timeout| !timeout.is_zero()),
+            kuberc: given(self.kuberc.as_ref()).map(PathBuf::from),
             ..Overrides::default()
         }
     }

@@ -6,6 +6,7 @@
 //! `docs/architecture.md` says what each folder may import. `CONTRIBUTING.md` follows one pod from a watch event to its
 //! eviction.
 
+pub mod chart_plan;
 pub mod command;
 mod hooks;
 mod operator;
@@ -19,5 +20,6 @@ pub use hooks::HookOptions as OutsideOptions;
 pub use hooks::{HookOptions, evaluator};
 pub use operator::{Options, OwnPod, lease, run};
 pub use process::{error_text, log};
+pub use runtime::chat_format::ChatFormat;
 pub use runtime::notifications::NotifyOptions;
 pub use transport::{connection, permissions, protobuf, scales};

@@ -179,3 +179,25 @@ fn runs_a_credential_plugin_when_client_go_does() {
     let ended = run(&server.url, &json!({}));
     assert_eq!((ended.code, &*ended.stderr, &*server.next().token), (Some(0), "", ""));
 }
+
+#[test]
+fn kuberc_decides_which_credential_plugin_runs() {
+    let home = Home::new("kuberc");
+    let mut config = kubeconfig(&[("a", "https://127.0.0.1:1", "")]);
+    config["users"][0]["user"] =
+        json!({"exec": {"apiVersion": "client.authentication.k8s.io/v1beta1", "command": "/bin/false"}});
+    home.write(".kube/config", &config);
+    let (has_run, is_refused) = ("/bin/false has failed", "does not allow the credential plugin");
+    for (policy, variable, expected) in [
+        ("AllowAll", "", has_run),
+        ("DenyAll", "", is_refused),
+        ("DenyAll", "off", has_run),
+        ("AllowAll", "missing", "cannot read missing"),
+        ("Allowlist\r\ncredentialPluginAllowlist: [{command: 'false'}]", "", has_run),
+        ("Allowlist\ncredentialPluginAllowlist: [{name: /tmp/false}]", "", is_refused),
+    ] {
+        home.write(".kube/kuberc", &format!("\u{feff}credentialPluginPolicy: {policy}\nkind: Preference\n"));
+        Ended::of(home.command(PLUGIN, &["status"]).env("PATH", "/bin").env("KUBERC", variable))
+            .fails_with(expected);
+    }
+}

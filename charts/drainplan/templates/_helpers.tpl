@@ -17,6 +17,11 @@
 {{- $_ := set $object "rules" ($root.Files.Get "read-only-role.yaml" | fromYaml).rules }}
 {{- else if eq $object.kind "DaemonSet" }}
 {{- include "drainplan.configureReboot" (list $root $object.spec.template.spec) }}
+{{- else if eq $object.kind "Job" }}
+{{- include "drainplan.configurePlanJob" (list $root $object.spec.template) }}
+{{- else if and (eq $object.kind "ValidatingAdmissionPolicy") (eq $object.metadata.name "drainplan-removal") }}
+{{- $condition := first $object.spec.matchConditions }}
+{{- $_ := set $condition "expression" (replace "'drainplan'" (squote $root.Release.Name) $condition.expression) }}
 {{- else if has $object.kind (list "PodMonitor" "PrometheusRule") }}
 {{- $_ := merge $object.metadata.labels ($root.Values.monitoring.labels | default dict) }}
 {{- else if or (eq $object.kind "CustomResourceDefinition") (eq $object.metadata.name "drainplan-jobs") }}
@@ -58,10 +63,7 @@
 {{- $deployment := index . 1 }}
 {{- $pod := $deployment.spec.template }}
 {{- $container := index $pod.spec.containers 0 }}
-{{- $_ := set $container "image" (include "drainplan.image" (index . 0)) }}
-{{- with $values.image.pullPolicy }}
-{{- $_ := set $container "imagePullPolicy" . }}
-{{- end }}
+{{- include "drainplan.configurePod" (list (index . 0) $pod) }}
 {{- $_ := set $container "resources" $values.resources }}
 {{- $args := $container.args }}
 {{- with $values.maxCordonedNodes }}
@@ -86,9 +88,22 @@
 {{- $_ := set (index $container.ports 0) "containerPort" (atoi .) }}
 {{- end }}
 {{- $_ := set $deployment.spec "replicas" $values.replicas }}
+{{- end }}
+
+{{- /* Sets the image, the labels and the placement of a pod. Takes (list $ pod). */}}
+{{- define "drainplan.configurePod" }}
+{{- $values := (index . 0).Values }}
+{{- $pod := index . 1 }}
+{{- $container := first $pod.spec.containers }}
+{{- $_ := set $container "image" (include "drainplan.image" (index . 0)) }}
+{{- with $values.image.pullPolicy }}
+{{- $_ := set $container "imagePullPolicy" . }}
+{{- end }}
+{{- $_ := merge $pod.spec.nodeSelector ($values.nodeSelector | default dict) }}
+{{- $_ := mergeOverwrite $pod.spec.securityContext ($values.podSecurityContext | default dict) }}
 {{- $_ := set $pod.metadata "labels" (merge $pod.metadata.labels $values.podLabels) }}
 {{- $_ := set $pod.metadata "annotations" (merge $pod.metadata.annotations $values.podAnnotations) }}
-{{- range $field := list "nodeSelector" "tolerations" "affinity" "imagePullSecrets" }}
+{{- range $field := list "tolerations" "affinity" "imagePullSecrets" }}
 {{- with index $values $field }}
 {{- $_ := set $pod.spec $field . }}
 {{- end }}
@@ -121,23 +136,25 @@
 {{- end }}
 {{- range $file, $defaultKey := dict "ca" "ca.crt" "token" "token" }}
 {{- $source := index $prometheus $file | default dict }}
-{{- if and $source.secret $source.configMap }}
-{{- fail (printf "set only one of prometheus.%s.secret and prometheus.%s.configMap" $file $file) }}
-{{- end }}
-{{- if or $source.secret $source.configMap }}
-{{- if not $prometheus.url }}
+{{- if and (or $source.secret $source.configMap) (not $prometheus.url) }}
 {{- fail (printf "prometheus.%s needs prometheus.url" $file) }}
 {{- end }}
-{{- $name := print "prometheus-" $file }}
-{{- $items := list (dict "key" ($source.key | default $defaultKey) "path" $file) }}
-{{- $volume := dict "name" $name }}
-{{- if $source.secret }}
-{{- $_ := set $volume "secret" (dict "secretName" $source.secret "items" $items) }}
-{{- else }}
-{{- $_ := set $volume "configMap" (dict "name" $source.configMap "items" $items) }}
+{{- include "drainplan.mountKey" (list $pod (print "prometheus." $file) $source (print "prometheus-" $file) $defaultKey) }}
 {{- end }}
-{{- include "drainplan.mountFile" (list $pod $volume $file) }}
 {{- end }}
+
+{{- /* Mounts a key of a Secret or of a ConfigMap, if the value names one. Takes (list spec valueName value volumeName defaultKey). */}}
+{{- define "drainplan.mountKey" }}
+{{- $source := index . 2 }}
+{{- $volume := dict "name" (index . 3) }}
+{{- $file := splitList "-" $volume.name | last }}
+{{- $items := list (dict "key" ($source.key | default (index . 4)) "path" $file) }}
+{{- if and $source.secret $source.configMap }}
+{{- fail (printf "set only one of %s.secret and %s.configMap" (index . 1) (index . 1)) }}
+{{- else if $source.secret }}
+{{- include "drainplan.mountFile" (list (index . 0) (set $volume "secret" (dict "secretName" $source.secret "items" $items)) $file) }}
+{{- else if $source.configMap }}
+{{- include "drainplan.mountFile" (list (index . 0) (set $volume "configMap" (dict "name" $source.configMap "items" $items)) $file) }}
 {{- end }}
 {{- end }}
 
@@ -171,6 +188,10 @@
 {{- $items := list (dict "key" ($notifications.key | default "url") "path" "url") }}
 {{- include "drainplan.mountFile" (list $pod (dict "name" "notify-url" "secret" (dict "secretName" . "items" $items)) "url") }}
 {{- end }}
+{{- with $notifications.format }}
+{{- $_ := set $container "args" (append $container.args (print "--notify-format=" .)) }}
+{{- end }}
+{{- include "drainplan.mountKey" (list $pod "notifications.ca" ($notifications.ca | default dict) "notify-ca" "ca.crt") }}
 {{- with $notifications.clusterName }}
 {{- $_ := set $container "args" (append $container.args (print "--cluster-name=" .)) }}
 {{- end }}
@@ -211,6 +232,7 @@
 {{- with $reboot.resources }}
 {{- $_ := mergeOverwrite $machine.resources . }}
 {{- end }}
+{{- $_ := mergeOverwrite $agent.resources ($reboot.agentResources | default dict) }}
 {{- range $variable := $machine.env }}
 {{- with index $commands $variable.name }}
 {{- /* Kubernetes reads $$ as $. */}}

@@ -16,6 +16,9 @@
 {{- if .Values.monitoring.alerts }}
 {{- include "drainplan.manifest" (list $ "manifests/monitoring/prometheus-rule.yaml") }}
 {{- end }}
+{{- if .Values.monitoring.nodeInProgress }}
+{{- include "drainplan.manifest" (list $ "manifests/monitoring/node-in-progress.yaml") }}
+{{- end }}
 {{- if .Values.monitoring.dashboard }}
 ---
 # The sidecar of Grafana loads ConfigMaps with the label grafana_dashboard.

@@ -1,44 +1,40 @@
-{{- /* `helm upgrade --reuse-values` from an older chart has no such values. */}}
-{{- $reboot := .Values.reboot | default dict }}
-{{- $plan := $reboot.plan | default dict }}
+{{- /*
+A Job applies the plan after each install, upgrade and rollback. As an object of the release the plan would have three faults: Helm
+cannot create it together with its CRD, Helm 3 drops the changes of the upgrade that adopts it, and --wait would last until Saturday.
+
+The plan is an object only in two cases. `helm template` sees no cluster, and tools such as Argo CD apply its output. And Helm would
+delete a plan of an earlier chart, if that plan left the release.
+*/}}
 {{- $hasResource := .Capabilities.APIVersions.Has "drainplan.dev/v1alpha1/DrainPlan" }}
-{{- if $plan.enabled }}
+{{- /* `helm upgrade --reuse-values` from an older chart has no such values. */}}
+{{- if dig "plan" "enabled" false (.Values.reboot | default dict) }}
 {{- if not .Values.components.reboot }}
 {{- fail "reboot.plan.enabled needs components.reboot" }}
 {{- end }}
-{{- $spec := .Files.Get "reboot-plan.yaml" | fromYaml }}
-{{- $_ := merge $spec.nodes.selector.matchLabels ($reboot.nodeSelector | default dict) }}
-{{- $spec = mergeOverwrite $spec ($plan.spec | default dict) }}
-{{- if $spec.nodes.names }}
-{{- $_ := unset $spec.nodes "selector" }}
+{{- $seesCluster := lookup "v1" "Namespace" "" "kube-system" }}
+{{- if $seesCluster }}
+{{- include "drainplan.manifest" (list $ "reboot-plan-job.yaml") }}
 {{- end }}
-{{- /* Several nodes at once go in the fastest order, unless the values have an order or a list of names. */}}
-{{- $pace := $spec.pace | default dict }}
-{{- $atOnce := $pace.maxConcurrentNodes | default 1 }}
-{{- if and (or (kindIs "string" $atOnce) (gt (int $atOnce) 1)) (not $pace.order) (not $spec.nodes.names) }}
-{{- $_ := set $pace "order" "Fastest" }}
+{{- if or (not $seesCluster) (include "drainplan.hasUnownedPlan" $) }}
+{{- $plan := include "drainplan.rebootPlan" $ | fromYaml }}
+{{- if and .Values.crds.enabled (not $hasResource) }}
+{{- $_ := set $plan.metadata.annotations "helm.sh/hook" "post-install,post-upgrade" }}
 {{- end }}
+---
+{{ toYaml $plan }}
+{{- end }}
+{{- else if and $hasResource .Release.IsUpgrade }}
+{{- if dig "metadata" "annotations" "helm.sh/hook" "" (lookup "drainplan.dev/v1alpha1" "DrainPlan" "" "drainplan-reboot") }}
+# A hook of an earlier chart has created the plan, so only a hook of the same name can delete it.
 apiVersion: drainplan.dev/v1alpha1
 kind: DrainPlan
 metadata:
   name: drainplan-reboot
-  labels:
-    app.kubernetes.io/name: drainplan
-    app.kubernetes.io/instance: {{ .Release.Name | quote }}
-    app.kubernetes.io/managed-by: {{ .Release.Service }}
-  {{- if and .Values.crds.enabled (not $hasResource) }}
-  # Helm cannot create a resource and an object of its kind in one step, so a hook creates the first plan. The next upgrade adopts the
-  # plan by these annotations. A hook in each upgrade would delete the plan in the middle of a run.
   annotations:
-    helm.sh/hook: post-install,post-upgrade
-    meta.helm.sh/release-name: {{ .Release.Name | quote }}
-    meta.helm.sh/release-namespace: {{ .Release.Namespace | quote }}
-  {{- end }}
+    helm.sh/hook: pre-upgrade
+    helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 spec:
-  {{- toYaml $spec | nindent 2 }}
-{{- else if and $hasResource .Release.IsUpgrade }}
-{{- /* Helm does not delete what a hook has created, and this plan would go on rebooting nodes. */}}
-{{- if dig "metadata" "annotations" "helm.sh/hook" "" (lookup "drainplan.dev/v1alpha1" "DrainPlan" "" "drainplan-reboot") }}
-{{- fail "reboot.plan.enabled is false, but Helm cannot delete the plan of the first install. Run this first: kubectl delete drainplan drainplan-reboot" }}
+  preflightOnly: true
+  nodes: {names: [none]}
 {{- end }}
 {{- end }}

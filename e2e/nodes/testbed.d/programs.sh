@@ -27,12 +27,15 @@ build() {
 
 # install_programs DIR
 install_programs() {
-    local dir=$1 kubernetes next helm etcd name
+    local dir=$1 kubernetes next helm old_helm etcd name
     rm -rf "$dir"
     mkdir -p "$dir"/{bin,kubelets}
     kubernetes=$(conda_kubernetes) || die "cannot install Kubernetes from conda-forge"
     next=$(conda_bin kubelet "$NEXT_KUBELET" kubernetes-node) || die "cannot install a second kubelet from conda-forge"
     helm=$(conda_helm) || die "cannot install Helm from conda-forge"
+    # The oldest Helm that the manual allows.
+    old_helm=$(conda_bin helm 3.14.4 kubernetes-helm) || die "cannot install Helm 3 from conda-forge"
+    ln -s "$old_helm/helm" "$dir/bin/helm3"
     # The etcd of conda-forge is too old for streamed lists.
     "$E2E/testbed" build etcd
     etcd=$("$E2E/testbed" bin)/etcd

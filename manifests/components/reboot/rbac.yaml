@@ -17,6 +17,11 @@ rules:
 - apiGroups: [drainplan.dev]
   resources: [drainplans]
   verbs: [get]
+# OpenShift admits a privileged pod only with this right. Other clusters ignore the rule.
+- apiGroups: [security.openshift.io]
+  resources: [securitycontextconstraints]
+  resourceNames: [privileged]
+  verbs: [use]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding

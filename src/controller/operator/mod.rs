@@ -4,6 +4,7 @@
 //! answers probes and scrapes.
 
 pub mod lease;
+mod other_controller;
 mod serve;
 
 use std::net::SocketAddr;
@@ -115,6 +116,9 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         () = wait_for_plans(&client, &server, &health) => {}
     }
 
+    if options.own_pod.is_none() && !options.is_read_only {
+        other_controller::refuse(&client, &options.lease_namespace, &options.lease_name).await?;
+    }
     let rate_limit = RateLimit::per_second(options.kube_api_qps);
     let (publisher, events) =
         Publisher::new(client.clone(), options.identity.signature(), rate_limit.clone(), metrics.clone());

@@ -4,7 +4,6 @@
 //! The address is a secret: no log line may have it, also none of a library.
 
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
 use std::sync::mpsc::{SyncSender, sync_channel};
 use std::time::Duration;
 
@@ -13,9 +12,9 @@ use http::StatusCode;
 use http::header::CONTENT_TYPE;
 use kube::ResourceExt as _;
 use kube::client::Body;
-use serde_json::{Value, json};
 
-use crate::api::{DrainPlan, DrainPlanStatus, visible_line};
+use super::chat_format::ChatFormat;
+use crate::api::{DrainPlan, DrainPlanStatus};
 use crate::controller::transport::connection::web::WebClient;
 use crate::planner::{Notice, PlanEvent, notices};
 
@@ -23,8 +22,6 @@ const TIMEOUT: Duration = Duration::from_secs(10);
 /// The pauses before further attempts, if the receiver has certainly not shown the message.
 const RETRIES: [Duration; 3] = [Duration::from_secs(1), Duration::from_secs(5), Duration::from_secs(20)];
 const MAX_QUEUED: usize = 100;
-/// Discord accepts 2,000 characters.
-const MAX_CHARACTERS: usize = 1500;
 
 /// The flags for notifications.
 #[derive(Debug, Clone, Default)]
@@ -32,25 +29,63 @@ pub struct NotifyOptions {
     /// A file with the address of the receiver.
     pub url_file: Option<PathBuf>,
     pub cluster_name: Option<String>,
+    /// Default: the format that the host of the address suggests.
+    pub format: Option<ChatFormat>,
+    pub ca_file: Option<PathBuf>,
+}
+
+impl NotifyOptions {
+    /// Sends a test message once, and returns when the receiver has accepted it.
+    pub async fn send_test(&self) -> anyhow::Result<()> {
+        let message = Message {
+            title: "This is a test of drainplan".to_owned(),
+            sentence: "Messages about plans and stuck drains will appear here.".to_owned(),
+        };
+        send(self, &message).await.map_err(|(why, _)| anyhow::anyhow!("the message was not delivered: {why}"))
+    }
+
+    /// Reads the address and the certificate. Their Secrets may have changed since the last message.
+    fn receiver(&self) -> anyhow::Result<(WebClient, ChatFormat)> {
+        let file = self
+            .url_file
+            .as_ref()
+            .context("no chat is set up; set the value notifications.secret, or --notify-url-file")?;
+        let (url, server) = read_address(file).context("cannot use --notify-url-file")?;
+        let format = self.format.unwrap_or_else(|| ChatFormat::of_host(server.host().unwrap_or_default()));
+        Ok((WebClient::new(&url, self.ca_file.as_deref())?, format))
+    }
+}
+
+/// Returns the address in a file, and its server.
+fn read_address(file: &Path) -> anyhow::Result<(String, http::Uri)> {
+    let url = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
+    let url = url.trim_start_matches('\u{feff}').trim();
+    Ok((url.to_owned(), WebClient::check(url)?.0))
+}
+
+struct Message {
+    title: String,
+    sentence: String,
 }
 
 /// Queues messages, and never waits. The default one drops them.
 #[derive(Clone, Default)]
 pub struct Notifier {
-    queue: Option<SyncSender<Value>>,
-    cluster_name: Option<Arc<str>>,
+    queue: Option<SyncSender<Message>>,
 }
 
 impl Notifier {
-    /// Checks the address, and starts the thread.
-    pub fn start(NotifyOptions { url_file, cluster_name }: NotifyOptions) -> anyhow::Result<Self> {
-        let Some(file) = url_file else { return Ok(Self::default()) };
-        receiver(&file).context("cannot use --notify-url-file")?;
+    /// Checks the address and the certificate, and starts the thread.
+    pub fn start(options: NotifyOptions) -> anyhow::Result<Self> {
+        if options.url_file.is_none() {
+            return Ok(Self::default());
+        }
+        options.receiver()?;
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
         let (queue, messages) = sync_channel(MAX_QUEUED);
         std::thread::Builder::new()
-            .spawn(move || messages.iter().for_each(|message| deliver(&runtime, &file, &message)))?;
-        Ok(Self { queue: Some(queue), cluster_name: cluster_name.map(Into::into) })
+            .spawn(move || messages.iter().for_each(|message| deliver(&runtime, &options, &message)))?;
+        Ok(Self { queue: Some(queue) })
     }
 
     /// Queues the messages about a status that was written, with its events.
@@ -65,45 +100,18 @@ impl Notifier {
     /// Queues a message, which may be about a plan.
     pub fn say(&self, plan: Option<&str>, title: &str, sentence: &str) {
         let Some(queue) = &self.queue else { return };
-        let cluster = self.cluster_name.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
-        if queue.try_send(payload(&format!("{cluster}{title}"), sentence)).is_err() {
+        if queue.try_send(Message { title: title.to_owned(), sentence: sentence.to_owned() }).is_err() {
             tracing::warn!(plan, title, "a notification is dropped: {MAX_QUEUED} wait for the receiver");
         }
     }
 }
 
-/// Returns the JSON for a message. Slack shows the block, which is never parsed. Its relatives show the text, as code.
-fn payload(title: &str, sentence: &str) -> Value {
-    let mut text: String = format!("{}\n{}", visible_line(title), visible_line(sentence));
-    if let Some((end, _)) = text.char_indices().nth(MAX_CHARACTERS) {
-        text.replace_range(end.., " …");
-    }
-    // Some receivers find mentions and addresses even in code. A space of no width breaks both.
-    let text = text.replace('@', "@\u{200b}").replace("://", ":\u{200b}//").replace('`', "'");
-    let text = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-    let short: String = text.chars().take(3000).collect();
-    json!({
-        "text": format!("```\n{text}\n```"),
-        "blocks": [{"type": "section", "text": {"type": "plain_text", "text": short, "emoji": false}}],
-        "unfurl_links": false,
-        "unfurl_media": false,
-    })
-}
-
-/// Reads the address. The Secret may have changed since the last message.
-fn receiver(file: &Path) -> anyhow::Result<String> {
-    let url = std::fs::read_to_string(file).with_context(|| format!("cannot read {}", file.display()))?;
-    let url = url.trim_start_matches('\u{feff}').trim().to_owned();
-    WebClient::check(&url)?;
-    Ok(url)
-}
-
-fn deliver(runtime: &tokio::runtime::Runtime, file: &Path, message: &Value) {
+fn deliver(runtime: &tokio::runtime::Runtime, options: &NotifyOptions, message: &Message) {
     let mut pauses = RETRIES.into_iter();
     loop {
         let quiet = tracing::subscriber::NoSubscriber::default();
         let Err((why, may_repeat)) =
-            tracing::subscriber::with_default(quiet, || runtime.block_on(send(file, message)))
+            tracing::subscriber::with_default(quiet, || runtime.block_on(send(options, message)))
         else {
             return;
         };
@@ -115,9 +123,11 @@ fn deliver(runtime: &tokio::runtime::Runtime, file: &Path, message: &Value) {
 }
 
 /// Sends a message once. The error has no part of the address, and says whether another attempt makes sense.
-async fn send(file: &Path, message: &Value) -> Result<(), (String, bool)> {
-    let wrong = |error: anyhow::Error| (format!("--notify-url-file: {error}"), false);
-    let web = WebClient::new(&receiver(file).map_err(wrong)?, None).map_err(wrong)?;
+async fn send(options: &NotifyOptions, message: &Message) -> Result<(), (String, bool)> {
+    let wrong = |error: anyhow::Error| (format!("{error:#}"), false);
+    let (web, format) = options.receiver().map_err(wrong)?;
+    let cluster = options.cluster_name.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
+    let message = format.payload(&format!("{cluster}{}", message.title), &message.sentence);
     let request = http::Request::post(&web.path)
         .header(CONTENT_TYPE, "application/json")
         .header(http::header::USER_AGENT, concat!("drainplan/", env!("CARGO_PKG_VERSION")));
@@ -152,24 +162,11 @@ async fn send(file: &Path, message: &Value) -> Result<(), (String, bool)> {
 
 #[cfg(test)]
 mod tests {
+    use serde_json::{Value, json};
+
     use super::*;
     use crate::api::NodeCounts;
     use crate::planner::events_between;
-
-    #[test]
-    fn text_from_the_cluster_stays_text() {
-        let message = payload(
-            "p has failed",
-            "denied: <!channel> @everyone <@U1> ``` [x](https://example.com) &lt; \u{1b}",
-        );
-        let expected = "p has failed\ndenied: &lt;!channel&gt; @\u{200b}everyone &lt;@\u{200b}U1&gt; ''' [x](https:\u{200b}//example.com) &amp;lt; &lt;U+001B&gt;";
-        assert_eq!(
-            message["blocks"][0]["text"],
-            json!({"type": "plain_text", "text": expected, "emoji": false})
-        );
-        assert_eq!(message["text"], format!("```\n{expected}\n```"));
-        assert!(payload("p", &"é".repeat(5000))["text"].as_str().unwrap().chars().count() < 2000);
-    }
 
     #[test]
     fn only_changes_are_worth_a_message() {
@@ -215,7 +212,7 @@ mod tests {
         let plan = json!({"metadata": {"name": "kernel"}, "spec": {"nodes": {"names": ["a"]}}});
         let status = json!({"phase": "Running", "startedAt": "2026-12-05T22:00:00Z", "nodeCounts": nodes});
         let (queue, _unread) = sync_channel(0);
-        let notifier = Notifier { queue: Some(queue), ..Notifier::default() };
+        let notifier = Notifier { queue: Some(queue) };
         tracing::subscriber::with_default(log, || {
             notifier.written(
                 &serde_json::from_value(plan).unwrap(),

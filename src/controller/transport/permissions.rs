@@ -37,7 +37,7 @@ pub async fn check(
     Ok(Permission::Granted)
 }
 
-async fn check_access(
+pub(crate) async fn check_access(
     client: &Client,
     (group, resource, subresource, verb): Access,
     namespace: Option<&str>,

@@ -13,6 +13,7 @@ use kube::config::{
     AuthInfo, Context, Kubeconfig, KubeconfigError, NamedAuthInfo, NamedCluster, NamedContext,
 };
 
+use super::kuberc;
 use super::oidc::Stored;
 use super::overrides::Overrides;
 
@@ -245,10 +246,42 @@ impl Selection {
         // As in client-go, nobody has to log in for a server without TLS, such as `kubectl proxy`.
         if config.cluster_url.scheme_str() == Some("http") {
             config.auth_info.exec = None;
+            if !is_loopback(config.cluster_url.host().unwrap_or_default()) {
+                // Anybody on the network could read them.
+                let user = &mut config.auth_info;
+                (user.token, user.token_file, user.auth_provider) = (None, None, None);
+                (user.username, user.password) = (None, None);
+            }
+        }
+        if let Some(program) = config.auth_info.exec.as_ref().and_then(|exec| exec.command.as_deref()) {
+            let default = default_file().map(|config| config.with_file_name("kuberc"));
+            kuberc::check(overrides.kuberc.clone(), default, program)?;
         }
         if config.default_namespace.is_empty() {
             "default".clone_into(&mut config.default_namespace);
         }
         Ok(config)
+    }
+}
+
+fn is_loopback(host: &str) -> bool {
+    host == "localhost"
+        || host.trim_matches(['[', ']']).parse().is_ok_and(|address: std::net::IpAddr| address.is_loopback())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn no_token_leaves_the_machine_without_tls() {
+        for (server, has_token) in
+            [("https://a.example", true), ("http://a.example", false), ("http://[::1]:8001", true)]
+        {
+            let overrides =
+                Overrides { server: Some(server.into()), token: Some("t".into()), ..Overrides::default() };
+            let (config, _) = select(Some(Path::new("/dev/null")), None, overrides).unwrap();
+            assert_eq!(config.auth_info.token.is_some(), has_token, "{server}");
+        }
     }
 }

@@ -11,6 +11,7 @@ mod credentials;
 mod exec_plugin;
 mod identity;
 mod kubeconfig;
+mod kuberc;
 mod oidc;
 mod overrides;
 mod proxy;

@@ -27,6 +27,7 @@ pub struct Overrides {
     pub impersonate_extra: HashMap<String, Vec<String>>,
     /// How long a request waits for its response. Watches have no such limit.
     pub request_timeout: Option<Duration>,
+    pub kuberc: Option<std::path::PathBuf>,
 }
 
 impl Overrides {

@@ -36,6 +36,14 @@ impl Pattern {
     /// Reads the fields as a CronJob does: names of months and weekdays in their fields only, `?` for `*`, Sunday 0 or 7.
     /// Beyond that, `SAT#1` is the first Saturday of a month.
     pub fn parse(text: &str) -> Result<Self, String> {
+        let text = match text.trim() {
+            "@hourly" => "0 * * * *",
+            "@daily" | "@midnight" => "0 0 * * *",
+            "@weekly" => "0 0 * * 0",
+            "@monthly" => "0 0 1 * *",
+            "@yearly" | "@annually" => "0 0 1 1 *",
+            fields => fields,
+        };
         let written: Vec<&str> = text.split_whitespace().collect();
         if written.len() != FIELDS.len() {
             return Err("write five fields, minute hour day-of-month month day-of-week, as in 0 22 * * SAT"
@@ -154,6 +162,7 @@ mod tests {
     #[test]
     fn reads_steps_and_lists_as_a_cron_job_does() {
         for (written, read) in [
+            ("@weekly", "0 0 * * 0"),
             ("0 22 * * MON/2", "0 22 * * 1-6/2"),
             ("0 22 * * 6/1", "0 22 * * 6-6/1"),
             ("*/60 */24 1,* * 1/3", "0 0 * * 1-6/3"),

@@ -42,7 +42,7 @@ fn explains_an_invalid_window() {
     let refused = |window: &str| Calendar::of(&spec(&[window], &[])).unwrap_err();
     for (window, word) in [
         ("0 22 * * SAT * | 1h | UTC", "write five fields"),
-        ("@daily | 1h | UTC", "write five fields"),
+        ("@reboot | 1h | UTC", "write five fields"),
         ("60 22 * * * | 1h | UTC", "60 does not fit the field minute: it takes 0 to 59"),
         ("0 24 * * * | 1h | UTC", "the field hour"),
         ("0 0 0 * * | 1h | UTC", "the field day of month"),

@@ -1,0 +1,60 @@
+{{- /* The plan drainplan-reboot. */}}
+{{- define "drainplan.rebootPlan" }}
+{{- $reboot := .Values.reboot }}
+{{- $spec := .Files.Get "reboot-plan.yaml" | fromYaml }}
+{{- $_ := merge $spec.nodes.selector.matchLabels ($reboot.nodeSelector | default dict) }}
+{{- $spec = mergeOverwrite $spec ($reboot.plan.spec | default dict) }}
+{{- if $spec.nodes.names }}
+{{- $_ := unset $spec.nodes "selector" }}
+{{- end }}
+{{- /* Only a standing plan needs a signal, and the API server refuses an empty list. */}}
+{{- if not $spec.nodes.when }}
+{{- $_ := unset $spec.nodes "when" }}
+{{- end }}
+{{- /* Several nodes at once go in the fastest order, unless the values have an order or a list of names. */}}
+{{- $pace := $spec.pace | default dict }}
+{{- $atOnce := $pace.maxConcurrentNodes | default 1 }}
+{{- if and (or (kindIs "string" $atOnce) (gt (int $atOnce) 1)) (not $pace.order) (not $spec.nodes.names) }}
+{{- $_ := set $pace "order" "Fastest" }}
+{{- end }}
+apiVersion: drainplan.dev/v1alpha1
+kind: DrainPlan
+metadata:
+  name: drainplan-reboot
+  labels:
+    app.kubernetes.io/name: drainplan
+    app.kubernetes.io/instance: {{ .Release.Name | quote }}
+    app.kubernetes.io/managed-by: {{ .Release.Service }}
+  annotations:
+    meta.helm.sh/release-name: {{ .Release.Name | quote }}
+    meta.helm.sh/release-namespace: {{ .Release.Namespace | quote }}
+spec:
+  {{- toYaml $spec | nindent 2 }}
+{{- end }}
+
+{{- /* Lets the pod of the Job apply the plan, with the image and on the nodes of the controller. Takes (list $ pod). */}}
+{{- define "drainplan.configurePlanJob" }}
+{{- $root := index . 0 }}
+{{- $pod := index . 1 }}
+{{- $container := first $pod.spec.containers }}
+{{- include "drainplan.configurePod" . }}
+{{- /* Rules about other pods could keep this one from all nodes that have a controller. */}}
+{{- with $pod.spec.affinity }}
+{{- $_ := set $pod.spec "affinity" (pick . "nodeAffinity") }}
+{{- end }}
+{{- /* Kubernetes reads $$ as $. */}}
+{{- $args := append $container.args (include "drainplan.rebootPlan" $root | fromYaml | toJson | replace "$" "$$") }}
+{{- if not (include "drainplan.hasUnownedPlan" $root) }}
+{{- $args = append $args "--owner=drainplan-reboot-plan" }}
+{{- end }}
+{{- $_ := set $container "args" $args }}
+{{- end }}
+
+{{- /* Not empty if the plan exists, and is not from the Job. */}}
+{{- define "drainplan.hasUnownedPlan" }}
+{{- if .Capabilities.APIVersions.Has "drainplan.dev/v1alpha1/DrainPlan" }}
+{{- with lookup "drainplan.dev/v1alpha1" "DrainPlan" "" "drainplan-reboot" }}
+{{- if not .metadata.ownerReferences }}yes{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}

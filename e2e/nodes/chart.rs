@@ -1,0 +1,143 @@
+//! The plan of the chart through the life of a release, with both versions of Helm.
+
+use anyhow::{Context as _, Result, ensure};
+
+use super::cluster::{Cluster, STATE, TIMEOUT, over};
+
+const CHART: &str = "$PACKAGES/chart-0.1.0.tgz";
+const ENABLED: &str = "--set components.reboot=true,reboot.plan.enabled=true,replicas=1";
+const PREFLIGHT: &str = "--set reboot.plan.spec.preflightOnly=true";
+const WINDOW: &str = r#"--set-json 'reboot.plan.spec.windows=[{"schedule": "@yearly", "duration": "1h"}]'"#;
+const PLAN: &str = "drainplan/drainplan-reboot";
+
+pub async fn the_plan_follows_its_values_with_helm_3(cluster: &Cluster) -> Result<()> {
+    Release { cluster, helm: "helm3" }.follows_its_values().await
+}
+
+pub async fn the_plan_follows_its_values_with_helm_4(cluster: &Cluster) -> Result<()> {
+    Release { cluster, helm: "helm" }.follows_its_values().await
+}
+
+struct Release<'c> {
+    cluster: &'c Cluster,
+    helm: &'static str,
+}
+
+impl Release<'_> {
+    async fn follows_its_values(&self) -> Result<()> {
+        self.cluster.publish("0.1.0").await?;
+        self.with_this_chart().await?;
+        self.refuses_a_removal().await?;
+        self.remove().await?;
+        self.after_the_earlier_chart().await
+    }
+
+    async fn with_this_chart(&self) -> Result<()> {
+        // A preflight is never Ready.
+        self.apply(CHART, &format!("{PREFLIGHT} --wait")).await?;
+        self.plan_is("preflight=true windows= stopped=").await?;
+        let uid = self.uid().await?;
+        self.cluster.sh("kubectl drainplan stop drainplan-reboot").await?;
+        self.apply(CHART, &format!("{WINDOW} --wait")).await?;
+        self.plan_is("preflight= windows=@yearly stopped=true").await?;
+        self.helm("rollback ops 1 --wait").await?;
+        self.plan_is("preflight=true windows= stopped=true").await?;
+
+        ensure!(
+            self.apply(CHART, "--set reboot.plan.spec.windos=1").await.is_err(),
+            "a misspelt field is accepted"
+        );
+        self.cluster.sh("kubectl logs --namespace tools job/drainplan-reboot-plan | grep windos").await?;
+        self.plan_is("preflight=true windows= stopped=true").await?;
+        ensure!(uid == self.uid().await?, "the plan was created again");
+
+        self.apply(CHART, "--set reboot.plan.enabled=false").await?;
+        self.plan_goes().await?;
+        self.helm("rollback ops 2").await?;
+        self.plan_is("preflight= windows=@yearly stopped=").await
+    }
+
+    async fn refuses_a_removal(&self) -> Result<()> {
+        let mut spec = over(&["n3"]);
+        spec["afterDrain"]["waitFor"] = "Release".into();
+        let plan = self.cluster.plan("held", spec).await?;
+        plan.starts_maintenance("n3", TIMEOUT).await?;
+        let may_remove = "kubectl create configmap drainplan-removal --namespace tools --dry-run=server";
+        self.cluster.sh(&format!("while {may_remove}; do ((SECONDS < 90)); sleep 1; done")).await?;
+        let refusal = self.helm("uninstall ops").await.err().context("the controller was removed")?;
+        ensure!(refusal.to_string().contains("DrainPlan held has nodes in progress"), "{refusal}");
+
+        // The release still takes an upgrade.
+        self.cluster.sh("kubectl create secret generic chat --namespace tools --from-literal url=http://127.0.0.1:8080/none").await?;
+        self.apply(CHART, "--set notifications.secret=chat --wait").await?;
+        self.plan_is("preflight= windows= stopped=").await?;
+        // The test message goes where the controller's messages go: here, to its own server.
+        let test = "kubectl exec --namespace tools deployment/drainplan-controller -- /drainplan-controller test-chat";
+        self.cluster
+            .sh(&format!(
+                "until [[ $({test} 2>&1) == *'answers 404'* ]]; do ((SECONDS < 60)) || {test}; sleep 1; done"
+            ))
+            .await?;
+
+        self.cluster.sh("kubectl annotate node n3 drainplan.dev/release=held").await?;
+        self.cluster.sh(&format!("until {may_remove}; do ((SECONDS < 90)); sleep 1; done")).await.map(drop)
+    }
+
+    async fn after_the_earlier_chart(&self) -> Result<()> {
+        let earlier = format!("{STATE}/drainplan");
+        let template = format!("e2e/released/06d7518/reboot-plan.tpl {earlier}/templates/reboot-plan.yaml");
+        self.cluster.sh(&format!("tar -xzf {CHART} -C {STATE}; cp {template}")).await?;
+
+        self.apply(&earlier, PREFLIGHT).await?;
+        self.apply(CHART, "--set reboot.plan.enabled=false").await?;
+        self.remove().await?;
+
+        self.apply(&earlier, PREFLIGHT).await?;
+        let uid = self.uid().await?;
+        self.apply(&earlier, WINDOW).await?;
+        if self.helm == "helm3" {
+            self.plan_is("preflight=true windows= stopped=")
+                .await
+                .context("the earlier chart no longer loses the window")?;
+        }
+        self.apply(CHART, WINDOW).await?;
+        self.plan_is("preflight= windows=@yearly stopped=").await?;
+        self.apply(CHART, PREFLIGHT).await?;
+        self.plan_is("preflight=true windows= stopped=").await?;
+        self.helm("rollback ops 2").await?;
+        self.plan_is("preflight= windows=@yearly stopped=").await?;
+        ensure!(uid == self.uid().await?, "the plan was created again");
+        self.helm("uninstall ops").await?;
+        self.plan_goes().await
+    }
+
+    async fn helm(&self, command: &str) -> Result<()> {
+        self.cluster.sh(&format!("{} {command} --namespace tools --timeout 3m", self.helm)).await.map(drop)
+    }
+
+    async fn apply(&self, chart: &str, flags: &str) -> Result<()> {
+        self.helm(&format!("upgrade --install --create-namespace ops {chart} {ENABLED} {flags}")).await
+    }
+
+    async fn remove(&self) -> Result<()> {
+        self.helm("uninstall ops").await?;
+        self.plan_goes().await?;
+        self.cluster.sh("kubectl delete --ignore-not-found crd/drainplans.drainplan.dev namespace/drainplan-reboot --timeout=3m").await.map(drop)
+    }
+
+    async fn plan_is(&self, expected: &str) -> Result<()> {
+        let fields =
+            "preflight={.spec.preflightOnly} windows={.spec.windows[*].schedule} stopped={.spec.suspend}";
+        self.cluster
+            .prints(&format!("kubectl get {PLAN} --output 'jsonpath={fields}' | sed s/false//g"), expected)
+            .await
+    }
+
+    async fn plan_goes(&self) -> Result<()> {
+        self.cluster.sh(&format!("kubectl wait --for=delete {PLAN} --timeout=2m")).await.map(drop)
+    }
+
+    async fn uid(&self) -> Result<String> {
+        self.cluster.sh(&format!("kubectl get {PLAN} --output 'jsonpath={{.metadata.uid}}'")).await
+    }
+}

@@ -1,0 +1,68 @@
+//! `drainplan-controller apply-plan`: the Job of the chart that makes the plan `drainplan-reboot` follow the values of its release.
+
+use std::time::Duration;
+
+use anyhow::Context as _;
+use k8s_openapi::api::rbac::v1::ClusterRole;
+use kube::api::{ApiResource, DynamicObject, Patch, PatchParams};
+use kube::{Api, Client, Resource as _, ResourceExt as _};
+use serde_json::json;
+
+use super::transport::connection::{Access, Pings};
+use crate::api::DrainPlan;
+
+const USER_AGENT: &str = concat!("drainplan-chart/", env!("CARGO_PKG_VERSION"));
+/// Helm itself also applies a plan of an earlier chart. With another name, the two would conflict.
+const MANAGER: &str = "helm";
+const HOOK: &str = "helm.sh/hook";
+/// The CRD and the rights of the Job are only seconds old.
+const ATTEMPTS: usize = 10;
+const PAUSE: Duration = Duration::from_secs(1);
+
+/// Applies a plan. With `owner`, Kubernetes deletes the plan together with the ClusterRole of that name.
+pub async fn apply(access: &Access, manifest: &str, owner: Option<&str>) -> anyhow::Result<()> {
+    let plan: DynamicObject = serde_json::from_str(manifest).context("the plan is no object in JSON")?;
+    let client = access.connect(USER_AGENT, Pings::default(), None).await?;
+    for _ in 1..ATTEMPTS {
+        if apply_once(&client, plan.clone(), owner).await.is_ok() {
+            return Ok(());
+        }
+        tokio::time::sleep(PAUSE).await;
+    }
+    apply_once(&client, plan, owner).await.context("the value reboot.plan.spec was not applied")
+}
+
+async fn apply_once(client: &Client, mut plan: DynamicObject, owner: Option<&str>) -> anyhow::Result<()> {
+    let plans = Api::<DynamicObject>::all_with(client.clone(), &ApiResource::erase::<DrainPlan>(&()));
+    let name = plan.name_any();
+    if let Some(owner) = owner {
+        let role = Api::<ClusterRole>::all(client.clone()).get_metadata(owner).await?;
+        plan.owner_references_mut().extend(role.owner_ref(&()));
+    }
+    if let Some(live) = plans.get_opt(&name).await? {
+        anyhow::ensure!(
+            live.metadata.deletion_timestamp.is_none(),
+            "plan {name} is being deleted; repeat the command when the plan is gone"
+        );
+        if live.annotations().contains_key(HOOK) {
+            let params = PatchParams::apply(MANAGER).validation_strict();
+            plans.patch(&name, &params, &Patch::<()>::Json(reset(&live, &plan)?)).await?;
+        }
+    }
+    plans.patch(&name, &PatchParams::apply(MANAGER).force(), &Patch::Apply(&plan)).await?;
+    Ok(())
+}
+
+/// Returns the patch for a plan that a hook has created, and that may have missed an upgrade. An apply would keep the fields that this
+/// upgrade has removed. A stop stays.
+fn reset(live: &DynamicObject, plan: &DynamicObject) -> serde_json::Result<json_patch::Patch> {
+    let mut spec = plan.data.get("spec").cloned().unwrap_or_default();
+    if live.data.pointer("/spec/suspend") == Some(&json!(true)) {
+        json_patch::merge(&mut spec, &json!({"suspend": true}));
+    }
+    serde_json::from_value(json!([
+        {"op": "test", "path": "/metadata/generation", "value": live.metadata.generation},
+        {"op": "replace", "path": "/spec", "value": spec},
+        {"op": "remove", "path": format!("/metadata/annotations/{}", HOOK.replace('/', "~1"))},
+    ]))
+}
