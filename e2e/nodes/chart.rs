@@ -5,7 +5,8 @@ use anyhow::{Context as _, Result, ensure};
 use super::cluster::{Cluster, STATE, TIMEOUT, over};
 
 const CHART: &str = "$PACKAGES/chart-0.1.0.tgz";
-const ENABLED: &str = "--set components.reboot=true,reboot.plan.enabled=true,replicas=1";
+const ENABLED: &str = "--set components.reboot=true,reboot.plan.enabled=true,replicas=1 \
+    --set-string reboot.sentinelCommand=false,reboot.rebootCommand=true";
 const PREFLIGHT: &str = "--set reboot.plan.spec.preflightOnly=true";
 const WINDOW: &str = r#"--set-json 'reboot.plan.spec.windows=[{"schedule": "@yearly", "duration": "1h"}]'"#;
 const PLAN: &str = "drainplan/drainplan-reboot";
