@@ -36,5 +36,6 @@ metadata:
 spec:
   preflightOnly: true
   nodes: {names: [none]}
+  afterDrain: {then: Uncordon}
 {{- end }}
 {{- end }}
