@@ -108,3 +108,15 @@ fn only_a_candidate_is_a_prerelease() {
         assert!(command.contains(tag) && command.contains("--prerelease") == is_prerelease, "{command}");
     }
 }
+
+#[test]
+fn publish_refuses_a_wrong_registry_and_a_file_that_is_no_program() {
+    let prepare = "cp \"$ROOT/Cargo.toml\" .; install -D /dev/null p/amd64/drainplan-controller; helm() { :; }; crane() { :; }; export -f helm crane";
+    for (registry, words) in
+        [("registry.example/..", "REGISTRY must be"), ("registry.example/a", "for that architecture")]
+    {
+        let (has_succeeded, _, error) =
+            run("publish", &format!("{prepare}; VERSION= PROGRAMS=p REGISTRY={registry} release/publish"));
+        assert!(!has_succeeded && error.contains(words), "{error}");
+    }
+}

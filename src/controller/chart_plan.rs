@@ -29,7 +29,10 @@ pub async fn apply(access: &Access, manifest: &str, owner: Option<&str>) -> anyh
         }
         tokio::time::sleep(PAUSE).await;
     }
-    apply_once(&client, plan, owner).await.context("the value reboot.plan.spec was not applied")
+    apply_once(&client, plan, owner).await.context(
+        "Helm has applied all values but those of the plan. Run helm rollback, or correct reboot.plan.spec; \
+ to remove a field that Helm remembers, set it to null. The cause",
+    )
 }
 
 async fn apply_once(client: &Client, mut plan: DynamicObject, owner: Option<&str>) -> anyhow::Result<()> {

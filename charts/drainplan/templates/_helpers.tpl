@@ -240,10 +240,22 @@
 {{- end }}
 {{- end }}
 {{- $_ := merge $pod.nodeSelector ($reboot.nodeSelector | default dict) }}
+{{- include "drainplan.dropNulls" $pod.nodeSelector }}
 {{- with $reboot.tolerations }}
 {{- $_ := set $pod "tolerations" . }}
 {{- end }}
 {{- with $reboot.imagePullSecrets | default $values.imagePullSecrets }}
 {{- $_ := set $pod "imagePullSecrets" . }}
+{{- end }}
+{{- end }}
+
+{{- /* Removes the keys without a value from a dict, at any depth. Helm does that only for keys that it has a value for. */}}
+{{- define "drainplan.dropNulls" }}
+{{- range $key, $value := . }}
+{{- if kindIs "invalid" $value }}
+{{- $_ := unset $ $key }}
+{{- else if kindIs "map" $value }}
+{{- include "drainplan.dropNulls" $value }}
+{{- end }}
 {{- end }}
 {{- end }}

@@ -4,6 +4,7 @@
 {{- $spec := .Files.Get "reboot-plan.yaml" | fromYaml }}
 {{- $_ := merge $spec.nodes.selector.matchLabels ($reboot.nodeSelector | default dict) }}
 {{- $spec = mergeOverwrite $spec ($reboot.plan.spec | default dict) }}
+{{- include "drainplan.dropNulls" $spec }}
 {{- if $spec.nodes.names }}
 {{- $_ := unset $spec.nodes "selector" }}
 {{- end }}
