@@ -236,8 +236,8 @@ bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "drains" cargo bench --locked --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
 
-bench-fleet: testbed # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large" SEED=11]
-	@$(STAGE) "fleets" cargo bench --locked --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large)) $(if $(SEED),--seed $(SEED)) --real
+bench-fleet: testbed # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large gpu" SEED=11]
+	@$(STAGE) "fleets" cargo bench --locked --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large gpu)) $(if $(SEED),--seed $(SEED)) --real
 
 bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing,others]
 	@$(STAGE) "release build" hack/static-build target/bench

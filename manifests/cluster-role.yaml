@@ -51,6 +51,10 @@ rules:
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]
   verbs: [list, watch]
+# Count the free devices. Without this, nodes whose pods have resource claims go one at a time.
+- apiGroups: [resource.k8s.io]
+  resources: [resourceslices, resourceclaims]
+  verbs: [list, watch]
 # Read how many pods an owner of any other kind wants, as the disruption controller does.
 - apiGroups: ["*"]
   resources: ["*/scale"]

@@ -58,6 +58,8 @@ fn permissions_are_exactly_the_used_ones() {
         "admissionregistration.k8s.io/mutatingwebhookconfigurations",
         "admissionregistration.k8s.io/validatingwebhookconfigurations",
         "autoscaling/horizontalpodautoscalers",
+        "resource.k8s.io/resourceslices",
+        "resource.k8s.io/resourceclaims",
     ]);
     assert_eq!(with_verb(&rules, "list"), &watched | &intermediaries);
     assert_eq!(with_verb(&rules, "watch"), &watched | &intermediaries);

@@ -1,9 +1,11 @@
 //! Reboots all nodes of a fleet without spare nodes, and compares the time with a lower bound and with loops of `kubectl drain`.
 //!
-//! `[--shape mixed|stateful|large] [--seed FIRST] [--real] [--time NODES:AT_ONCE,…]`: a shape is simulated, `--real` reboots a small
+//! `[--shape mixed|stateful|large|gpu] [--seed FIRST] [--real] [--time NODES:AT_ONCE,…]`: a shape is simulated, `--real` reboots a small
 //! fleet on a real control plane, and `--time` measures simulations. Exits 0 when all limits hold, 1 when one does not, and 2 after an error.
+//! `--dump NODES` prints a fleet with GPUs, for `kubectl drainplan forecast --from`.
 
 mod fleet;
+mod gpu;
 mod objects;
 mod real;
 mod simulated;
@@ -33,15 +35,27 @@ fn main() -> ExitCode {
 
 fn run() -> Result<bool> {
     let (mut shapes, mut seed, mut is_real) = (Vec::new(), FIRST_SEED, false);
-    let mut timed = Vec::new();
+    let (mut timed, mut has_gpus) = (Vec::new(), false);
     let mut words = std::env::args().skip(1);
     while let Some(word) = words.next() {
         let mut value = || words.next().with_context(|| format!("{word} wants a value"));
         match word.as_str() {
             "--real" => is_real = true,
+            "--dump" => {
+                let (_, items) = gpu::draw(
+                    value()?.parse().context("--dump wants a number of nodes")?,
+                    seed,
+                    gpu::Way::Plain,
+                );
+                println!("{}", serde_json::json!({"apiVersion": "v1", "kind": "List", "items": items}));
+            }
             "--seed" => seed = value()?.parse().context("--seed wants a number")?,
             "--shape" => {
                 let name = value()?;
+                if name == "gpu" {
+                    has_gpus = true;
+                    continue;
+                }
                 let shape = SHAPES.iter().find(|shape| shape.name == name);
                 shapes.push(shape.with_context(|| format!("there is no shape {name}"))?);
             }
@@ -64,6 +78,7 @@ fn run() -> Result<bool> {
         simulated::time(mixed, nodes.get(), at_once.get(), seed)?;
     }
     let mut holds = shapes.is_empty() || simulated::compare(&shapes, seed)?;
+    holds &= !has_gpus || gpu::compare(seed)?;
     if is_real {
         let controller = Path::new(env!("CARGO_BIN_EXE_drainplan-controller"));
         let runtime = tokio::runtime::Builder::new_multi_thread().enable_all().build()?;

@@ -29,7 +29,7 @@ pub fn of(fleet: &Fleet, seed: u64) -> Vec<Value> {
     objects
 }
 
-fn node(name: &str, number: u32) -> Value {
+pub fn node(name: &str, number: u32) -> Value {
     json!({"apiVersion": "v1", "kind": "Node",
         "metadata": {"name": name, "uid": name,
             "labels": {"pool": "fleet", "kubernetes.io/hostname": name, "topology.kubernetes.io/zone": format!("zone-{}", number % 3)}},
@@ -41,7 +41,7 @@ fn kind(service: &Service) -> &'static str {
     if service.is_stateful { "StatefulSet" } else { "ReplicaSet" }
 }
 
-fn owners(service: &Service, namespace: &str) -> [Value; 2] {
+pub fn owners(service: &Service, namespace: &str) -> [Value; 2] {
     let (name, labels) = (&service.name, json!({"app": service.name}));
     [
         json!({"apiVersion": "apps/v1", "kind": kind(service), "metadata": {"namespace": namespace, "name": name, "uid": name},
@@ -52,7 +52,7 @@ fn owners(service: &Service, namespace: &str) -> [Value; 2] {
     ]
 }
 
-fn pod(service: &Service, namespace: &str, ordinal: u32, node: &str) -> Value {
+pub fn pod(service: &Service, namespace: &str, ordinal: u32, node: &str) -> Value {
     let created = NOW - SignedDuration::from_hours(24);
     let ready = created + SignedDuration::from_secs(service.startup.into());
     let (name, labels) = (format!("{}-{ordinal}", service.name), json!({"app": service.name}));

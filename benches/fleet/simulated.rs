@@ -18,13 +18,13 @@ use super::objects::{self, NOW};
 const EVICTIONS: (u32, f64) = (20, 1.3);
 
 /// One reboot of all nodes.
-struct Night {
+pub struct Night {
     /// Its time ÷ the plain bound, ÷ the bound with room, and ÷ the tight bound.
-    times: [f64; 3],
+    pub times: [f64; 3],
     evictions_a_pod: f64,
     /// Workloads with pods that found no node for a while.
-    without_room: usize,
-    failed: usize,
+    pub without_room: usize,
+    pub failed: usize,
 }
 
 /// Prints the table. Returns whether the limits hold.
@@ -78,7 +78,7 @@ pub fn time(mixed: &Shape, nodes: u32, at_once: u32, seed: u64) -> Result<()> {
 }
 
 /// Simulates the fleets side by side. The results do not depend on the load of the machine.
-fn nights(fleets: &[(Fleet, Cluster)], at_once: u32, order: &str) -> Result<Vec<Night>> {
+pub fn nights(fleets: &[(Fleet, Cluster)], at_once: u32, order: &str) -> Result<Vec<Night>> {
     thread::scope(|scope| {
         let threads =
             fleets.iter().map(|(fleet, cluster)| scope.spawn(move || night(fleet, cluster, at_once, order)));
@@ -91,7 +91,7 @@ fn nights(fleets: &[(Fleet, Cluster)], at_once: u32, order: &str) -> Result<Vec<
 }
 
 /// Returns the mean and the highest time for each bound.
-fn times(nights: &[Night]) -> [String; 3] {
+pub fn times(nights: &[Night]) -> [String; 3] {
     std::array::from_fn(|bound| {
         let times = nights.iter().filter_map(|night| night.times.get(bound).copied());
         let (count, sum, most) = times
@@ -101,7 +101,7 @@ fn times(nights: &[Night]) -> [String; 3] {
 }
 
 /// Returns the most workloads without room in one night, and the most failed nodes.
-fn harm(nights: &[Night]) -> String {
+pub fn harm(nights: &[Night]) -> String {
     let most = |of: fn(&Night) -> usize| nights.iter().map(of).max().unwrap_or(0);
     let failed = Some(most(|night| night.failed)).filter(|failed| *failed > 0);
     let failed = failed.map(|failed| format!(", {failed} failed")).unwrap_or_default();
@@ -109,13 +109,19 @@ fn harm(nights: &[Night]) -> String {
 }
 
 fn load(shape: &Shape, seed: u64) -> Result<(Fleet, Cluster)> {
-    let (fleet, mut files) = (Fleet::draw(shape, seed), Files::default());
-    for object in objects::of(&fleet, seed) {
+    let fleet = Fleet::draw(shape, seed);
+    let cluster = read(&objects::of(&fleet, seed))?;
+    Ok((fleet, cluster))
+}
+
+pub fn read(objects: &[serde_json::Value]) -> Result<Cluster> {
+    let mut files = Files::default();
+    for object in objects {
         files.add_text("fleet.json", &object.to_string())?;
     }
     let (cluster, notes) = files.finish();
     ensure!(notes.skipped.is_empty(), "{:?}", notes.skipped);
-    Ok((fleet, cluster))
+    Ok(cluster)
 }
 
 fn night(fleet: &Fleet, cluster: &Cluster, at_once: u32, order: &str) -> Result<Night> {

@@ -3,10 +3,11 @@
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{CaseEnv, Check, Recorder, Template, is_ready, terminating};
+use k8s_openapi::api::rbac::v1::ClusterRole;
 use kube::ResourceExt as _;
 use serde_json::{Value, json};
 
-use super::case::{Case, alone, shared};
+use super::case::{Case, alone, own, shared};
 use super::fleet::ensure_order;
 use super::support::{TIMEOUT, over, says};
 
@@ -16,6 +17,8 @@ pub fn cases() -> Vec<Case> {
         shared!(351, a_starting_replacement_holds_back_only_its_owner),
         // Such pods hold back the plans of other cases too.
         alone!(393, nodes_with_resource_claims_go_one_at_a_time),
+        own!(446, free_devices_let_nodes_go_together),
+        own!(447, a_second_profile_widens_the_plan_until_a_pod_finds_no_node),
         alone!(394, two_plans_take_turns_with_devices),
         alone!(395, volumes_stay_below_attach_limits),
     ]
@@ -159,15 +162,7 @@ async fn nodes_with_resource_claims_go_one_at_a_time(env: CaseEnv) -> Result<()>
     let nodes = env.nodes(["a", "b", "c"], 110).await?;
     let apps = ["one", "two", "three"];
     let mut objects = gpus(&env, &nodes);
-    let request = json!({"name": "gpu", "exactly": {"deviceClassName": env.name}});
-    objects.push(object(
-        DRA,
-        "ResourceClaimTemplate",
-        "gpu",
-        &json!({"spec": {"devices": {"requests": [request]}}}),
-    ));
-    let claims = json!({"resourceClaims": [{"name": "gpu", "resourceClaimTemplateName": "gpu"}]});
-    objects.extend(apps.map(|app| workload(&env, "Deployment", app, 1, &claims)));
+    objects.extend(claiming(&env, &apps));
     let file = create(&env, "objects.json", objects).await?;
     for app in apps {
         env.namespace.all_ready(app, 1).await?;
@@ -176,13 +171,9 @@ async fn nodes_with_resource_claims_go_one_at_a_time(env: CaseEnv) -> Result<()>
     let last_gpu =
         create(&env, "gpu.json", gpus(&env, &[env.named("d")]).into_iter().take(1).collect()).await?;
 
-    let mut spec = all_at_once(&nodes);
-    spec["preflightOnly"] = json!(true);
-    let plan = env.plan("plan", spec).await?;
-    plan.shows("a warning", TIMEOUT, |status| warns(status, "uses resource claims")).await?;
-    plan.change(json!({"preflightOnly": false})).await?;
+    let plan = env.plan("plan", all_at_once(&nodes)).await?;
     let [a, b, c] = &nodes;
-    says(&plan, &[&format!("waits until node {a} is back (pace.awaitCapacity): pod {}/", env.name)]).await?;
+    says(&plan, &["waits for free capacity", "it requests 1 of the devices of"]).await?;
     for node in &nodes {
         plan.starts_maintenance(node, TIMEOUT).await?;
         for app in apps {
@@ -190,11 +181,98 @@ async fn nodes_with_resource_claims_go_one_at_a_time(env: CaseEnv) -> Result<()>
         }
         env.annotate_node(node, names::RELEASE, Some(&plan.name)).await?;
     }
-    let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    ensure!(warns(&status, "go one at a time"), "{:?}", status.warnings);
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure_order(&plan, &nodes, &[&[a], &[b], &[c]])?;
     delete(&env, &file).await?;
     delete(&env, &last_gpu).await
+}
+
+/// Returns Deployments whose one pod claims a GPU, and the template of the claims.
+fn claiming(env: &CaseEnv, apps: &[&str]) -> Vec<Value> {
+    let request = json!({"name": "gpu", "exactly": {"deviceClassName": env.name}});
+    let template =
+        object(DRA, "ResourceClaimTemplate", "gpu", &json!({"spec": {"devices": {"requests": [request]}}}));
+    let claims = json!({"resourceClaims": [{"name": "gpu", "resourceClaimTemplateName": "gpu"}]});
+    [template]
+        .into_iter()
+        .chain(apps.iter().map(|app| workload(env, "Deployment", app, 1, &claims)))
+        .collect()
+}
+
+async fn free_devices_let_nodes_go_together(env: CaseEnv) -> Result<()> {
+    let (nodes, apps) = (env.nodes(["a", "b", "c", "d"], 110).await?, ["one", "two", "three", "four"]);
+    create(&env, "objects.json", [gpus(&env, &nodes), claiming(&env, &apps)].concat()).await?;
+    for app in apps {
+        env.namespace.all_ready(app, 1).await?;
+    }
+    let spare = env.nodes(["x", "y", "z"], 110).await?;
+    create(&env, "spare.json", gpus(&env, &spare).into_iter().take(spare.len()).collect()).await?;
+    let plan = env.plan("plan", all_at_once(&nodes)).await?;
+    says(&plan, &["3 in maintenance", "it requests 1 of the devices of"]).await?;
+    for app in apps {
+        env.namespace.all_ready(app, 1).await?;
+    }
+    let (testbed, controller) = (&env.installation.testbed, &env.installation.controller);
+    let forecast = testbed
+        .run(env!("CARGO_BIN_EXE_kubectl-drainplan").as_ref(), &["forecast", &plan.name, "-o", "json"])
+        .await?;
+    ensure!(forecast.contains("other kinds of devices"), "{forecast}");
+
+    // The role of an earlier release.
+    let roles = kube::Api::<ClusterRole>::all(env.client());
+    let mut role = roles.get("drainplan-controller").await?;
+    role.rules
+        .get_or_insert_default()
+        .retain(|rule| rule.api_groups != Some(vec!["resource.k8s.io".to_owned()]));
+    roles.replace("drainplan-controller", &kube::api::PostParams::default(), &role).await?;
+    env.installation.kill_controller().await?;
+    controller.start().await?;
+    says(&plan, &["uses resource claims, so it is not known where it fits"]).await?;
+    ensure!(env.accepted()?.len() == 3, "evictions: {:#?}", env.evictions()?);
+    Ok(())
+}
+
+async fn a_second_profile_widens_the_plan_until_a_pod_finds_no_node(env: CaseEnv) -> Result<()> {
+    // No pod shows that this profile avoids a node.
+    let testbed = &env.installation.testbed;
+    let terms = json!({"nodeSelectorTerms": [{"matchFields": [{"key": "metadata.name", "operator": "NotIn", "values": [env.named("hidden")]}]}]});
+    let affinity = json!({"name": "NodeAffinity", "args": {"addedAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": terms}}});
+    let config = json!({"apiVersion": "kubescheduler.config.k8s.io/v1", "kind": "KubeSchedulerConfiguration",
+        "clientConnection": {"kubeconfig": testbed.dir().join("kube-scheduler.kubeconfig")}, "leaderElection": {"leaderElect": false},
+        "profiles": [{"schedulerName": "default-scheduler"}, {"schedulerName": "second", "pluginConfig": [affinity]}]});
+    let file = testbed.dir().join("profiles.json");
+    std::fs::write(&file, config.to_string())?;
+    testbed.component("stop", "kube-scheduler").await?;
+    let flag = format!("--config={}", file.display());
+    testbed
+        .run(&harness::in_repository("e2e/testbed"), &["start", testbed.name(), "kube-scheduler", &flag])
+        .await?;
+
+    let nodes = env.nodes(["a", "b", "c", "d", "e"], 1).await?;
+    create(
+        &env,
+        "objects.json",
+        vec![workload(&env, "Deployment", "train", 5, &json!({"schedulerName": "second"}))],
+    )
+    .await?;
+    env.namespace.all_ready("train", 5).await?;
+    env.nodes(["spare"], 3).await?;
+    let mut spec = all_at_once(&nodes);
+    spec["pace"]["awaitReplacements"] = json!(false);
+    let plan = env.plan("plan", spec).await?;
+    says(&plan, &["3 in maintenance", "waits for free capacity"]).await?;
+    env.namespace.all_ready("train", 5).await?;
+
+    env.nodes(["hidden"], 1).await?;
+    plan.shows("the fall back", TIMEOUT, |status| warns(status, "has found no node")).await?;
+    env.nodes(["large"], 110).await?;
+    env.namespace.all_ready("train", 5).await?;
+    says(&plan, &["4 in maintenance", &format!("waits until node {} is back", nodes[0])]).await?;
+    for node in &nodes {
+        plan.starts_maintenance(node, TIMEOUT).await?;
+        env.annotate_node(node, names::RELEASE, Some(&plan.name)).await?;
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
 }
 
 async fn two_plans_take_turns_with_devices(env: CaseEnv) -> Result<()> {

@@ -20,6 +20,7 @@ mod node_life;
 mod node_names;
 mod pace;
 mod pods;
+mod predictions;
 mod reasons;
 mod selector;
 mod shared;
@@ -50,6 +51,7 @@ pub use pods::{
     DaemonSetBudgets, Eviction, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Protected, Surge,
     Unbudgeted, WhenBlocked,
 };
+pub use predictions::Predictions;
 pub use reasons::{Finding, NodeReason, Outlook, Reason, RemedyKind, StallReason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenCordoned, WhenNone};
 pub use signals::NodeSignal;

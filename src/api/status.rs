@@ -7,6 +7,7 @@ use kube::KubeSchema;
 use serde::{Deserialize, Deserializer, Serialize};
 
 use super::deprecated::schema;
+use super::predictions::Predictions;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, NeedState,
     Needs, NodeCounts, NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind,
@@ -129,6 +130,9 @@ pub struct DrainPlanStatus {
     /// no more nodes.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub lost_canaries: Vec<String>,
+    /// Internal: whether pods with resource claims or another scheduler have found the room that their requests suggested.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub predictions: Option<Predictions>,
     /// Internal: up to 100 nodes that a repeating plan has maintained within the last 24 hours.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub maintained: Vec<MaintainedNode>,

@@ -18,7 +18,7 @@ use super::threads::Threads;
 use super::view::screen::Spinner;
 use crate::api::{DrainPlan, visible_line};
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes, only_plan};
-use crate::controller::transport::intermediaries;
+use crate::controller::transport::{devices, intermediaries};
 use crate::forecast::{
     Assumptions, Forecast, NodeForecast, NotChecked, Progress, Question, forecast_on, lay_over, new_plan,
     page, span,
@@ -147,6 +147,7 @@ pub(super) async fn load(source: &Source) -> anyhow::Result<(Cluster, Vec<DrainP
     match source {
         Source::Live(live) => {
             live.read_volumes(&mut cluster).await?;
+            cluster.set_devices(devices::read(&live.once()).await);
             cluster.set_intermediaries(intermediaries::read(&live.once()).await);
             let listed = Api::<DrainPlan>::all(live.once()).list(&ListParams::default()).await;
             // Without the controller, there are no other plans.

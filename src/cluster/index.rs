@@ -6,6 +6,7 @@ use std::sync::{Arc, OnceLock};
 use foldhash::{HashMap, HashSet};
 
 use super::avoiding_pods::AvoidingPods;
+use super::devices::KnownDevices;
 use super::interner::Interner;
 use super::list_progress::ListProgress;
 use super::node_indexes::NodeIndexes;
@@ -67,6 +68,7 @@ pub struct Cluster {
     /// Volumes, and the nodes that they are attached to.
     pub volumes: Volumes,
     intermediaries: Intermediaries,
+    pub(super) devices: Arc<KnownDevices>,
     pub(super) strings: Interner,
     pub(super) lists: ListProgress,
     /// Uids of pods that the API server does not find (404), while the watch still shows them.

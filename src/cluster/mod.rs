@@ -11,6 +11,7 @@
 //! | `files/` | fills a [`Cluster`] from YAML and JSON files |
 
 mod avoiding_pods;
+mod devices;
 mod drain_sign;
 mod files;
 mod index;
@@ -38,6 +39,7 @@ mod volumes;
 mod wire;
 mod workload;
 
+pub use devices::Devices;
 pub use drain_sign::DrainSign;
 pub use files::{
     Accept, FileError, Files, Manifest, Notes, manifests, only_plan, read_text, text_of, yaml_documents,
@@ -58,8 +60,8 @@ pub use pod::{
     Start,
 };
 pub use pod_indexes::PodsOfOwner;
-pub use resources::{Resources, quantity};
+pub use resources::{DEVICE_MARK, Resources, quantity};
 pub use startup::Startup;
 pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};
-pub use wire::{Kind, Watched, WireObject, go_duration, kinds, placement_of};
+pub use wire::{DeviceObjects, Kind, Watched, WireObject, go_duration, kinds, placement_of};
 pub use workload::{DaemonSet, Job, Ordinals, Scale, Surge, Workload, WorkloadKind};

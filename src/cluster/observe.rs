@@ -1,7 +1,10 @@
 //! Applies watch events, and objects from files, to a [`Cluster`].
 
+use std::sync::Arc;
+
 use foldhash::HashSet;
 
+use super::devices::{Devices, KnownDevices};
 use super::{
     BadObject, BudgetKey, Cluster, Intermediaries, Node, Object, ObjectKind, PodKey, Text, WireObject,
 };
@@ -23,6 +26,8 @@ pub enum ObjectEvent {
     Patched(WireObject),
     /// The webhooks or the autoscalers have changed.
     Intermediaries(Intermediaries),
+    /// ResourceSlices or ResourceClaims have changed.
+    Devices(Devices),
 }
 
 /// The object that an event was about.
@@ -79,11 +84,53 @@ impl Cluster {
                 self.set_intermediaries(intermediaries);
                 None
             }
+            ObjectEvent::Devices(devices) => {
+                self.set_devices(devices);
+                None
+            }
             ObjectEvent::Patched(object) => {
                 self.lists.patched_nodes.insert(object.meta().name.as_str().into());
                 self.observe(ObjectEvent::Applied(object))
             }
         }
+    }
+
+    /// Replaces the devices of all nodes and pods.
+    pub fn set_devices(&mut self, present: Devices) {
+        if present == self.devices.present {
+            return;
+        }
+        let mut of_owners = self.devices.of_owners.clone();
+        of_owners.retain(|uid, _| {
+            !present.of_nodes.is_empty()
+                && (self.workload(uid).is_some() || self.pods_of(uid).next().is_some())
+        });
+        of_owners.extend(self.pods().filter_map(|pod| {
+            let devices = present.of_pods.get(&pod.uid)?;
+            Some((pod.owner.as_ref()?.uid.clone(), devices.clone()))
+        }));
+        self.devices = Arc::new(KnownDevices { present, of_owners });
+        for node in self.nodes().filter_map(|node| self.devices.changed_node(node)).collect::<Vec<_>>() {
+            self.apply_node(node);
+        }
+        for pod in self.pods().filter_map(|pod| self.devices.changed_pod(pod)).collect::<Vec<_>>() {
+            self.apply_pod(pod);
+        }
+    }
+
+    /// Adds its devices to a node or a pod. The objects of a simulation bring theirs.
+    fn with_devices(&self, object: Object) -> Object {
+        let changed = match &object {
+            _ if self.devices.present.of_nodes.is_empty() => None,
+            Object::Node(node) if node.allocatable.devices().next().is_none() => {
+                self.devices.changed_node(node).map(Object::Node)
+            }
+            Object::Pod(pod) if !pod.has_counted_devices() => {
+                self.devices.changed_pod(pod).map(Arc::new).map(Object::Pod)
+            }
+            _ => None,
+        };
+        changed.unwrap_or(object)
     }
 
     /// Whether the first list of this kind is complete.
@@ -134,7 +181,7 @@ impl Cluster {
                 return observed;
             }
         };
-        let changed = match object {
+        let changed = match self.with_devices(object) {
             Object::Node(node) => {
                 let changed = self.node(&node.name).is_none_or(|old| !equal_except_version(old, &node));
                 self.apply_node(node);

@@ -273,6 +273,12 @@ impl Pod {
     pub fn unmarked_empty_dirs(&self) -> &[Text] {
         self.empty_dirs.get(usize::from(self.safe_empty_dirs)..).unwrap_or_default()
     }
+    /// Whether its requests include the devices of its resource claims.
+    #[must_use]
+    pub fn has_counted_devices(&self) -> bool {
+        self.placement.as_ref().is_some_and(|placement| placement.requests.devices().next().is_some())
+    }
+
     /// Returns its priority for the scheduler.
     #[must_use]
     pub fn priority(&self) -> i32 {

@@ -3,6 +3,9 @@
 use super::Text;
 use super::labels::value_of;
 
+/// Follows the driver in the name of a kind of device. No resource of Kubernetes has this character.
+pub const DEVICE_MARK: char = '#';
+
 /// Amounts by the name of the resource, such as `cpu`, in thousandths.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Default)]
 pub struct Resources(Box<[(Text, i64)]>);
@@ -24,6 +27,22 @@ impl Resources {
     /// Returns all amounts, by name.
     pub fn iter(&self) -> impl Iterator<Item = (&Text, i64)> {
         self.0.iter().map(|(name, amount)| (name, *amount))
+    }
+
+    /// Returns the amounts of devices.
+    pub fn devices(&self) -> impl Iterator<Item = (&Text, i64)> {
+        self.iter().filter(|(name, _)| name.contains(DEVICE_MARK))
+    }
+
+    /// Returns the amounts with these devices instead of their own, unless that changes nothing.
+    #[must_use]
+    pub fn with_devices(&self, devices: Option<&Self>) -> Option<Self> {
+        let devices = || devices.into_iter().flat_map(Self::iter);
+        if self.devices().eq(devices()) {
+            return None;
+        }
+        let others = self.iter().filter(|(name, _)| !name.contains(DEVICE_MARK));
+        Some(Self::new(others.chain(devices()).map(|(name, amount)| (name.clone(), amount))))
     }
 
     /// Whether there are no amounts.

@@ -23,6 +23,8 @@ use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, W
 /// the simulation of a large cluster fast. It also adds about six times its length to each node.
 const DECISION_PER_POD: Duration = Duration::from_micros(50);
 const DECISION: RangeInclusive<Duration> = Duration::from_millis(10)..=Duration::from_millis(200);
+/// Taints follow the searches, and a window may close meanwhile.
+const MAX_SEARCH_PAUSE: SignedDuration = SignedDuration::from_secs(3);
 /// How long a maintenance takes if none was seen.
 const MAINTENANCE: Duration = Duration::from_mins(5);
 /// A plan whose status has not changed for so long, although a window is open and its pauses are over, does not end.
@@ -201,6 +203,7 @@ fn world(question: &Question, cluster: Cluster) -> World {
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
     let settings = Settings {
         lookahead: 0,
+        search_pause: search_pause(question),
         listed_done: 0,
         assumes_checks_pass: true,
         rehearses: false,
@@ -231,6 +234,16 @@ fn world(question: &Question, cluster: Cluster) -> World {
     }
     world.add_process();
     world
+}
+
+/// Returns a hundredth of the shortest maintenance. A node starts at most so much later than in the controller.
+fn search_pause(question: &Question) -> SignedDuration {
+    let going_on = question
+        .plans
+        .iter()
+        .filter(|plan| plan.status.as_ref().is_none_or(|status| status.finished_at.is_none()));
+    let shortest = going_on.map(|plan| maintenance(plan, question).map(|setup| setup.takes)).min().flatten();
+    SignedDuration::try_from(shortest.unwrap_or_default() / 100).unwrap_or_default().min(MAX_SEARCH_PAUSE)
 }
 
 /// Whether the plan does not start before a person corrects it, or before its nodes change. Windows still change its status.

@@ -8,7 +8,7 @@ use super::course::Course;
 use crate::api::{DrainPlan, JobStep, Reason, condition};
 use crate::cluster::{Cluster, Pod, Unmodelled};
 use crate::planner::selects;
-use crate::scheduler::unmodelled;
+use crate::scheduler::{is_predictable, unmodelled};
 
 /// Something that the forecast ignores. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -50,6 +50,12 @@ type Gap = (&'static str, &'static str, &'static str);
 
 fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
     let unknown = unmodelled(cluster, pod).filter(|what| *what != Unmodelled::UnknownVolume);
+    let is_counted = pod.has_counted_devices() && is_predictable(cluster, pod);
+    let other_kinds = (
+        "ResourceClaims",
+        "may accept other kinds of devices than it has now",
+        "may accept other kinds of devices than they have now",
+    );
     // This is said even if no volume at all is known.
     let lacks_volume = pod.lasting_claims().any(|claim| cluster.volumes.of_claim(&claim).is_none());
     let finalizers = ("Finalizers", "has finalizers", "have finalizers");
@@ -62,7 +68,7 @@ fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
     );
     let is_failing = pod.node.is_some() && !pod.ready && !pod.terminating();
     unknown
-        .map(Unmodelled::words)
+        .map(|what| if is_counted { other_kinds } else { what.words() })
         .into_iter()
         .chain(is_failing.then_some(failing))
         .chain(lacks_volume.then_some(Unmodelled::UnknownVolume.words()))

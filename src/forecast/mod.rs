@@ -104,12 +104,23 @@ pub fn forecast_on(
             .cloned(),
     );
     first(&answer);
-    let mut trials = Trials::new(question, plan, workers);
+    let mut trials = Trials::new(question, plan, &course, workers);
     trials.prepare([pace::trials(plan, &course), faster::trials(question, &course)].concat());
+    // The pace saves most, so it gets its trials before the budgets do.
+    for trial in pace::trials(plan, &course) {
+        trials.get(&trial);
+    }
     let budgets = faster::changes(question, &course, &mut trials).into_iter().map(report::budget).collect();
     let pace::Advice { faster_by, enough_nodes, cordon_limit } =
         pace::advice(question, plan, &course, &mut trials);
-    Ok(Forecast { budgets, faster_by, enough_nodes, cordon_limit, ..answer })
+    Ok(Forecast {
+        budgets,
+        faster_by,
+        enough_nodes,
+        cordon_limit,
+        advice_stopped_early: trials.has_stopped,
+        ..answer
+    })
 }
 
 type Simulated = Result<Course, Limit>;

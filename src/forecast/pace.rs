@@ -14,8 +14,6 @@ use crate::planner::CordonedNode;
 const MANY: usize = 50;
 /// A saving is named if it is at least this share of the time, in percent.
 const WORTH_PERCENT: i64 = 2;
-/// In a larger cluster the smallest number of nodes that is enough is not searched for: each try is a simulation.
-const MAX_SEARCHED_PODS: usize = 2_000;
 const FASTEST: &str = "pace.order: Fastest";
 
 /// What to change, and what not.
@@ -26,7 +24,7 @@ pub struct Advice {
     pub cordon_limit: Option<usize>,
 }
 
-/// Returns the trials that [`advice`] will probably begin with, the longest one first.
+/// Returns the trials that [`advice`] will probably begin with.
 pub fn trials(plan: &DrainPlan, course: &Course) -> Vec<Trial> {
     let total = course.nodes.len();
     if total <= 1 || course.ended_at.is_none() {
@@ -34,7 +32,7 @@ pub fn trials(plan: &DrainPlan, course: &Course) -> Vec<Trial> {
     }
     let limit = plan.spec.max_concurrent_nodes(total);
     let is_limited = may_take_more(plan) && limit < total && course.most_nodes >= limit;
-    let nodes = [is_limited.then(|| many(limit)), (!plan.spec.is_fastest()).then_some(limit)];
+    let nodes = [(!plan.spec.is_fastest()).then_some(limit), is_limited.then(|| many(limit))];
     nodes.into_iter().flatten().map(Trial::Fastest).collect()
 }
 
@@ -72,7 +70,7 @@ pub fn advice(
     if let Some(own) = saving(fastest).filter(is_as_fast) {
         (fewer, nodes, seconds) = (0, fastest.most_nodes, own);
     }
-    while nodes > fewer + 1 && question.cluster.pod_count_of_all() <= MAX_SEARCHED_PODS {
+    while nodes > fewer + 1 && !trials.has_stopped {
         let middle = fewer.midpoint(nodes);
         if !trials.has(&Trial::Fastest(middle)) {
             trials.prepare(next_middles(fewer, nodes, trials.at_once()));

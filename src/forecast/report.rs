@@ -42,6 +42,9 @@ pub struct Forecast {
     /// The limit `--max-cordoned-nodes` of the controller, if it keeps the plan from taking more nodes at once.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub cordon_limit: Option<usize>,
+    /// Whether changes were not tried, because their simulations take too long.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub advice_stopped_early: bool,
     pub no_room_for: Vec<NoRoom>,
     /// The risks that the plan takes in order to go on.
     pub warnings: Vec<PlanWarning>,
@@ -84,7 +87,8 @@ impl Forecast {
             _ => format!("In the fastest order, more than {nodes} nodes at once gain nothing."),
         });
         let limit = self.cordon_limit.map(|limit| format!("The controller's flag --max-cordoned-nodes allows {limit}, so more nodes at once need a higher limit."));
-        let sentences: Vec<String> = faster.chain(enough).chain(limit).collect();
+        let stopped = self.advice_stopped_early.then(|| "The search for advice has stopped early, because its simulations take long. To try a change, forecast the changed plan, or a changed PDB with --with.".to_owned());
+        let sentences: Vec<String> = faster.chain(enough).chain(limit).chain(stopped).collect();
         (!sentences.is_empty()).then(|| sentences.join(" "))
     }
 
@@ -254,6 +258,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         faster_by: Vec::new(),
         enough_nodes: None,
         cordon_limit: None,
+        advice_stopped_early: false,
         no_room_for: course
             .without_room
             .into_iter()

@@ -10,6 +10,11 @@ use crate::api::words::count;
 use crate::api::{DrainPlan, IntOrPercent, NodeOrder, NodePhase};
 use crate::cluster::Pdb;
 
+/// No trial begins after so much work, which takes about ten seconds of a core. See [`Trials::work_of`].
+pub const MAX_WORK: usize = 600_000;
+/// A decision costs as much without any node in progress as these nodes add.
+const BASE_NODES: usize = 20;
+
 /// A change that may save time.
 #[derive(Debug, Clone, PartialEq)]
 pub enum Trial {
@@ -52,13 +57,30 @@ pub struct Trials<'a, W> {
     question: &'a Question,
     plan: &'a DrainPlan,
     workers: &'a W,
+    /// How many nodes the plan has, and how many nodes and pods it moves.
+    nodes: usize,
+    pub objects: usize,
     /// A trial has no summary if its simulation has met a limit.
     results: Vec<(Trial, Option<Summary>)>,
+    /// The trials whose results were used. Only their work counts, so that the advice does not depend on the workers.
+    used: Vec<Trial>,
+    /// Whether a trial was left out for its cost.
+    pub has_stopped: bool,
 }
 
 impl<'a, W: Workers> Trials<'a, W> {
-    pub fn new(question: &'a Question, plan: &'a DrainPlan, workers: &'a W) -> Self {
-        Self { question, plan, workers, results: Vec::new() }
+    pub fn new(question: &'a Question, plan: &'a DrainPlan, course: &Course, workers: &'a W) -> Self {
+        let objects = course.nodes.keys().map(|node| 1 + question.cluster.pod_count(node)).sum();
+        Self {
+            question,
+            plan,
+            workers,
+            nodes: course.nodes.len(),
+            objects,
+            results: Vec::new(),
+            used: Vec::new(),
+            has_stopped: false,
+        }
     }
 
     /// Returns how many trials run at once.
@@ -67,7 +89,13 @@ impl<'a, W: Workers> Trials<'a, W> {
     }
 
     /// Runs trials together whose results will probably be needed. A single worker gains nothing by such a guess.
-    pub fn prepare(&mut self, trials: Vec<Trial>) {
+    pub fn prepare(&mut self, mut trials: Vec<Trial>) {
+        let mut work = self.work();
+        trials.retain(|trial| {
+            let may_begin = work < MAX_WORK;
+            work = work.saturating_add(self.work_of(trial));
+            may_begin
+        });
         if self.at_once() > 1 {
             self.run(trials);
         }
@@ -80,8 +108,28 @@ impl<'a, W: Workers> Trials<'a, W> {
 
     /// Returns the result of a trial, and runs it first if necessary.
     pub fn get(&mut self, trial: &Trial) -> Option<Summary> {
+        if !self.used.contains(trial) {
+            if self.work() >= MAX_WORK {
+                self.has_stopped = true;
+                return None;
+            }
+            self.used.push(trial.clone());
+        }
         self.run(vec![trial.clone()]);
         self.results.iter().find(|(known, _)| known == trial)?.1
+    }
+
+    fn work(&self) -> usize {
+        self.used.iter().map(|trial| self.work_of(trial)).fold(0, usize::saturating_add)
+    }
+
+    /// Each pod and each node causes some decisions, and each decision looks at the nodes in progress.
+    fn work_of(&self, trial: &Trial) -> usize {
+        let at_once = match trial {
+            Trial::Fastest(nodes) => *nodes,
+            Trial::Budget(_) => self.plan.spec.max_concurrent_nodes(self.nodes),
+        };
+        self.objects.saturating_mul(BASE_NODES + at_once.min(self.nodes))
     }
 
     fn run(&mut self, mut trials: Vec<Trial>) {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::context::Context;
 use super::draft::{PlanDraft, Stall};
 use super::gates::health::NodeHealth;
-use super::gates::{canary, check_queries, checks, control_plane, window};
+use super::gates::{canary, check_queries, checks, control_plane, predictions, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
     in_progress, job_requests, jobs, late_failure, not_back, plan_end, preflight, rehearsal, release, start,
@@ -93,6 +93,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     canary::observe(draft, ctx);
     moved_owners::update(draft, ctx);
     moved_owners::wake_when_available(draft, ctx);
+    predictions::observe(draft, ctx);
     surge::update(draft, ctx);
     draft.health = NodeHealth::of(ctx.cluster, &draft.state, &draft.plan.spec);
     if !plan_end::end_early(draft, ctx) && draft.stalled.is_none() {

@@ -74,6 +74,9 @@ pub struct Settings {
     pub thresholds: Thresholds,
     /// How many pending nodes a decision checks beyond the first ones in order.
     pub lookahead: usize,
+    /// How long a plan with nodes in progress pauses after it has found no node to start. The controller never pauses. A forecast does,
+    /// because these searches take most of its time.
+    pub search_pause: SignedDuration,
     /// How many pending nodes get the taint that keeps new pods away; at least twice as many as may be in progress.
     pub upcoming: usize,
     /// How many nodes that are done a status lists. It has the names of the others.
@@ -105,6 +108,7 @@ impl Default for Settings {
         Self {
             thresholds: Thresholds::default(),
             lookahead: 50,
+            search_pause: SignedDuration::ZERO,
             upcoming: 10,
             listed_done: 100,
             max_cordoned_nodes,

@@ -34,5 +34,5 @@ pub use neighbours::{Moves, Scene};
 pub use reach::{Reach, is_tied_to};
 pub use replacements::without_other_node;
 pub use shortage::{Lack, Scarce, Shortage};
-pub use unknown::unmodelled;
+pub use unknown::{is_predictable, unmodelled};
 pub use vacancies::{Loads, Vacancies};

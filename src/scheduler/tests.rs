@@ -186,6 +186,7 @@ fn names_what_it_does_not_know() {
     for (spec, expected) in [
         (json!({"schedulerName": "default-scheduler", "hostNetwork": true}), None),
         (json!({"schedulerName": "volcano"}), Some(Unmodelled::OtherScheduler)),
+        (json!({"schedulerName": "volcano", "schedulingGroup": {}}), Some(Unmodelled::Group)),
         (json!({"resourceClaims": [{"name": "gpu"}]}), Some(Unmodelled::ResourceClaims)),
         (requests("example.com/gpu"), Some(Unmodelled::Devices)),
         (requests("example.com/plugin"), None),
@@ -221,4 +222,18 @@ fn in_tree_disks_count_for_their_csi_driver() {
     ]);
     let drivers: Vec<_> = cluster.volumes.persistent().map(|volume| volume.driver.as_deref()).collect();
     assert_eq!(drivers, [Some("ebs.csi.aws.com"); 2]);
+}
+
+#[test]
+fn a_label_or_an_annotation_makes_a_gang() {
+    for metadata in [
+        json!({"labels": {"scheduling.x-k8s.io/pod-group": "a"}}),
+        json!({"annotations": {"scheduling.k8s.io/group-name": "a"}}),
+    ] {
+        let pod = json!({"metadata": metadata, "spec": {"schedulerName": "other"}});
+        assert_eq!(
+            crate::cluster::placement_of(&pod.to_string()).unwrap().unmodelled,
+            Some(Unmodelled::Group)
+        );
+    }
 }

@@ -9,9 +9,25 @@ use crate::cluster::{Cluster, Node, Pod, PodKey, Unmodelled};
 #[must_use]
 pub fn unmodelled(cluster: &Cluster, pod: &Pod) -> Option<Unmodelled> {
     let of_spec = pod.placement.as_ref().and_then(|placement| placement.unmodelled);
-    of_spec
-        .or_else(|| uses_devices(cluster, pod).then_some(Unmodelled::Devices))
-        .or_else(|| pod.claim_keys().find_map(|claim| of_claim(cluster, pod, &claim)))
+    of_spec.or_else(|| beyond_spec(cluster, pod))
+}
+
+/// Whether the model can tell where an unmodelled pod probably fits: it only has another scheduler, or claims whose devices are counted.
+#[must_use]
+pub fn is_predictable(cluster: &Cluster, pod: &Pod) -> bool {
+    let by_spec = match pod.placement.as_ref().and_then(|placement| placement.unmodelled) {
+        Some(Unmodelled::OtherScheduler) => true,
+        Some(Unmodelled::ResourceClaims) => pod.has_counted_devices(),
+        _ => false,
+    };
+    by_spec && beyond_spec(cluster, pod).is_none()
+}
+
+fn beyond_spec(cluster: &Cluster, pod: &Pod) -> Option<Unmodelled> {
+    if uses_devices(cluster, pod) {
+        return Some(Unmodelled::Devices);
+    }
+    pod.claim_keys().find_map(|claim| of_claim(cluster, pod, &claim))
 }
 
 /// Whether a pod requests an extended resource that its node does not have; without a node, that no node has. Such a pod gets a

@@ -9,8 +9,8 @@ use super::fit::{Fit, Misfit};
 use super::load::{Load, Rank};
 use super::neighbours::{Moves, Scene};
 use super::reach::{ANYWHERE, Reach};
-use super::shortage::{Lack, Room, Scarce, Shortage};
-use crate::cluster::{Cluster, Node, Pod, Resources, Text};
+use super::shortage::{Lack, Room, Shortage};
+use crate::cluster::{Cluster, Node, Placement, Pod, Resources, Text};
 
 /// Checking a pod against other orders of arrival costs a look at each node and at each pod that moves. There are so many looks.
 const MAX_LOOKS: usize = 100_000;
@@ -143,6 +143,12 @@ impl<'a> Vacancies<'a> {
         }
     }
 
+    /// Whether a pod that has left its node has found another.
+    #[must_use]
+    pub fn has_placed(&self, pod: &Pod) -> bool {
+        self.moves.get(&pod.uid).is_some_and(Option::is_some)
+    }
+
     /// Takes a node away. Returns the pods that have to find a node again, with the one that they had.
     fn close(&mut self, node: &Node, pods: &[Arc<Pod>]) -> Vec<(Arc<Pod>, usize)> {
         let index = self.entry_of(node).map(|(_, index)| index);
@@ -163,10 +169,40 @@ impl<'a> Vacancies<'a> {
         // The largest pod is the first of the unlike ones, and mostly the answer.
         let largest = self.placed.values().next_back().map(|(pod, _)| pod);
         let others = std::iter::once_with(|| self.unlike_pods().take(checked).skip(1)).flatten();
-        largest.into_iter().chain(others).find_map(|pod| {
-            let scarce = self.scarce(pod).filter(|_| self.fits_later(pod))?;
-            Some(Shortage { pod: Arc::clone(pod), lack: Lack::Resource(scarce) })
-        })
+        // Where a pod has room whatever arrives, a smaller one has room too.
+        let mut safe: Vec<&Arc<Pod>> = Vec::new();
+        for pod in largest.into_iter().chain(others) {
+            if safe.iter().any(|other| is_at_most(pod, other) && self.group(pod) == self.group(other)) {
+                continue;
+            }
+            let fit = self.fit(pod);
+            // The roomiest nodes come first, so a large cluster is seldom read to its end.
+            let mut tight = requests(pod)
+                .filter_map(|(name, size)| {
+                    Some((name, self.room(&fit, pod, (name, size), self.arriving.used(name))?))
+                })
+                .peekable();
+            if tight.peek().is_none() {
+                safe.push(pod);
+            } else if let Some((name, room)) = tight.find(|(_, room)| !room.keeps_a_gap())
+                && self.fits_later(pod)
+            {
+                return Some(Shortage { pod: Arc::clone(pod), lack: Lack::Resource(room.amounts(name)) });
+            }
+        }
+        None
+    }
+
+    /// Returns what pods share that can use the same nodes.
+    fn group<'p>(&self, pod: &'p Pod) -> (Reach<'a>, Option<&'p Text>) {
+        let placement = pod.placement.as_deref().unwrap_or(&ANYWHERE);
+        let has_neighbours = !placement.near.is_empty()
+            || !placement.apart.is_empty()
+            || !placement.spread.is_empty()
+            || self.cluster.pods_that_may_avoid(&pod.namespace).next().is_some();
+        // Affinity and spread depend on labels, which the pods of an owner share.
+        let owner = if has_neighbours { pod.owner.as_ref() } else { None };
+        (Reach::of(self.cluster, pod), owner.map(|owner| &owner.uid))
     }
 
     /// Returns one of each kind of the placed pods. Of those that can use the same nodes the largest comes first, and all such
@@ -176,29 +212,13 @@ impl<'a> Vacancies<'a> {
         let mut unlike = Vec::new();
         for (pod, _) in self.placed.values().rev() {
             let placement = pod.placement.as_deref().unwrap_or(&ANYWHERE);
-            let has_neighbours = !placement.near.is_empty()
-                || !placement.apart.is_empty()
-                || !placement.spread.is_empty()
-                || self.cluster.pods_that_may_avoid(&pod.namespace).next().is_some();
-            // Affinity and spread depend on labels, which the pods of an owner share.
-            let owner = pod.owner.as_ref().filter(|_| has_neighbours).map(|owner| &owner.uid);
-            let seen = requests.entry((Reach::of(self.cluster, pod), owner)).or_default();
+            let seen = requests.entry(self.group(pod)).or_default();
             if seen.insert(&placement.requests) {
                 unlike.push((seen.len(), pod));
             }
         }
         unlike.sort_by_key(|(place, _)| *place);
         unlike.into_iter().map(|(_, pod)| pod)
-    }
-
-    /// Returns a resource of which no gap may be left for a pod, if the other pods spread badly over the nodes that it can use.
-    fn scarce(&self, pod: &Pod) -> Option<Scarce> {
-        let fit = self.fit(pod);
-        requests(pod).find_map(|(name, size)| {
-            // The roomiest nodes come first, so a large cluster is seldom read to its end.
-            let room = self.room(&fit, pod, (name, size), self.arriving.used(name))?;
-            (!room.keeps_a_gap()).then(|| room.amounts(name))
-        })
     }
 
     /// Returns why a pod has found no node. It is one of the `arriving` ones.
@@ -263,6 +283,15 @@ impl<'a> Vacancies<'a> {
     }
 
     fn fits_later(&self, pod: &Pod) -> bool {
+        // A machine that reboots lists no devices, and the pod may accept other kinds than it has now.
+        if let Some(placement) = pod.placement.as_deref()
+            && let Some(requests) = placement.requests.with_devices(None)
+        {
+            return self.fits_later(&Pod {
+                placement: Some(Arc::new(Placement { requests, ..placement.clone() })),
+                ..pod.clone()
+            });
+        }
         let fit = self.fit(pod);
         self.returning.iter().any(|(node, load)| fit.misfit(node, load).is_none())
     }
@@ -330,4 +359,9 @@ fn requests(pod: &Pod) -> impl Iterator<Item = (&Text, i128)> {
 
 fn request(pod: &Pod, resource: &str) -> i128 {
     pod.placement.as_ref().map_or(0, |placement| placement.requests.amount(resource).into())
+}
+
+/// Whether a pod requests no more of any resource than another one.
+fn is_at_most(pod: &Pod, other: &Pod) -> bool {
+    requests(pod).all(|(name, size)| size <= request(other, name))
 }

@@ -38,6 +38,7 @@ fn forecast() -> Forecast {
     };
     Forecast {
         cordon_limit: None,
+        advice_stopped_early: false,
         plan: "kernel".to_owned(),
         now: at(-60),
         starts_at: Some(at(0)),

@@ -26,6 +26,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
+use super::wire::DeviceObjects;
 use super::{Cluster, ObjectEvent, ObjectKind, Text, WireObject};
 use crate::api::DrainPlan;
 use custom_resources::CustomResources;
@@ -45,6 +46,7 @@ const MAX_NAMED: usize = 20;
 pub struct Files {
     cluster: Cluster,
     custom: CustomResources,
+    devices: DeviceObjects,
     notes: Notes,
     /// The file and the uid of each budget, by namespace and name.
     budgets: BTreeMap<(String, String), (String, Option<String>)>,
@@ -123,11 +125,12 @@ impl Files {
     /// Returns the cluster that the files describe.
     #[must_use]
     pub fn finish(self) -> (Cluster, Notes) {
-        let Self { mut cluster, custom, notes, .. } = self;
+        let Self { mut cluster, custom, devices, notes, .. } = self;
         for kind in ObjectKind::ALL {
             cluster.observe(ObjectEvent::ListCompleted(kind));
         }
         custom.record_scales(&mut cluster);
+        cluster.set_devices(devices.count());
         cluster.mark_owners_incomplete();
         if lacks_nodes(&cluster) {
             cluster.mark_nodes_incomplete();
@@ -154,6 +157,8 @@ impl Files {
         }
         if *kind == "DrainPlan" && api_version.starts_with("drainplan.dev/") {
             self.notes.plans.push(object.value()?.to_string());
+        } else if *api_version == DeviceObjects::API_VERSION && DeviceObjects::KINDS.contains(kind) {
+            self.devices.apply(kind, &object.value()?);
         } else if !self
             .custom
             .add(api_version, kind, json)

@@ -21,6 +21,16 @@ pub(super) const MIRROR: &str = "kubernetes.io/config.mirror";
 pub(super) const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 /// Read by the cluster autoscaler: names of volumes, with commas.
 pub(super) const SAFE_VOLUMES: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes";
+/// The labels and annotations that put a pod into a gang of Volcano, KAI, YuniKorn, Koordinator, Kueue or the coscheduling plugin.
+pub(super) const GANGS: [&str; 7] = [
+    "scheduling.k8s.io/group-name",
+    "pod-group-name",
+    "yunikorn.apache.org/task-group-name",
+    "gang.scheduling.koordinator.sh/name",
+    "kueue.x-k8s.io/pod-group-name",
+    "scheduling.x-k8s.io/pod-group",
+    "pod-group.scheduling.sigs.k8s.io/name",
+];
 /// The prefix of the annotations that drainplan writes.
 pub(super) const OURS: &str = "drainplan.dev/";
 
@@ -143,7 +153,8 @@ impl<'de> Deserialize<'de> for Annotations {
                         names::SCALE_DOWN_DISABLED,
                         names::DELETION_COST,
                     ];
-                    if read.contains(&key.as_str()) || key.starts_with(OURS) {
+                    if read.contains(&key.as_str()) || GANGS.contains(&key.as_str()) || key.starts_with(OURS)
+                    {
                         found.kept.insert(key, map.next_value()?);
                     } else {
                         map.next_value::<IgnoredAny>()?;

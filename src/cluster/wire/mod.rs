@@ -11,6 +11,7 @@
 //! | `k8s-openapi`, one bad object does not stop the others | 52 s | 177 MiB | 321 µs |
 //! | `k8s-openapi` in `kube`'s `DeserializeGuard` | 95 s | 171 MiB | 949 µs |
 
+mod devices;
 pub mod go_duration;
 mod lifecycle;
 mod meta;
@@ -25,6 +26,7 @@ mod volumes;
 mod watched;
 mod workload;
 
+pub use devices::DeviceObjects;
 pub(super) use meta::uid_or_name;
 pub use object::{WireObject, placement_of};
 pub(crate) use selector::{label_problem, selector_of};

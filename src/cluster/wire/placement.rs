@@ -129,7 +129,7 @@ impl Wanted<'_> {
             ports: self.ports,
             priority: self.priority,
             never_preempts: self.never_preempts,
-            unmodelled: self.unmodelled.or(compares.then_some(Unmodelled::ComparingToleration)),
+            unmodelled: if compares { Some(Unmodelled::ComparingToleration) } else { self.unmodelled },
             labels: selected,
             terms: nodes.required.read(interner),
             tolerations: self.tolerations.iter().map(|toleration| toleration.read(interner)).collect(),

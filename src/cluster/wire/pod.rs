@@ -15,7 +15,7 @@ use crate::cluster::{
 
 use super::go_duration;
 use super::lifecycle::{Probe, short_seconds};
-use super::meta::{Condition, MIRROR, Meta, SAFE_TO_EVICT, SAFE_VOLUMES, condition, or_default, time};
+use super::meta::{Condition, GANGS, MIRROR, Meta, SAFE_TO_EVICT, SAFE_VOLUMES, condition, or_default, time};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, host_ports, requests};
 
@@ -108,16 +108,23 @@ impl Spec {
         self.init_containers.iter().chain(&self.containers)
     }
 
-    fn unmodelled(&self) -> Option<Unmodelled> {
+    /// The two features that a plan can predict come last, so that they hide no other.
+    fn unmodelled(&self, metadata: &Meta) -> Option<Unmodelled> {
+        let has_other_scheduler = !matches!(self.scheduler_name.as_str(), "" | "default-scheduler");
+        let has_claims = !self.resource_claims.is_empty();
+        let is_in_gang = (has_other_scheduler || has_claims)
+            && GANGS.iter().any(|key| {
+                metadata.labels.contains_key(*key) || metadata.annotations.kept.contains_key(*key)
+            });
         let needs_feature = (self.host_network && self.host_users == Some(false))
             || self.all_containers().any(ContainerSpec::needs_node_feature);
         let features = [
-            (!matches!(self.scheduler_name.as_str(), "" | "default-scheduler"), Unmodelled::OtherScheduler),
-            (!self.resource_claims.is_empty(), Unmodelled::ResourceClaims),
             (!self.scheduling_gates.is_empty(), Unmodelled::Gates),
-            (self.scheduling_group.is_some(), Unmodelled::Group),
+            (self.scheduling_group.is_some() || is_in_gang, Unmodelled::Group),
             (self.volumes.iter().any(Volume::is_disk), Unmodelled::InlineDisk),
             (needs_feature, Unmodelled::NodeFeature),
+            (has_claims, Unmodelled::ResourceClaims),
+            (has_other_scheduler, Unmodelled::OtherScheduler),
         ];
         features.into_iter().find_map(|(is_used, feature)| is_used.then_some(feature))
     }
@@ -250,7 +257,7 @@ impl WirePod {
                 ports: host_ports(&spec.containers, &spec.init_containers, interner),
                 priority: spec.priority,
                 never_preempts: spec.preemption_policy == "Never",
-                unmodelled: spec.unmodelled(),
+                unmodelled: spec.unmodelled(&metadata),
                 node_selector: spec.node_selector,
                 affinity: spec.affinity,
                 tolerations: &spec.tolerations,

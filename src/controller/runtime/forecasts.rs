@@ -35,6 +35,8 @@ pub type Courses = HashMap<String, ExpectedCourse>;
 pub struct Forecaster {
     settings: Settings,
     running: Option<oneshot::Receiver<(Courses, Duration)>>,
+    /// The same courses with their hints, which follow the result of `running`.
+    with_hints: Option<oneshot::Receiver<(Courses, Duration)>>,
     next: Instant,
     /// How long the youngest run had lasted when the last simulation began.
     youngest_run: Duration,
@@ -47,6 +49,7 @@ impl Forecaster {
         Self {
             settings,
             running: None,
+            with_hints: None,
             next: Instant::now(),
             youngest_run: Duration::MAX,
             compared: HashMap::default(),
@@ -91,13 +94,22 @@ impl Forecaster {
                 ..Assumptions::default()
             },
         };
-        let simulate = move |plan| {
+        let (hinted, with_hints) = oneshot::channel();
+        self.with_hints = (!compared.is_empty()).then_some(with_hints);
+        let mut simulate = move |plan, compares| {
             question.plan = plan;
-            course_within(&question, MAX_DURATION, compared.contains(&question.plan))
+            course_within(&question, MAX_DURATION, compares)
+        };
+        let work = move || {
+            let again = asked.iter().filter(|(_, name)| compared.contains(name)).cloned().collect();
+            let (mut courses, took) = simulate_each(asked, |plan| simulate(plan, false));
+            drop(done.send((courses.clone(), took)));
+            courses.extend(simulate_each(again, |plan| simulate(plan, true)).0);
+            drop(hinted.send((courses, took)));
         };
         // A thread of its own does not keep the process from ending, as a task of the runtime would.
         let thread = std::thread::Builder::new().name("forecast".to_owned());
-        if let Err(error) = thread.spawn(move || drop(done.send(simulate_each(asked, simulate)))) {
+        if let Err(error) = thread.spawn(work) {
             tracing::warn!(%error, "cannot start a thread for the forecast; plans go on without an ETA");
         }
     }
@@ -121,7 +133,7 @@ impl Forecaster {
     pub async fn result(&mut self) -> Courses {
         let Some(running) = &mut self.running else { return std::future::pending().await };
         let (courses, took) = running.await.unwrap_or_default();
-        self.running = None;
+        self.running = self.with_hints.take();
         // A young run shows how long its pods and nodes take, which the last simulation had to guess.
         let pause = (took * PAUSE_FACTOR).min(MAX_PAUSE).min(self.youngest_run.saturating_add(took));
         self.next = self.next.max(Instant::now() + pause);
@@ -186,7 +198,7 @@ mod tests {
         let plan = json!({
             "apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "p", "uid": "p"},
             "spec": {"nodes": {"names": ["a"]}, "afterDrain": {"then": "Uncordon"}, "suspend": suspend},
-            "status": {"phase": "Running"},
+            "status": {"phase": "Running", "nodeCounts": NodeCounts { total: 3, pending: 2, ..NodeCounts::default() }},
         });
         serde_json::from_value(plan).unwrap()
     }
@@ -229,8 +241,6 @@ mod tests {
     fn each_run_by_name_is_simulated_once_in_the_fastest_order() {
         let compares = |forecaster: &mut Forecaster, change: serde_json::Value| {
             let mut plan = json!(plan(false));
-            let nodes = NodeCounts { total: 3, pending: 2, ..NodeCounts::default() };
-            json_patch::merge(&mut plan, &json!({"status": {"nodeCounts": nodes}}));
             json_patch::merge(&mut plan, &change);
             forecaster.take_comparisons(&[Arc::new(serde_json::from_value(plan).unwrap())]).contains("p")
         };
@@ -247,6 +257,13 @@ mod tests {
         let rounds = [1, 1, 2, 2].map(|run| compares(&mut forecaster, json!({"status": {"run": run}})));
         assert_eq!(rounds, [true, false, true, false]);
         assert!(forecaster.take_comparisons(&[]).is_empty() && forecaster.compared.is_empty());
+    }
+
+    #[tokio::test]
+    async fn the_first_eta_comes_before_the_hint() {
+        let mut forecaster = started(Cluster::new(), false, false);
+        assert!(forecaster.result().await.contains_key("p") && forecaster.running.is_some());
+        assert!(forecaster.result().await.contains_key("p") && forecaster.running.is_none());
     }
 
     #[test]

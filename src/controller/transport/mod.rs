@@ -6,6 +6,7 @@
 
 pub(super) mod call;
 pub mod connection;
+pub(crate) mod devices;
 #[cfg(test)]
 pub(super) mod fake;
 pub(crate) mod intermediaries;

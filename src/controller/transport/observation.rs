@@ -7,7 +7,7 @@ use kube::core::DeserializeGuard;
 use kube::runtime::watcher::Event;
 
 use crate::api::DrainPlan;
-use crate::cluster::{Intermediaries, ObjectEvent, ObjectKind};
+use crate::cluster::{Devices, Intermediaries, ObjectEvent, ObjectKind};
 use crate::controller::process::metrics::{Metrics, PLAN_KIND};
 use crate::planner::UnreadablePlan;
 use crate::reconciler::{Now, ObservedPlan, PlanChange, Reconciler};
@@ -20,6 +20,7 @@ pub enum Observation {
     },
     Plan(Box<Event<DeserializeGuard<DrainPlan>>>),
     Intermediaries(Intermediaries),
+    Devices(Devices),
     /// The watch of this kind may miss changes from now on.
     WatchInterrupted(&'static str),
     /// The observations before this one contain all changes that the watch of this kind had missed.
@@ -34,7 +35,10 @@ impl Observation {
                 matches!(**event, ObjectEvent::ListCompleted(_)).then(|| kind.name())
             }
             Self::Plan(event) => matches!(**event, Event::InitDone).then_some(PLAN_KIND),
-            Self::Intermediaries(_) | Self::WatchInterrupted(_) | Self::WatchCaughtUp(_) => None,
+            Self::Intermediaries(_)
+            | Self::Devices(_)
+            | Self::WatchInterrupted(_)
+            | Self::WatchCaughtUp(_) => None,
         }
     }
 
@@ -46,6 +50,7 @@ impl Observation {
                 reconciler.observe_plan(plan_change(*event, metrics), now);
             }
             Self::Intermediaries(all) => drop(reconciler.observe(ObjectEvent::Intermediaries(all), now)),
+            Self::Devices(all) => drop(reconciler.observe(ObjectEvent::Devices(all), now)),
             Self::WatchInterrupted(kind) => reconciler.watch_interrupted(kind),
             Self::WatchCaughtUp(kind) => reconciler.watch_caught_up(kind, now),
             Self::Object { kind, event } => {

@@ -73,7 +73,7 @@ fn the_first_answer_comes_before_the_advice() {
     assert!(first.slowest.is_some() && first.faster_by.is_empty() && !whole.faster_by.is_empty());
     assert!(before.contains(&"simulating the plan: 3 of 8 nodes".to_owned()), "{before:?}");
     assert_eq!(before.last().unwrap(), "simulating pods that use their whole grace period");
-    assert_eq!(after[0], "trying Fastest with 50 nodes and Fastest with 1 node");
+    assert_eq!(after[0], "trying Fastest with 1 node and Fastest with 50 nodes");
 }
 
 #[test]
@@ -107,4 +107,20 @@ fn names_the_limit_of_the_controller_where_more_nodes_would_help() {
     question.settings.max_cordoned_nodes = crate::api::IntOrPercent::Int(1);
     let advice = forecast(&question).unwrap().describe_pace().unwrap();
     assert!(advice.contains("--max-cordoned-nodes allows 1") && !advice.contains("nothing"), "{advice}");
+}
+
+#[test]
+fn the_advice_stops_at_its_bound_with_any_number_of_workers() {
+    use crate::forecast::trials::{MAX_WORK, Trial, Trials};
+    let question = fleet(100, json!({}));
+    let course = crate::forecast::course::run(&question, &question.plans[0]).unwrap();
+    for count in [1, 8] {
+        let workers = Recorder { count, ..Recorder::default() };
+        let mut trials = Trials::new(&question, &question.plans[0], &course, &workers);
+        trials.objects = MAX_WORK / 30;
+        let wanted = [1, 2, 3].map(Trial::Fastest);
+        trials.prepare(wanted.to_vec());
+        assert_eq!(wanted.map(|trial| trials.get(&trial).is_some()), [true, true, false]);
+        assert!(trials.has_stopped && workers.batches.lock().unwrap().iter().sum::<usize>() == 2);
+    }
 }

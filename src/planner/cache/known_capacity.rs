@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use super::last_search::LastSearch;
 use crate::cluster::{Pod, Text};
 use crate::scheduler::{Loads, Shortage, VolumeCounts};
 
@@ -15,6 +16,8 @@ pub struct KnownCapacity {
     pub volumes: VolumeCounts,
     /// By the uid of the plan.
     pub refusals: HashMap<String, Refusals>,
+    /// By the uid of the plan.
+    pub searches: HashMap<String, LastSearch>,
 }
 
 /// The nodes that plans hold, and the pods that need another one.

@@ -3,6 +3,7 @@
 pub mod known_capacity;
 pub mod known_pods;
 pub mod known_rehearsal;
+pub mod last_search;
 pub mod long_preflight;
 
 use std::sync::Arc;

@@ -8,9 +8,9 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use super::domain;
 use super::hold::{Ends, Hold, Scope};
 use super::unmodelled_pods::{self, UnmodelledPods};
+use super::{domain, predictions};
 use crate::api::{NodeReason, WarningReason};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::cache::known_capacity::{Away, Refusals};
@@ -57,7 +57,11 @@ impl<'a> Capacity<'a> {
         let is_examined = self.answers.len() * ctx.cluster.node_count() < MAX_LOOKS || self.refusal.is_none();
         if is_examined && !self.answers.contains_key(&node.name) {
             let pods = would_leave(draft, ctx, node);
-            if let Some(why) = self.unmodelled.awaited(draft, ctx, node, &pods) {
+            if let Some(why) = self
+                .unmodelled
+                .awaited(draft, ctx, node, &pods)
+                .or_else(|| predictions::awaited(draft, ctx, &pods))
+            {
                 return Some(hold(why));
             }
             let shortage = self.shortage(draft, ctx, node, &pods);
@@ -67,6 +71,11 @@ impl<'a> Capacity<'a> {
             }
         }
         self.refusal.clone().filter(|_| self.answers.get(&node.name) != Some(&true))
+    }
+
+    /// Whether this decision has started a node.
+    pub fn has_taken(&self) -> bool {
+        self.has_taken
     }
 
     /// Whether a node has lacked room since the last start.
@@ -96,6 +105,21 @@ impl<'a> Capacity<'a> {
             vacancies.take(node, &pods);
         } else {
             self.away = None;
+        }
+        if predictions::are_tested_by(draft, ctx, &pods) {
+            if let Some(vacancies) = &self.vacancies {
+                predictions::record(draft, ctx, node, &pods, vacancies);
+            } else {
+                let away = ctx.holders.keys().chain([&node.name]).cloned().collect();
+                let vacancies = Vacancies::new(
+                    ctx.cluster,
+                    &mut ctx.known_capacity.borrow_mut().loads,
+                    &away,
+                    &[node],
+                    &pods,
+                );
+                predictions::record(draft, ctx, node, &pods, &vacancies);
+            }
         }
         (self.has_taken, self.refusal) = (true, None);
         self.answers.clear();

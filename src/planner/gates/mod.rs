@@ -14,6 +14,7 @@ mod earlier_jobs;
 pub mod health;
 pub mod hold;
 mod other_plans;
+pub mod predictions;
 pub mod replacements;
 pub mod round;
 pub mod shared_checks;
@@ -77,7 +78,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("other upgrades", &[Queue, Start], EachNode(|c| version_skew::behind_other_plan(c.draft, c.ctx, c.node))),
     Gate("version skew", &[Preflight, Queue, Start], EachNode(|c| version_skew::too_new(c.draft, c.ctx, c.node))),
     Gate("deadlock", &[Queue, Start], EachNode(|c| slots::after_deadlock(c.draft, c.ctx, c.node))),
-    Gate("earlier orders", &[Queue, Start], EachNode(|c| slots::after_orders(c.draft, c.ctx, c.node, c.round.in_progress.len()))),
+    Gate("earlier orders", &[Queue, Start], EachNode(|c| c.round.earlier_orders(c.draft, c.ctx, c.node))),
     Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
     Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.ctx, c.node))),

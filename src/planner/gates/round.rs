@@ -1,9 +1,12 @@
 //! What the gates know about the nodes that one decision starts for one plan.
 
+use std::collections::BTreeSet;
+
 use super::capacity::Capacity;
 use super::hold::{Hold, Scope};
 use super::other_plans::OtherPlans;
 use super::replacements::Replacements;
+use super::slots;
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -24,6 +27,7 @@ pub struct Round<'a> {
     pub precedence: Precedence,
     pub replacements: Replacements,
     pub other_plans: Option<OtherPlans>,
+    pub earlier_orders: Option<BTreeSet<Text>>,
     /// The answers of the gates that are asked once, by their row.
     pub answers: Vec<Option<Hold>>,
     /// The first class with a node that later classes must not pass, and its hold.
@@ -43,6 +47,14 @@ impl<'a> Round<'a> {
     /// Returns what the fastest order knows about the budgets.
     pub fn ranking(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>) -> &mut Ranking<'a> {
         self.ranking.get_or_insert_with(|| Ranking::of(draft, ctx))
+    }
+
+    /// Holds a node for work of this plan that has not quite ended.
+    pub fn earlier_orders(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+        let ordered = self.earlier_orders.get_or_insert_with(|| slots::earlier_orders(draft, ctx));
+        slots::after_claim(draft, ctx, node)
+            .or_else(|| slots::after_unfinished(draft, ctx, node))
+            .or_else(|| slots::after_orders(draft, ctx, node, ordered, self.in_progress.len()))
     }
 
     /// Holds a node for the work of other plans.

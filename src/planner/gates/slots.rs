@@ -10,6 +10,7 @@ use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
+use crate::planner::state::claims::Claim;
 
 /// Returns the hold of a node that waits for its turn. The nodes in progress have deadlines, also those of other plans.
 pub fn waiting(ctx: &Context<'_>, message: String) -> Hold {
@@ -22,33 +23,41 @@ pub fn after_deadlock(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> 
     ctx.holders.contains_key(yielded.to.as_str()).then(|| waiting(ctx, messages::yielded(&yielded.to)))
 }
 
-/// Holds a node while orders use the plan's slots that no node in progress stands for.
-pub fn after_orders(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    in_progress: usize,
-) -> Option<Hold> {
-    let is_claimed = ctx.claimed.get(draft.uid()).is_some_and(|names| names.contains(&node.name));
-    if is_claimed && !draft.plan.spec.has_maintenance() && !ctx.abandoned_orders.contains(&node.name) {
-        // The patch that ends the claim is on its way, and would uncordon the node during its next drain.
-        let message = "the plan first removes its earlier claim from the node".to_owned();
-        return Some(Hold::new(NodeReason::AwaitingSlot, Scope::Node, Ends::Uncertain, message));
-    }
-    let mut ordered: BTreeSet<&Text> =
-        ctx.abandoned_orders.iter().filter(|name| draft.selection.contains(name)).collect();
+/// Returns the nodes whose orders use the plan's slots, although they are not in progress.
+pub fn earlier_orders(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
+    let mut ordered: BTreeSet<Text> =
+        ctx.abandoned_orders.iter().filter(|name| draft.selection.contains(name)).cloned().collect();
     for name in ctx.claimed.get(draft.uid()).into_iter().flatten() {
         // An order can reach a node that the plan has just given up. Only the end of the claim rules that out.
         let is_given_up = draft.plan.spec.has_maintenance() && draft.state.node(name).is_none();
         if is_given_up || ctx.abandoned_orders.contains(name) {
-            ordered.insert(name);
+            ordered.insert(name.clone());
         }
     }
-    if let Some(hold) = after_unfinished(draft, ctx, node) {
-        return Some(hold);
+    ordered
+}
+
+/// Holds a node whose earlier claim is being ended. That patch would uncordon the node during its next drain.
+pub fn after_claim(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    if draft.plan.spec.has_maintenance() || ctx.abandoned_orders.contains(&node.name) {
+        return None;
     }
+    (Claim::on(node)?.uid == draft.uid()).then(|| {
+        let message = "the plan first removes its earlier claim from the node".to_owned();
+        Hold::new(NodeReason::AwaitingSlot, Scope::Node, Ends::Uncertain, message)
+    })
+}
+
+/// Holds a node while [`earlier_orders`] use the plan's slots.
+pub fn after_orders(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    ordered: &BTreeSet<Text>,
+    in_progress: usize,
+) -> Option<Hold> {
     let first = ordered.get(&node.name).or(ordered.first())?;
-    let is_held = **first == node.name || in_progress + ordered.len() >= draft.slots();
+    let is_held = *first == node.name || in_progress + ordered.len() >= draft.slots();
     is_held.then(|| {
         Hold::new(
             NodeReason::AwaitingSlot,
@@ -60,7 +69,7 @@ pub fn after_orders(
 }
 
 /// Holds the other nodes of a plan that has left a maintenance without a result. The update may have broken that node.
-fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let unfinished = ctx.unfinished.get(draft.name()).filter(|names| !names.contains(&node.name))?;
     let name =
         unfinished.iter().find(|name| draft.plan.spec.awaits_restart() || draft.selection.contains(name))?;

@@ -1,4 +1,4 @@
-//! `pace.awaitCapacity` for pods that the model of the scheduler cannot place, such as those with resource claims.
+//! `pace.awaitCapacity` for pods that the model of the scheduler cannot place, such as those of a gang.
 //!
 //! Any node that an unmodelled pod selects may be the only one with room for it, even an empty node. So, across all plans:
 //!
@@ -14,6 +14,7 @@ use std::sync::Arc;
 
 use foldhash::HashSet;
 
+use super::predictions;
 use crate::api::{MovedOwner, WarningReason};
 use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
@@ -23,7 +24,7 @@ use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
 use crate::planner::state::plan_state::KnownPlan;
-use crate::scheduler::{AttachLimits, Reach, unmodelled};
+use crate::scheduler::{AttachLimits, Reach, is_predictable, unmodelled};
 
 /// A pod, and what is not known about it.
 type Unknown = (Arc<Pod>, Unmodelled);
@@ -100,15 +101,15 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limi
     if !draft.plan.spec.awaits_capacity() && (limit.min(nodes.len()) < 2 || !stranded::is_searched(ctx)) {
         return;
     }
-    let mut moves = Moves::none(ctx, []);
+    let mut moves = Moves::none(ctx, [], true);
     let unknown = nodes.iter().enumerate().find_map(|(position, node)| {
-        let is_unknown = |pod: &Arc<Pod>| !pod.stays() && unmodelled(ctx.cluster, pod).is_some();
+        let is_unknown = |pod: &Arc<Pod>| !pod.stays() && moves.with_unknown(ctx, pod).is_some();
         if position >= limit && !ctx.cluster.pods_on(&node.name).any(is_unknown) {
             return None;
         }
         let pods = would_leave(draft, ctx, node);
         if position >= limit {
-            return pods.iter().find_map(|pod| with_unknown(ctx, pod));
+            return pods.iter().find_map(|pod| moves.with_unknown(ctx, pod));
         }
         let (own, others) = moves.unknown(ctx, node, &pods);
         moves.take(draft, ctx, node, &pods);
@@ -131,10 +132,6 @@ fn has_warned(draft: &PlanDraft<'_>) -> bool {
     draft.state.warnings.iter().any(|warning| warning.reason == WarningReason::CapacityUnknown.as_str())
 }
 
-fn with_unknown(ctx: &Context<'_>, pod: &Arc<Pod>) -> Option<Unknown> {
-    unmodelled(ctx.cluster, pod).map(|what| (Arc::clone(pod), what))
-}
-
 /// The nodes that plans hold, and the pods that move because of them.
 struct Moves<'a> {
     /// The nodes that will take pods again.
@@ -142,18 +139,19 @@ struct Moves<'a> {
     /// The pods that the model cannot place. One stands for those of its owner that follow it.
     moving: Vec<Unknown>,
     limits: AttachLimits<'a>,
+    trusts_predictions: bool,
     /// An owner that has yet to create its first new pod. Those of this plan go before others.
     without_pods: Option<Arc<MovedOwner>>,
 }
 
 impl<'a> Moves<'a> {
-    fn none(ctx: &Context<'a>, away: impl IntoIterator<Item = Text>) -> Self {
+    fn none(ctx: &Context<'a>, away: impl IntoIterator<Item = Text>, trusts_predictions: bool) -> Self {
         let limits = AttachLimits::new(ctx.cluster, away);
-        Self { returning: Vec::new(), moving: Vec::new(), limits, without_pods: None }
+        Self { returning: Vec::new(), moving: Vec::new(), limits, without_pods: None, trusts_predictions }
     }
 
     fn of(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Self {
-        let mut moves = Self::none(ctx, ctx.holders.keys().cloned());
+        let mut moves = Self::none(ctx, ctx.holders.keys().cloned(), predictions::are_trusted(draft, ctx));
         let with_return = ctx.plans.iter().filter(|known| nodes_return(&known.plan.spec));
         let with_return: HashSet<&String> =
             with_return.filter_map(|of| of.plan.metadata.uid.as_ref()).collect();
@@ -179,13 +177,26 @@ impl<'a> Moves<'a> {
         };
         let of_others = ctx.plans.iter().filter(overlaps).flat_map(|other| &other.state.moved);
         let mut seen = HashSet::default();
-        for (_, owner) in draft.state.moved.iter().chain(of_others).filter(|(uid, _)| seen.insert(*uid)) {
+        for (uid, owner) in draft.state.moved.iter().chain(of_others).filter(|(uid, _)| seen.insert(*uid)) {
             match on_their_way(ctx, owner) {
-                Some(pods) => pods.iter().for_each(|pod| moves.add(ctx, pod, true)),
+                Some(pods) => {
+                    // The search for room does not know the replacements of other plans.
+                    moves.trusts_predictions &= pods.is_empty() || draft.state.moved.contains_key(uid);
+                    for pod in &pods {
+                        moves.add(ctx, pod, true);
+                    }
+                }
                 None => _ = moves.without_pods.get_or_insert_with(|| Arc::clone(owner)),
             }
         }
         moves
+    }
+
+    fn with_unknown(&self, ctx: &Context<'_>, pod: &Arc<Pod>) -> Option<Unknown> {
+        let what = unmodelled(ctx.cluster, pod)?;
+        let is_predicted =
+            self.trusts_predictions && !pod.finds_no_node() && is_predictable(ctx.cluster, pod);
+        (!is_predicted).then(|| (Arc::clone(pod), what))
     }
 
     fn add(&mut self, ctx: &Context<'_>, pod: &Arc<Pod>, with_volumes: bool) {
@@ -193,7 +204,7 @@ impl<'a> Moves<'a> {
             pod.claims.is_empty() && last.owner == pod.owner && last.finds_no_node() == pod.finds_no_node()
         };
         if !self.moving.last().is_some_and(is_alike) {
-            self.moving.extend(with_unknown(ctx, pod));
+            self.moving.extend(self.with_unknown(ctx, pod));
         }
         if with_volumes {
             self.limits.add(&mut ctx.known_capacity.borrow_mut().volumes, pod);
@@ -216,7 +227,7 @@ impl<'a> Moves<'a> {
         let limited = |pod| (pod, Unmodelled::AttachLimit);
         (
             pods.iter()
-                .filter_map(|pod| with_unknown(ctx, pod))
+                .filter_map(|pod| self.with_unknown(ctx, pod))
                 .chain(own.into_iter().map(limited))
                 .collect(),
             self.moving.iter().cloned().chain(others.into_iter().map(limited)).collect(),

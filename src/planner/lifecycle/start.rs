@@ -9,6 +9,7 @@ use super::transition::{self, Next};
 use super::warnings;
 use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after};
 use crate::cluster::{Node, Text};
+use crate::planner::cache::last_search::LastSearch;
 use crate::planner::context::{Context, Holder};
 use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
@@ -57,6 +58,19 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         return;
     }
     let slots = Slots::of(draft, ctx);
+    let nodes = (slots.used, ctx.holders.len());
+    if let Some(last) = ctx.known_capacity.borrow().searches.get(draft.uid())
+        && last.nodes == nodes
+        && ctx.now < last.valid_until
+    {
+        if slots.free() > 0 {
+            ctx.wake(last.valid_until);
+        }
+        draft.upcoming.clone_from(&last.upcoming);
+        draft.others_pending.clone_from(&last.hold);
+        return;
+    }
+    ctx.known_capacity.borrow_mut().searches.remove(draft.uid());
     let mut round = gates::begin(draft, ctx, slots.free() > 0);
     // If nothing starts and nobody asks for reasons, the next nodes stay the same.
     let is_quiet = (slots.free() == 0 || round.is_closed()) && ctx.settings.lookahead == 0;
@@ -71,6 +85,15 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     if round.in_progress.is_empty() && !round.is_incomplete {
         idle(draft, ctx, idle_since);
         keep_taints_if_about_to_start(draft, ctx);
+    } else if round.in_progress.len() == slots.used
+        && !round.is_incomplete
+        && !round.is_closed()
+        && !ctx.settings.search_pause.is_zero()
+    {
+        let (upcoming, hold) = (draft.upcoming.clone(), draft.others_pending.clone());
+        let search =
+            LastSearch { valid_until: after(ctx.now, ctx.settings.search_pause), nodes, upcoming, hold };
+        ctx.known_capacity.borrow_mut().searches.insert(draft.uid().to_owned(), search);
     }
 }
 
@@ -112,6 +135,18 @@ fn start_candidates<'c>(
         else {
             break;
         };
+        if !is_in_turn
+            && ctx.settings.lookahead == 0
+            && slots.used > 0
+            && !draft.upcoming.is_empty()
+            && has_pending_taint(&node)
+        {
+            // Nobody asks why this node waits, and it was one of the next when it got the taint.
+            if draft.upcoming.len() < slots.upcoming {
+                draft.upcoming.push(node.name.clone());
+            }
+            continue;
+        }
         if is_in_turn && !draft.pods.contains_key(&node.name) && !is_candidate(draft, ctx, &node) {
             continue;
         }

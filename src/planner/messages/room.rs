@@ -1,7 +1,7 @@
 //! Sentences about pods that find no room.
 
 use crate::api::MovedOwner;
-use crate::cluster::{Pod, Unmodelled};
+use crate::cluster::{DEVICE_MARK, Pod, Unmodelled};
 use crate::scheduler::{Lack, Misfit, Scarce, Shortage};
 
 /// A preflight finds that a node would fail.
@@ -46,9 +46,12 @@ pub fn awaiting_capacity(node: &str, Shortage { pod, lack }: &Shortage) -> Strin
 
 fn amounts(Scarce { resource, size, free, arriving }: &Scarce) -> String {
     let pieces = if size + arriving <= *free { ", but perhaps not enough on any single node" } else { "" };
+    let request = match resource.split_once(DEVICE_MARK) {
+        Some((driver, _)) => format!("{} of the devices of {driver}", size / 1000),
+        None => format!("{resource} {}", exact_amount(resource, *size)),
+    };
     format!(
-        "it requests {resource} {}, other pods that move request {}, and the nodes that it can use have {} free{pieces}",
-        exact_amount(resource, *size),
+        "it requests {request}, other pods that move request {}, and the nodes that it can use have {} free{pieces}",
         amount(resource, *arriving),
         amount(resource, *free)
     )
@@ -106,6 +109,24 @@ pub fn unknown_room(pod: &Pod, what: Unmodelled) -> String {
 /// A node waits for such a pod of another node.
 pub fn awaiting_binding(unknown: &str) -> String {
     format!("waits until a replacement pod is scheduled (pace.awaitCapacity): {unknown}")
+}
+
+/// A node waits for the test of the predictions.
+pub fn awaiting_predicted(nodes: &[String]) -> String {
+    format!(
+        "waits until the pods of {} are scheduled (pace.awaitCapacity): they have resource claims or another scheduler, so the plan takes \
+         more such nodes only as their pods find room",
+        crate::api::words::list(nodes)
+    )
+}
+
+/// A prediction was wrong.
+pub fn mispredicted(pod: &Pod) -> String {
+    format!(
+        "pod {}/{} has found no node, although its requests seemed to fit; for the rest of this run, nodes whose pods have resource \
+         claims or another scheduler go one at a time (pace.awaitCapacity)",
+        pod.namespace, pod.name
+    )
 }
 
 /// An owner has no pod that shows what the next one needs.

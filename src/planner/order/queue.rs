@@ -56,7 +56,7 @@ impl Queue {
         let can_start =
             |round: &mut Round<'a>, node| gates::ask(draft, ctx, round, node, Moment::Start).0.is_none();
         // A plan that waits is decided on often, and ranks no nodes.
-        let is_any_open = choice.iter().any(|node| can_start(round, node));
+        let is_any_open = round.capacity.has_taken() || choice.iter().any(|node| can_start(round, node));
         let ranked =
             if is_any_open { round.ranking(draft, ctx).rank(draft, ctx, &choice) } else { Vec::new() };
         let Some((index, _)) = ranked.into_iter().find(|(_, node)| can_start(round, node)) else {

@@ -37,7 +37,13 @@ macro_rules! read_back {
             &$plan.awaiting_checks_since,
             &$plan.awaiting_turn_since,
         );
-        let lists = (&$plan.yielded, &$plan.unanswered, &$plan.surges, &$plan.jobs);
+        let lists = (
+            &$plan.yielded,
+            &$plan.unanswered,
+            &$plan.surges,
+            &$plan.jobs,
+            $plan.predictions.as_ref().map(|predictions| predictions.failed),
+        );
         (
             $plan.run,
             $plan.$last.as_ref().map(|last| last.run),
@@ -109,7 +115,7 @@ fn has_same_report(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
     are_equal!(
         observed_generation phase run started_at suspended_at finished_at last_run earlier_runs preflight_at idle_since missing_nodes
         expected_end next_window progress blocked_on waiting_for needs control_plane_members warnings checks checks_from awaiting_checks_since
-        awaited_checks_seconds awaiting_turn_since lost_canaries maintained reported jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
+        awaited_checks_seconds awaiting_turn_since lost_canaries predictions maintained reported jobs job_attempts node_counts pod_counts nodes more_done more_failed more_skipped yielded unanswered surges moved
     ) && old.budgets.len() == new.budgets.len()
         && old.budgets.iter().zip(&new.budgets).all(is_same)
 }

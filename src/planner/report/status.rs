@@ -166,6 +166,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
             .awaiting_turn_since
             .filter(|_| draft.state.finished.is_none())
             .map(Time),
+        predictions: draft.state.predictions.clone(),
         lost_canaries: draft.state.lost_canaries.clone(),
         maintained: draft.state.maintained.clone(),
         reported: old.reported.clone(),

@@ -10,8 +10,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
     MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus,
-    PlanPhase, PlanWarning, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor, WarningReason,
-    YieldedNode,
+    PlanPhase, PlanWarning, Predictions, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
+    WarningReason, YieldedNode,
 };
 use crate::cluster::{Node, Text};
 
@@ -45,6 +45,8 @@ pub struct PlanState {
     pub awaiting_turn_since: Option<Timestamp>,
     /// The canaries that were deleted before they had passed.
     pub lost_canaries: Vec<String>,
+    /// `None` until a node with predictable pods starts.
+    pub predictions: Option<Predictions>,
     /// Nodes that were maintained within a day, in all runs.
     pub maintained: Vec<MaintainedNode>,
     /// The Jobs of nodes, in the order in which they were added.
@@ -162,6 +164,7 @@ impl Default for PlanState {
             awaited_checks_seconds: 0,
             awaiting_turn_since: None,
             lost_canaries: Vec::new(),
+            predictions: None,
             maintained: Vec::new(),
             jobs: Vec::new(),
             job_attempts: 0,
@@ -222,6 +225,7 @@ impl PlanState {
             awaiting_checks_since: status.awaiting_checks_since.as_ref().map(|time| time.0),
             awaited_checks_seconds: status.awaited_checks_seconds,
             awaiting_turn_since: status.awaiting_turn_since.as_ref().map(|time| time.0),
+            predictions: status.predictions.clone(),
             lost_canaries: status.lost_canaries.clone(),
             maintained: status.maintained.clone(),
             jobs: status.jobs.clone(),

@@ -34,6 +34,7 @@ mod ownership;
 mod pace;
 mod pending_taint;
 mod permissions;
+mod predictions;
 mod preflight;
 mod rehearsal;
 mod repeat;

@@ -55,6 +55,7 @@ pub fn start(
     let were_read = CancellationToken::new();
     let reader = intermediaries::watch(client.clone(), sender.clone(), were_read.clone());
     tasks.spawn("the watch of webhooks and autoscalers", reader);
+    tasks.spawn("the watch of devices", super::devices::watch(client.clone(), sender.clone()));
     let mut watches = Watches { client, sender, metrics, health, etcd_restores, tasks, command: None };
     let plans = move |plans: Api<DeserializeGuard<DrainPlan>>, config| {
         // Nothing is decided before the plans are listed.

@@ -1,0 +1,265 @@
+//! ResourceSlices and ResourceClaims as the API server sends them, and which of their devices can be counted.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::{Hash as _, Hasher as _};
+
+use foldhash::HashMap;
+use serde_json::Value;
+
+use crate::cluster::devices::Devices;
+use crate::cluster::labels::Text;
+use crate::cluster::resources::{DEVICE_MARK, Resources};
+
+/// An attribute with such a word in its name says which device this is, where it is, or which driver it has today.
+const NOT_OF_KIND: [&str; 9] =
+    ["uuid", "serial", "index", "minor", "pci", "numa", "address", "busid", "version"];
+
+/// The driver and the name of a pool.
+type Pool = (Text, Text);
+
+/// The slices and claims of a cluster, by namespace and name.
+#[derive(Debug, Default)]
+pub struct DeviceObjects {
+    slices: BTreeMap<(Text, Text), Slice>,
+    claims: BTreeMap<(Text, Text), Claim>,
+}
+
+#[derive(Debug)]
+struct Slice {
+    pool: Pool,
+    generation: i64,
+    node: Text,
+    /// The name and the kind of each device that one pod takes as a whole.
+    devices: Vec<(Text, Text)>,
+}
+
+#[derive(Debug)]
+struct Claim {
+    /// The uids of the pods that use it.
+    pods: Vec<Text>,
+    devices: Vec<(Pool, Text)>,
+    /// Whether any devices of the same kinds would do for a new pod.
+    is_plain: bool,
+}
+
+impl DeviceObjects {
+    pub const API_VERSION: &str = "resource.k8s.io/v1";
+    pub const KINDS: [&str; 2] = ["ResourceSlice", "ResourceClaim"];
+
+    /// Adds or replaces an object of one of the [`Self::KINDS`].
+    pub fn apply(&mut self, kind: &str, object: &Value) {
+        if kind == "ResourceSlice" {
+            self.slices.insert(key(object), Slice::read(object));
+        } else {
+            self.claims.insert(key(object), Claim::read(object));
+        }
+    }
+
+    /// Removes an object. Only claims have a namespace, so the kind does not matter.
+    pub fn delete(&mut self, object: &Value) {
+        self.slices.remove(&key(object));
+        self.claims.remove(&key(object));
+    }
+
+    /// Counts the devices of each node and of each pod. Those of other claims are taken away from their nodes.
+    #[must_use]
+    pub fn count(&self) -> Devices {
+        let mut devices = self.countable();
+        let mut held: HashMap<Text, Option<Vec<&Text>>> = HashMap::default();
+        for claim in self.claims.values() {
+            let kinds =
+                claim.devices.iter().map(|(pool, name)| devices.get(&(pool, name)).map(|(_, kind)| *kind));
+            let kinds: Option<Vec<&Text>> = if claim.is_plain { kinds.collect() } else { None };
+            for pod in &claim.pods {
+                let of_pod = held.entry(pod.clone()).or_insert(Some(Vec::new()));
+                *of_pod = of_pod.take().zip(kinds.clone()).map(|(earlier, more)| [earlier, more].concat());
+            }
+        }
+        for claim in self.claims.values() {
+            if !claim.pods.iter().any(|pod| held.get(pod).is_some_and(Option::is_some)) {
+                for (pool, name) in &claim.devices {
+                    devices.remove(&(pool, name));
+                }
+            }
+        }
+        let mut offered: HashMap<&Text, Vec<&Text>> = HashMap::default();
+        for (node, kind) in devices.into_values() {
+            offered.entry(node).or_default().push(kind);
+        }
+        Devices {
+            of_nodes: offered.into_iter().map(|(node, kinds)| (node.clone(), amounts(kinds))).collect(),
+            of_pods: held.into_iter().map(|(pod, kinds)| (pod, amounts(kinds.unwrap_or_default()))).collect(),
+        }
+    }
+
+    /// Returns the node and the kind of each device. A kind that only one node has may be no kind, but an attribute that tells devices apart.
+    fn countable(&self) -> HashMap<(&Pool, &Text), (&Text, &Text)> {
+        let mut newest: HashMap<&Pool, i64> = HashMap::default();
+        for slice in self.slices.values() {
+            let generation = newest.entry(&slice.pool).or_default();
+            *generation = slice.generation.max(*generation);
+        }
+        let mut devices = HashMap::default();
+        let mut nodes_of_kind: HashMap<&Text, BTreeSet<&Text>> = HashMap::default();
+        for slice in self
+            .slices
+            .values()
+            .filter(|slice| !slice.node.is_empty() && newest.get(&slice.pool) == Some(&slice.generation))
+        {
+            for (name, kind) in &slice.devices {
+                devices.insert((&slice.pool, name), (&slice.node, kind));
+                nodes_of_kind.entry(kind).or_default().insert(&slice.node);
+            }
+        }
+        devices.retain(|_, (_, kind)| nodes_of_kind.get(kind).is_some_and(|nodes| nodes.len() > 1));
+        devices
+    }
+}
+
+impl Slice {
+    fn read(object: &Value) -> Self {
+        let driver = text(object, "/spec/driver");
+        let whole = list(object, "/spec/devices").iter().filter(|device| {
+            !is_true(device, "/allowMultipleAllocations")
+                && list(device, "/consumesCounters").is_empty()
+                && list(device, "/taints").iter().all(|taint| text(taint, "/effect") == "None")
+        });
+        Self {
+            pool: (driver.into(), text(object, "/spec/pool/name").into()),
+            generation: object.pointer("/spec/pool/generation").and_then(Value::as_i64).unwrap_or(0),
+            node: text(object, "/spec/nodeName").into(),
+            devices: whole.map(|device| (text(device, "/name").into(), kind_of(driver, device))).collect(),
+        }
+    }
+}
+
+/// Returns a name that devices share if they have the same driver, attributes and capacity.
+fn kind_of(driver: &str, device: &Value) -> Text {
+    let fields =
+        ["attributes", "capacity"].into_iter().filter_map(|field| device.get(field)?.as_object()).flatten();
+    let fields: BTreeSet<_> =
+        fields.filter(|(name, _)| is_of_kind(name)).map(|(name, value)| (name, value.to_string())).collect();
+    let mut hasher = fnv::FnvHasher::default();
+    fields.hash(&mut hasher);
+    format!("{driver}{DEVICE_MARK}{:x}", hasher.finish()).into()
+}
+
+fn is_of_kind(text: &str) -> bool {
+    let text = text.to_ascii_lowercase();
+    !NOT_OF_KIND.iter().any(|word| text.contains(word))
+}
+
+impl Claim {
+    fn read(object: &Value) -> Self {
+        let pods: Vec<Text> =
+            list(object, "/status/reservedFor").iter().map(|user| text(user, "/uid").into()).collect();
+        // The claim of a template belongs to its pod. Any other claim keeps its devices for the next pod.
+        let is_own = matches!(&*pods, [pod] if text(object, "/metadata/ownerReferences/0/uid") == &**pod);
+        let results = list(object, "/status/allocation/devices/results")
+            .iter()
+            .filter(|result| !is_true(result, "/adminAccess"));
+        let device = |result| {
+            ((text(result, "/driver").into(), text(result, "/pool").into()), text(result, "/device").into())
+        };
+        Self {
+            is_plain: is_own
+                && list(object, "/spec/devices/constraints").is_empty()
+                && list(object, "/spec/devices/requests").iter().all(asks_for_a_number),
+            devices: results.map(device).collect(),
+            pods,
+        }
+    }
+}
+
+fn asks_for_a_number(request: &Value) -> bool {
+    request.get("exactly").is_some_and(|exactly| {
+        text(exactly, "/allocationMode") != "All"
+            && !is_true(exactly, "/adminAccess")
+            && list(exactly, "/selectors")
+                .iter()
+                .all(|selector| is_of_kind(text(selector, "/cel/expression")))
+    })
+}
+
+fn amounts(kinds: Vec<&Text>) -> Resources {
+    let mut amounts: BTreeMap<Text, i64> = BTreeMap::new();
+    for kind in kinds {
+        *amounts.entry(kind.clone()).or_default() += 1000;
+    }
+    Resources::new(amounts)
+}
+
+fn key(object: &Value) -> (Text, Text) {
+    (text(object, "/metadata/namespace").into(), text(object, "/metadata/name").into())
+}
+
+fn text<'v>(object: &'v Value, path: &str) -> &'v str {
+    object.pointer(path).and_then(Value::as_str).unwrap_or_default()
+}
+
+fn list<'v>(object: &'v Value, path: &str) -> &'v [Value] {
+    object.pointer(path).and_then(Value::as_array).map_or(&[], Vec::as_slice)
+}
+
+fn is_true(object: &Value, path: &str) -> bool {
+    object.pointer(path) == Some(&Value::Bool(true))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    /// Two nodes have two GPUs each, and a pod has one of node a. Returns how many are counted for that node, and for the pod.
+    fn counted(of_device: &Value, of_claim: &Value) -> (i64, i64) {
+        let mut objects = DeviceObjects::default();
+        for (node, generation) in [("a", 1), ("a", 2), ("b", 1)] {
+            let mut devices = [0, generation].map(|number| {
+                json!({"name": format!("gpu-{number}"), "attributes": {"uuid": {"string": format!("{node}{number}")}, "model": {"string": "x"}}})
+            });
+            if node == "a" {
+                json_patch::merge(&mut devices[0], of_device);
+            }
+            let spec = json!({"driver": "d", "nodeName": node, "pool": {"name": node, "generation": generation}, "devices": devices});
+            objects.apply(
+                "ResourceSlice",
+                &json!({"metadata": {"name": format!("{node}{generation}")}, "spec": spec}),
+            );
+        }
+        let mut claim = json!({"metadata": {"namespace": "ml", "name": "c", "ownerReferences": [{"uid": "p"}]},
+            "spec": {"devices": {"requests": [{"exactly": {}}]}},
+            "status": {"reservedFor": [{"uid": "p"}], "allocation": {"devices": {"results": [{"driver": "d", "pool": "a", "device": "gpu-0"}]}}}});
+        json_patch::merge(&mut claim, of_claim);
+        objects.apply("ResourceClaim", &claim);
+        let devices = objects.count();
+        let sum = |amounts: &Resources| amounts.iter().map(|(_, amount)| amount / 1000).sum();
+        (sum(&devices.of_nodes["a"]), sum(&devices.of_pods["p"]))
+    }
+
+    #[test]
+    fn counts_only_whole_devices_of_plain_claims() {
+        let asks = |request: Value| json!({"spec": {"devices": {"requests": [request]}}});
+        let selects =
+            |expression| asks(json!({"exactly": {"selectors": [{"cel": {"expression": expression}}]}}));
+        assert_eq!(counted(&json!({}), &selects("device.attributes['d'].model == 'x'")), (2, 1));
+        for device in [
+            json!({"allowMultipleAllocations": true}),
+            json!({"consumesCounters": [{}]}),
+            json!({"taints": [{"effect": "NoSchedule"}]}),
+            json!({"attributes": {"model": {"string": "only here"}}}),
+        ] {
+            assert_eq!(counted(&device, &json!({})), (1, 0), "{device}");
+        }
+        for claim in [
+            json!({"metadata": {"ownerReferences": null}}),
+            json!({"status": {"reservedFor": [{"uid": "p"}, {"uid": "q"}]}}),
+            json!({"spec": {"devices": {"constraints": [{}]}}}),
+            asks(json!({"firstAvailable": []})),
+            asks(json!({"exactly": {"allocationMode": "All"}})),
+            selects("device.attributes['d'].index == 0"),
+        ] {
+            assert_eq!(counted(&json!({}), &claim), (1, 0), "{claim}");
+        }
+    }
+}

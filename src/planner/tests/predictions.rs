@@ -1,0 +1,123 @@
+//! `pace.awaitCapacity` for pods with another scheduler, or with counted devices.
+
+use super::capacity::{edit_pod, fleet, spec};
+use super::fastest::{in_progress, ready_message};
+use super::*;
+use crate::cluster::{Devices, Resources, Unmodelled};
+
+const NODES: [&str; 4] = ["a", "b", "c", "d"];
+
+/// Four nodes with such a pod each, and an empty one.
+fn with(what: Unmodelled) -> World {
+    let mut world = fleet(&[("a", 8, &[1]), ("b", 8, &[1]), ("c", 8, &[1]), ("d", 8, &[1]), ("e", 8, &[])]);
+    for node in NODES {
+        edit_pod(&mut world, &format!("{node}0"), |pod| {
+            Arc::make_mut(pod.placement.as_mut().unwrap()).unmodelled = Some(what)
+        });
+    }
+    world
+}
+
+/// Gives each pod and its node one GPU, and the empty node so many.
+fn with_gpus(free: i64) -> World {
+    let mut world = with(Unmodelled::ResourceClaims);
+    let gpus = |count: i64| Resources::new([("gpu.example.com#1".into(), count * 1000)]);
+    let of_nodes =
+        NODES.into_iter().map(|node| (node.into(), gpus(1))).chain([("e".into(), gpus(free))]).collect();
+    let of_pods = world.cluster.pods().map(|pod| (pod.uid.clone(), gpus(1))).collect();
+    world.cluster.set_devices(Devices { of_nodes, of_pods });
+    world
+}
+
+/// Starts the plan, until the replacement of the first pod exists.
+fn after_first_eviction(world: World) -> World {
+    let placement = world.cluster.pods_on("a").next().unwrap().placement.clone();
+    let mut world = world.plan("p", &spec(&NODES, true));
+    for _ in 0..6 {
+        world.step();
+    }
+    world.replace_going(None);
+    world.cluster.apply_pod(Pod {
+        ready: false,
+        placement,
+        created: Some(world.now),
+        ..pod("new", "a0", None)
+    });
+    world.run(None);
+    assert_eq!(in_progress(&world), ["a"]);
+    world
+}
+
+fn bind(world: &mut World) {
+    edit_pod(world, "new", |pod| pod.node = Some("e".into()));
+    world.step();
+}
+
+fn refuse(world: &mut World) {
+    edit_pod(world, "new", |pod| pod.unschedulable = Some("0/5 nodes are available".into()));
+}
+
+#[track_caller]
+fn assert_state(world: &World, nodes: &[&str], words: &str) {
+    assert!(in_progress(world) == nodes && ready_message(world).contains(words), "{}", ready_message(world));
+}
+
+#[test]
+fn each_node_whose_pods_are_bound_allows_one_more() {
+    for world in [with(Unmodelled::OtherScheduler), with_gpus(4)] {
+        let mut world = after_first_eviction(world);
+        bind(&mut world);
+        assert_state(&world, &["a", "b", "c"], "d: waits until the pods of b and c are scheduled");
+        assert_eq!(world.status("p").warnings, []);
+    }
+}
+
+#[test]
+fn the_first_wrong_prediction_ends_the_trust() {
+    for (is_refused, seconds, nodes) in [(true, 4, 3), (true, 6, 1), (false, 50, 3), (false, 61, 1)] {
+        let mut world = after_first_eviction(with(Unmodelled::OtherScheduler));
+        if is_refused {
+            refuse(&mut world);
+        }
+        world.wait(seconds);
+        world.step();
+        bind(&mut world);
+        assert_eq!(in_progress(&world).len(), nodes, "{is_refused} {seconds}");
+        let has_warned =
+            world.status("p").warnings.iter().any(|warning| warning.message.contains("has found no node"));
+        assert_eq!(has_warned, nodes == 1);
+    }
+}
+
+#[test]
+fn a_pod_for_which_no_room_was_expected_proves_nothing_wrong() {
+    let mut world = after_first_eviction(with_gpus(0));
+    refuse(&mut world);
+    world.wait(10);
+    world.step();
+    assert_state(&world, &["a"], "waits until a replacement pod is scheduled");
+    assert!(!world.status("p").predictions.as_ref().unwrap().failed);
+}
+
+#[test]
+fn the_last_free_device_is_used_once_although_the_rebooting_node_lists_none() {
+    let mut world = after_first_eviction(with_gpus(1));
+    world.set_node("a", |node| node.allocatable = node.allocatable.with_devices(None).unwrap());
+    bind(&mut world);
+    assert_state(&world, &["a"], "it requests 1 of the devices of gpu.example.com");
+}
+
+#[test]
+fn devices_that_are_no_longer_known_are_not_counted() {
+    let mut world = after_first_eviction(with_gpus(4));
+    world.cluster.set_devices(Devices::default());
+    bind(&mut world);
+    assert_state(&world, &["a"], "waits until node a is back");
+}
+
+#[test]
+fn the_node_of_another_plan_may_have_the_only_room() {
+    let mut world = with_gpus(1).plan("older", &spec(&["a"], true)).plan("p", &spec(&["b"], true));
+    world.step();
+    assert_state(&world, &[], "waits until node a is back");
+}
