@@ -2595,6 +2595,28 @@ spec:
                 - terminating
                 - waiting
                 type: object
+              predictions:
+                description: "Internal: whether pods with resource claims or another scheduler have found the room that their requests suggested."
+                properties:
+                  confirmed:
+                    default: 0
+                    description: For how many nodes all pods were scheduled.
+                    format: int32
+                    type: integer
+                  failed:
+                    description: Whether another pod has found no node.
+                    type: boolean
+                  open:
+                    description: The nodes whose pods are not scheduled yet.
+                    items:
+                      type: string
+                    type: array
+                  withoutRoom:
+                    description: The uids of the owners for whose pods no room was expected.
+                    items:
+                      type: string
+                    type: array
+                type: object
               preflightAt:
                 description: "Internal: when all nodes were last checked. Only a plan with preflightOnly and more than 50 nodes has this field."
                 format: date-time

@@ -95,7 +95,7 @@ fn a_pod_for_which_no_room_was_expected_proves_nothing_wrong() {
     refuse(&mut world);
     world.wait(10);
     world.step();
-    assert_state(&world, &["a"], "waits until a replacement pod is scheduled");
+    assert_state(&world, &["a"], "waits until the pods of a are scheduled");
     assert!(!world.status("p").predictions.as_ref().unwrap().failed);
 }
 
