@@ -14,10 +14,8 @@ use std::process::Command;
 use imports::Imports;
 use source::{Source, paths};
 
-/// Folders without client, clock, async and log, so that the same code runs on a cluster, on files and in a
-/// simulation.
-const PURE: [&str; 10] =
-    ["api", "cluster", "memory", "budget", "explain", "planner", "reconciler", "simulate", "forecast", "lab"];
+/// All other folders have no client, clock, async and log, so that the same code runs on a cluster, on files and in a simulation.
+const IMPURE: [&str; 3] = ["bin", "cli", "controller"];
 /// The directories that have a table, each with the name of its own module file.
 const DIRECTORIES: [(&str, &str); 2] = [("src", "lib"), ("src/controller", "mod")];
 /// Maximum length of a source file, in lines.
@@ -163,7 +161,11 @@ fn folders_import_what_the_table_allows() {
 #[test]
 fn pure_folders_use_no_client_clock_async_or_log() {
     let mut wrong = Vec::new();
-    for file in PURE.iter().flat_map(|folder| sources(&root().join("src").join(folder))) {
+    for file in table("src")
+        .keys()
+        .filter(|folder| !IMPURE.contains(&folder.as_str()))
+        .flat_map(|folder| sources(&root().join("src").join(folder)))
+    {
         let found = impurities(&fs::read_to_string(&file).unwrap());
         wrong.extend(found.into_iter().map(|what| format!("{}: {what}", file.display())));
     }
@@ -238,6 +240,13 @@ fn circles_through_re_exports_are_found() {
     };
     let with = |text| Imports::of(files().into_iter().chain([file("b.rs", text)]).collect()).circles();
     assert_eq!(with("use crate::a::Base; pub struct Other;"), Vec::<String>::new());
+    let with_code = vec![
+        file("lib.rs", "mod b; mod n;"),
+        file("b.rs", "use crate::n::Known; pub struct Other;"),
+        file("n/mod.rs", "mod known; pub use known::Known; fn f(_: crate::b::Other) {}"),
+        file("n/known.rs", "pub struct Known;"),
+    ];
+    assert_eq!(Imports::of(with_code).circles(), ["b.rs → n/mod.rs → b.rs"]);
     let visible = vec![
         file("lib.rs", "mod c;"),
         file("c/mod.rs", "mod child;"),

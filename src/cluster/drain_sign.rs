@@ -5,13 +5,13 @@ use std::fmt;
 use super::{Node, Taint, Text};
 use crate::api::names;
 
+/// Taints by which autoscalers announce that they remove a node.
+pub const REMOVAL_TAINTS: [&str; 2] = ["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted"];
+/// The taint by which medik8s announces that it drains a node.
+pub const FOREIGN_DRAIN: &str = "medik8s.io/drain";
 /// Taints that a program sets only on a node that it empties.
-const DRAIN_TAINTS: [&str; 4] = [
-    "karpenter.sh/disrupted",
-    "ToBeDeletedByClusterAutoscaler",
-    "medik8s.io/drain",
-    "cloud.google.com/impending-node-termination",
-];
+const DRAIN_TAINTS: [&str; 4] =
+    [REMOVAL_TAINTS[0], REMOVAL_TAINTS[1], FOREIGN_DRAIN, "cloud.google.com/impending-node-termination"];
 const DRAIN_CONDITION: &str = "DrainInProgress";
 
 /// A sign that somebody else than drainplan drains a node, or is going to.

@@ -41,6 +41,7 @@ mod workload;
 
 pub use devices::Devices;
 pub use drain_sign::DrainSign;
+pub(crate) use drain_sign::{FOREIGN_DRAIN, REMOVAL_TAINTS};
 pub use files::{
     Accept, FileError, Files, Manifest, Notes, manifests, only_plan, read_text, text_of, yaml_documents,
 };

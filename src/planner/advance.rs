@@ -141,7 +141,7 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         return;
     }
     let is_new = draft.has_new_spec();
-    let selection = ctx.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
+    let selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
     let is_missing = |name: &&Text| {
         ctx.cluster.node(name).is_none()
             && draft.state.node(name).is_none()
@@ -159,7 +159,7 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 
 /// Starts the next run if it is due, and the last one holds no node any more.
 fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let holds_nodes = ctx.claimed.contains_key(draft.uid());
+    let holds_nodes = ctx.found.claimed.contains_key(draft.uid());
     if draft.is_next_run_due() && draft.state.finished.is_some() && !holds_nodes && draft.stalled.is_none() {
         let warning = standing::outdated_image(draft, ctx);
         let number = draft.state.run.checked_add(1).unwrap_or(1);
@@ -174,8 +174,8 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 fn select_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    draft.selection = ctx.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
-    draft.remaining = ctx.selections.remaining(draft.plan, &draft.state.unlisted);
+    draft.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
+    draft.remaining = ctx.cache.selections.remaining(draft.plan, &draft.state.unlisted);
     needs::narrow(draft);
     draft.total = draft.state.node_count() + draft.pending_count();
     if draft.total > MAX_NODES {

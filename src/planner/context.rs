@@ -14,20 +14,72 @@ use super::cache::known_rehearsal::KnownRehearsal;
 use super::cache::long_preflight::LongPreflight;
 use super::input::Settings;
 use super::mode::Mode;
-use super::needs::KnownNeeds;
+use super::needs::known::KnownNeeds;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
 use crate::explain::Explainer;
 use crate::memory::Memory;
 
-/// What all plans share in one decision.
+/// What all plans share in one decision. The fields up to `now` are its input, which no plan changes.
 pub struct Context<'a> {
     pub cluster: &'a Cluster,
     pub memory: &'a Memory,
     /// All readable plans with their written states, the oldest first.
     pub plans: &'a [KnownPlan],
     pub explainer: Explainer<'a>,
+    pub settings: &'a Settings,
+    pub mode: Mode,
+    pub now: Timestamp,
+    pub found: Found,
+    pub taken: Taken,
+    pub cache: Cached,
+    /// Any step may ask for the next decision, with [`Self::wake`].
+    pub wake_at: Cell<Option<Timestamp>>,
+}
+
+/// What the nodes and the written statuses say. Only `state/holders.rs` writes it, before the first plan has its turn.
+#[derive(Default)]
+pub struct Found {
+    /// Nodes with a claim, by the uid of the plan.
+    pub claimed: HashMap<String, Vec<Text>>,
+    /// The uids of unreadable plans, and of commands. Nobody knows when these release their nodes.
+    pub without_deadline: HashSet<String>,
+    /// Claimed nodes whose release is not to be expected: the API server has not accepted it, or an order has a distant deadline.
+    pub overdue_releases: HashSet<Text>,
+    /// Nodes whose ordered reboot or upgrade may still come, although their plan is deleted or has given them up.
+    pub abandoned_orders: Vec<Text>,
+    /// The nodes that were left cordoned without a result, by the name of their plan.
+    pub unfinished: HashMap<String, Vec<Text>>,
+    /// How many pods are expected back with machines whose Node has vanished, by their key in the status.
+    pub vanished_pods: HashMap<String, i32>,
+    /// How many members the control plane had when the runs in progress started.
+    pub control_plane_members: i32,
+    /// Which plans have drained a node, by the uid of the node.
+    pub drained: HashMap<String, Vec<PastDrain>>,
+}
+
+/// What plans take from each other. Each plan adds to it in its turn, and none removes anything.
+#[derive(Default)]
+pub struct Taken {
+    /// The plan that holds each node, according to a claim or a status.
+    pub holders: BTreeMap<Text, Holder>,
+    /// Nodes that are cordoned for a plan, will be, or were left cordoned by one.
+    pub cordoned: BTreeSet<Text>,
+    /// The node that a plan would start now but for other plans, by the uid of the plan.
+    pub next_in_turn: HashMap<String, Text>,
+    /// Nodes in progress of plans that wait for a maintenance. Their pods are down, or will be.
+    pub going_down: BTreeSet<Text>,
+    /// Those of them that are in maintenance.
+    pub in_maintenance: BTreeSet<Text>,
+    /// How many disruptions this decision has reserved, by budget.
+    pub spent: HashMap<BudgetKey, i32>,
+    /// The uids of Deployments that run an extra replica for a plan.
+    pub surging: BTreeSet<Text>,
+}
+
+/// Results that are slow to compute. The step that computes one stores it.
+pub struct Cached {
     pub selections: Selections,
     pub known_pods: RefCell<KnownPods>,
     pub known_capacity: RefCell<KnownCapacity>,
@@ -37,42 +89,8 @@ pub struct Context<'a> {
     pub rehearsals: HashMap<String, KnownRehearsal>,
     /// What is known about the signals of nodes, by the uid of the plan.
     pub needs: HashMap<String, KnownNeeds>,
-    pub settings: &'a Settings,
-    pub mode: Mode,
-    pub now: Timestamp,
-    /// Nodes with a claim, by the uid of the plan.
-    pub claimed: HashMap<String, Vec<Text>>,
-    /// The plan that holds each node, according to a claim or a status.
-    pub holders: BTreeMap<Text, Holder>,
-    /// The uids of unreadable plans, and of commands. Nobody knows when these release their nodes.
-    pub without_deadline: HashSet<String>,
-    /// Claimed nodes whose release is not to be expected: the API server has not accepted it, or an order has a distant deadline.
-    pub overdue_releases: HashSet<Text>,
-    /// Nodes that are cordoned for a plan, will be, or were left cordoned by one.
-    pub cordoned: BTreeSet<Text>,
-    /// The node that a plan would start now but for other plans, by the uid of the plan.
-    pub next_in_turn: HashMap<String, Text>,
-    /// Nodes in progress of plans that wait for a maintenance. Their pods are down, or will be.
-    pub going_down: BTreeSet<Text>,
-    /// Those of them that are in maintenance.
-    pub in_maintenance: BTreeSet<Text>,
-    /// Nodes whose ordered reboot or upgrade may still come, although their plan is deleted or has given them up.
-    pub abandoned_orders: Vec<Text>,
-    /// The nodes that were left cordoned without a result, by the name of their plan.
-    pub unfinished: HashMap<String, Vec<Text>>,
-    /// How many pods are expected back with machines whose Node has vanished, by their key in the status.
-    pub vanished_pods: HashMap<String, i32>,
-    /// How many members the control plane had when the runs in progress started.
-    pub control_plane_members: i32,
     /// The pods of budgets over DaemonSet pods, as far as this decision has counted them.
     pub daemon_budgets: RefCell<HashMap<BudgetKey, Rc<BudgetPods>>>,
-    /// Which plans have drained a node, by the uid of the node.
-    pub drained: HashMap<String, Vec<PastDrain>>,
-    /// How many disruptions this decision has reserved, by budget.
-    pub spent: HashMap<BudgetKey, i32>,
-    /// The uids of Deployments that run an extra replica for a plan.
-    pub surging: BTreeSet<Text>,
-    pub wake_at: Cell<Option<Timestamp>>,
 }
 
 /// The plan or command that holds a node.
@@ -113,26 +131,26 @@ impl<'a> Context<'a> {
 
     /// Whether a plan holds the node, and has a deadline to release it.
     pub fn will_be_released(&self, node: &Text) -> bool {
-        let has_deadline = |holder: &Holder| !self.without_deadline.contains(&holder.uid);
-        self.holders.get(node).is_some_and(has_deadline) && !self.overdue_releases.contains(node)
+        let has_deadline = |holder: &Holder| !self.found.without_deadline.contains(&holder.uid);
+        self.taken.holders.get(node).is_some_and(has_deadline) && !self.found.overdue_releases.contains(node)
     }
 
     /// Whether somebody has uncordoned a node with an abandoned order. The claim stays, but its plan need not wait for that.
     pub fn is_left_to_its_order(&self, name: &str) -> bool {
         self.cluster
             .node(name)
-            .is_some_and(|node| !node.unschedulable && self.abandoned_orders.contains(&node.name))
+            .is_some_and(|node| !node.unschedulable && self.found.abandoned_orders.contains(&node.name))
     }
 
     /// Whether any node will be released.
     pub fn will_release_any(&self) -> bool {
-        self.holders.keys().any(|node| self.will_be_released(node))
+        self.taken.holders.keys().any(|node| self.will_be_released(node))
     }
 
     /// Records that a plan starts a node.
     pub fn start(&mut self, node: &Text, plan: Holder) {
-        self.holders.insert(node.clone(), plan);
-        self.cordoned.insert(node.clone());
+        self.taken.holders.insert(node.clone(), plan);
+        self.taken.cordoned.insert(node.clone());
     }
 
     /// Whether an instant is still to come. If so, asks for a decision then.

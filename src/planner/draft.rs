@@ -9,7 +9,7 @@ use kube::ResourceExt as _;
 use super::gates::health::NodeHealth;
 use super::gates::hold::{Hold, Scope};
 use super::messages;
-use super::needs::{Standby, Survey};
+use super::needs::survey::{Standby, Survey};
 use super::pods::evictable_pods::EvictablePods;
 use super::request::Request;
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};

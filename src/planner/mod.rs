@@ -51,10 +51,9 @@ pub use state::selection::selects;
 pub use windows::calendar::{Calendar, Open};
 
 use std::cell::RefCell;
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
@@ -62,7 +61,7 @@ use crate::api::DrainPlan;
 use crate::cluster::Cluster;
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
-use context::Context;
+use context::{Cached, Context, Found, Taken};
 use draft::PlanDraft;
 use evictions::{choose, deadlock, pending_taint, webhooks};
 use lifecycle::release;
@@ -95,31 +94,20 @@ pub fn decide(
         memory,
         plans: &known,
         explainer: explainer.reusing(std::mem::take(&mut cache.explained)),
-        selections: std::mem::take(&mut cache.selections),
-        known_pods: RefCell::new(std::mem::take(&mut cache.known_pods)),
-        known_capacity: RefCell::new(std::mem::take(&mut cache.known_capacity)),
-        preflights: std::mem::take(&mut cache.preflights),
-        rehearsals: std::mem::take(&mut cache.rehearsals),
-        needs: std::mem::take(&mut cache.needs),
+        cache: Cached {
+            selections: std::mem::take(&mut cache.selections),
+            known_pods: RefCell::new(std::mem::take(&mut cache.known_pods)),
+            known_capacity: RefCell::new(std::mem::take(&mut cache.known_capacity)),
+            preflights: std::mem::take(&mut cache.preflights),
+            rehearsals: std::mem::take(&mut cache.rehearsals),
+            needs: std::mem::take(&mut cache.needs),
+            daemon_budgets: RefCell::default(),
+        },
         settings,
         mode: Mode::of(settings),
         now,
-        claimed: HashMap::default(),
-        holders: BTreeMap::new(),
-        without_deadline: HashSet::default(),
-        overdue_releases: HashSet::default(),
-        cordoned: BTreeSet::new(),
-        next_in_turn: HashMap::default(),
-        going_down: BTreeSet::new(),
-        in_maintenance: BTreeSet::new(),
-        abandoned_orders: Vec::new(),
-        unfinished: HashMap::default(),
-        vanished_pods: HashMap::default(),
-        control_plane_members: 0,
-        daemon_budgets: RefCell::default(),
-        drained: HashMap::default(),
-        spent: HashMap::default(),
-        surging: surge::in_progress(&known),
+        found: Found::default(),
+        taken: Taken { surging: surge::in_progress(&known), ..Taken::default() },
         wake_at: memory.evictions.next_expiry().into(),
     };
     if has_changed {
@@ -165,12 +153,12 @@ pub fn decide(
     }
     follow_up.anomalies.sort();
     cache.explained = ctx.explainer.into_cache();
-    cache.selections = ctx.selections;
-    cache.known_pods = ctx.known_pods.into_inner();
-    cache.known_capacity = ctx.known_capacity.into_inner();
-    cache.preflights = ctx.preflights;
-    cache.rehearsals = ctx.rehearsals;
-    cache.needs = ctx.needs;
+    cache.selections = ctx.cache.selections;
+    cache.known_pods = ctx.cache.known_pods.into_inner();
+    cache.known_capacity = ctx.cache.known_capacity.into_inner();
+    cache.preflights = ctx.cache.preflights;
+    cache.rehearsals = ctx.cache.rehearsals;
+    cache.needs = ctx.cache.needs;
     Decisions {
         plans: decisions,
         cleanup,

@@ -4,6 +4,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use super::source::Source;
 
+const MAX_RE_EXPORTS: usize = 10;
+
 /// The source files of a crate.
 pub struct Imports {
     files: Vec<Source>,
@@ -28,7 +30,8 @@ impl Imports {
 
     /// Returns the shortest circle through each file that is part of one.
     pub fn circles(&self) -> Vec<String> {
-        let edges: Vec<BTreeSet<usize>> = (0..self.files.len()).map(|file| self.imported_by(file)).collect();
+        let edges: Vec<BTreeSet<usize>> =
+            (0..self.files.len()).map(|file| &self.imported_by(file) | &self.passed_through(file)).collect();
         let mut circles = BTreeSet::new();
         for start in 0..self.files.len() {
             if let Some(mut circle) = shortest_circle(&edges, start) {
@@ -64,6 +67,17 @@ impl Imports {
         paths.filter_map(|path| self.definition(file, path, 0)).filter(|found| *found != file).collect()
     }
 
+    /// Returns the files with code of their own whose re-exports a file uses from outside their folder.
+    fn passed_through(&self, file: usize) -> BTreeSet<usize> {
+        let Source { paths, module, .. } = &self.files[file];
+        let named = paths.iter().filter_map(|path| self.definition(file, path, MAX_RE_EXPORTS));
+        named
+            .filter(|other| {
+                !self.files[*other].items.is_empty() && !module.starts_with(&self.files[*other].module)
+            })
+            .collect()
+    }
+
     /// Returns the file that defines a path. Follows re-exports.
     fn definition(&self, from: usize, path: &[String], depth: usize) -> Option<usize> {
         let mut module = self.files[from].module.clone();
@@ -96,7 +110,7 @@ impl Imports {
             return None;
         }
         if let Some(name) = rest.first()
-            && depth < 10
+            && depth < MAX_RE_EXPORTS
             && !self.files[found].items.contains(name)
             && let Some(import) = self.files[found].imports.get(name)
             && (found != from || !is_local)

@@ -28,7 +28,7 @@ use super::table;
 use super::view::screen::{Screen, Spinner};
 use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, names};
 use crate::cluster::ObjectKind;
-use crate::controller::command::{Command, News, on_interrupt};
+use crate::controller::command::{Command, DrainEvent, on_interrupt};
 use crate::controller::process::health::Health;
 use crate::controller::transport::connection::url_path::segment;
 use crate::planner::{Claim, Claimant, CordonedNode};
@@ -226,7 +226,7 @@ async fn select(live: &Live, arguments: &Drain) -> anyhow::Result<Vec<String>> {
 /// Shows what happens until the drain has ended. Fails when the API server has not answered for the time of a node.
 async fn show(
     format: Format,
-    mut news: mpsc::UnboundedReceiver<News>,
+    mut news: mpsc::UnboundedReceiver<DrainEvent>,
     mut progress: Progress,
     health: Health,
     timeout: &Timeout,

@@ -11,7 +11,7 @@ use crate::cli::view::frame::{Subject, frame};
 use crate::cli::view::screen::Screen;
 use crate::cli::waits::Waits;
 use crate::cluster::PodKey;
-use crate::controller::command::News;
+use crate::controller::command::DrainEvent;
 
 /// What was printed so far.
 #[allow(clippy::struct_excessive_bools, reason = "independent facts")]
@@ -56,22 +56,22 @@ impl Progress {
     }
 
     /// Returns the lines about a change.
-    pub fn take_in(&mut self, news: News, now: Timestamp) -> String {
+    pub fn take_in(&mut self, news: DrainEvent, now: Timestamp) -> String {
         match news {
-            News::Cordoned(node) => self.cordon(&node),
-            News::Uncordoned(node) => {
+            DrainEvent::Cordoned(node) => self.cordon(&node),
+            DrainEvent::Uncordoned(node) => {
                 self.cordoned.remove(&node);
                 format!("node/{node} uncordoned\n")
             }
-            News::Evicted { .. } if self.screen.is_some() && !self.skips_pods => String::new(),
-            News::Evicted { pod, node } => {
+            DrainEvent::Evicted { .. } if self.screen.is_some() && !self.skips_pods => String::new(),
+            DrainEvent::Evicted { pod, node } => {
                 let verb = if self.deletes { "deleting" } else { "evicting" };
                 let line = format!("{verb} pod {}/{} from {node}\n", pod.namespace, pod.name);
                 self.leaving.insert(pod, node);
                 line
             }
-            News::Gone(pod) => self.leaving.remove(&pod).map(|_| self.gone(&pod)).unwrap_or_default(),
-            News::Status(status) => {
+            DrainEvent::Gone(pod) => self.leaving.remove(&pod).map(|_| self.gone(&pod)).unwrap_or_default(),
+            DrainEvent::Status(status) => {
                 let before = std::mem::replace(&mut self.status, *status);
                 for warning in
                     self.status.warnings.iter().filter(|warning| !before.warnings.contains(warning))

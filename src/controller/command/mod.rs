@@ -36,7 +36,9 @@ use crate::controller::transport::watch::{self as watches, Reach};
 use crate::planner::{Claim, Settings};
 use command_lock::CommandLock;
 
-pub use crate::controller::runtime::command_plan::News;
+pub use crate::controller::runtime::command_plan::DrainEvent;
+#[doc(hidden)]
+pub use crate::controller::runtime::command_plan::DrainEvent as News;
 
 /// After this time without a sign of life a watch hangs.
 const MAX_SILENCE: Duration = Duration::from_mins(2);
@@ -68,7 +70,7 @@ impl Command {
         access: &Access,
         agent: &'static str,
         plan: DrainPlan,
-    ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<News>)> {
+    ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<DrainEvent>)> {
         Self::start_at(Settings::default().jobs_namespace, &access.target().await?, agent, plan, &[]).await
     }
 
@@ -79,7 +81,7 @@ impl Command {
         agent: &'static str,
         plan: DrainPlan,
         nodes: &[String],
-    ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<News>)> {
+    ) -> anyhow::Result<(Self, mpsc::UnboundedReceiver<DrainEvent>)> {
         let metrics = Metrics::new();
         let client = target.connect(agent, Pings::default(), None).await?;
         let watch_client = target.connect(agent, Pings::default(), None).await?;

@@ -14,7 +14,7 @@ use crate::reconciler::{Failure, ObservedPlan, Outcome};
 
 /// What a command can tell its user.
 #[derive(Debug)]
-pub enum News {
+pub enum DrainEvent {
     /// The status has changed.
     Status(Box<DrainPlanStatus>),
     /// A pod was evicted from a node.
@@ -31,7 +31,7 @@ pub enum News {
 #[derive(Clone)]
 pub struct CommandPlan {
     plan: Arc<Mutex<DrainPlan>>,
-    news: mpsc::UnboundedSender<News>,
+    news: mpsc::UnboundedSender<DrainEvent>,
     /// The evicted pods that may still exist, with their uids.
     leaving: Arc<Mutex<Vec<(PodKey, Text)>>>,
     /// Cancelled when the plan has ended and holds no node.
@@ -40,7 +40,7 @@ pub struct CommandPlan {
 
 impl CommandPlan {
     /// Returns a plan, and what happens to it.
-    pub fn new(plan: DrainPlan) -> (Self, mpsc::UnboundedReceiver<News>) {
+    pub fn new(plan: DrainPlan) -> (Self, mpsc::UnboundedReceiver<DrainEvent>) {
         let (news, receiver) = mpsc::unbounded_channel();
         (
             Self {
@@ -106,7 +106,7 @@ impl CommandPlan {
         let result = match kept {
             Ok(kept) => {
                 // The receiver is gone only when the command ends.
-                let _ = self.news.send(News::Status(Box::new(kept.clone())));
+                let _ = self.news.send(DrainEvent::Status(Box::new(kept.clone())));
                 Ok(Arc::new(self.change(|plan| plan.status = Some(kept))))
             }
             Err(error) => Err(Failure { code: None, message: error.to_string() }),
@@ -126,7 +126,7 @@ impl CommandPlan {
     pub fn evicted(&self, eviction: &Evict) {
         let (pod, node) = (eviction.pod.clone(), eviction.node.to_string());
         self.leaving.lock().unwrap_or_else(PoisonError::into_inner).push((pod.clone(), eviction.uid.clone()));
-        let _ = self.news.send(News::Evicted { pod, node });
+        let _ = self.news.send(DrainEvent::Evicted { pod, node });
     }
 
     /// Reports the evicted pods that a cluster no longer has.
@@ -135,15 +135,15 @@ impl CommandPlan {
         for (pod, _) in
             leaving.extract_if(.., |(key, uid)| cluster.pod(key).is_none_or(|pod| pod.uid != *uid))
         {
-            let _ = self.news.send(News::Gone(pod));
+            let _ = self.news.send(DrainEvent::Gone(pod));
         }
     }
 
     /// Reports an accepted patch of a node.
     pub fn patched(&self, node: &str, change: &NodeChange) {
         let news = match change {
-            NodeChange::Claim { .. } => News::Cordoned(node.to_owned()),
-            NodeChange::Uncordon => News::Uncordoned(node.to_owned()),
+            NodeChange::Claim { .. } => DrainEvent::Cordoned(node.to_owned()),
+            NodeChange::Uncordon => DrainEvent::Uncordoned(node.to_owned()),
             _ => return,
         };
         let _ = self.news.send(news);

@@ -49,7 +49,7 @@ impl Watch {
     async fn next(&mut self) -> anyhow::Result<()> {
         match self.events.try_next().await? {
             Some((kind, Event::InitApply(object) | Event::Apply(object))) => {
-                self.objects.apply(kind, &json!(object))
+                self.objects.apply(kind, &json!(object));
             }
             Some((_, Event::Delete(object))) => self.objects.delete(&json!(object)),
             Some((_, Event::InitDone)) => self.complete_lists += 1,

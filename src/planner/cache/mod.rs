@@ -10,7 +10,7 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use super::needs::KnownNeeds;
+use super::needs::known::KnownNeeds;
 use super::state::plan_state::{KnownPlan, PlanState};
 use super::state::selection::Selections;
 use crate::api::DrainPlan;
@@ -51,25 +51,33 @@ impl Cache {
 
     /// Returns the states of the plans, and whether a plan has changed since the last decision.
     pub fn read_plans(&mut self, plans: &[&Arc<DrainPlan>]) -> (Vec<KnownPlan>, bool) {
-        let is_same = |(known, plan): (&KnownPlan, &&Arc<DrainPlan>)| Arc::ptr_eq(&known.plan, plan);
-        let has_changed = self.plans.len() != plans.len() || !self.plans.iter().zip(plans).all(is_same);
+        let has_changed = self
+            .plans
+            .iter()
+            .map(|known| Arc::as_ptr(&known.plan))
+            .ne(plans.iter().map(|plan| Arc::as_ptr(plan)));
         if has_changed {
-            let read = |plan: &&Arc<DrainPlan>| {
-                let known = self.plans.iter().find(|known| Arc::ptr_eq(&known.plan, plan));
-                let state = || Arc::new(PlanState::of(plan));
-                KnownPlan {
-                    plan: Arc::clone(plan),
-                    state: known.map_or_else(state, |known| Arc::clone(&known.state)),
-                }
-            };
-            self.plans = plans.iter().map(read).collect();
-            self.selections.keep_only(plans);
-            let exists = |uid: &String| plans.iter().any(|plan| plan.metadata.uid.as_ref() == Some(uid));
-            self.preflights.retain(|uid, _| exists(uid));
-            self.rehearsals.retain(|uid, _| exists(uid));
-            self.needs.retain(|uid, _| exists(uid));
-            self.known_capacity.refusals.retain(|uid, _| exists(uid));
+            self.plans = plans.iter().map(|plan| self.read_plan(plan)).collect();
+            self.keep_only(plans);
         }
         (self.plans.clone(), has_changed)
+    }
+
+    fn read_plan(&self, plan: &Arc<DrainPlan>) -> KnownPlan {
+        match self.plans.iter().find(|known| Arc::ptr_eq(&known.plan, plan)) {
+            Some(known) => known.clone(),
+            None => KnownPlan { plan: Arc::clone(plan), state: Arc::new(PlanState::of(plan)) },
+        }
+    }
+
+    /// Forgets what is known about other plans.
+    fn keep_only(&mut self, plans: &[&Arc<DrainPlan>]) {
+        let uids: Vec<&String> = plans.iter().filter_map(|plan| plan.metadata.uid.as_ref()).collect();
+        self.selections.keep_only(plans);
+        self.preflights.retain(|uid, _| uids.contains(&uid));
+        self.rehearsals.retain(|uid, _| uids.contains(&uid));
+        self.needs.retain(|uid, _| uids.contains(&uid));
+        self.known_capacity.refusals.retain(|uid, _| uids.contains(&uid));
+        self.known_capacity.searches.retain(|uid, _| uids.contains(&uid));
     }
 }

@@ -217,13 +217,13 @@ fn spend(ctx: &mut Context<'_>, budgets: &[BudgetKey]) -> bool {
         let has_scale = |owner: &OwnerRef| ctx.cluster.scale(&owner.uid).is_some();
         let known =
             state.filter(|known| known.computed.unread_scales.iter().all(|(_, owner)| has_scale(owner)));
-        known.is_some_and(|known| known.evictions_allowed > ctx.spent.get(key).copied().unwrap_or(0))
+        known.is_some_and(|known| known.evictions_allowed > ctx.taken.spent.get(key).copied().unwrap_or(0))
     };
     if !budgets.iter().all(allows_one) {
         return false;
     }
     for key in budgets {
-        *ctx.spent.entry(key.clone()).or_default() += 1;
+        *ctx.taken.spent.entry(key.clone()).or_default() += 1;
     }
     true
 }

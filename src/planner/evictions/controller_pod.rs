@@ -65,7 +65,7 @@ fn standby<'a>(ctx: &Context<'a>, own: &Pod, leaving: &HashSet<Text>) -> Option<
         let stays = !pod.terminating() && !evicted;
         pod.ready && stays && pod.node.is_some() && pod.node != own.node
     };
-    let is_held = |pod: &&Pod| pod.node.as_ref().is_some_and(|node| ctx.holders.contains_key(node));
+    let is_held = |pod: &&Pod| pod.node.as_ref().is_some_and(|node| ctx.taken.holders.contains_key(node));
     replicas(ctx.cluster, own).filter(stands_by).min_by_key(is_held)
 }
 
@@ -99,7 +99,7 @@ pub fn is_indispensable(ctx: &Context<'_>, own: &Pod) -> Option<Outlook> {
     };
     let mut outlook = Some(Outlook::NeverClears);
     for node in ctx.cluster.nodes().filter(admits) {
-        let held = ctx.holders.contains_key(&node.name);
+        let held = ctx.taken.holders.contains_key(&node.name);
         if held && !keepers::exist(node) {
             outlook = Some(Outlook::MayClear);
         } else if !held && !node.unschedulable {

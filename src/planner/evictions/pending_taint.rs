@@ -76,7 +76,7 @@ pub fn compare(
         // The patch that claims the node removes the taint. A plan that is being deleted sends none.
         let is_deleted =
             |uid: &str| drafts.iter().any(|draft| draft.uid() == uid && draft.is_being_deleted());
-        let holder = ctx.holders.get(&node.name).filter(|holder| !is_deleted(&holder.uid));
+        let holder = ctx.taken.holders.get(&node.name).filter(|holder| !is_deleted(&holder.uid));
         let is_starting = holder.is_some() && Claim::on(node).is_none();
         if is_starting {
             continue;

@@ -131,28 +131,42 @@ fn may_be_held(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
 
 /// Returns until when a webhook without a pod is awaited, if it has just lost its last one.
 fn gap(ctx: &Context<'_>, webhook: &Webhook) -> Option<Timestamp> {
-    let reached_at = |pod: &Arc<Pod>| {
-        let ready = Timestamp::from_second(pod.running.ready_since.into()).unwrap_or_default();
-        after(ready, ROUTING).min(after(pod.created.unwrap_or_default(), PATIENCE))
+    let serving = pods_of(ctx.cluster, webhook).filter(|pod| is_serving(ctx, pod));
+    let until = match serving.map(|pod| reached_at(pod)).min() {
+        Some(reached) => reached,
+        None => {
+            last_left_at(ctx, webhook).map(|left| after(left, PATIENCE)).max(starting_until(ctx, webhook))?
+        }
     };
-    let serving = pods_of(ctx.cluster, webhook).filter(|pod| is_serving(ctx, pod)).map(reached_at).min();
-    let lost = || {
-        let left_at = |pod: &Arc<Pod>| {
-            let is_evicted = ctx.memory.evictions.is_in_flight(&pod.uid);
-            pod.deletion.map(|deletion| deletion.requested_at()).or(is_evicted.then_some(ctx.now))
-        };
-        // A StatefulSet has no pod at all for a moment.
-        let is_owner = |(uid, _): &(&Text, Timestamp)| {
-            let owner = ctx.cluster.workload(uid);
-            owner.is_some_and(|of| {
-                of.namespace == webhook.namespace && webhook.servers.matches(&of.template_labels)
-            })
-        };
-        let evicted = ctx.memory.evictions.evicted_owners().filter(is_owner).map(|(_, at)| at);
-        let left = pods_of(ctx.cluster, webhook).filter_map(left_at).chain(evicted).max();
-        left.map(|at| after(at, PATIENCE)).max(starting_until(ctx, webhook))
-    };
-    serving.or_else(lost).filter(|until| *until > ctx.now)
+    (until > ctx.now).then_some(until)
+}
+
+/// Returns from when on its Service sends requests to a Ready pod.
+fn reached_at(pod: &Pod) -> Timestamp {
+    let ready = Timestamp::from_second(pod.running.ready_since.into()).unwrap_or_default();
+    after(ready, ROUTING).min(after(pod.created.unwrap_or_default(), PATIENCE))
+}
+
+/// Returns when the last pod of a webhook was evicted or deleted.
+fn last_left_at(ctx: &Context<'_>, webhook: &Webhook) -> Option<Timestamp> {
+    let mut last = None;
+    for pod in pods_of(ctx.cluster, webhook) {
+        if let Some(deletion) = pod.deletion {
+            last = last.max(Some(deletion.requested_at()));
+        } else if ctx.memory.evictions.is_in_flight(&pod.uid) {
+            last = last.max(Some(ctx.now));
+        }
+    }
+    // A StatefulSet has no pod at all for a moment.
+    for (uid, at) in ctx.memory.evictions.evicted_owners() {
+        if let Some(owner) = ctx.cluster.workload(uid)
+            && owner.namespace == webhook.namespace
+            && webhook.servers.matches(&owner.template_labels)
+        {
+            last = last.max(Some(at));
+        }
+    }
+    last
 }
 
 /// Returns until when a new pod of a webhook is awaited.

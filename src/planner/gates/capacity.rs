@@ -110,10 +110,10 @@ impl<'a> Capacity<'a> {
             if let Some(vacancies) = &self.vacancies {
                 predictions::record(draft, ctx, node, &pods, vacancies);
             } else {
-                let away = ctx.holders.keys().chain([&node.name]).cloned().collect();
+                let away = ctx.taken.holders.keys().chain([&node.name]).cloned().collect();
                 let vacancies = Vacancies::new(
                     ctx.cluster,
-                    &mut ctx.known_capacity.borrow_mut().loads,
+                    &mut ctx.cache.known_capacity.borrow_mut().loads,
                     &away,
                     &[node],
                     &pods,
@@ -138,7 +138,7 @@ impl<'a> Capacity<'a> {
         if away.returning.is_empty() {
             return None;
         }
-        let known = &mut *ctx.known_capacity.borrow_mut();
+        let known = &mut *ctx.cache.known_capacity.borrow_mut();
         let mut unshared = Refusals::default();
         let refusals = if self.has_taken {
             &mut unshared
@@ -178,7 +178,7 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let lacking = |nodes: &[&Node]| {
         let (first, others) = nodes.split_first().filter(|(_, others)| !others.is_empty())?;
         let (loads, away) =
-            (&mut ctx.known_capacity.borrow_mut().loads, BTreeSet::from([first.name.clone()]));
+            (&mut ctx.cache.known_capacity.borrow_mut().loads, BTreeSet::from([first.name.clone()]));
         let mut vacancies = Vacancies::new(ctx.cluster, loads, &away, &[first], &pods_of(first));
         others.iter().zip(2..).find_map(|(node, together)| {
             let pods = pods_of(node);
@@ -202,7 +202,7 @@ fn needs_warning(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 
 /// Returns the nodes that the plan has started, and not released yet.
 fn held<'c>(draft: &'c PlanDraft<'_>, ctx: &'c Context<'_>) -> impl Iterator<Item = &'c Text> {
-    ctx.holders.iter().filter(|(_, holder)| holder.uid == draft.uid()).map(|(name, _)| name)
+    ctx.taken.holders.iter().filter(|(_, holder)| holder.uid == draft.uid()).map(|(name, _)| name)
 }
 
 fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
@@ -214,7 +214,7 @@ fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
         return Away::default();
     }
     let mut pods = Vec::new();
-    for (name, holder) in &ctx.holders {
+    for (name, holder) in &ctx.taken.holders {
         if draft.state.nodes.get(name).is_some_and(NodeState::is_in_progress) {
             pods.extend(draft.pods.get(name).into_iter().flat_map(leaving));
         } else if holder.uid != draft.uid() {
@@ -226,7 +226,7 @@ fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
     Away {
         revision: ctx.cluster.room_revision(),
         counts_risks: draft.plan.spec.awaits_capacity(),
-        nodes: ctx.holders.keys().cloned().collect(),
+        nodes: ctx.taken.holders.keys().cloned().collect(),
         returning,
         pods,
     }

@@ -22,7 +22,7 @@ pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         return;
     }
     let is_over = |node: &Text| draft.state.nodes.get(node).is_none_or(|state| !state.is_in_progress());
-    let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
+    let claimed = ctx.found.claimed.get(draft.uid()).into_iter().flatten();
     if claimed.chain(draft.written.in_progress().map(|(node, _)| node)).any(is_over)
         || shared_checks::is_other_busy(draft, ctx)
     {

@@ -35,7 +35,8 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
     let unavailable =
         |other: &Arc<Node>| Some(messages::control_plane_at_risk(&other.name, &problem(draft, ctx, other)?));
     let only = only_member(draft, ctx.cluster, node);
-    let is_any_held = ctx.cluster.control_plane_nodes().any(|member| ctx.holders.contains_key(&member.name));
+    let is_any_held =
+        ctx.cluster.control_plane_nodes().any(|member| ctx.taken.holders.contains_key(&member.name));
     let is_upcoming = is_any_held && only.is_none();
     let message = only
         .or_else(|| others().find_map(unavailable))
@@ -77,12 +78,12 @@ fn runs_etcd(cluster: &Cluster, node: &Node) -> bool {
 
 /// Returns why a member is unavailable.
 fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<String> {
-    if ctx.abandoned_orders.contains(&member.name)
+    if ctx.found.abandoned_orders.contains(&member.name)
         && let Some(order) = Order::on(member)
     {
         return Some(format!("may go down for an earlier order until {}", order.deadline));
     }
-    if ctx.holders.contains_key(&member.name) {
+    if ctx.taken.holders.contains_key(&member.name) {
         return Some("is held by a plan".to_owned());
     }
     if !member.is_ready() {
@@ -120,13 +121,13 @@ fn is_alike(member: &Node, other: &Node) -> bool {
 
 /// The Node of a member was deleted, and none has joined in its place. All other members are healthy.
 fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<String> {
-    let before = usize::try_from(ctx.control_plane_members).unwrap_or(0);
+    let before = usize::try_from(ctx.found.control_plane_members).unwrap_or(0);
     let now = ctx.cluster.control_plane_nodes().count();
     if now >= before {
         return None;
     }
     let stays = |member: &&Arc<Node>| !draft.selection.contains(&member.name) && is_alike(member, node);
-    let may_return = ctx.going_down.iter().any(|name| ctx.cluster.node(name).is_none());
+    let may_return = ctx.taken.going_down.iter().any(|name| ctx.cluster.node(name).is_none());
     let is_safe = !may_return && ctx.cluster.control_plane_nodes().filter(stays).count() >= QUORUM;
     (!is_safe).then(|| messages::members_missing(now, before))
 }

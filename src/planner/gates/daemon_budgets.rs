@@ -58,14 +58,15 @@ fn count(ctx: &Context<'_>, budget: &Pdb) -> Rc<BudgetPods> {
             }
         }
         let expected = |(set, live): (&DaemonSet, i32)| {
-            let vanished = ctx.vanished_pods.get(&daemon_pods::daemon_set_key(&set.namespace, &set.name));
+            let vanished =
+                ctx.found.vanished_pods.get(&daemon_pods::daemon_set_key(&set.namespace, &set.name));
             set.desired.max(live).saturating_add(vanished.copied().unwrap_or(0))
         };
         let of_sets = of_sets.into_values().map(expected);
         pods.expected = of_sets.fold(pods.expected, i32::saturating_add);
         Rc::new(pods)
     };
-    Rc::clone(ctx.daemon_budgets.borrow_mut().entry(budget.key()).or_insert_with(count))
+    Rc::clone(ctx.cache.daemon_budgets.borrow_mut().entry(budget.key()).or_insert_with(count))
 }
 
 /// Returns how many pods a budget wants healthy. An invalid value wants all.
@@ -87,8 +88,8 @@ impl BudgetPods {
 pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
     let down = match moment {
         Moment::Preflight | Moment::Choice => &BTreeSet::new(),
-        Moment::Queue | Moment::Start => &ctx.going_down,
-        Moment::Maintenance => &ctx.in_maintenance,
+        Moment::Queue | Moment::Start => &ctx.taken.going_down,
+        Moment::Maintenance => &ctx.taken.in_maintenance,
     };
     budgets_on(draft, ctx.cluster, node).into_iter().find_map(|budget| {
         let pods = count(ctx, budget);
@@ -112,7 +113,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Momen
         Some(Hold::new(
             NodeReason::AwaitingDaemonSet,
             Scope::Node,
-            Ends::by_itself_if(!ctx.going_down.is_empty()),
+            Ends::by_itself_if(!ctx.taken.going_down.is_empty()),
             message,
         ))
     })

@@ -33,18 +33,19 @@ impl OtherPlans {
         let mut others = Self::default();
         for other in ctx.others(draft.uid()) {
             let (uid, name) = (other.plan.uid().unwrap_or_default(), other.plan.name_any());
-            for (node, _) in ctx.holders.iter().filter(|(_, holder)| holder.uid == uid) {
+            for (node, _) in ctx.taken.holders.iter().filter(|(_, holder)| holder.uid == uid) {
                 if draft.repeats() && other.plan.spec.repeats() && is_ours(draft, ctx, node) {
                     others.in_progress.push((node.clone(), name.clone()));
                 }
-                let is_draining = !ctx.in_maintenance.contains(node) && !ctx.overdue_releases.contains(node);
+                let is_draining =
+                    !ctx.taken.in_maintenance.contains(node) && !ctx.found.overdue_releases.contains(node);
                 if draft.plan.spec.awaits_replacements() && is_draining {
                     others.add_pods(ctx, &name, node);
                 }
             }
             if draft.plan.spec.awaits_replacements() {
                 others.add_replacements(draft, ctx, other);
-                if let Some(next) = ctx.next_in_turn.get(&uid) {
+                if let Some(next) = ctx.taken.next_in_turn.get(&uid) {
                     others.add_pods(ctx, &name, next);
                 }
             }
@@ -96,7 +97,8 @@ impl OtherPlans {
             return Some(waiting(will_end, messages::slot_of_other_plan(plan, first, draft.slots())));
         }
         for other in ctx.others(draft.uid()) {
-            if let Some(next) = other.plan.metadata.uid.as_ref().and_then(|uid| ctx.next_in_turn.get(uid))
+            if let Some(next) =
+                other.plan.metadata.uid.as_ref().and_then(|uid| ctx.taken.next_in_turn.get(uid))
                 && draft.repeats()
                 && other.plan.spec.repeats()
                 && selects(&other.plan.spec.nodes, node)

@@ -23,7 +23,7 @@ const UNANSWERED: SignedDuration = SignedDuration::from_mins(1);
 /// Whether predictable pods count as modelled. The search for room does not wait for the nodes of other plans.
 pub fn are_trusted(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     draft.state.predictions.as_ref().is_none_or(|predictions| !predictions.failed)
-        && ctx.holders.values().all(|holder| holder.uid == draft.uid())
+        && ctx.taken.holders.values().all(|holder| holder.uid == draft.uid())
 }
 
 /// Whether the start of a node with these pods tests the predictions.

@@ -237,7 +237,7 @@ pub fn short_owners<'r>(
 /// Returns the nodes that are cordoned for the plan: those in progress, and those that it left cordoned.
 fn cordoned_for(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
     let in_progress = draft.state.in_progress().map(|(name, _)| name);
-    let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
+    let claimed = ctx.found.claimed.get(draft.uid()).into_iter().flatten();
     let is_kept = |node: &&Arc<Node>| keepers::is_kept_by(node, draft.name());
     let kept = ctx.cluster.marked_nodes().filter(is_kept).map(|node| &node.name);
     in_progress.chain(claimed).chain(kept).cloned().collect()

@@ -34,7 +34,7 @@ fn neighbours<'c>(
 /// Returns a node that a plan has started and not released.
 fn held_node<'c>(ctx: &'c Context<'_>, known: &KnownPlan) -> Option<&'c Text> {
     let uid = known.plan.metadata.uid.as_ref()?;
-    ctx.holders.iter().find(|(_, holder)| holder.uid == *uid).map(|(node, _)| node)
+    ctx.taken.holders.iter().find(|(_, holder)| holder.uid == *uid).map(|(node, _)| node)
 }
 
 /// Whether a plan that shares a check has a node in progress.

@@ -20,17 +20,17 @@ pub fn waiting(ctx: &Context<'_>, message: String) -> Hold {
 /// Holds a node that was uncordoned to resolve a deadlock, while the other node is in progress.
 pub fn after_deadlock(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let yielded = draft.state.yielded.iter().find(|yielded| *yielded.name == *node.name)?;
-    ctx.holders.contains_key(yielded.to.as_str()).then(|| waiting(ctx, messages::yielded(&yielded.to)))
+    ctx.taken.holders.contains_key(yielded.to.as_str()).then(|| waiting(ctx, messages::yielded(&yielded.to)))
 }
 
 /// Returns the nodes whose orders use the plan's slots, although they are not in progress.
 pub fn earlier_orders(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
     let mut ordered: BTreeSet<Text> =
-        ctx.abandoned_orders.iter().filter(|name| draft.selection.contains(name)).cloned().collect();
-    for name in ctx.claimed.get(draft.uid()).into_iter().flatten() {
+        ctx.found.abandoned_orders.iter().filter(|name| draft.selection.contains(name)).cloned().collect();
+    for name in ctx.found.claimed.get(draft.uid()).into_iter().flatten() {
         // An order can reach a node that the plan has just given up. Only the end of the claim rules that out.
         let is_given_up = draft.plan.spec.has_maintenance() && draft.state.node(name).is_none();
-        if is_given_up || ctx.abandoned_orders.contains(name) {
+        if is_given_up || ctx.found.abandoned_orders.contains(name) {
             ordered.insert(name.clone());
         }
     }
@@ -39,7 +39,7 @@ pub fn earlier_orders(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text
 
 /// Holds a node whose earlier claim is being ended. That patch would uncordon the node during its next drain.
 pub fn after_claim(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    if draft.plan.spec.has_maintenance() || ctx.abandoned_orders.contains(&node.name) {
+    if draft.plan.spec.has_maintenance() || ctx.found.abandoned_orders.contains(&node.name) {
         return None;
     }
     (Claim::on(node)?.uid == draft.uid()).then(|| {
@@ -62,7 +62,7 @@ pub fn after_orders(
         Hold::new(
             NodeReason::AwaitingSlot,
             Scope::Node,
-            Ends::by_itself_if(ctx.abandoned_orders.contains(first) && ctx.will_be_released(first)),
+            Ends::by_itself_if(ctx.found.abandoned_orders.contains(first) && ctx.will_be_released(first)),
             messages::slot_of_order(first),
         )
     })
@@ -70,18 +70,18 @@ pub fn after_orders(
 
 /// Holds the other nodes of a plan that has left a maintenance without a result. The update may have broken that node.
 pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    let unfinished = ctx.unfinished.get(draft.name()).filter(|names| !names.contains(&node.name))?;
+    let unfinished = ctx.found.unfinished.get(draft.name()).filter(|names| !names.contains(&node.name))?;
     let name =
         unfinished.iter().find(|name| draft.plan.spec.awaits_restart() || draft.selection.contains(name))?;
-    let ends = Ends::by_itself_if(ctx.holders.contains_key(name) && ctx.will_be_released(name));
+    let ends = Ends::by_itself_if(ctx.taken.holders.contains_key(name) && ctx.will_be_released(name));
     Some(Hold::new(NodeReason::AwaitingSlot, Scope::Node, ends, messages::after_unfinished(name)))
 }
 
 /// Holds a node while all plans together have as many nodes cordoned as they may.
 pub fn cordon_limit(ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let limit = ctx.max_cordoned();
-    let is_full = ctx.cordoned.len() >= limit && !ctx.cordoned.contains(&node.name);
-    is_full.then(|| waiting(ctx, messages::too_many_cordoned(&ctx.cordoned, limit)))
+    let is_full = ctx.taken.cordoned.len() >= limit && !ctx.taken.cordoned.contains(&node.name);
+    is_full.then(|| waiting(ctx, messages::too_many_cordoned(&ctx.taken.cordoned, limit)))
 }
 
 /// Holds a node while the status has no space for its DaemonSet pods and static pods.
@@ -102,7 +102,7 @@ pub fn kept_out(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, in_progre
     }
     let limit = draft.plan.spec.max_signalled(draft.needs.as_ref()?.selected);
     let kept = ctx.cluster.marked_nodes().filter(|node| keepers::is_kept_by(node, draft.name()));
-    let claimed = ctx.claimed.get(draft.uid()).into_iter().flatten();
+    let claimed = ctx.found.claimed.get(draft.uid()).into_iter().flatten();
     let out: BTreeSet<&Text> = kept.map(|node| &node.name).chain(claimed).chain(in_progress).collect();
     let is_full = out.len() >= limit && !out.contains(&node.name);
     is_full.then(|| waiting(ctx, messages::too_many_kept_out(&Vec::from_iter(out), limit)))

@@ -2,23 +2,19 @@
 
 use super::hold::{Ends, Hold, Scope};
 use crate::api::NodeReason;
-use crate::cluster::Node;
+use crate::cluster::{FOREIGN_DRAIN, Node, REMOVAL_TAINTS};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers::Keeper;
 use crate::planner::cordon::rules::Claimant;
 use crate::planner::draft::PlanDraft;
-use crate::planner::lifecycle::vanished::REMOVAL_TAINTS;
 use crate::planner::messages;
-
-/// The taint by which medik8s announces that it drains a node.
-const FOREIGN_DRAIN: &str = "medik8s.io/drain";
 
 /// The condition by which other programs announce their maintenance.
 const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 
 /// Holds a node that another plan has claimed, or that another tool removes or maintains.
 pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    let message = match ctx.holders.get(&node.name) {
+    let message = match ctx.taken.holders.get(&node.name) {
         Some(by) if by.uid != draft.uid() => messages::held_by(&by.name, by.is_command),
         _ if ctx.mode.protects_cluster => work_of_others(draft, node)?,
         _ => return None,

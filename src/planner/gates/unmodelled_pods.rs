@@ -151,11 +151,12 @@ impl<'a> Moves<'a> {
     }
 
     fn of(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Self {
-        let mut moves = Self::none(ctx, ctx.holders.keys().cloned(), predictions::are_trusted(draft, ctx));
+        let mut moves =
+            Self::none(ctx, ctx.taken.holders.keys().cloned(), predictions::are_trusted(draft, ctx));
         let with_return = ctx.plans.iter().filter(|known| nodes_return(&known.plan.spec));
         let with_return: HashSet<&String> =
             with_return.filter_map(|of| of.plan.metadata.uid.as_ref()).collect();
-        for (name, holder) in &ctx.holders {
+        for (name, holder) in &ctx.taken.holders {
             let stays_cordoned = ctx.cluster.node(name).is_some_and(|node| keepers::exist(node));
             moves
                 .returning
@@ -207,7 +208,7 @@ impl<'a> Moves<'a> {
             self.moving.extend(self.with_unknown(ctx, pod));
         }
         if with_volumes {
-            self.limits.add(&mut ctx.known_capacity.borrow_mut().volumes, pod);
+            self.limits.add(&mut ctx.cache.known_capacity.borrow_mut().volumes, pod);
         }
     }
 
@@ -223,7 +224,8 @@ impl<'a> Moves<'a> {
 
     /// Returns the pods that the model could not place if `pods` left a node: among these, and among those that move already.
     fn unknown(&mut self, ctx: &Context<'_>, node: &Node, pods: &[Arc<Pod>]) -> (Vec<Unknown>, Vec<Unknown>) {
-        let (own, others) = self.limits.at_risk(&mut ctx.known_capacity.borrow_mut().volumes, node, pods);
+        let (own, others) =
+            self.limits.at_risk(&mut ctx.cache.known_capacity.borrow_mut().volumes, node, pods);
         let limited = |pod| (pod, Unmodelled::AttachLimit);
         (
             pods.iter()

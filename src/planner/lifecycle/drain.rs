@@ -76,7 +76,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         // Another plan was faster. This one has not changed the node. But a command takes over the nodes of a killed one.
         Some(_)
             if !ctx.mode.claims_expire
-                || ctx.holders.get(&node.name).is_some_and(|by| by.uid != draft.uid()) =>
+                || ctx.taken.holders.get(&node.name).is_some_and(|by| by.uid != draft.uid()) =>
         {
             Next::Requeue(Requeue::GivenUp)
         }

@@ -36,7 +36,7 @@ pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
             drain::step(draft, ctx, &mut step)
         };
         if matches!(next, Next::Maintain(_)) {
-            ctx.in_maintenance.insert(step.name.clone());
+            ctx.taken.in_maintenance.insert(step.name.clone());
             repeated::record(draft, &step.name, ctx.now);
         }
         finish(draft, ctx.now, step, next);

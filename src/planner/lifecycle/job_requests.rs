@@ -42,7 +42,7 @@ pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
                 action,
                 undo: jobs::undo_name(draft.uid(), job),
                 kubelet_version: draft.plan.spec.target_version().map(|version| version.to_string()),
-                avoided: if may_start { ctx.holders.keys().cloned().collect() } else { Vec::new() },
+                avoided: if may_start { ctx.taken.holders.keys().cloned().collect() } else { Vec::new() },
             };
             draft.requests.push(Request::Job(Box::new(request)));
         }

@@ -232,7 +232,7 @@ fn left_nodes(draft: &PlanDraft<'_>) -> BTreeSet<String> {
 }
 
 fn is_claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
-    ctx.claimed.get(draft.uid()).is_some_and(|nodes| nodes.iter().any(|claimed| **claimed == *node))
+    ctx.found.claimed.get(draft.uid()).is_some_and(|nodes| nodes.iter().any(|claimed| **claimed == *node))
 }
 
 /// A Job that runs may end by itself until its deadline. Of the others, only `afterReturn` is still started, unless it would run on a

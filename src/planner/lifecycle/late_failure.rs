@@ -54,7 +54,7 @@ pub fn find_reboots(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     for (name, state) in draft.state.nodes.iter_mut().filter(|(_, state)| state.phase == NodePhase::Done) {
         let until = after(state.finished_at.unwrap_or_default(), AFTERMATH);
         let boot_id = ctx.cluster.node(name).map_or("", |node| &node.boot_id);
-        match ctx.holders.get(name) {
+        match ctx.taken.holders.get(name) {
             // Another plan may reboot the node.
             Some(holder) if holder.uid != uid => state.maintenance.last_boot_id = None,
             None if ctx.now < until && has_changed(state.maintenance.last_boot_id.as_deref(), boot_id) => {

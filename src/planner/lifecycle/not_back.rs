@@ -35,7 +35,7 @@ fn check_node(
     node: &Node,
     state: &mut NodeState,
 ) -> Option<String> {
-    let is_held = ctx.holders.contains_key(&node.name);
+    let is_held = ctx.taken.holders.contains_key(&node.name);
     if state.maintenance.left_cordoned && !node.unschedulable && !is_held {
         return None;
     }

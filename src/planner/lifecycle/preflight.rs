@@ -87,7 +87,7 @@ fn check_next(
     nodes: &[Text],
 ) -> Option<BTreeMap<Text, CheckedNode>> {
     let generation = draft.plan.metadata.generation;
-    let before = ctx.preflights.remove(draft.uid()).filter(|before| before.generation == generation);
+    let before = ctx.cache.preflights.remove(draft.uid()).filter(|before| before.generation == generation);
     let mut checked = before.map(|before| before.checked).unwrap_or_default();
     let mut left = nodes.iter().filter(|name| !checked.contains_key(*name)).cloned().collect::<Vec<_>>();
     let later = left.split_off(left.len().min(MAX_AT_ONCE));
@@ -112,7 +112,7 @@ fn check_next(
         // Answers of the API server expire, and it is asked again. Only these nodes are checked again.
         checked.retain(|_, node| node.is_complete);
     }
-    ctx.preflights.insert(draft.uid().to_owned(), LongPreflight { generation, checked });
+    ctx.cache.preflights.insert(draft.uid().to_owned(), LongPreflight { generation, checked });
     ctx.wake(ctx.now + if is_last { PAUSE_INCOMPLETE } else { PAUSE_BETWEEN });
     None
 }

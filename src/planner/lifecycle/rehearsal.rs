@@ -29,7 +29,7 @@ pub fn warn(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let written = draft.plan.status.iter().flat_map(|status| &status.warnings);
     let written: Vec<PlanWarning> = written.filter(|warning| warning.is_of_rehearsal()).cloned().collect();
     draft.state.warnings.retain(|warning| !warning.is_of_rehearsal());
-    let known = ctx.rehearsals.remove(draft.uid());
+    let known = ctx.cache.rehearsals.remove(draft.uid());
     // A warning lasts through the runs of a repeating plan, so that it is no news after each of them.
     let is_wanted = waits(draft) || (draft.repeats() && !written.is_empty());
     let is_invalid = matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
@@ -47,7 +47,7 @@ pub fn warn(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         ctx.wake(known.due);
     }
     draft.state.warnings.extend(known.warnings.clone().unwrap_or(written));
-    ctx.rehearsals.insert(draft.uid().to_owned(), known);
+    ctx.cache.rehearsals.insert(draft.uid().to_owned(), known);
 }
 
 fn waits(draft: &PlanDraft<'_>) -> bool {
@@ -71,16 +71,16 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
             (draft.state.nodes.clone(), Arc::clone(&draft.state.unlisted));
     }
     let joined_by = if draft.repeats() { None } else { draft.state.started_at };
-    trial.selection = ctx.selections.select(draft.plan, ctx.cluster, joined_by);
-    trial.remaining = ctx.selections.remaining(draft.plan, &trial.state.unlisted);
+    trial.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, joined_by);
+    trial.remaining = ctx.cache.selections.remaining(draft.plan, &trial.state.unlisted);
 
     if known.left.is_empty() {
         known.left = trial.pending_nodes().cloned().collect();
     }
     // A drain takes room and pods away for a while. That is no obstacle of the next run.
-    let is_disturbed = !ctx.holders.is_empty() && known.warnings.is_some();
+    let is_disturbed = !ctx.taken.holders.is_empty() && known.warnings.is_some();
     for name in known.left.split_off(known.left.len().saturating_sub(AT_ONCE)) {
-        if is_disturbed && (ctx.holders.contains_key(&name) || !known.blocked.contains_key(&name)) {
+        if is_disturbed && (ctx.taken.holders.contains_key(&name) || !known.blocked.contains_key(&name)) {
             continue;
         }
         let found = obstacles(&trial, ctx, &name);

@@ -19,7 +19,7 @@ use crate::planner::state::marks;
 pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let written = Arc::clone(&draft.written);
     let is_over = is_over(draft);
-    for name in ctx.claimed.get(draft.uid()).into_iter().flatten() {
+    for name in ctx.found.claimed.get(draft.uid()).into_iter().flatten() {
         let state = written.node(name).unwrap_or_default();
         if (state.is_in_progress() && !is_over) || awaits_maintenance(draft, name) {
             continue;
@@ -49,11 +49,11 @@ pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let is_marked = |name: &Text| {
         let node = ctx.cluster.node(name).filter(|node| marks::ours(node).next().is_some());
         node.is_some_and(|node| {
-            !ctx.holders.contains_key(name) && !ctx.plans.iter().any(|other| other.observes(node))
+            !ctx.taken.holders.contains_key(name) && !ctx.plans.iter().any(|other| other.observes(node))
         })
     };
     let holds = || {
-        ctx.claimed.get(draft.uid()).into_iter().flatten().any(|node| !ctx.is_left_to_its_order(node))
+        ctx.found.claimed.get(draft.uid()).into_iter().flatten().any(|node| !ctx.is_left_to_its_order(node))
             || draft.written.nodes.keys().any(|node| awaits_maintenance(draft, node))
             || surge::is_unfinished(draft, ctx)
             || !draft.written.jobs.is_empty()

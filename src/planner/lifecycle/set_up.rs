@@ -53,7 +53,7 @@ fn labels(spec: &DrainPlanSpec) -> impl Iterator<Item = &str> {
 /// Whether the agent of a node works, or is starting. Its sign outlasts its pod, so it counts only while that pod is Ready.
 fn has_agent(ctx: &Context<'_>, node: &Node) -> bool {
     let sign = node.annotations.get(names::REBOOT_AGENT);
-    if sign.is_some_and(|pod| pod.is_empty() || ctx.holders.contains_key(&node.name)) {
+    if sign.is_some_and(|pod| pod.is_empty() || ctx.taken.holders.contains_key(&node.name)) {
         return true;
     }
     ctx.cluster.pods_on(&node.name).any(|pod| {

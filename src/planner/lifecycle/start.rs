@@ -58,8 +58,8 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         return;
     }
     let slots = Slots::of(draft, ctx);
-    let nodes = (slots.used, ctx.holders.len());
-    if let Some(last) = ctx.known_capacity.borrow().searches.get(draft.uid())
+    let nodes = (slots.used, ctx.taken.holders.len());
+    if let Some(last) = ctx.cache.known_capacity.borrow().searches.get(draft.uid())
         && last.nodes == nodes
         && ctx.now < last.valid_until
     {
@@ -70,7 +70,7 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.others_pending.clone_from(&last.hold);
         return;
     }
-    ctx.known_capacity.borrow_mut().searches.remove(draft.uid());
+    ctx.cache.known_capacity.borrow_mut().searches.remove(draft.uid());
     let mut round = gates::begin(draft, ctx, slots.free() > 0);
     // If nothing starts and nobody asks for reasons, the next nodes stay the same.
     let is_quiet = (slots.free() == 0 || round.is_closed()) && ctx.settings.lookahead == 0;
@@ -93,7 +93,7 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         let (upcoming, hold) = (draft.upcoming.clone(), draft.others_pending.clone());
         let search =
             LastSearch { valid_until: after(ctx.now, ctx.settings.search_pause), nodes, upcoming, hold };
-        ctx.known_capacity.borrow_mut().searches.insert(draft.uid().to_owned(), search);
+        ctx.cache.known_capacity.borrow_mut().searches.insert(draft.uid().to_owned(), search);
     }
 }
 
@@ -162,7 +162,7 @@ fn start_candidates<'c>(
             if starts_now {
                 round.count_hold(draft, ctx, &node, &hold);
                 if hold.keeps_turn {
-                    ctx.next_in_turn.entry(draft.uid().to_owned()).or_insert_with(|| node.name.clone());
+                    ctx.taken.next_in_turn.entry(draft.uid().to_owned()).or_insert_with(|| node.name.clone());
                 }
             }
             if (has_slot || too_short.is_some()) && matches!(hold.scope, Scope::Plan | Scope::NodeAndLater) {
@@ -217,7 +217,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     for (reason, warning) in warnings::of(draft, ctx, node, draft.pods.get(&node.name)) {
         draft.state.warn(reason, warning);
     }
-    ctx.going_down.extend(draft.plan.spec.has_maintenance().then(|| node.name.clone()));
+    ctx.taken.going_down.extend(draft.plan.spec.has_maintenance().then(|| node.name.clone()));
     operators::begin(draft, ctx, node, &mut state);
     stranded::begin(draft, ctx, node, &mut state);
     if let Some(pods) = draft.pods.get(&node.name) {

@@ -7,14 +7,11 @@ use std::sync::Arc;
 
 use super::transition::Next;
 use crate::api::{DrainPlanSpec, NodeReason, WaitFor};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Node, REMOVAL_TAINTS, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::selection::selects;
-
-/// Taints by which autoscalers announce that they remove a node.
-pub const REMOVAL_TAINTS: [&str; 2] = ["ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted"];
 
 /// Returns the node of a state, which may have registered again, and records whether an autoscaler is removing it.
 pub fn follow(
@@ -64,7 +61,7 @@ fn replacement<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, state: &NodeState) 
     let is_used = |node: &Node| {
         let replaces = |other: &NodeState| other.maintenance.replaced_by.as_deref() == Some(&*node.name);
         // A machine that has registered again is not new.
-        ctx.holders.contains_key(&node.name)
+        ctx.taken.holders.contains_key(&node.name)
             || draft.state.node(&node.name).is_some()
             || draft.state.nodes.values().any(replaces)
     };

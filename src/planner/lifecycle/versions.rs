@@ -23,7 +23,7 @@ pub fn up_to_date<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Vec<&'a Arc<N
 pub fn finish_up_to_date(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let mut nodes = up_to_date(draft, ctx);
     nodes.retain(|node| {
-        let is_held = ctx.holders.get(&node.name).is_some_and(|holder| holder.uid == draft.uid());
+        let is_held = ctx.taken.holders.get(&node.name).is_some_and(|holder| holder.uid == draft.uid());
         !is_held && draft.state.jobs.iter().all(|job| *job.node != *node.name)
     });
     warn_of_newer(draft, &nodes);

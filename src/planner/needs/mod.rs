@@ -3,16 +3,15 @@
 //! [`watched`] finds the nodes with a signal, [`verdict`] judges each by its record and the time, and [`survey`] sums that up.
 //! [`standing`] starts the runs. `docs/standing-plans.md` has the rules.
 
-mod known;
+pub mod known;
 pub mod standing;
-mod survey;
+pub mod survey;
 mod verdict;
 mod watched;
 
 use std::sync::Arc;
 
-pub use known::KnownNeeds;
-pub use survey::{Standby, Survey};
+use survey::Survey;
 
 use super::context::Context;
 use super::draft::PlanDraft;
@@ -67,7 +66,7 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
 }
 
 fn survey(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Arc<Survey> {
-    let known = ctx.needs.entry(draft.uid().to_owned()).or_default();
+    let known = ctx.cache.needs.entry(draft.uid().to_owned()).or_default();
     let (read, has_changed) = known.watched.update(draft.plan, ctx.cluster);
     known.visited += read;
     let still_holds = |(of, survey): &(Arc<PlanState>, Arc<Survey>)| {

@@ -134,7 +134,7 @@ pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.plan.spec.is_standing()
         && patches.is_empty()
         && written.finished.is_some()
-        && !ctx.claimed.contains_key(draft.uid())
+        && !ctx.found.claimed.contains_key(draft.uid())
     {
         draft.state.recorded_run = Some(written.run);
     }

@@ -120,18 +120,17 @@ impl Judge<'_> {
         let (is_fault, wait) =
             (entry.is_some_and(NodeSignal::is_fault), entry.map(NodeSignal::duration).unwrap_or_default());
         let is_timed = is_fault || !wait.is_zero();
-        let is_same = |listed: &&NodeNeed| {
-            listed.state != NeedState::KeptOut
-                && listed.transition.as_ref().map(|at| at.0) == transition
-                && listed.cause == self.cause(watched, signal)
+        let known = match listed {
+            Some(listed) if is_same_need(listed, &self.cause(watched, signal), transition) => {
+                Some(listed.since.0)
+            }
+            _ if is_timed => None,
+            _ => self.unlisted_since,
         };
-        let known =
-            listed.filter(is_same).map(|listed| listed.since.0).or(self.unlisted_since.filter(|_| !is_timed));
-        let back = record.and_then(|record| record.back);
+        let repaired_at = if is_fault { record.and_then(|record| record.back) } else { None };
         let since = known.unwrap_or(next_second(self.now).0);
-        let since =
-            watched.node.created.into_iter().chain(back.filter(|_| is_fault)).fold(since, Timestamp::max);
-        let has_returned = is_fault && back.is_some_and(|back| since < after(back, DAY));
+        let since = [watched.node.created, repaired_at].into_iter().flatten().fold(since, Timestamp::max);
+        let has_returned = repaired_at.is_some_and(|repaired| since < after(repaired, DAY));
         let wait = if has_returned { wait.max(SETTLING) } else { wait };
         // A run takes no node that seems to be created after its start.
         let ripe_at = (!wait.is_zero()).then(|| after(since, wait)).max(watched.node.created);
@@ -145,9 +144,16 @@ impl Judge<'_> {
         if let Some(at) = ripe_at.filter(|at| self.now < *at) {
             (verdict.state, verdict.until) = (NeedState::Observed, Some(at));
         }
-        let Some(record) = record else { return verdict };
+        match record {
+            Some(record) => self.after_last_result(verdict, record, is_fault),
+            None => verdict,
+        }
+    }
+
+    /// Delays a need for what the plan has last done with the node.
+    fn after_last_result(&self, mut verdict: Verdict, record: &Record, is_fault: bool) -> Verdict {
         let is_same_work = self.spec.target_version().is_none_or(|target| target.matches(&record.version));
-        let remains = back.filter(|_| !is_fault && is_same_work);
+        let remains = if !is_fault && is_same_work { record.back } else { None };
         let (state, until) = match record.result {
             Outcome::Uncordoned if is_fault => {
                 return Verdict { state: NeedState::UncordonedByHand, until: None, ..verdict };
@@ -191,4 +197,11 @@ impl Verdict {
 fn is_kept(WatchedNode { node, record, .. }: &WatchedNode) -> bool {
     record.as_ref().is_some_and(|record| record.result.keeps_out())
         && (node.unschedulable || Claim::on(node).is_some())
+}
+
+/// Whether the status lists the node for this cause, without a break since.
+fn is_same_need(listed: &NodeNeed, cause: &str, transition: Option<Timestamp>) -> bool {
+    listed.state != NeedState::KeptOut
+        && listed.transition.as_ref().map(|at| at.0) == transition
+        && listed.cause == cause
 }

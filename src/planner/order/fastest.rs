@@ -54,7 +54,7 @@ struct Waves {
     spare: u32,
     /// From an eviction until the replacement is Ready.
     wave: f64,
-    /// How many pods are on their remaining, and the time until the last of them is Ready.
+    /// How many pods are on their way, and the time until the last of them is Ready.
     moving: u32,
     moving_for: f64,
 }
@@ -119,7 +119,7 @@ impl<'a> Ranking<'a> {
         let is_draining = |name: &&Text| {
             draft.state.nodes.get(*name).is_none_or(|state| state.phase == NodePhase::Draining)
         };
-        for name in ctx.holders.keys().filter(is_draining) {
+        for name in ctx.taken.holders.keys().filter(is_draining) {
             ranking.start(ctx, name);
         }
         ranking

@@ -23,8 +23,12 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
     let plan = (draft.uid(), draft.plan.metadata.generation);
     let changed = policy_after_limits(node, ctx, draft);
     let policy = changed.as_ref().unwrap_or(&draft.policy);
-    let known =
-        ctx.known_pods.borrow_mut().get(plan, &node.name, ctx.cluster.pod_count(&node.name), &ctx.explainer);
+    let known = ctx.cache.known_pods.borrow_mut().get(
+        plan,
+        &node.name,
+        ctx.cluster.pod_count(&node.name),
+        &ctx.explainer,
+    );
     if let Some(known) = known.filter(|_| changed.is_none()) {
         return known;
     }
@@ -46,7 +50,7 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
             .iter()
             .any(|judged| is_own(ctx.settings.own_pod.as_ref(), &judged.pod) || stays(&judged.pod))
     {
-        ctx.known_pods.borrow_mut().insert(plan, &node.name, &judged, &pods, &ctx.explainer);
+        ctx.cache.known_pods.borrow_mut().insert(plan, &node.name, &judged, &pods, &ctx.explainer);
     }
     pods
 }
@@ -79,42 +83,71 @@ fn policy_after_limits(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) ->
 /// Blockers that never clear are still reported. Pods that operators move do not wait: their operators react to the
 /// cordon anyway.
 fn apply_order(pods: &mut EvictablePods, ctx: &Context<'_>, policy: &PodPolicy) {
-    let own = ctx.settings.own_pod.as_ref();
-    let is_own = |pod: &Pod| is_own(own, pod);
-    let order = |judged: &JudgedPod| (is_own(&judged.pod), judged.judgement.order);
-    // With `EvictOthers` no pod waits for one that never leaves.
-    let counts = |judged: &&JudgedPod| !(policy.evicts_others() && judged.never_clears());
-    let orders = || pods.pods.iter().filter(counts).map(order);
-    if orders().min() == orders().max() {
+    let turns = awaited_pods(pods, policy).map(|judged| Turn::of(ctx, judged));
+    if turns.clone().min() == turns.max() {
         await_replica(pods, ctx);
         return;
     }
-    let mut waits = Vec::new();
-    for (index, judged) in pods.pods.iter().enumerate() {
-        let JudgedPod { pod, judgement, .. } = judged;
-        let is_stronger = |wait: &Wait| {
-            wait.outlook == Outlook::NeverClears
-                || wait.reason < Reason::AwaitingOrder
-                || matches!(wait.reason, Reason::AwaitingOperator | Reason::ReturnsToNode)
-        };
-        if pod.terminating() || judgement.wait.as_ref().is_some_and(is_stronger) {
-            continue;
-        }
-        let earlier = pods.pods.iter().filter(counts).filter(|other| order(other) < order(judged));
-        let earlier: Vec<_> = earlier
-            .map(|other| {
-                let outlook = other.judgement.wait.as_ref().map(|wait| wait.outlook);
-                (&*other.pod, other.judgement.order, outlook)
-            })
-            .collect();
-        let own_order = (!is_own(pod)).then_some(judgement.order);
-        waits.push((index, ctx.explainer.behind(pod, own_order, &earlier)));
-    }
-    for (index, wait) in waits {
-        if let (Some(judged), Some(wait)) = (pods.pods.get_mut(index), wait) {
+    let waits: Vec<_> = pods.pods.iter().map(|judged| wait_for_turn(pods, ctx, policy, judged)).collect();
+    for (judged, wait) in pods.pods.iter_mut().zip(waits) {
+        if let Some(wait) = wait {
             judged.set_wait(wait);
         }
     }
+}
+
+/// When a pod leaves its node.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Turn {
+    Order(i32),
+    /// The pod of this controller.
+    Last,
+}
+
+impl Turn {
+    fn of(ctx: &Context<'_>, judged: &JudgedPod) -> Self {
+        let own = ctx.settings.own_pod.as_ref();
+        if is_own(own, &judged.pod) { Self::Last } else { Self::Order(judged.judgement.order) }
+    }
+}
+
+/// Returns the pods that later ones wait for. With `EvictOthers` no pod waits for one that never leaves.
+fn awaited_pods<'p>(
+    pods: &'p EvictablePods,
+    policy: &PodPolicy,
+) -> impl Iterator<Item = &'p JudgedPod> + Clone {
+    pods.pods.iter().filter(|judged| !(policy.evicts_others() && judged.never_clears()))
+}
+
+fn wait_for_turn(
+    pods: &EvictablePods,
+    ctx: &Context<'_>,
+    policy: &PodPolicy,
+    judged: &JudgedPod,
+) -> Option<Wait> {
+    if judged.pod.terminating() || judged.judgement.wait.as_ref().is_some_and(says_more_than_order) {
+        return None;
+    }
+    let turn = Turn::of(ctx, judged);
+    let mut earlier = Vec::new();
+    for other in awaited_pods(pods, policy).filter(|other| Turn::of(ctx, other) < turn) {
+        earlier.push((
+            &*other.pod,
+            other.judgement.order,
+            other.judgement.wait.as_ref().map(|wait| wait.outlook),
+        ));
+    }
+    let order = match turn {
+        Turn::Order(order) => Some(order),
+        Turn::Last => None,
+    };
+    ctx.explainer.behind(&judged.pod, order, &earlier)
+}
+
+fn says_more_than_order(wait: &Wait) -> bool {
+    wait.outlook == Outlook::NeverClears
+        || wait.reason < Reason::AwaitingOrder
+        || matches!(wait.reason, Reason::AwaitingOperator | Reason::ReturnsToNode)
 }
 
 /// Keeps the pod of the controller if no controller would run without it.

@@ -252,18 +252,32 @@ fn update_timer(
     state: &mut NodeState,
     pods: &EvictablePods,
 ) {
-    let is_awaited = |pod: &Pod| state.awaited.iter().any(|uid| **uid == *pod.uid);
-    let has_claims = |judged: &&JudgedPod| !judged.pod.claims.is_empty();
-    let (awaited, others): (Vec<&JudgedPod>, Vec<&JudgedPod>) =
-        pods.pods.iter().partition(|judged| is_awaited(&judged.pod));
-    let has_volumes =
-        || others.iter().any(has_claims) || volumes::attached(spec, ctx.cluster, node).is_some();
-    let is_storage = || awaited.iter().all(|judged| may_be_storage(ctx.cluster, &judged.pod));
-    let waits_for_others =
-        (!awaited.iter().any(has_claims) && has_volumes()) || (!others.is_empty() && is_storage());
-    if awaited.is_empty() || spec.suspend || waits_for_others {
+    let (awaited, others): (Vec<&Pod>, Vec<&Pod>) = pods
+        .pods
+        .iter()
+        .map(|judged| &*judged.pod)
+        .partition(|pod| state.awaited.iter().any(|uid| **uid == *pod.uid));
+    if awaited.is_empty() || spec.suspend || may_wait_for_others(spec, ctx.cluster, node, &awaited, &others) {
         state.awaited_since = None;
     } else {
         state.awaited_since.get_or_insert(ctx.now);
     }
+}
+
+/// Whether the operators of the `awaited` pods may wait until other pods or their volumes have left the node.
+fn may_wait_for_others(
+    spec: &DrainPlanSpec,
+    cluster: &Cluster,
+    node: &str,
+    awaited: &[&Pod],
+    others: &[&Pod],
+) -> bool {
+    if !have_claims(awaited) && (have_claims(others) || volumes::attached(spec, cluster, node).is_some()) {
+        return true;
+    }
+    !others.is_empty() && awaited.iter().all(|pod| may_be_storage(cluster, pod))
+}
+
+fn have_claims(pods: &[&Pod]) -> bool {
+    pods.iter().any(|pod| !pod.claims.is_empty())
 }

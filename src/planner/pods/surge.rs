@@ -51,7 +51,7 @@ pub fn restore(ctx: &Context<'_>, plans: &[KnownPlan]) -> Vec<Request> {
         // Only a controller knows all plans.
         return Vec::new();
     }
-    let is_over = |deployment: &Workload| !ctx.surging.contains(&deployment.uid);
+    let is_over = |deployment: &Workload| !ctx.taken.surging.contains(&deployment.uid);
     let extra = ctx.cluster.deployments_with_extra_replica().filter(|deployment| is_over(deployment));
     let scales = extra.map(|deployment| scale(deployment, deployment.lasting_replicas()));
     let unrecorded: Vec<&Workload> = plans.iter().flat_map(|known| unrecorded(ctx.cluster, known)).collect();
@@ -192,14 +192,14 @@ fn begin(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let mut new: Vec<SurgedDeployment> = Vec::new();
     for judged in draining(draft).flat_map(|(_, pods)| &pods.pods).filter(|judged| judged.awaits_surge()) {
         let Some(deployment) = deployment_of(ctx.cluster, &judged.pod) else { continue };
-        let is_busy = ctx.surging.contains(&deployment.uid)
+        let is_busy = ctx.taken.surging.contains(&deployment.uid)
             || deployment.surge.extra_replica
             || has_surplus(ctx.cluster, deployment)
             || ctx.cluster.pods_of(&deployment.uid).any(|pod| pod.is_deleted_first() && !pod.terminating());
         if is_busy {
             continue;
         }
-        ctx.surging.insert(deployment.uid.clone());
+        ctx.taken.surging.insert(deployment.uid.clone());
         let earlier = draft.state.surges.iter().find(|surge| *surge.uid == *deployment.uid);
         new.push(SurgedDeployment {
             namespace: deployment.namespace.to_string(),

@@ -15,7 +15,7 @@ use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::Scope;
 use crate::planner::messages;
-use crate::planner::needs::Standby;
+use crate::planner::needs::survey::Standby;
 use crate::planner::pods::evictable_pods::{JudgedPod, rank};
 
 /// The longest message of a condition, in bytes.

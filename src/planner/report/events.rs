@@ -7,7 +7,7 @@ use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
     CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook,
-    PlanPhase, Reason, StallReason, SurgedDeployment, WaitingPod, WarningReason, condition,
+    PlanPhase, PlanWarning, Reason, StallReason, SurgedDeployment, WaitingPod, WarningReason, condition,
 };
 use crate::cluster::Node;
 use crate::planner::event::{PlanEvent, Severity, Subject};
@@ -69,69 +69,87 @@ fn on_plan_and_node(
 }
 
 fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
-    let ready = new.condition(condition::READY);
-    let message = ready.map(|condition| condition.message.clone()).unwrap_or_default();
     let mut events = Vec::new();
-    let mut add = |severity, reason, action, note| {
-        events.push(PlanEvent { subject: Subject::Plan, severity, reason, action, note });
-    };
-    let ended = new.last_run.as_ref().filter(|_| old.last_run != new.last_run);
-    match ended.map(|run| run.phase) {
-        Some(PlanPhase::Completed) => add(Severity::Normal, "Completed", "Drain", message.clone()),
-        Some(_) => add(Severity::Warning, "Failed", "Drain", message.clone()),
-        None => {}
+    let ended = if old.last_run == new.last_run { None } else { new.last_run.as_ref() };
+    if let Some(run) = ended {
+        events.extend(of_phase(
+            new,
+            if run.phase == PlanPhase::Completed { run.phase } else { PlanPhase::Failed },
+        ));
     }
-    if old.phase != new.phase {
-        match new.phase {
-            Some(PlanPhase::Scheduled) if ended.is_some() => {}
-            // A standing plan without a run has nothing to announce, and its stall has its own event.
-            Some(PlanPhase::Scheduled)
-                if ready.is_some_and(|ready| ready.reason != NodeReason::AwaitingWindow.as_str())
-                    && new.needs.is_some() => {}
-            Some(PlanPhase::Scheduled) => add(Severity::Normal, "AwaitingWindow", "Wait", message),
-            Some(PlanPhase::Running) => add(Severity::Normal, "Running", "Drain", message),
-            Some(PlanPhase::Suspended) => add(Severity::Normal, "Suspended", "Suspend", message),
-            Some(PlanPhase::Completed) => add(Severity::Normal, "Completed", "Drain", message),
-            Some(PlanPhase::Failed) => add(Severity::Warning, "Failed", "Drain", message),
-            // `Stalled` has its own event below.
-            Some(PlanPhase::Invalid | PlanPhase::NoNodes | PlanPhase::Pending | PlanPhase::Checked)
-            | None => {}
-        }
-    }
-    for warning in new.warnings.iter().filter(|warning| !old.warnings.contains(warning)) {
-        // The numbers of a rehearsal change with the cluster.
-        let is_known =
-            warning.is_of_rehearsal() && old.warnings.iter().any(|old| old.reason == warning.reason);
-        if !is_known && let Some(reason) = WarningReason::parse(&warning.reason) {
-            // Warning events are forwarded as alerts, and a slower order is no fault.
-            let severity =
-                if reason == WarningReason::FasterOrder { Severity::Normal } else { Severity::Warning };
-            add(severity, reason.as_str(), "Drain", warning.message.clone());
-        }
-    }
-    let stalled = |status: &DrainPlanStatus| {
-        let stalled = status.condition(condition::STALLED)?;
-        Some((StallReason::parse(&stalled.reason)?.as_str(), stalled.message.clone()))
-    };
-    if let Some((reason, message)) = stalled(new)
-        && stalled(old).is_none_or(|(before, _)| before != reason)
+    if let Some(phase) = new.phase
+        && old.phase != new.phase
+        && !(phase == PlanPhase::Scheduled && ended.is_some())
     {
-        add(Severity::Warning, reason, "Wait", message);
+        events.extend(of_phase(new, phase));
     }
-    // A stalled plan has the event above instead.
-    let idling = |status: &DrainPlanStatus| {
-        let waiting = status.waiting_for.as_ref().filter(|_| status.stalled_reason().is_none())?;
-        Some((
-            NodeReason::parse(&waiting.reason)?,
-            messages::idles(waiting.fails_at.as_ref()?.0, &waiting.message),
-        ))
-    };
-    if let Some((reason, note)) = idling(new)
-        && idling(old).is_none_or(|(before, _)| before != reason)
-    {
-        add(Severity::Warning, reason.as_str(), "Wait", note);
+    events.extend(new.warnings.iter().filter_map(|warning| of_warning(old, warning)));
+    for (before, now) in [(of_stall(old), of_stall(new)), (of_idling(old), of_idling(new))] {
+        if let Some(now) = now
+            && before.is_none_or(|before| before.reason != now.reason)
+        {
+            events.push(now);
+        }
     }
     events
+}
+
+fn on_plan(severity: Severity, reason: &'static str, action: &'static str, note: String) -> PlanEvent {
+    PlanEvent { subject: Subject::Plan, severity, reason, action, note }
+}
+
+fn of_phase(status: &DrainPlanStatus, phase: PlanPhase) -> Option<PlanEvent> {
+    let ready = status.condition(condition::READY);
+    let stands_by = status.needs.is_some()
+        && ready.is_some_and(|ready| ready.reason != NodeReason::AwaitingWindow.as_str());
+    let (severity, reason, action) = match phase {
+        PlanPhase::Scheduled if !stands_by => (Severity::Normal, "AwaitingWindow", "Wait"),
+        PlanPhase::Running => (Severity::Normal, "Running", "Drain"),
+        PlanPhase::Suspended => (Severity::Normal, "Suspended", "Suspend"),
+        PlanPhase::Completed => (Severity::Normal, "Completed", "Drain"),
+        PlanPhase::Failed => (Severity::Warning, "Failed", "Drain"),
+        // A standing plan without a run has nothing to announce, and a stall has its own event.
+        PlanPhase::Scheduled
+        | PlanPhase::Invalid
+        | PlanPhase::NoNodes
+        | PlanPhase::Pending
+        | PlanPhase::Checked => return None,
+    };
+    Some(on_plan(severity, reason, action, ready.map(|ready| ready.message.clone()).unwrap_or_default()))
+}
+
+/// Returns the event for a warning, unless the old status has it. The numbers of a rehearsal change with the cluster, and are no news.
+fn of_warning(old: &DrainPlanStatus, warning: &PlanWarning) -> Option<PlanEvent> {
+    if old
+        .warnings
+        .iter()
+        .any(|old| old == warning || (warning.is_of_rehearsal() && old.reason == warning.reason))
+    {
+        return None;
+    }
+    let reason = WarningReason::parse(&warning.reason)?;
+    // Warning events are forwarded as alerts, and a slower order is no fault.
+    let severity = if reason == WarningReason::FasterOrder { Severity::Normal } else { Severity::Warning };
+    Some(on_plan(severity, reason.as_str(), "Drain", warning.message.clone()))
+}
+
+fn of_stall(status: &DrainPlanStatus) -> Option<PlanEvent> {
+    let stalled = status.condition(condition::STALLED)?;
+    Some(on_plan(
+        Severity::Warning,
+        StallReason::parse(&stalled.reason)?.as_str(),
+        "Wait",
+        stalled.message.clone(),
+    ))
+}
+
+fn of_idling(status: &DrainPlanStatus) -> Option<PlanEvent> {
+    if status.stalled_reason().is_some() {
+        return None;
+    }
+    let waiting = status.waiting_for.as_ref()?;
+    let note = messages::idles(waiting.fails_at.as_ref()?.0, &waiting.message);
+    Some(on_plan(Severity::Warning, NodeReason::parse(&waiting.reason)?.as_str(), "Wait", note))
 }
 
 fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus, cause: Option<&str>) -> Vec<PlanEvent> {
@@ -264,26 +282,25 @@ fn of_surges(plan: &str, old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<Pl
 }
 
 /// A check that begins to hold the plan. A check that fails during the maintenance of a node is nothing unusual.
-fn of_checks(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
-    let holding = |status: &DrainPlanStatus| {
-        let first = status
-            .checks
-            .iter()
-            .find(|check| check.result.is_bad())
-            .filter(|_| status.awaiting_checks_since.is_some());
-        first.cloned()
-    };
-    let is_new = |check: &CheckStatus| {
-        holding(old).is_none_or(|before| (&before.name, before.result) != (&check.name, check.result))
-    };
-    let event = |check| PlanEvent {
-        subject: Subject::Plan,
-        severity: Severity::Warning,
-        reason: NodeReason::AwaitingCheck.as_str(),
-        action: "Wait",
-        note: messages::checks_failing(&check, &[]),
-    };
-    holding(new).filter(is_new).map(event).into_iter().collect()
+fn of_checks(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Option<PlanEvent> {
+    let check = holding_check(new)?;
+    if holding_check(old).is_some_and(|before| before.name == check.name && before.result == check.result) {
+        return None;
+    }
+    Some(on_plan(
+        Severity::Warning,
+        NodeReason::AwaitingCheck.as_str(),
+        "Wait",
+        messages::checks_failing(check, &[]),
+    ))
+}
+
+fn holding_check(status: &DrainPlanStatus) -> Option<&CheckStatus> {
+    if status.awaiting_checks_since.is_some() {
+        status.checks.iter().find(|check| check.result.is_bad())
+    } else {
+        None
+    }
 }
 
 /// Jobs that start or end. The events remain when the status no longer lists the Jobs.

@@ -13,34 +13,61 @@ const MAX_MESSAGE: usize = 512;
 /// Compares a node with its last status, and keeps the longest of the waits that have ended. So a wait that lasts causes no write.
 pub fn record_waits(node: &mut NodeStatus, old: Option<&NodeStatus>, now: Timestamp) {
     let old = old.filter(|old| old.started_at == node.started_at);
-    let goes_on = node.phase.is_in_progress();
-    let has_same_reason = |old: &&NodeStatus| goes_on && old.reason == node.reason;
-    let since = old.filter(has_same_reason).and_then(|old| old.reason_since.clone());
-    node.reason_since = since.or(Some(Time(now))).filter(|_| goes_on && node.reason.is_some());
+    node.reason_since = reason_since(node, old, now);
     let Some(old) = old else { return };
     node.longest_wait.clone_from(&old.longest_wait);
     // A blocked node that fails without a start has waited too.
     if old.phase.has_ended() {
         return;
     }
-    let is_same =
-        |a: &WaitingPod, b: &WaitingPod| a.since == b.since && a.pod == b.pod && a.namespace == b.namespace;
-    let pods =
-        old.waiting().filter(|pod| !goes_on || !node.waiting().any(|new| is_same(new, pod))).map(|pod| {
-            let budget = pod
-                .budgets
-                .first()
-                .filter(|_| Reason::parse(&pod.reason).is_some_and(Reason::is_about_budgets));
-            (pod.since.0, &pod.reason, budget.map(|budget| (&pod.namespace, budget)))
-        });
-    let own = old.reason_since.as_ref().zip(old.reason.as_ref()).filter(|_| !has_same_reason(&old));
-    let longest =
-        pods.chain(own.map(|(since, reason)| (since.0, reason, None))).min_by_key(|(since, ..)| *since);
-    let Some((since, reason, budget)) = longest else { return };
-    let seconds = now.as_second().saturating_sub(since.as_second());
-    if seconds > node.longest_wait.as_ref().map_or(0, |wait| wait.seconds) {
-        let budget = budget.map(|(namespace, name)| format!("{namespace}/{name}"));
-        node.longest_wait = Some(LongestWait { reason: reason.clone(), budget, seconds });
+    if let Some(ended) = longest_ended_wait(node, old, now)
+        && ended.seconds > old.longest_wait.as_ref().map_or(0, |wait| wait.seconds)
+    {
+        node.longest_wait = Some(ended);
+    }
+}
+
+fn reason_since(node: &NodeStatus, old: Option<&NodeStatus>, now: Timestamp) -> Option<Time> {
+    if !node.phase.is_in_progress() || node.reason.is_none() {
+        return None;
+    }
+    match old {
+        Some(old) if old.reason == node.reason && old.reason_since.is_some() => old.reason_since.clone(),
+        _ => Some(Time(now)),
+    }
+}
+
+/// Returns the longest wait of the node or of its pods that has ended since the old status.
+fn longest_ended_wait(node: &NodeStatus, old: &NodeStatus, now: Timestamp) -> Option<LongestWait> {
+    let goes_on = node.phase.is_in_progress();
+    let mut ended = Vec::new();
+    for pod in old.waiting() {
+        if !goes_on || !node.waiting().any(|new| is_same_wait(new, pod)) {
+            ended.push((pod.since.0, &pod.reason, blamed_budget(pod)));
+        }
+    }
+    if let (Some(since), Some(reason)) = (&old.reason_since, &old.reason)
+        && (!goes_on || old.reason != node.reason)
+    {
+        ended.push((since.0, reason, None));
+    }
+    let (since, reason, budget) = ended.into_iter().min_by_key(|(since, ..)| *since)?;
+    Some(LongestWait {
+        reason: reason.clone(),
+        budget,
+        seconds: now.as_second().saturating_sub(since.as_second()),
+    })
+}
+
+fn is_same_wait(a: &WaitingPod, b: &WaitingPod) -> bool {
+    a.since == b.since && a.pod == b.pod && a.namespace == b.namespace
+}
+
+fn blamed_budget(pod: &WaitingPod) -> Option<String> {
+    if Reason::parse(&pod.reason)?.is_about_budgets() {
+        Some(format!("{}/{}", pod.namespace, pod.budgets.first()?))
+    } else {
+        None
     }
 }
 

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use jiff::Timestamp;
+
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, SurgedDeployment};
 use crate::planner::messages;
 use crate::planner::pods::{daemon_pods, moved_owners};
@@ -36,39 +38,12 @@ pub fn apply(status: &mut DrainPlanStatus, listed_done: usize) {
 
 /// Replaces nodes beyond the limit by their names.
 fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
-    // `pace.soak` needs the time of the last node that is done, so this node stays in the list.
-    let was_drained = |node: &NodeStatus| node.phase == NodePhase::Done && !node.is_up_to_date();
-    let done = status.nodes.iter().filter(|node| was_drained(node));
-    let last = done.filter_map(|node| node.finished_at.as_ref().map(|at| at.0)).max();
-    let is_last = |node: &NodeStatus| {
-        was_drained(node) && last.is_some() && node.finished_at.as_ref().map(|at| at.0) == last
-    };
-    let order = |node: &NodeStatus| match node.phase {
-        NodePhase::Draining | NodePhase::Maintenance => 0,
-        // These reasons end the plan and are read back.
-        NodePhase::Failed
-            if node
-                .reason
-                .as_deref()
-                .and_then(NodeReason::parse)
-                .is_some_and(NodeReason::is_failed_maintenance) =>
-        {
-            1
-        }
-        NodePhase::Failed => 2,
-        NodePhase::Pending => 3,
-        NodePhase::Skipped => 4,
-        NodePhase::Done => 5 + i32::from(node.is_up_to_date()),
-    };
-    let is_kept_out = |node: &NodeStatus| node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str());
-    // Decisions read back the canaries, the nodes that are kept out, and the last node that is done, so these stay listed.
-    let is_read_back = |node: &NodeStatus| {
-        is_last(node) || is_kept_out(node) || (node.canary.is_some() && node.drained_at.is_some())
-    };
-    let rank = |node: &NodeStatus| if is_read_back(node) { 0 } else { order(node) };
-    let always = status.nodes.iter().filter(|node| rank(node) == 0).count();
-    status.nodes.sort_by(|a, b| (rank(a), &a.name).cmp(&(rank(b), &b.name)));
-    let not_done = status.nodes.iter().filter(|node| node.phase != NodePhase::Done && rank(node) > 0).count();
+    let last = status.nodes.iter().filter_map(drained_and_done_at).max();
+    status
+        .nodes
+        .sort_by(|a, b| (Rank::for_space(a, last), &a.name).cmp(&(Rank::for_space(b, last), &b.name)));
+    let always = status.nodes.partition_point(|node| Rank::for_space(node, last) == Rank::Needed);
+    let not_done = status.nodes.iter().skip(always).filter(|node| node.phase != NodePhase::Done).count();
     let others = MAX_OTHER_NODES.min(not_done.saturating_add(listed_done));
     let listed = (always + others).min(status.nodes.len());
     for node in status.nodes.split_off(listed) {
@@ -79,7 +54,52 @@ fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
             NodePhase::Pending | NodePhase::Draining | NodePhase::Maintenance => {}
         }
     }
-    status.nodes.sort_by(|a, b| (order(a), &a.name).cmp(&(order(b), &b.name)));
+    status.nodes.sort_by(|a, b| (Rank::of(a), &a.name).cmp(&(Rank::of(b), &b.name)));
+}
+
+/// The order of the nodes in a status. The last ones lose their place first.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Rank {
+    Needed,
+    /// Its reason ends the plan, and is read back.
+    FailedMaintenance,
+    Failed,
+    Pending,
+    Skipped,
+    Done,
+    UpToDate,
+}
+
+impl Rank {
+    fn of(node: &NodeStatus) -> Self {
+        match node.phase {
+            NodePhase::Draining | NodePhase::Maintenance => Self::Needed,
+            NodePhase::Failed => match node.reason.as_deref().and_then(NodeReason::parse) {
+                Some(reason) if reason.is_failed_maintenance() => Self::FailedMaintenance,
+                _ => Self::Failed,
+            },
+            NodePhase::Pending => Self::Pending,
+            NodePhase::Skipped => Self::Skipped,
+            NodePhase::Done if node.is_up_to_date() => Self::UpToDate,
+            NodePhase::Done => Self::Done,
+        }
+    }
+
+    /// Decisions read back the canaries, the nodes that are kept out, and for `pace.soak` the node that was done `last`.
+    fn for_space(node: &NodeStatus, last: Option<Timestamp>) -> Self {
+        let is_last = last.is_some() && drained_and_done_at(node) == last;
+        let is_kept_out = node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str());
+        let is_canary = node.canary.is_some() && node.drained_at.is_some();
+        if is_last || is_kept_out || is_canary { Self::Needed } else { Self::of(node) }
+    }
+}
+
+fn drained_and_done_at(node: &NodeStatus) -> Option<Timestamp> {
+    if node.phase == NodePhase::Done && !node.is_up_to_date() {
+        Some(node.finished_at.as_ref()?.0)
+    } else {
+        None
+    }
 }
 
 fn shorten(node: &mut NodeStatus, message: usize, pods: usize) {

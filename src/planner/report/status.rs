@@ -118,40 +118,19 @@ fn after_end(draft: &PlanDraft<'_>) -> Option<DrainPlanStatus> {
 fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     let none = DrainPlanStatus::default();
     let old = draft.plan.status.as_ref().unwrap_or(&none);
-    let previous = PreviousStatus::of(old);
-    let mut space = MAX_WAITING_OF_PLAN;
-    let mut nodes: Vec<NodeStatus> = Vec::new();
-    for (name, state) in &draft.state.nodes {
-        nodes.push(started_node(draft, ctx, &previous, name, state, &mut space));
-    }
-    for (name, hold) in draft.pending.iter().filter(|(name, hold)| is_listed(draft, name, hold)) {
-        let mut node = pending_node(ctx, name, hold.reason, &hold.message);
-        if let Some(pods) = draft.pods.get(name) {
-            count_pods(&mut node, pods, ctx);
-            list_waiting(&mut node, pods, ctx, &previous, &mut space);
-        }
-        nodes.push(node);
-    }
-    let may_end = draft.state.finished.is_none()
-        && !draft.stands_by()
-        && !draft.plan.spec.suspend
-        && !draft.is_preflight();
-    // Nobody knows when a check will pass again.
+    let nodes = listed_nodes(draft, ctx, old);
     let is_checked = draft.hooks.awaited.is_none() || checks::failing(draft).is_none();
-    let may_end = may_end && is_checked && !matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
-    // An earlier run may have left its own forecast.
-    let is_of_this_run =
-        |course: &&ExpectedCourse| course.ends_at.is_none_or(|end| Some(end) >= draft.state.started_at);
-    let expected = ctx.memory.expected.get(draft.uid()).filter(|_| may_end).filter(is_of_this_run);
+    // Nobody knows when a check will pass again.
+    let expected = if is_checked { expected_course(draft, ctx) } else { None };
     let mut status = DrainPlanStatus {
         observed_generation: draft.plan.metadata.generation,
         phase: Some(phase(draft)),
         started_at: draft.state.started_at.map(Time),
         run: draft.run_number(),
         suspended_at: suspended_at(draft, old, ctx.now),
-        finished_at: draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at)),
+        finished_at: if draft.repeats() { None } else { draft.state.finished.map(|(at, _)| Time(at)) },
         last_run: draft.state.last.clone(),
-        preflight_at: draft.state.preflight_at.filter(|_| draft.is_preflight()).map(Time),
+        preflight_at: if draft.is_preflight() { draft.state.preflight_at.map(Time) } else { None },
         idle_since: draft.state.idle_since.map(Time),
         missing_nodes: draft.state.missing.iter().cloned().collect(),
         waiting_for: waiting_for(draft),
@@ -161,11 +140,11 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         checks_from: draft.state.checks_from.map(Time),
         awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),
         awaited_checks_seconds: draft.state.awaited_checks_seconds,
-        awaiting_turn_since: draft
-            .state
-            .awaiting_turn_since
-            .filter(|_| draft.state.finished.is_none())
-            .map(Time),
+        awaiting_turn_since: if draft.state.finished.is_none() {
+            draft.state.awaiting_turn_since.map(Time)
+        } else {
+            None
+        },
         predictions: draft.state.predictions.clone(),
         lost_canaries: draft.state.lost_canaries.clone(),
         maintained: draft.state.maintained.clone(),
@@ -198,9 +177,46 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         status.last_run = ended_run(draft, &status).or(status.last_run);
     }
     status.earlier_runs = history::earlier_runs(old, status.last_run.as_ref());
-    let unfinished = ctx.unfinished.get(draft.name()).map_or(&[][..], Vec::as_slice);
+    let unfinished = ctx.found.unfinished.get(draft.name()).map_or(&[][..], Vec::as_slice);
     status.conditions = conditions::of(draft, &status, &old.conditions, expected, unfinished, ctx.now);
     status
+}
+
+/// Returns the nodes that were started or have ended, and the pending ones with a reason of their own.
+fn listed_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus) -> Vec<NodeStatus> {
+    let previous = PreviousStatus::of(old);
+    let mut space = MAX_WAITING_OF_PLAN;
+    let mut nodes: Vec<NodeStatus> = Vec::new();
+    for (name, state) in &draft.state.nodes {
+        nodes.push(started_node(draft, ctx, &previous, name, state, &mut space));
+    }
+    for (name, hold) in draft.pending.iter().filter(|(name, hold)| is_listed(draft, name, hold)) {
+        let mut node = pending_node(ctx, name, hold.reason, &hold.message);
+        if let Some(pods) = draft.pods.get(name) {
+            count_pods(&mut node, pods, ctx);
+            list_waiting(&mut node, pods, ctx, &previous, &mut space);
+        }
+        nodes.push(node);
+    }
+    nodes
+}
+
+/// Returns the forecast, if the run is on its way to an end.
+fn expected_course<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Option<&'a ExpectedCourse> {
+    let is_invalid = matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
+    if is_invalid
+        || draft.state.finished.is_some()
+        || draft.stands_by()
+        || draft.plan.spec.suspend
+        || draft.is_preflight()
+    {
+        return None;
+    }
+    // An earlier run may have left its own forecast.
+    ctx.memory
+        .expected
+        .get(draft.uid())
+        .filter(|course| course.ends_at.is_none() || course.ends_at >= draft.state.started_at)
 }
 
 /// Returns why the next node does not start. If no node is next, that is the hold with the best prospect.
@@ -412,7 +428,7 @@ fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Opti
 fn drained_again(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &NodeState) -> Option<String> {
     let created = draft.plan.metadata.creation_timestamp.as_ref().map(|time| time.0);
     let kept_by = ctx.cluster.node(name).and_then(|node| node.annotations.get(names::KEPT_CORDONED));
-    let drained = ctx.drained.get(&state.uid).into_iter().flatten();
+    let drained = ctx.found.drained.get(&state.uid).into_iter().flatten();
     let by_other = drained
         .filter(|drained| drained.by.uid != draft.uid() && Some(drained.at) >= created)
         .max_by_key(|drained| drained.at)

@@ -35,22 +35,22 @@ pub fn find_holders(
 ) -> Vec<Request> {
     let mut cleanup = Vec::new();
     let remaining = unreadable.iter().filter(|plan| !plan.is_being_deleted());
-    ctx.without_deadline = remaining.map(|plan| plan.uid().to_owned()).collect();
+    ctx.found.without_deadline = remaining.map(|plan| plan.uid().to_owned()).collect();
     let readable = plans.iter().filter_map(|known| known.plan.uid());
-    let known: HashSet<String> = readable.chain(ctx.without_deadline.iter().cloned()).collect();
+    let known: HashSet<String> = readable.chain(ctx.found.without_deadline.iter().cloned()).collect();
     for node in ctx.cluster.marked_nodes() {
         if keepers::include_a_plan(node) {
-            ctx.cordoned.insert(node.name.clone());
+            ctx.taken.cordoned.insert(node.name.clone());
         }
         if let Some(plan) = keepers::unfinished_by(node) {
-            ctx.unfinished.entry(plan.to_owned()).or_default().push(node.name.clone());
+            ctx.found.unfinished.entry(plan.to_owned()).or_default().push(node.name.clone());
         }
         count_order(ctx, plans, node);
         let Some(claim) = Claim::on(node) else { continue };
         let is_held = match claim.expires {
             Some(expires) => {
                 ctx.wake(expires);
-                ctx.without_deadline.insert(claim.uid.to_owned());
+                ctx.found.without_deadline.insert(claim.uid.to_owned());
                 expires > ctx.now && !ctx.settings.ended_commands.contains(claim.uid)
             }
             None => !ctx.mode.knows_all_plans,
@@ -58,8 +58,8 @@ pub fn find_holders(
         if is_held || known.contains(claim.uid) {
             let is_command = claim.expires.is_some();
             let holder = Holder { uid: claim.uid.to_owned(), name: claim.plan.to_owned(), is_command };
-            ctx.claimed.entry(claim.uid.to_owned()).or_default().push(node.name.clone());
-            ctx.holders.insert(node.name.clone(), holder);
+            ctx.found.claimed.entry(claim.uid.to_owned()).or_default().push(node.name.clone());
+            ctx.taken.holders.insert(node.name.clone(), holder);
         } else {
             cleanup.extend(release_orphan(ctx, node, claim));
         }
@@ -68,16 +68,16 @@ pub fn find_holders(
         let Some(uid) = plan.uid() else { continue };
         find_overdue_releases(ctx, known, &uid);
         if state.finished.is_none() {
-            ctx.control_plane_members =
-                ctx.control_plane_members.max(state.control_plane_members.unwrap_or(0));
+            ctx.found.control_plane_members =
+                ctx.found.control_plane_members.max(state.control_plane_members.unwrap_or(0));
         }
         for (node, state) in &state.nodes {
             let holder =
                 || Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.mode.claims_expire };
             if let Some(at) = state.drained_at.filter(|_| state.phase == NodePhase::Done) {
-                ctx.drained.entry(state.uid.clone()).or_default().push(PastDrain { by: holder(), at });
+                ctx.found.drained.entry(state.uid.clone()).or_default().push(PastDrain { by: holder(), at });
             } else if state.is_in_progress() {
-                ctx.holders.entry(node.clone()).or_insert_with(holder);
+                ctx.taken.holders.entry(node.clone()).or_insert_with(holder);
                 if plan.spec.has_maintenance() || state.has_restart_order() {
                     count_outage(ctx, node, state);
                 }
@@ -85,11 +85,11 @@ pub fn find_holders(
         }
     }
     for node in ctx.cluster.marked_nodes().filter(|node| Claim::on(node).is_none()) {
-        if !ctx.holders.contains_key(&node.name) {
+        if !ctx.taken.holders.contains_key(&node.name) {
             cleanup.extend(clean_up(ctx, plans, node));
         }
     }
-    ctx.cordoned.extend(ctx.holders.keys().cloned());
+    ctx.taken.cordoned.extend(ctx.taken.holders.keys().cloned());
     if !ctx.mode.knows_all_plans {
         // A command changes only its own nodes: somebody may be working on the others.
         return Vec::new();
@@ -102,11 +102,11 @@ fn count_order(ctx: &mut Context<'_>, plans: &[KnownPlan], node: &Node) {
     let is_awaited = plans.iter().any(|known| known.is_active() && known.state.is_in_maintenance(&node.name));
     if !is_awaited && let Some(order) = Order::outstanding(node, ctx.now) {
         ctx.wake(order.deadline);
-        ctx.going_down.insert(node.name.clone());
-        ctx.in_maintenance.insert(node.name.clone());
-        ctx.abandoned_orders.push(node.name.clone());
+        ctx.taken.going_down.insert(node.name.clone());
+        ctx.taken.in_maintenance.insert(node.name.clone());
+        ctx.found.abandoned_orders.push(node.name.clone());
         if ctx.now.duration_until(order.deadline) > LONGEST_WAIT {
-            ctx.overdue_releases.insert(node.name.clone());
+            ctx.found.overdue_releases.insert(node.name.clone());
         }
     }
 }
@@ -116,10 +116,10 @@ fn release_orphan(ctx: &mut Context<'_>, node: &Node, claim: Claim<'_>) -> Optio
     let release = Release::of_orphan(node, claim, ctx.now);
     if matches!(release.ending, Ending::Outstanding | Ending::Failed) {
         let holder = Holder { uid: claim.uid.to_owned(), name: claim.plan.to_owned(), is_command: false };
-        ctx.holders.insert(node.name.clone(), holder);
+        ctx.taken.holders.insert(node.name.clone(), holder);
     }
     if release.ending == Ending::Failed {
-        ctx.overdue_releases.insert(node.name.clone());
+        ctx.found.overdue_releases.insert(node.name.clone());
     }
     release.patch(&[])
 }
@@ -143,7 +143,7 @@ fn clean_up(ctx: &mut Context<'_>, plans: &[KnownPlan], node: &Node) -> Option<R
 /// under a limit that all plans share.
 pub fn add_unwritten(ctx: &mut Context<'_>, plans: &[KnownPlan], nodes: &[(String, Text)]) {
     for (uid, node) in nodes {
-        if ctx.holders.contains_key(node) {
+        if ctx.taken.holders.contains_key(node) {
             continue;
         }
         let mut plans = plans.iter().map(|known| &known.plan);
@@ -152,19 +152,19 @@ pub fn add_unwritten(ctx: &mut Context<'_>, plans: &[KnownPlan], nodes: &[(Strin
             node,
             Holder { uid: uid.clone(), name: plan.name_any(), is_command: ctx.mode.claims_expire },
         );
-        ctx.going_down.extend(plan.spec.has_maintenance().then(|| node.clone()));
+        ctx.taken.going_down.extend(plan.spec.has_maintenance().then(|| node.clone()));
     }
 }
 
 /// Records that the pods of a node in progress are down, or will be.
 fn count_outage(ctx: &mut Context<'_>, node: &Text, state: &NodeState) {
-    ctx.going_down.insert(node.clone());
+    ctx.taken.going_down.insert(node.clone());
     if state.phase == NodePhase::Maintenance {
-        ctx.in_maintenance.insert(node.clone());
+        ctx.taken.in_maintenance.insert(node.clone());
     }
     if ctx.cluster.node(node).is_none() {
         for key in state.maintenance.node_pods.keys() {
-            *ctx.vanished_pods.entry(key.clone()).or_default() += 1;
+            *ctx.found.vanished_pods.entry(key.clone()).or_default() += 1;
         }
     }
 }
@@ -178,10 +178,10 @@ fn find_overdue_releases(ctx: &mut Context<'_>, KnownPlan { plan, state }: &Know
         let ended = state.nodes.get(node).and_then(|node| node.finished_at).or(plan_ended)?;
         Some((node.clone(), ended.saturating_add(RELEASE_TIME).ok()?))
     };
-    let due: Vec<_> = ctx.claimed.get(uid).into_iter().flatten().filter_map(due).collect();
+    let due: Vec<_> = ctx.found.claimed.get(uid).into_iter().flatten().filter_map(due).collect();
     for (node, at) in due {
-        if !ctx.is_before(at) && !ctx.abandoned_orders.contains(&node) {
-            ctx.overdue_releases.insert(node);
+        if !ctx.is_before(at) && !ctx.found.abandoned_orders.contains(&node) {
+            ctx.found.overdue_releases.insert(node);
         }
     }
 }

@@ -12,7 +12,7 @@ fn with(what: Unmodelled) -> World {
     let mut world = fleet(&[("a", 8, &[1]), ("b", 8, &[1]), ("c", 8, &[1]), ("d", 8, &[1]), ("e", 8, &[])]);
     for node in NODES {
         edit_pod(&mut world, &format!("{node}0"), |pod| {
-            Arc::make_mut(pod.placement.as_mut().unwrap()).unmodelled = Some(what)
+            Arc::make_mut(pod.placement.as_mut().unwrap()).unmodelled = Some(what);
         });
     }
     world
