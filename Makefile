@@ -232,7 +232,7 @@ fidelity: testbed build # Compares simulated drains with the same drains on a re
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.
 	@$(STAGE) "decisions" cargo bench --locked --bench decisions
 
-bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/benchmarks.md]
+bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/development/benchmarks.md]
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "drains" cargo bench --locked --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
 
@@ -252,7 +252,7 @@ demo-selfcheck: testbed build # Checks that the demo notices a drain that ends d
 	@$(STAGE) "self-check of the demo" cargo run --quiet --locked --example demo -- --selfcheck
 
 evidence: # Runs test-slow at full length and bench-drain, and writes target/evidence.md. [PART="parity fuzz-long" ROUNDS=5]
-	@PART="$(PART)" hack/evidence target/evidence.md "bench-drain:ROUNDS=$(or $(ROUNDS),5) RECORD=docs/benchmarks.md" $(patsubst parity,parity:N=2000,$(SLOW))
+	@PART="$(PART)" hack/evidence target/evidence.md "bench-drain:ROUNDS=$(or $(ROUNDS),5) RECORD=docs/development/benchmarks.md" $(patsubst parity,parity:N=2000,$(SLOW))
 
 .PHONY: site site-serve site-check site-images live-view-picture
 site: # Builds the documents and the lab into target/site, for any web server.

@@ -6,7 +6,7 @@
 //! may go out). `controller` runs them against an API server, `simulate` on a virtual cluster, which `forecast`
 //! uses to say when a plan will be done. `other_drains` explains the drains of other programs, and `cli` prints
 //! the answers.
-//! `docs/architecture.md` says what each folder may import.
+//! `docs/development/architecture.md` says what each folder may import.
 //!
 //! Only `controller` and `cli` need a client, and the feature `client`. The other folders are pure: no client, no
 //! clock, no `async`, no log.

@@ -1,4 +1,4 @@
-//! docs/fields.md has a heading, the default and an example for each field of the spec, and docs/status.md names each field of the status.
+//! docs/fields.md has a row, the default and an example for each field of the spec, and names each field of the status.
 //! `e2e/cases/manual.rs` applies the examples to an API server.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test reports by failing")]
@@ -6,6 +6,8 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+
+const PAGE: &str = include_str!("../docs/fields.md");
 
 /// Returns the schema of `spec` or `status`.
 fn schema_of(part: &str) -> Value {
@@ -17,11 +19,11 @@ fn description(schema: &Value) -> String {
     schema["description"].as_str().unwrap_or_default().replace('\n', " ")
 }
 
-/// Returns the descriptions of the fields that need a heading, by a path such as `pods.rules[].action`.
+/// Returns the descriptions of the fields that need a row, by a path such as `pods.rules[].action`.
 fn fields(schema: &Value, prefix: &str) -> BTreeMap<String, String> {
     let mut found = BTreeMap::new();
     for (name, property) in schema["properties"].as_object().into_iter().flatten() {
-        // docs/upgrade.md lists the old names.
+        // The old names have a table of their own.
         if description(property).starts_with("Deprecated: ") {
             continue;
         }
@@ -40,21 +42,33 @@ fn fields(schema: &Value, prefix: &str) -> BTreeMap<String, String> {
     found
 }
 
-/// Returns the text under the heading of each field.
-fn sections() -> BTreeMap<&'static str, &'static str> {
+/// The documentation of one field.
+struct Row {
+    default: &'static str,
+    /// The chapter with the table, which also has the example.
+    chapter: &'static str,
+}
+
+/// Returns the row of each field.
+fn rows() -> BTreeMap<&'static str, Row> {
     let mut found = BTreeMap::new();
-    for section in include_str!("../docs/fields.md").split("\n### `").skip(1) {
-        let (field, rest) = section.split_once("`\n").unwrap();
-        let earlier = found.insert(field, rest.split("\n##").next().unwrap());
-        assert!(earlier.is_none(), "{field} has two headings");
+    for chapter in PAGE.split("\n## ") {
+        let Some((_, table)) = chapter.split_once("| field | default | meaning |") else { continue };
+        for line in table.lines().skip(2).take_while(|line| line.starts_with('|')) {
+            let cells: Vec<&str> = line.split('|').map(str::trim).collect();
+            let field = cells[1].trim_matches('`');
+            assert!(!cells[3].is_empty(), "{field} has no meaning");
+            let earlier = found.insert(field, Row { default: cells[2], chapter });
+            assert!(earlier.is_none(), "{field} has two rows");
+        }
     }
     found
 }
 
 /// Returns the defaults that docs/fields.md gives as a value in backticks, and not in words such as "none".
 pub fn documented_defaults() -> BTreeMap<String, String> {
-    let defaults = sections().into_iter().filter_map(|(field, text)| {
-        let (_, rest) = text.split_once("\n**Default:** `")?;
+    let defaults = rows().into_iter().filter_map(|(field, row)| {
+        let rest = row.default.strip_prefix('`')?;
         Some((field.to_owned(), rest.split('`').next()?.to_owned()))
     });
     defaults.collect()
@@ -70,11 +84,11 @@ fn sets(object: &Value, path: &str) -> bool {
 }
 
 #[test]
-fn every_field_has_a_heading() {
-    let (fields, sections) = (fields(&schema_of("spec"), ""), sections());
-    let missing: Vec<_> = fields.keys().filter(|field| !sections.contains_key(field.as_str())).collect();
-    assert!(missing.is_empty(), "docs/fields.md has no heading for {missing:?}");
-    for field in sections.into_keys() {
+fn every_field_has_a_row() {
+    let (fields, rows) = (fields(&schema_of("spec"), ""), rows());
+    let missing: Vec<_> = fields.keys().filter(|field| !rows.contains_key(field.as_str())).collect();
+    assert!(missing.is_empty(), "docs/fields.md has no row for {missing:?}");
+    for field in rows.into_keys() {
         assert!(fields.contains_key(field), "the spec has no field {field}");
     }
     assert!(fields.len() > 70, "only {} fields", fields.len());
@@ -82,8 +96,8 @@ fn every_field_has_a_heading() {
 
 #[test]
 fn every_field_has_the_default_of_its_description() {
-    for (field, text) in sections() {
-        assert!(text.contains("\n**Default:** "), "{field} has no line that begins with **Default:**");
+    for (field, row) in rows() {
+        assert!(!row.default.is_empty(), "{field} has no default");
     }
     let fields = fields(&schema_of("spec"), "");
     for (field, default) in documented_defaults() {
@@ -99,13 +113,15 @@ fn every_field_has_the_default_of_its_description() {
 
 #[test]
 fn every_field_has_an_example_that_sets_it() {
-    for (field, text) in sections() {
-        let is_set = text
+    for (field, row) in rows() {
+        let is_set = row
+            .chapter
             .split("```")
             .filter_map(|block| block.strip_prefix("yaml\n"))
-            .filter_map(|block| serde_saphyr::from_str::<Value>(block).ok())
+            .filter_map(|block| serde_saphyr::from_multiple::<Value>(block).ok())
+            .flatten()
             .any(|example| sets(&example["spec"], field));
-        assert!(is_set, "no valid YAML under the heading of {field} sets spec.{field}");
+        assert!(is_set, "no valid YAML in the chapter of {field} sets spec.{field}");
     }
 }
 
@@ -120,11 +136,10 @@ fn a_field_of_the_same_name_in_another_place_is_no_example() {
 
 #[test]
 fn every_field_of_the_status_is_documented() {
-    let page = include_str!("../docs/status.md");
-    let (for_users, internal) = page.split_once("\n## Internal fields\n").unwrap();
+    let (for_users, internal) = PAGE.split_once("\n## Internal fields\n").unwrap();
     let status = schema_of("status");
     for (name, property) in status["properties"].as_object().unwrap() {
         let text = if description(property).starts_with("Internal") { internal } else { for_users };
-        assert!(text.contains(&format!("`status.{name}`")), "docs/status.md lacks `status.{name}`");
+        assert!(text.contains(&format!("`status.{name}`")), "docs/fields.md lacks `status.{name}`");
     }
 }

@@ -1,4 +1,4 @@
-//! The structure of `src/`: folders import only what the tables in `docs/architecture.md` allow, pure folders use no
+//! The structure of `src/`: folders import only what the tables in `docs/development/architecture.md` allow, pure folders use no
 //! client, clock, async or log, and no files import each other in a circle.
 
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
@@ -33,7 +33,7 @@ fn root() -> &'static Path {
 
 /// Returns the table of the folders in a directory, such as `src`.
 fn table(directory: &str) -> BTreeMap<String, Folder> {
-    let page = fs::read_to_string(root().join("docs/architecture.md")).unwrap();
+    let page = fs::read_to_string(root().join("docs/development/architecture.md")).unwrap();
     let quoted = |cell: &str| -> Vec<String> {
         cell.split('`').skip(1).step_by(2).map(|name| name.trim_end_matches('/').to_owned()).collect()
     };
@@ -79,7 +79,10 @@ fn every_folder_is_in_the_table() {
             .collect();
         let table = table(directory);
         let listed: BTreeSet<String> = table.keys().cloned().collect();
-        assert_eq!(there, listed, "folders in {directory}/ (left), folders in docs/architecture.md (right)");
+        assert_eq!(
+            there, listed,
+            "folders in {directory}/ (left), folders in docs/development/architecture.md (right)"
+        );
         for (name, folder) in &table {
             for import in &folder.may_import {
                 assert!(table.contains_key(import), "{name} may import {import}, which is not in the table");
@@ -111,7 +114,7 @@ fn folders_of_the_controller_import_what_their_table_allows() {
     assert!(!imports.is_empty(), "no import was found");
     let wrong = imports.iter().filter(|import| !table[&import.from].may_import.contains(&import.to));
     let wrong: Vec<String> = wrong.map(|import| format!("{} imports {}", import.file, import.to)).collect();
-    assert!(wrong.is_empty(), "see the table in docs/architecture.md:\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "see the table in docs/development/architecture.md:\n{}", wrong.join("\n"));
 }
 
 #[test]
@@ -155,7 +158,7 @@ fn folders_import_what_the_table_allows() {
             wrong.extend(foreign.map(|import| format!("{} imports {import}", file.display())));
         }
     }
-    assert!(wrong.is_empty(), "see the table in docs/architecture.md:\n{}", wrong.join("\n"));
+    assert!(wrong.is_empty(), "see the table in docs/development/architecture.md:\n{}", wrong.join("\n"));
 }
 
 #[test]

@@ -10,12 +10,34 @@ use std::path::{Path, PathBuf};
 /// README.md, and the pages of docs/ and e2e/.
 fn pages() -> BTreeMap<PathBuf, String> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let files = ["", "docs", "e2e", "e2e/cases", "e2e/parity", "e2e/released", "e2e/situations"]
-        .into_iter()
-        .flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());
+    let files =
+        ["", "docs", "docs/development", "e2e", "e2e/cases", "e2e/parity", "e2e/released", "e2e/situations"]
+            .into_iter()
+            .flat_map(|folder| fs::read_dir(root.join(folder)).unwrap());
     let files = files.map(|entry| entry.unwrap().path());
     let pages = files.filter(|path| path.extension().is_some_and(|extension| extension == "md"));
     pages.map(|path| (path.clone(), fs::read_to_string(path).unwrap())).collect()
+}
+
+/// Returns the number of words of each page in a folder, as `wc -w` counts them.
+fn word_counts(folder: &str) -> Vec<usize> {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+    let in_folder = pages().into_iter().filter(|(path, _)| path.parent() == Some(folder.as_path()));
+    in_folder.map(|(_, page)| page.split_whitespace().count()).collect()
+}
+
+#[test]
+fn the_manual_has_at_most_18_pages_and_40_000_words() {
+    let counts = word_counts("docs");
+    assert!((1..=18).contains(&counts.len()), "docs/ has {} pages", counts.len());
+    let words: usize = counts.iter().sum();
+    assert!(words <= 40_000, "docs/ has {words} words: tell each subject once");
+}
+
+#[test]
+fn the_pages_for_developers_have_at_most_8_000_words() {
+    let words: usize = word_counts("docs/development").iter().sum();
+    assert!((1..=8_000).contains(&words), "docs/development/ has {words} words");
 }
 
 #[test]
@@ -68,7 +90,7 @@ fn the_index_links_every_page() {
     let mut unlinked = pages();
     unlinked.retain(|path, _| path.starts_with(&docs));
     let index = unlinked.remove(&docs.join("README.md")).unwrap();
-    assert!(unlinked.len() > 20, "only {} pages", unlinked.len());
+    assert!(unlinked.len() > 15, "only {} pages", unlinked.len());
     for file in link_targets(&index).filter_map(|target| target.split('#').next()) {
         unlinked.remove(&docs.join(file));
     }
@@ -101,7 +123,7 @@ fn links_lead_to_files_and_headings_that_exist() {
 
 #[test]
 fn docs_explain_every_finding_about_a_budget() {
-    let page = include_str!("../docs/find-blocking-budgets.md");
+    let page = include_str!("../docs/drain-stuck.md");
     for finding in drainplan::api::Finding::ALL {
         assert!(page.contains(&format!("\n| `{finding}` | ")), "{finding}");
     }
@@ -109,7 +131,7 @@ fn docs_explain_every_finding_about_a_budget() {
 
 #[test]
 fn docs_explain_every_phase() {
-    let page = include_str!("../docs/status.md");
+    let page = include_str!("../docs/fields.md");
     let crd = serde_json::to_value(drainplan::api::crd()).unwrap();
     let status = crd.pointer("/spec/versions/0/schema/openAPIV3Schema/properties/status/properties").unwrap();
     for (table, path) in [("plan", "/phase/enum"), ("node", "/nodes/items/properties/phase/enum")] {

@@ -1,4 +1,4 @@
-//! docs/reasons.md lists exactly the reasons that the program knows, in their order, and shows the messages of
+//! docs/reasons.md lists exactly the reasons that the program knows, in their order, and shows one message for each from
 //! e2e/reasons.yaml. docs/how-a-plan-works.md lists the reasons of the gates, and the phases and stages of a node.
 
 #![allow(clippy::unwrap_used, clippy::panic, clippy::indexing_slicing, reason = "a test says so by failing")]
@@ -15,7 +15,7 @@ const PAGE: &str = include_str!("../docs/reasons.md");
 const LIFE: &str = include_str!("../docs/how-a-plan-works.md");
 const CASES: &str = include_str!("../e2e/cases/README.md");
 /// The generated part of the page is between these headings.
-const MADE: (&str, &str) = ("## Each reason of a pod, with examples\n", "\n## Details\n");
+const MADE: (&str, &str) = ("## Each reason of a pod, with an example\n", "\n## Warnings\n");
 const OUTLOOKS: [Outlook; 3] = [Outlook::NeverClears, Outlook::MayClear, Outlook::WillClear];
 
 fn listed(page: &str, heading: &str) -> Vec<Vec<String>> {
@@ -121,35 +121,29 @@ fn example(text: &str) -> String {
     text.replace([EXAMPLE.0, EXAMPLE.1], "")
 }
 
-/// Returns the text between the heading of a reason and its first example. It is edited in the page, and `make docs` keeps it.
+/// Returns the text between the heading of a reason and its example. It is edited in the page, and `make docs` keeps it.
 fn explanation(reason: &str) -> &'static str {
     let section = PAGE.split(&format!("\n### {reason}\n")).nth(1).unwrap_or_default();
     section.split("\n**").next().unwrap_or_default()
 }
 
+/// Returns 0 for the worst outlook.
+fn outlook_rank(row: &Row) -> usize {
+    OUTLOOKS.iter().position(|outlook| format!("{outlook:?}") == row.outlook()).unwrap()
+}
+
 /// Returns the generated part of the page.
 fn examples() -> String {
     let rows = rows::all().unwrap();
-    let mut page = String::from(
-        "\nEach section explains one reason, and shows its messages as they appear in the status of a plan.\n\
-         The line after the arrow is the remedy, which says what to change. In a status, the remedy is the\n\
-         last sentence of the message. The examples use the namespace `shop`, and [tests](testing.md#reasons)\n\
-         compare them with the real messages.\n",
-    );
+    let mut page = String::from("\nThe line after the arrow is the remedy, which says what to change.\n");
     for reason in Reason::ALL {
         let _ = write!(page, "\n### {reason}\n{}", explanation(reason.as_str()));
-        for outlook in OUTLOOKS {
-            let outlook = format!("{outlook:?}");
-            let of: Vec<&Row> = rows
-                .values()
-                .filter(|row| row.reason() == reason.as_str() && row.outlook() == outlook)
-                .collect();
-            for row in of {
-                let when = row.when.as_ref().map_or_else(String::new, |when| format!(", {when}"));
-                let (message, remedy) = (example(&row.message), example(&row.remedy));
-                let _ = write!(page, "\n**{outlook}**{when}\n\n> {message}\n>\n> → {remedy}\n");
-            }
-        }
+        // The example is the ordinary situation, if there is one, with the worst outlook.
+        let of_reason = rows.values().filter(|row| row.reason() == reason.as_str());
+        let row = of_reason.min_by_key(|row| (row.when.is_some(), outlook_rank(row))).unwrap();
+        let when = row.when.as_ref().map_or_else(String::new, |when| format!(", {when}"));
+        let (outlook, message, remedy) = (row.outlook(), example(&row.message), example(&row.remedy));
+        let _ = write!(page, "\n**{outlook}**{when}\n\n> {message}\n>\n> → {remedy}\n");
     }
     page
 }

@@ -11,8 +11,11 @@ fn the_page_shows_the_output_of_the_program() -> Result<(), Box<dyn Error>> {
     let directory = std::env::temp_dir().join(format!("drainplan-windows-{}", std::process::id()));
     std::fs::create_dir_all(&directory)?;
     let mut shown = 0;
+    // The other chapters show commands that need a cluster.
+    let chapter =
+        PAGE.split("\n## ").find(|text| text.starts_with("Maintenance windows\n")).ok_or("no chapter")?;
     // Every other part is inside a code block.
-    for block in PAGE.split("```").skip(1).step_by(2) {
+    for block in chapter.split("```").skip(1).step_by(2) {
         let (language, text) = block.split_once('\n').ok_or("a block has a first line")?;
         if language == "yaml" {
             let name =
@@ -33,6 +36,7 @@ fn the_page_shows_the_output_of_the_program() -> Result<(), Box<dyn Error>> {
         assert_eq!(text, said, "docs/windows.md says\n{text}\nand the program\n{said}");
     }
     std::fs::remove_dir_all(directory)?;
-    assert_eq!(shown, 5);
+    assert_eq!(shown, 3);
+    assert_eq!(shown, PAGE.matches("$ kubectl drainplan windows").count());
     Ok(())
 }

@@ -85,7 +85,7 @@ proxy:
   # More hosts, domains and networks to reach directly (NO_PROXY), besides .svc and .cluster.local. Example: [.example.com, 10.0.0.0/8]
   noProxy: []
 
-# Chat messages about plans, for Slack, Teams, Google Chat, Mattermost, Rocket.Chat or Discord. See docs/notifications.md.
+# Chat messages about plans, for Slack, Teams, Google Chat, Mattermost, Rocket.Chat or Discord. See docs/metrics.md#chat-messages.
 notifications:
   # The name of a Secret that contains the URL of the webhook, and the key of the URL in that Secret.
   # Create the Secret first, in the namespace of the release.

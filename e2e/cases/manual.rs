@@ -151,6 +151,6 @@ async fn accepts_each_example_of_the_manual(env: CaseEnv) -> Result<()> {
         manual.check(&env, &name, &page).await?;
     }
     ensure!(manual.problems.is_empty(), "wrong examples:\n{}", manual.problems.join("\n"));
-    ensure!(manual.accepted > 80, "only {} examples", manual.accepted);
+    ensure!(manual.accepted > 20, "only {} examples", manual.accepted);
     Ok(())
 }

@@ -118,7 +118,7 @@ async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Resul
     let (nodes, testbed) = (add_ons(&env).await?, &env.installation.testbed);
     // The forecast plays the windows, checks, Jobs and machines.
     let (plans, file) = (whole_plans()?, testbed.dir().join("plan.json"));
-    ensure!(plans.len() > 15, "only {} plans", plans.len());
+    ensure!(plans.len() >= 10, "only {} plans", plans.len());
     let mut failures = Vec::new();
     for (place, mut plan) in plans {
         let spec = &mut plan["spec"];

@@ -87,7 +87,7 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     );
     let replacements = [(COMPONENT, &*command), (SAMPLE, &sample), (&listed, &awaited)];
     let ((), answers) = super::requests::during(cluster, "web", async {
-        cluster.follow("docs/kured.md", "Change over", &replacements).await?;
+        cluster.follow("docs/reboots.md", "Coming from kured", &replacements).await?;
         plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await
     })
     .await?;

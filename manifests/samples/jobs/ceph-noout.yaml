@@ -1,5 +1,5 @@
 # This plan drains each storage node of a Rook cluster, and waits for its reboot. Meanwhile the OSDs of that node have the flag noout,
-# so Ceph does not copy their data elsewhere. The plan needs the component `jobs`; see docs/jobs.md.
+# so Ceph does not copy their data elsewhere. The plan needs the component `jobs`; see docs/maintenance.md#run-jobs.
 #
 # The Jobs have no RBAC rights. They talk to the monitors as a Ceph user that can read the cluster's maps and change noout,
 # but cannot read data or keys. Create that user first, with Rook's toolbox:

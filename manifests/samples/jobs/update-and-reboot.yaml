@@ -1,5 +1,5 @@
 # This plan drains each worker, updates its packages, and reboots the node if an update needs a reboot. It is for Debian and Ubuntu.
-# It needs the component `jobs`; see docs/jobs.md.
+# It needs the component `jobs`; see docs/maintenance.md#run-jobs.
 #   kubectl apply -f manifests/samples/jobs/update-and-reboot.yaml
 #   kubectl get drainplan update-and-reboot --watch
 # The plan starts at once, on the nodes with the label pool=workers. If an update fails, the node is not rebooted: it stays cordoned,

@@ -1,5 +1,5 @@
 # These two plans drain each node of a k3s cluster and upgrade k3s: first on the servers, then on the agents. They are for a k3s that
-# the script at get.k3s.io has installed. They need the component `jobs`; see docs/jobs.md.
+# the script at get.k3s.io has installed. They need the component `jobs`; see docs/maintenance.md#run-jobs.
 # Set the version in three places below: in the image, and in both plans.
 #   kubectl apply -f manifests/samples/jobs/upgrade-k3s.yaml
 #   kubectl get drainplans --watch

@@ -1,5 +1,5 @@
 # This plan drains each worker, and upgrades its kubelet to another patch version. It is for kubeadm clusters on Debian and Ubuntu with
-# the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/jobs.md.
+# the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/maintenance.md#run-jobs.
 # Upgrade the control plane first, and set kubeletVersion at the end of this file.
 #   kubectl apply -f manifests/samples/jobs/upgrade-kubelet.yaml
 #   kubectl get drainplan upgrade-kubelet --watch

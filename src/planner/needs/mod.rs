@@ -1,7 +1,7 @@
 //! Which nodes need a plan? `nodes.when` and the target version say it, and `repeat: WhenNeeded` acts on it without a person.
 //!
 //! [`watched`] finds the nodes with a signal, [`verdict`] judges each by its record and the time, and [`survey`] sums that up.
-//! [`standing`] starts the runs. `docs/standing-plans.md` has the rules.
+//! [`standing`] starts the runs. `docs/windows.md` has the rules.
 
 pub mod known;
 pub mod standing;

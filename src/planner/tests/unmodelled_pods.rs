@@ -182,7 +182,7 @@ fn at_once(mut world: World) -> usize {
     in_progress(&world).len()
 }
 
-/// The examples of docs/fleets.md.
+/// Examples of the attach limits that docs/limits.md describes.
 #[test]
 fn volumes_hold_nodes_back_only_near_the_assumed_limit() {
     let fuller = [[10; 11].as_slice(), &[20]].concat();
