@@ -218,6 +218,13 @@ async fn free_devices_let_nodes_go_together(env: CaseEnv) -> Result<()> {
         .await?;
     ensure!(forecast.contains("other kinds of devices"), "{forecast}");
 
+    // A kubelet deletes the slices of its node when it starts.
+    testbed.kubectl(&["delete", "resourceslice", &nodes[0]]).await?;
+    let forecast = testbed
+        .run(env!("CARGO_BIN_EXE_kubectl-drainplan").as_ref(), &["forecast", &plan.name, "-o", "json"])
+        .await?;
+    ensure!(forecast.contains("lists no devices during its maintenance"), "{forecast}");
+
     // The role of an earlier release.
     let roles = kube::Api::<ClusterRole>::all(env.client());
     let mut role = roles.get("drainplan-controller").await?;

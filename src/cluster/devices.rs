@@ -17,6 +17,8 @@ pub struct Devices {
     pub of_nodes: HashMap<Text, Resources>,
     /// By the uid of the pod. The amounts are empty if its claims cannot be counted.
     pub of_pods: HashMap<Text, Resources>,
+    /// All devices of each node by their driver, countable or not; `None` while that is not known.
+    pub published: Option<HashMap<Text, Resources>>,
 }
 
 /// The devices, and what they tell about pods whose claims are not known yet.

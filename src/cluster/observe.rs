@@ -118,6 +118,12 @@ impl Cluster {
         }
     }
 
+    /// Returns the devices, as they were last set.
+    #[must_use]
+    pub fn devices(&self) -> &Devices {
+        &self.devices.present
+    }
+
     /// Adds its devices to a node or a pod. The objects of a simulation bring theirs.
     fn with_devices(&self, object: Object) -> Object {
         let changed = match &object {

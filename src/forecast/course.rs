@@ -14,7 +14,7 @@ use crate::api::{
     Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NeedState, NodeNames, NodePhase, NodeReason,
     NodeSignal, NodeStatus, PlanPhase, PlanWarning, Reason, StallReason, WaitFor, WarningReason, condition,
 };
-use crate::cluster::{Cluster, Text};
+use crate::cluster::{Cluster, Devices, Text};
 use crate::explain::has_operator_rule;
 use crate::planner::{Settings, selects};
 use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, World};
@@ -198,7 +198,9 @@ fn awaited_window(status: &DrainPlanStatus) -> Option<Timestamp> {
 }
 
 /// Returns a simulated cluster with the plans and a controller in it.
-fn world(question: &Question, cluster: Cluster) -> World {
+fn world(question: &Question, mut cluster: Cluster) -> World {
+    // No simulated driver publishes devices, so no node may wait for one.
+    cluster.set_devices(Devices { published: None, ..cluster.devices().clone() });
     let learner = Learner::new(question);
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
     let settings = Settings {

@@ -42,7 +42,23 @@ pub fn of(cluster: &Cluster, plan: &DrainPlan, course: &Course) -> Vec<NotChecke
         };
         NotChecked { reason, pods, message: format!("{who}, which this forecast ignores") }
     };
-    found.into_iter().map(describe).chain(assumed_to_work(course)).chain(hooks(plan)).collect()
+    let has_claims = found.keys().any(|(reason, ..)| *reason == "ResourceClaims");
+    let devices = if has_claims { missing_devices(cluster, plan) } else { None };
+    found.into_iter().map(describe).chain(devices).chain(assumed_to_work(course)).chain(hooks(plan)).collect()
+}
+
+/// Says which ResourceSlices the forecast lacks.
+fn missing_devices(cluster: &Cluster, plan: &DrainPlan) -> Option<NotChecked> {
+    let message = match &cluster.devices().published {
+Some(published) if !published.is_empty() => {
+let rebooting = plan.status.as_ref()?.nodes.iter().find(|node| {
+let had_devices = node.maintenance.iter().flat_map(|of| of.devices.keys()).any(|name| !name.contains('/'));
+had_devices && !published.contains_key(node.name.as_str()) })?;
+format!("node {} lists no devices during its maintenance, so this forecast counts too few, and may be too late", rebooting.name)
+}
+_ => "no devices are known; to count them, allow list and watch on resourceslices and resourceclaims, or add both kinds to the dump".to_owned(),
+};
+    Some(NotChecked { reason: "ResourceSlices", pods: 0, message })
 }
 
 /// The reason, and the words for one pod and for several.

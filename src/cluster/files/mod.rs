@@ -125,7 +125,7 @@ impl Files {
     /// Returns the cluster that the files describe.
     #[must_use]
     pub fn finish(self) -> (Cluster, Notes) {
-        let Self { mut cluster, custom, devices, notes, .. } = self;
+        let Self { mut cluster, custom, mut devices, notes, .. } = self;
         for kind in ObjectKind::ALL {
             cluster.observe(ObjectEvent::ListCompleted(kind));
         }

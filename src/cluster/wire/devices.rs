@@ -22,6 +22,8 @@ type Pool = (Text, Text);
 pub struct DeviceObjects {
     slices: BTreeMap<(Text, Text), Slice>,
     claims: BTreeMap<(Text, Text), Claim>,
+    /// The kinds that several nodes have had. A kind of only one node may be no kind, but an attribute that tells devices apart.
+    common_kinds: BTreeSet<Text>,
 }
 
 #[derive(Debug)]
@@ -29,6 +31,7 @@ struct Slice {
     pool: Pool,
     generation: i64,
     node: Text,
+    all_devices: usize,
     /// The name and the kind of each device that one pod takes as a whole.
     devices: Vec<(Text, Text)>,
 }
@@ -63,7 +66,8 @@ impl DeviceObjects {
 
     /// Counts the devices of each node and of each pod. Those of other claims are taken away from their nodes.
     #[must_use]
-    pub fn count(&self) -> Devices {
+    pub fn count(&mut self) -> Devices {
+        self.find_common_kinds();
         let mut devices = self.countable();
         let mut held: HashMap<Text, Option<Vec<&Text>>> = HashMap::default();
         for claim in self.claims.values() {
@@ -87,32 +91,59 @@ impl DeviceObjects {
             offered.entry(node).or_default().push(kind);
         }
         Devices {
+            published: Some(self.published()),
             of_nodes: offered.into_iter().map(|(node, kinds)| (node.clone(), amounts(kinds))).collect(),
             of_pods: held.into_iter().map(|(pod, kinds)| (pod, amounts(kinds.unwrap_or_default()))).collect(),
         }
     }
 
-    /// Returns the node and the kind of each device. A kind that only one node has may be no kind, but an attribute that tells devices apart.
-    fn countable(&self) -> HashMap<(&Pool, &Text), (&Text, &Text)> {
+    /// Returns the slices of nodes, without those that a newer generation of their pool replaces.
+    fn current(&self) -> impl Iterator<Item = &Slice> {
         let mut newest: HashMap<&Pool, i64> = HashMap::default();
         for slice in self.slices.values() {
             let generation = newest.entry(&slice.pool).or_default();
             *generation = slice.generation.max(*generation);
         }
-        let mut devices = HashMap::default();
-        let mut nodes_of_kind: HashMap<&Text, BTreeSet<&Text>> = HashMap::default();
-        for slice in self
-            .slices
+        self.slices
             .values()
-            .filter(|slice| !slice.node.is_empty() && newest.get(&slice.pool) == Some(&slice.generation))
-        {
-            for (name, kind) in &slice.devices {
-                devices.insert((&slice.pool, name), (&slice.node, kind));
-                nodes_of_kind.entry(kind).or_default().insert(&slice.node);
+            .filter(move |slice| !slice.node.is_empty() && newest.get(&slice.pool) == Some(&slice.generation))
+    }
+
+    /// A kind stays common while the other nodes that have it reboot.
+    fn find_common_kinds(&mut self) {
+        let (mut first_node, mut common) = (HashMap::default(), BTreeSet::new());
+        for slice in self.current() {
+            for (_, kind) in &slice.devices {
+                if *first_node.entry(kind).or_insert(&slice.node) != &slice.node
+                    || self.common_kinds.contains(kind)
+                {
+                    common.insert(kind.clone());
+                }
             }
         }
-        devices.retain(|_, (_, kind)| nodes_of_kind.get(kind).is_some_and(|nodes| nodes.len() > 1));
+        self.common_kinds = common;
+    }
+
+    /// Returns the node and the kind of each device.
+    fn countable(&self) -> HashMap<(&Pool, &Text), (&Text, &Text)> {
+        let mut devices = HashMap::default();
+        for slice in self.current() {
+            for (name, kind) in slice.devices.iter().filter(|(_, kind)| self.common_kinds.contains(kind)) {
+                devices.insert((&slice.pool, name), (&slice.node, kind));
+            }
+        }
         devices
+    }
+
+    fn published(&self) -> HashMap<Text, Resources> {
+        let mut drivers: HashMap<&Text, Vec<&Text>> = HashMap::default();
+        for slice in self.current() {
+            drivers
+                .entry(&slice.node)
+                .or_default()
+                .extend(std::iter::repeat_n(&slice.pool.0, slice.all_devices));
+        }
+        drivers.into_iter().map(|(node, drivers)| (node.clone(), amounts(drivers))).collect()
     }
 }
 
@@ -128,6 +159,7 @@ impl Slice {
             pool: (driver.into(), text(object, "/spec/pool/name").into()),
             generation: object.pointer("/spec/pool/generation").and_then(Value::as_i64).unwrap_or(0),
             node: text(object, "/spec/nodeName").into(),
+            all_devices: list(object, "/spec/devices").len(),
             devices: whole.map(|device| (text(device, "/name").into(), kind_of(driver, device))).collect(),
         }
     }
@@ -233,6 +265,9 @@ mod tests {
         json_patch::merge(&mut claim, of_claim);
         objects.apply("ResourceClaim", &claim);
         let devices = objects.count();
+        assert_eq!(devices.published.as_ref().unwrap()["a"].amount("d"), 2000);
+        objects.delete(&json!({"metadata": {"name": "b1"}}));
+        assert_eq!(objects.count().of_pods, devices.of_pods, "while the other node reboots");
         let sum = |amounts: &Resources| amounts.iter().map(|(_, amount)| amount / 1000).sum();
         (sum(&devices.of_nodes["a"]), sum(&devices.of_pods["p"]))
     }

@@ -74,7 +74,7 @@ impl Watch {
 
 /// Reads the devices once.
 pub async fn read(client: &Client) -> Devices {
-    Watch::start(client).await.map(|watch| watch.objects.count()).unwrap_or_default()
+    Watch::start(client).await.map(|mut watch| watch.objects.count()).unwrap_or_default()
 }
 
 /// Sends the devices to the main loop whenever they change, until it has ended. While they are not known, there are none.

@@ -41,7 +41,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     }
     remember(spec, state, node);
     state.maintenance.node_pods = daemon_pods::record(spec, ctx.cluster, node);
-    state.maintenance.devices = devices::record(spec, node);
+    state.maintenance.devices = devices::record(spec, ctx.cluster, node);
     state.maintenance.startup_taints =
         node.startup_taints().take(MAX_TAINTS).map(ToString::to_string).collect();
     let (stage, awaited) = if spec.leave_load_balancers().is_some() {

@@ -147,7 +147,7 @@ fn ready_pods<'a>(ctx: &Context<'a>, node: &Node, state: &NodeState) -> Result<V
         Some(pod) => ctx.explainer.not_ready(pod),
         None => messages::pod_missing(key),
     };
-    let devices = devices::missing(node, &state.maintenance.devices);
+    let devices = devices::missing(ctx.cluster, node, &state.maintenance.devices);
     let lacking: Vec<String> =
         lacking.iter().map(describe).chain(devices).chain(unusable(node, state)).collect();
     if lacking.is_empty() { Ok(ready) } else { Err(messages::list(&lacking)) }

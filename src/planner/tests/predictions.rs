@@ -25,7 +25,7 @@ fn with_gpus(free: i64) -> World {
     let of_nodes =
         NODES.into_iter().map(|node| (node.into(), gpus(1))).chain([("e".into(), gpus(free))]).collect();
     let of_pods = world.cluster.pods().map(|pod| (pod.uid.clone(), gpus(1))).collect();
-    world.cluster.set_devices(Devices { of_nodes, of_pods });
+    world.cluster.set_devices(Devices { of_nodes, of_pods, published: None });
     world
 }
 
@@ -120,4 +120,22 @@ fn the_node_of_another_plan_may_have_the_only_room() {
     let mut world = with_gpus(1).plan("older", &spec(&["a"], true)).plan("p", &spec(&["b"], true));
     world.step();
     assert_state(&world, &[], "waits until node a is back");
+}
+
+#[test]
+fn a_node_is_not_back_without_the_devices_of_its_slices() {
+    let publish = |world: &mut World, gpus: i64| {
+        let published = [("a".into(), Resources::new([("gpu.example.com".into(), gpus * 1000)]))];
+        world
+            .cluster
+            .set_devices(Devices { published: Some(published.into_iter().collect()), ..Devices::default() });
+        world.run(None);
+    };
+    let mut world = fleet(&[("a", 8, &[])]).plan("p", &spec(&["a"], true));
+    publish(&mut world, 2);
+    world.set_node("a", |node| _ = node.annotations.insert(names::RELEASE.into(), "p".into()));
+    publish(&mut world, 1);
+    assert_state(&world, &["a"], "1 of 2 devices of gpu.example.com are allocatable");
+    publish(&mut world, 2);
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
 }
