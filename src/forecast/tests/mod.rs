@@ -518,7 +518,8 @@ fn says_what_it_ignores() {
         Objects::nodes(&["a", "b"]).service("web", &["a", "a", "a", "b"], 10).change("Pod", "web", &claims);
     let forecast = forecast(&objects.ask(&over(&["a"]))).unwrap();
     let said = "3 pods (shop/web-0 and others) use resource claims, which this forecast ignores";
-    assert_eq!(forecast.not_checked.iter().map(|gap| &*gap.message).collect::<Vec<_>>(), [said]);
+    assert_eq!(forecast.not_checked[0].message, said);
+    assert!(forecast.not_checked[1].message.contains("add both kinds to the dump"));
     assert!(page(&forecast).contains(said));
 }
 
