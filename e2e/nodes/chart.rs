@@ -88,12 +88,14 @@ impl Release<'_> {
         let earlier = format!("{STATE}/drainplan");
         let template = format!("e2e/released/06d7518/reboot-plan.tpl {earlier}/templates/reboot-plan.yaml");
         self.cluster.sh(&format!("tar -xzf {CHART} -C {STATE}; cp {template}")).await?;
+        // Without --wait, the hook of that chart can run before the API server serves the new CRD.
+        let first = format!("{PREFLIGHT} --wait");
 
-        self.apply(&earlier, PREFLIGHT).await?;
+        self.apply(&earlier, &first).await?;
         self.apply(CHART, "--set reboot.plan.enabled=false").await?;
         self.remove().await?;
 
-        self.apply(&earlier, PREFLIGHT).await?;
+        self.apply(&earlier, &first).await?;
         let uid = self.uid().await?;
         self.apply(&earlier, WINDOW).await?;
         if self.helm == "helm3" {
