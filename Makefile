@@ -261,7 +261,8 @@ site: # Builds the documents and the lab into target/site, for any web server.
 site-serve: site # Shows the site on 127.0.0.1. [PORT=8000]
 	@$(DEBUG)/site target/site $(or $(PORT),8000)
 
-site-check: site build # Drives the site in Chromium, and compares the lab with `kubectl drainplan forecast`. Needs Node.js. [ONLY=word]
+site-check: site # Drives the site in Chromium, and compares the lab with `kubectl drainplan forecast`. Needs Node.js. [ONLY=word]
+	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "site in a browser" site/test/run $(if $(ONLY),--test-name-pattern='$(ONLY)') site/test/test.mjs
 
 site-images: site # Takes the pictures of the lab in docs/images.

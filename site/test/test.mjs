@@ -12,9 +12,11 @@ import { span } from '../lab/dom.js';
 import { slim } from '../lab/link.js';
 import { presets } from '../lab/presets.js';
 import { defaults, plan } from '../lab/scenario.js';
-import { BUILT, firstLine, start } from './browser.mjs';
+import { firstLine, start } from './browser.mjs';
 import { dump } from './dump.mjs';
 
+// Without optimizations, the forecast of a large dump takes minutes.
+const PLUGIN = 'target/bench/kubectl-drainplan';
 const folder = mkdtempSync(join(tmpdir(), 'site-test-'));
 let browser;
 let server;
@@ -79,7 +81,7 @@ function forecast(objects, manifest) {
   const [from, file] = ['objects.json', 'plan.json'].map((name) => join(folder, name));
   writeFileSync(from, objects);
   writeFileSync(file, manifest);
-  const run = () => execFileSync(`${BUILT}/kubectl-drainplan`, ['forecast', '--from', from, '-f', file, '-o', 'json'], { stdio: ['ignore', 'pipe', 'ignore'], maxBuffer: 1e9 });
+  const run = () => execFileSync(PLUGIN, ['forecast', '--from', from, '-f', file, '-o', 'json'], { stdio: ['ignore', 'pipe', 'ignore'], maxBuffer: 1e9 });
   try {
     return JSON.parse(run());
   } catch (error) {
@@ -298,7 +300,7 @@ test('small moves of the sliders of a cluster with 50 nodes are answered at once
 test('kubectl drainplan lab shows a cluster, and only to those who know the address', async () => {
   const [objects, file] = [JSON.stringify(dump(12, 10)), join(folder, 'cluster.json')];
   writeFileSync(file, objects);
-  const lab = spawn(`${BUILT}/kubectl-drainplan`, ['lab', '--from', file]);
+  const lab = spawn(PLUGIN, ['lab', '--from', file]);
   try {
     const url = (await firstLine(lab)).match(/http:\S+/)[0];
     const page = await open(url);
