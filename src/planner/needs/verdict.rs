@@ -153,7 +153,9 @@ impl Judge<'_> {
     /// Delays a need for what the plan has last done with the node.
     fn after_last_result(&self, mut verdict: Verdict, record: &Record, is_fault: bool) -> Verdict {
         let is_same_work = self.spec.target_version().is_none_or(|target| target.matches(&record.version));
-        let remains = if !is_fault && is_same_work { record.back } else { None };
+        // A record keeps the time of the last maintenance, also when a drain fails weeks later.
+        let recently_back = record.back.filter(|back| self.now < after(*back, DAY));
+        let remains = if !is_fault && is_same_work { recently_back } else { None };
         let (state, until) = match record.result {
             Outcome::Uncordoned if is_fault => {
                 return Verdict { state: NeedState::UncordonedByHand, until: None, ..verdict };

@@ -325,6 +325,23 @@ fn labels_trip_no_breaker_and_one_that_stays_is_tried_again_after_a_day() {
 }
 
 #[test]
+fn a_failed_drain_does_not_blame_the_maintenance_of_last_week() {
+    let mut world = labelled(&json!({}));
+    world.add_label("a", "patch", "");
+    world.run(None);
+    world.set_node("a", |node| node.labels = node.labels.with("patch", None));
+    world.maintain("a");
+    world.after(7 * 24 * HOUR);
+
+    let mut world = world.service("db", &["a"], Some(("maxUnavailable", 0)));
+    world.add_label("a", "patch", "");
+    world.run(None);
+    world.after(60);
+    assert_eq!((&*world.state("a"), world.need("a")), ("Failed Blocked", Some(NeedState::AwaitingRetry)));
+    assert!(!world.warned().contains(&"NeedRemains"));
+}
+
+#[test]
 fn faults_are_repaired_with_a_pause_also_between_runs() {
     let mut world = repairing(&json!({"pace": null}));
     world.sicken("a");
