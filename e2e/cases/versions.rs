@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanPhase};
-use harness::{CaseEnv, Check, Installation, Recorder, Template, cordoned, drainplan_keys};
+use harness::{CaseEnv, Check, Installation, Recorder, Template, cordoned, drainplan_keys, in_effect};
 use k8s_openapi::api::core::v1::Node;
 use k8s_openapi::api::events::v1::Event;
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams};
@@ -53,12 +53,8 @@ async fn unreadable_plan_keeps_its_nodes(env: CaseEnv) -> Result<()> {
     let events: Api<Event> = Api::all(env.client());
     let events = Recorder::start(events, None).await?;
     env.installation.testbed.kubectl(&["patch", "crd", CRD, "--type=json", "-p", NEWER]).await?;
-    write_status(
-        &env,
-        &plan.name,
-        json!({"op": "replace", "path": "/status/nodes/0/phase", "value": "Cooling"}),
-    )
-    .await?;
+    let cooling = json!({"op": "replace", "path": "/status/nodes/0/phase", "value": "Cooling"});
+    in_effect::acceptance(|| write_status(&env, &plan.name, cooling.clone())).await?;
     let name = plan.name.clone();
     drop(plan);
     let note = events.until("has an event about the plan", TIMEOUT, |record| {

@@ -77,6 +77,11 @@ where
     until(&format!("the rule that says \"{words}\""), request, is_refused).await
 }
 
+/// Repeats a request until it is accepted. For a request that needs the new schema of a CRD.
+pub async fn acceptance<F: Future<Output = Result<()>>>(request: impl FnMut() -> F) -> Result<()> {
+    until("the new schema", request, Result::is_ok).await
+}
+
 async fn until<T: Debug, F: Future<Output = T>>(
     rule: &str,
     mut request: impl FnMut() -> F,
