@@ -148,6 +148,9 @@ impl Year {
     }
 
     fn happen(&mut self, happening: Happening) {
+        if matches!(happening, Happening::AskTeam("db") | Happening::Unblock("db")) {
+            self.give_the_database_nodes();
+        }
         match happening {
             Happening::Step(step) => self.world.apply(step),
             Happening::PatchDay => {
@@ -208,6 +211,16 @@ impl Year {
         self.world.apply(ScenarioStep::SetCondition(node.clone(), kind.to_owned(), true));
         if self.chance.percent(15) {
             self.world.apply(ScenarioStep::KubeletDies(node));
+        }
+    }
+
+    /// The messages about the database ask for a node that fits. Its team repairs the dead ones that no plan looks after.
+    fn give_the_database_nodes(&mut self) {
+        for name in (0..=DATABASES).map(|number| format!("worker-{number:02}")) {
+            let node = self.world.store().cluster().node(&name);
+            if node.is_some_and(|node| !node.is_ready() && !node.unschedulable) {
+                self.after(MINUTE, Happening::Repair(name));
+            }
         }
     }
 
