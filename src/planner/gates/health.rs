@@ -46,12 +46,14 @@ impl NodeHealth {
         is_bad.then(|| Hold::new(NodeReason::AwaitingHealth, Scope::Plan, Ends::Uncertain, self.message()))
     }
 
-    /// Names the unhealthy nodes.
+    /// Names the unhealthy nodes, and the remedy if they are too many.
     pub fn message(&self) -> String {
         let nodes: Vec<String> =
             self.unhealthy.iter().map(|(name, problem)| format!("{name} {problem}")).collect();
+        let remedy =
+            if self.is_bad() { ": repair or delete unhealthy nodes, or raise that limit" } else { "" };
         format!(
-            "{} of {} {} unhealthy ({}), and pace.maxUnhealthyNodes allows {}",
+            "{} of {} {} unhealthy ({}), and pace.maxUnhealthyNodes allows {}{remedy}",
             nodes.len(),
             count(self.all, "node"),
             plural(nodes.len(), "is", "are"),

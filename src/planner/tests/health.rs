@@ -43,6 +43,7 @@ fn starts_no_node_while_too_many_are_unhealthy() {
     assert!(world.status("q").nodes.is_empty() && world.status("q").idle_since.is_some());
     let (.., message) = condition(&world, "q", "Ready").unwrap();
     assert!(message.contains("n01: 3 of 12 nodes are unhealthy (n09 not Ready, n10 DiskPressure and n11 MemoryPressure/PIDPressure)"), "{message}");
+    assert!(message.contains("allows 2: repair or delete unhealthy nodes, or raise that limit"), "{message}");
     press(&mut world, "n11", &[]);
     world.run(None);
     assert_eq!((world.phase("p"), world.phase("q")), (PlanPhase::Completed, PlanPhase::Completed));
