@@ -135,6 +135,12 @@ impl<'f> Judge<'f> {
         self.figures.status_bytes = self.figures.status_bytes.max(bytes);
         hold(BOUNDED, bytes < 64 << 10, || format!("the status of {name} has {bytes} bytes"))?;
 
+        // A message can come before the next look has noticed the need that it explains.
+        for node in year.world.store().cluster().nodes() {
+            if !self.needs.contains_key(&(name.clone(), node.name.clone())) {
+                self.look_at_need(year, plan, node)?;
+            }
+        }
         for ((_, node), need) in self.needs.iter_mut().filter(|((of, _), _)| *of == name) {
             let listed =
                 status.nodes.iter().find(|listed| *listed.name == **node && listed.phase != NodePhase::Done);
