@@ -211,12 +211,15 @@ impl<'f> Judge<'f> {
         };
         // A plan that keeps a node out answers for it.
         let is_kept_by_other = node.annotations.get(names::KEPT_CORDONED).is_some_and(|by| **by != *key.0);
-        if !is_needed || is_kept_by_other || is_empty() || !selects(&spec.nodes, node) {
+        if !is_needed || is_empty() || !selects(&spec.nodes, node) {
             self.needs.remove(&key);
             return Ok(());
         }
         let need = self.needs.entry(key).or_insert(Need { since: now, blamed: BTreeSet::new() });
-        if spec.suspend || need.blamed.iter().any(|budget| year.blocked.get(budget.as_str()) == Some(&true)) {
+        if spec.suspend
+            || is_kept_by_other
+            || need.blamed.iter().any(|budget| year.blocked.get(budget.as_str()) == Some(&true))
+        {
             need.since = now;
         }
         let waited = now.duration_since(need.since);
