@@ -79,6 +79,8 @@ impl Release<'_> {
                 "until [[ $({test} 2>&1) == *'answers 404'* ]]; do ((SECONDS < 60)) || {test}; sleep 1; done"
             ))
             .await?;
+        // A flag of the command goes before that of the controller.
+        self.cluster.sh(&format!("[[ $({test} --notify-ca-file /no-ca 2>&1) == */no-ca* ]]")).await?;
 
         self.cluster.sh("kubectl annotate node n3 drainplan.dev/release=held").await?;
         self.cluster.sh(&format!("until {may_remove}; do ((SECONDS < 90)); sleep 1; done")).await.map(drop)

@@ -297,7 +297,12 @@ async fn test_chat(mut chat: Chat) -> anyhow::Result<()> {
         // In its container the controller is the first process.
         let command = std::fs::read_to_string("/proc/1/cmdline").unwrap_or_default();
         if let Ok(controller) = Arguments::try_parse_from(command.split_terminator('\0')) {
-            chat = controller.chat;
+            chat = Chat {
+                notify_url_file: controller.chat.notify_url_file,
+                cluster_name: chat.cluster_name.or(controller.chat.cluster_name),
+                notify_format: chat.notify_format.or(controller.chat.notify_format),
+                notify_ca_file: chat.notify_ca_file.or(controller.chat.notify_ca_file),
+            };
         }
     }
     // The log of a library could show the address.
