@@ -17,10 +17,15 @@ use crate::scenario::plan;
 pub const UPGRADES: &str = "kubelet-version";
 /// How many workers there are before the autoscaler adds some.
 pub const WORKERS: u64 = 16;
-/// The database has so many pods, on the first workers by name, and one of these nodes to spare.
+/// The number of the database's pods.
 pub const DATABASES: i32 = 3;
 /// The pods of the service without a budget take longer to start than a machine takes to reboot.
 pub const WEB_SECONDS: i64 = 110;
+
+/// Returns the nodes that fit the database: the first workers by name, with one to spare.
+pub fn storage_nodes() -> impl Iterator<Item = String> {
+    (0..=DATABASES).map(|number| format!("worker-{number:02}"))
+}
 
 /// Returns a cluster whose pods are Ready, with the controller.
 pub fn world(chance: &mut Chance, seed: u64) -> World {
@@ -38,8 +43,9 @@ pub fn world(chance: &mut Chance, seed: u64) -> World {
         world.add_node(&member);
     }
     for number in 0..WORKERS {
-        let mut worker = node(&format!("worker-{number:02}"), "workers");
-        worker.labels.push(("storage".to_owned(), (number <= DATABASES.unsigned_abs().into()).to_string()));
+        let name = format!("worker-{number:02}");
+        let mut worker = node(&name, "workers");
+        worker.labels.push(("storage".to_owned(), storage_nodes().any(|node| node == name).to_string()));
         world.add_node(&worker);
     }
     for (name, replicas, (key, value)) in [

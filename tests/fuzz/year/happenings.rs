@@ -216,7 +216,7 @@ impl Year {
 
     /// The messages about the database ask for a node that fits. Its team repairs the dead ones that no plan looks after.
     fn give_the_database_nodes(&mut self) {
-        for name in (0..=DATABASES).map(|number| format!("worker-{number:02}")) {
+        for name in cluster::storage_nodes() {
             let node = self.world.store().cluster().node(&name);
             if node.is_some_and(|node| !node.is_ready() && !node.unschedulable) {
                 self.after(MINUTE, Happening::Repair(name));
