@@ -226,11 +226,12 @@ fn in_tree_disks_count_for_their_csi_driver() {
 
 #[test]
 fn a_label_or_an_annotation_makes_a_gang() {
-    for metadata in [
-        json!({"labels": {"scheduling.x-k8s.io/pod-group": "a"}}),
-        json!({"annotations": {"scheduling.k8s.io/group-name": "a"}}),
+    for (scheduler, metadata) in [
+        ("other", json!({"labels": {"scheduling.x-k8s.io/pod-group": "a"}})),
+        ("other", json!({"annotations": {"scheduling.k8s.io/group-name": "a"}})),
+        ("default-scheduler", json!({"labels": {"kueue.x-k8s.io/pod-group-name": "a"}})),
     ] {
-        let pod = json!({"metadata": metadata, "spec": {"schedulerName": "other"}});
+        let pod = json!({"metadata": metadata, "spec": {"schedulerName": scheduler}});
         assert_eq!(
             crate::cluster::placement_of(&pod.to_string()).unwrap().unmodelled,
             Some(Unmodelled::Group)

@@ -112,10 +112,9 @@ impl Spec {
     fn unmodelled(&self, metadata: &Meta) -> Option<Unmodelled> {
         let has_other_scheduler = !matches!(self.scheduler_name.as_str(), "" | "default-scheduler");
         let has_claims = !self.resource_claims.is_empty();
-        let is_in_gang = (has_other_scheduler || has_claims)
-            && GANGS.iter().any(|key| {
-                metadata.labels.contains_key(*key) || metadata.annotations.kept.contains_key(*key)
-            });
+        let is_in_gang = GANGS
+            .iter()
+            .any(|key| metadata.labels.contains_key(*key) || metadata.annotations.kept.contains_key(*key));
         let needs_feature = (self.host_network && self.host_users == Some(false))
             || self.all_containers().any(ContainerSpec::needs_node_feature);
         let features = [
