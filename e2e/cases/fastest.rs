@@ -236,7 +236,15 @@ async fn free_devices_let_nodes_go_together(env: CaseEnv) -> Result<()> {
     controller.start().await?;
     says(&plan, &["uses resource claims, so it is not known where it fits"]).await?;
     ensure!(env.accepted()?.len() == 3, "evictions: {:#?}", env.evictions()?);
-    Ok(())
+
+    // Devices that cannot be read are not taken for present.
+    env.annotate_node(&nodes[0], names::RELEASE, Some(&plan.name)).await?;
+    let is_unread = |message: &String| message.contains("cannot list and watch resourceslices");
+    plan.shows("the wait for the slices", TIMEOUT, |status| {
+        status.nodes.iter().filter_map(|node| node.message.as_ref()).any(is_unread)
+    })
+    .await
+    .map(drop)
 }
 
 async fn a_second_profile_widens_the_plan_until_a_pod_finds_no_node(env: CaseEnv) -> Result<()> {

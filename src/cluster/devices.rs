@@ -19,6 +19,8 @@ pub struct Devices {
     pub of_pods: HashMap<Text, Resources>,
     /// All devices of each node by their driver, countable or not; `None` while that is not known.
     pub published: Option<HashMap<Text, Resources>>,
+    /// Whether the controller cannot read the slices now. `published` is then what it has last read.
+    pub is_outdated: bool,
 }
 
 /// The devices, and what they tell about pods whose claims are not known yet.

@@ -200,7 +200,7 @@ fn awaited_window(status: &DrainPlanStatus) -> Option<Timestamp> {
 /// Returns a simulated cluster with the plans and a controller in it.
 fn world(question: &Question, mut cluster: Cluster) -> World {
     // No simulated driver publishes devices, so no node may wait for one.
-    cluster.set_devices(Devices { published: None, ..cluster.devices().clone() });
+    cluster.set_devices(Devices { published: None, is_outdated: false, ..cluster.devices().clone() });
     let learner = Learner::new(question);
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
     let settings = Settings {

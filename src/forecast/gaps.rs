@@ -49,15 +49,21 @@ pub fn of(cluster: &Cluster, plan: &DrainPlan, course: &Course) -> Vec<NotChecke
 
 /// Says which ResourceSlices the forecast lacks.
 fn missing_devices(cluster: &Cluster, plan: &DrainPlan) -> Option<NotChecked> {
+    const NONE_KNOWN: &str = "no devices are known; to count them, allow list and watch on resourceslices and \
+        resourceclaims, or add both kinds to the dump";
     let message = match &cluster.devices().published {
-Some(published) if !published.is_empty() => {
-let rebooting = plan.status.as_ref()?.nodes.iter().find(|node| {
-let had_devices = node.maintenance.iter().flat_map(|of| of.devices.keys()).any(|name| !name.contains('/'));
-had_devices && !published.contains_key(node.name.as_str()) })?;
-format!("node {} lists no devices during its maintenance, so this forecast counts too few, and may be too late", rebooting.name)
-}
-_ => "no devices are known; to count them, allow list and watch on resourceslices and resourceclaims, or add both kinds to the dump".to_owned(),
-};
+        Some(published) if !published.is_empty() => {
+            let rebooting = plan.status.as_ref()?.nodes.iter().find(|node| {
+                let mut recorded = node.maintenance.iter().flat_map(|of| of.devices.keys());
+                recorded.any(|name| !name.contains('/')) && !published.contains_key(node.name.as_str())
+            })?;
+            format!(
+                "node {} lists no devices during its maintenance, so this forecast counts too few, and may be too late",
+                rebooting.name
+            )
+        }
+        _ => NONE_KNOWN.to_owned(),
+    };
     Some(NotChecked { reason: "ResourceSlices", pods: 0, message })
 }
 

@@ -92,6 +92,7 @@ impl DeviceObjects {
         }
         Devices {
             published: Some(self.published()),
+            is_outdated: false,
             of_nodes: offered.into_iter().map(|(node, kinds)| (node.clone(), amounts(kinds))).collect(),
             of_pods: held.into_iter().map(|(pod, kinds)| (pod, amounts(kinds.unwrap_or_default()))).collect(),
         }

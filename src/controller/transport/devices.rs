@@ -9,6 +9,7 @@ use kube::{Api, Client};
 use serde_json::json;
 use tokio::sync::mpsc;
 use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tokio_util::sync::CancellationToken;
 
 use super::observation::Observation;
 use crate::cluster::{DeviceObjects, Devices};
@@ -60,9 +61,14 @@ impl Watch {
     }
 
     /// Reports each change, until something fails.
-    async fn report(mut self, sender: &mpsc::Sender<Observation>) -> anyhow::Result<()> {
+    async fn report(
+        &mut self,
+        sender: &mpsc::Sender<Observation>,
+        were_read: &CancellationToken,
+    ) -> anyhow::Result<()> {
         loop {
             sender.send(Observation::Devices(self.objects.count())).await?;
+            were_read.cancel();
             self.next().await?;
             let until = Instant::now() + COALESCE;
             while let Ok(taken) = timeout_at(until, self.next()).await {
@@ -77,20 +83,41 @@ pub async fn read(client: &Client) -> Devices {
     Watch::start(client).await.map(|mut watch| watch.objects.count()).unwrap_or_default()
 }
 
-/// Sends the devices to the main loop whenever they change, until it has ended. While they are not known, there are none.
-pub async fn watch(client: Client, sender: mpsc::Sender<Observation>) -> anyhow::Result<()> {
+/// Whether the cluster lacks the kinds, or the controller lacks the rights.
+fn is_refusal(error: &anyhow::Error) -> bool {
+    matches!(error.downcast_ref(), Some(watcher::Error::InitialListFailed(kube::Error::Api(status))) if matches!(status.code, 403 | 404))
+}
+
+/// Sends the devices to the main loop whenever they change, until it has ended. While they are not known, none is free.
+///
+/// Cancels `were_read` after the first attempt.
+pub async fn watch(
+    client: Client,
+    sender: mpsc::Sender<Observation>,
+    were_read: CancellationToken,
+) -> anyhow::Result<()> {
+    let outdated =
+        |published| Observation::Devices(Devices { published, is_outdated: true, ..Devices::default() });
     let watching = async {
-        let mut has_failed = false;
+        let _ = sender.send(outdated(None)).await;
+        let (mut has_failed, mut refusals) = (false, 0_u64);
         loop {
             match Watch::start(&client).await {
-                Ok(watch) => {
-                    let _ = watch.report(&sender).await;
-                    let _ = sender.send(Observation::Devices(Devices::default())).await;
+                Ok(mut watch) => {
+                    refusals = 0;
+                    let _ = watch.report(&sender, &were_read).await;
+                    let _ = sender.send(outdated(watch.objects.count().published)).await;
                     sleep(COALESCE * 10).await;
                 }
                 Err(error) => {
+                    were_read.cancel();
                     if !std::mem::replace(&mut has_failed, true) {
                         tracing::info!(%error, "cannot read ResourceSlices and ResourceClaims; nodes whose pods have claims go one at a time");
+                    }
+                    // One refusal can come from an API server that is starting. After two, no further node is to wait for its devices.
+                    refusals += u64::from(is_refusal(&error));
+                    if refusals == 2 {
+                        let _ = sender.send(outdated(None)).await;
                     }
                     sleep(PATIENCE).await;
                 }

@@ -120,6 +120,8 @@ impl<'a> Capacity<'a> {
                 );
                 predictions::record(draft, ctx, node, &pods, &vacancies);
             }
+        } else {
+            predictions::expect_no_room(draft, ctx, pods.iter());
         }
         (self.has_taken, self.refusal) = (true, None);
         self.answers.clear();

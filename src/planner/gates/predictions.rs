@@ -8,17 +8,23 @@ use std::sync::Arc;
 use jiff::SignedDuration;
 
 use crate::api::{Predictions, WarningReason};
-use crate::cluster::{Node, Pod};
+use crate::budget::scaled_owner;
+use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{on_their_way, would_leave};
-use crate::scheduler::{Vacancies, is_predictable};
+use crate::scheduler::{self, Vacancies};
 
 /// A refused pod is often bound at the next attempt, such as when the device of a deleted pod is free.
 const REFUSED: SignedDuration = SignedDuration::from_secs(5);
 /// Some schedulers do not say that they refuse a pod.
 const UNANSWERED: SignedDuration = SignedDuration::from_mins(1);
+
+/// Whether a run can predict the room for a pod, and test that. A plan follows only the replacements of owners with a scale.
+pub fn is_predictable(cluster: &Cluster, pod: &Pod) -> bool {
+    scheduler::is_predictable(cluster, pod) && scaled_owner(cluster, pod).is_some()
+}
 
 /// Whether predictable pods count as modelled. The search for room does not wait for the nodes of other plans.
 pub fn are_trusted(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
@@ -48,12 +54,19 @@ pub fn record(
     pods: &[Arc<Pod>],
     room: &Vacancies<'_>,
 ) {
-    let Predictions { open, without_room, .. } = draft.state.predictions.get_or_insert_default();
-    open.push(node.name.to_string());
-    let unplaced = pods.iter().filter(|pod| is_predictable(ctx.cluster, pod) && !room.has_placed(pod));
-    without_room.extend(
-        unplaced.filter_map(|pod| Some(crate::budget::scaled_owner(ctx.cluster, pod)?.uid.to_string())),
-    );
+    draft.state.predictions.get_or_insert_default().open.push(node.name.to_string());
+    expect_no_room(draft, ctx, pods.iter().filter(|pod| !room.has_placed(pod)));
+}
+
+/// Records that no room is predicted for these pods, so that their replacements cannot prove the predictions wrong.
+pub fn expect_no_room<'a>(
+    draft: &mut PlanDraft<'_>,
+    ctx: &Context<'_>,
+    pods: impl Iterator<Item = &'a Arc<Pod>>,
+) {
+    let Some(Predictions { without_room, failed: false, .. }) = &mut draft.state.predictions else { return };
+    let predictable = pods.filter(|pod| is_predictable(ctx.cluster, pod));
+    without_room.extend(predictable.filter_map(|pod| Some(scaled_owner(ctx.cluster, pod)?.uid.to_string())));
     without_room.sort();
     without_room.dedup();
 }

@@ -14,7 +14,7 @@ use std::sync::Arc;
 
 use foldhash::HashSet;
 
-use super::predictions;
+use super::predictions::{self, is_predictable};
 use crate::api::{MovedOwner, WarningReason};
 use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
@@ -24,7 +24,7 @@ use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
 use crate::planner::state::plan_state::KnownPlan;
-use crate::scheduler::{AttachLimits, Reach, is_predictable, unmodelled};
+use crate::scheduler::{AttachLimits, Reach, unmodelled};
 
 /// A pod, and what is not known about it.
 type Unknown = (Arc<Pod>, Unmodelled);

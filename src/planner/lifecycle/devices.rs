@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use crate::api::DrainPlanSpec;
-use crate::cluster::{Cluster, Node, Resources};
+use crate::cluster::{Cluster, Devices, Node, Resources};
 use crate::planner::messages;
 
 /// How many resources of a node a status remembers.
@@ -30,16 +30,17 @@ pub fn missing(
     before.iter().filter_map(|(name, before)| {
         // The name of an extended resource has a slash, and that of a driver has none.
         if !name.contains('/') {
-            let now = cluster
-                .devices()
-                .published
-                .as_ref()?
-                .get(&node.name)
-                .map_or(0, |drivers| drivers.amount(name) / 1000);
-            return (now < *before)
-                .then(|| messages::devices_missing(&format!("devices of {name}"), now, *before));
+            return missing_of_driver(cluster.devices(), node, name, *before);
         }
         let now = node.allocatable.amount(name) / 1000;
         (now < *before).then(|| messages::devices_missing(name, now, *before))
     })
+}
+
+fn missing_of_driver(devices: &Devices, node: &Node, driver: &str, before: i64) -> Option<String> {
+    if devices.is_outdated {
+        return Some(messages::devices_unread(driver));
+    }
+    let now = devices.published.as_ref()?.get(&node.name).map_or(0, |drivers| drivers.amount(driver) / 1000);
+    (now < before).then(|| messages::devices_missing(&format!("devices of {driver}"), now, before))
 }

@@ -105,6 +105,13 @@ pub fn devices_missing(resource: &str, now: i64, before: i64) -> String {
     format!("{now} of {before} {resource} are allocatable")
 }
 
+/// A node had devices of a driver, and its ResourceSlices are not known now.
+pub fn devices_unread(driver: &str) -> String {
+    format!(
+        "the controller cannot list and watch resourceslices and resourceclaims to count the devices of {driver}"
+    )
+}
+
 /// A deleted plan waits for a node whose reboot or upgrade it has ordered.
 pub fn deleted_when_back(node: &NodeStatus) -> String {
     let name = &node.name;

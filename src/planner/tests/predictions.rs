@@ -25,7 +25,7 @@ fn with_gpus(free: i64) -> World {
     let of_nodes =
         NODES.into_iter().map(|node| (node.into(), gpus(1))).chain([("e".into(), gpus(free))]).collect();
     let of_pods = world.cluster.pods().map(|pod| (pod.uid.clone(), gpus(1))).collect();
-    world.cluster.set_devices(Devices { of_nodes, of_pods, published: None });
+    world.cluster.set_devices(Devices { of_nodes, of_pods, ..Devices::default() });
     world
 }
 
@@ -123,6 +123,45 @@ fn the_node_of_another_plan_may_have_the_only_room() {
 }
 
 #[test]
+fn a_node_that_starts_beside_another_plan_makes_no_prediction() {
+    let mut world = after_first_eviction(with(Unmodelled::OtherScheduler));
+    let placement = world.cluster.pods_on("b").next().unwrap().placement.clone();
+    world.set_node("other", |node| node.unschedulable = true);
+    let mut world = world.plan("q", &over(&["other"], &json!({"afterDrain": {"waitFor": "Deletion"}})));
+    world.run(None);
+    world.set_node("a", |node| _ = node.annotations.insert(names::RELEASE.into(), "p".into()));
+    bind(&mut world);
+    for _ in 0..10 {
+        world.step();
+    }
+    assert_eq!(in_progress(&world), ["b"]);
+    world.replace_going(None);
+    world.cluster.apply_pod(Pod {
+        ready: false,
+        placement,
+        created: Some(world.now),
+        ..pod("late", "b0", None)
+    });
+    world.wait(61);
+    world.step();
+    assert!(!world.status("p").predictions.as_ref().unwrap().failed);
+}
+
+#[test]
+fn pods_whose_replacements_are_not_followed_are_not_predicted() {
+    let mut world = with_gpus(4);
+    for node in NODES {
+        edit_pod(&mut world, &format!("{node}0"), |pod| {
+            let owner = Arc::make_mut(pod.owner.as_mut().unwrap());
+            (owner.api_version, owner.kind, owner.uid) = ("batch/v1".into(), "Job".into(), "job".into());
+        });
+    }
+    let mut world = world.plan("p", &spec(&NODES, true));
+    world.run(None);
+    assert_state(&world, &["a"], "waits until node a is back");
+}
+
+#[test]
 fn a_node_is_not_back_without_the_devices_of_its_slices() {
     let publish = |world: &mut World, gpus: i64| {
         let published = [("a".into(), Resources::new([("gpu.example.com".into(), gpus * 1000)]))];
@@ -136,6 +175,9 @@ fn a_node_is_not_back_without_the_devices_of_its_slices() {
     world.set_node("a", |node| _ = node.annotations.insert(names::RELEASE.into(), "p".into()));
     publish(&mut world, 1);
     assert_state(&world, &["a"], "1 of 2 devices of gpu.example.com are allocatable");
+    world.cluster.set_devices(Devices { is_outdated: true, ..Devices::default() });
+    world.run(None);
+    assert_state(&world, &["a"], "cannot list and watch resourceslices");
     publish(&mut world, 2);
     assert_eq!(world.phase("p"), PlanPhase::Completed);
 }

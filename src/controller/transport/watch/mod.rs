@@ -40,8 +40,8 @@ pub use requests::{WATCH_SECONDS, client};
 
 /// Length of the queue to the main loop. When the queue is full, the watches wait.
 const QUEUE: usize = 1024;
-/// How long the plans wait for the first reading of webhooks and autoscalers.
-const INTERMEDIARIES_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long the plans wait for the first reading of webhooks, autoscalers and devices.
+const FIRST_READ_TIMEOUT: Duration = Duration::from_secs(5);
 
 /// Starts all watches. They end when the receiver is dropped, and list everything again when `etcd_restores` changes.
 pub fn start(
@@ -55,11 +55,14 @@ pub fn start(
     let were_read = CancellationToken::new();
     let reader = intermediaries::watch(client.clone(), sender.clone(), were_read.clone());
     tasks.spawn("the watch of webhooks and autoscalers", reader);
-    tasks.spawn("the watch of devices", super::devices::watch(client.clone(), sender.clone()));
+    let devices_were_read = CancellationToken::new();
+    let reader = super::devices::watch(client.clone(), sender.clone(), devices_were_read.clone());
+    tasks.spawn("the watch of devices", reader);
     let mut watches = Watches { client, sender, metrics, health, etcd_restores, tasks, command: None };
     let plans = move |plans: Api<DeserializeGuard<DrainPlan>>, config| {
         // Nothing is decided before the plans are listed.
-        let first = tokio::time::timeout(INTERMEDIARIES_TIMEOUT, were_read.clone().cancelled_owned());
+        let reads = [&were_read, &devices_were_read].map(|token| token.clone().cancelled_owned());
+        let first = tokio::time::timeout(FIRST_READ_TIMEOUT, futures::future::join_all(reads));
         first.map(|_| watcher(plans, config)).flatten_stream().boxed()
     };
     watches.forward(PLAN_KIND, plans, |event| Observation::Plan(Box::new(event)));
