@@ -7,6 +7,7 @@ use crate::api::NodeReason;
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
+use crate::planner::cordon::order::Order;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
@@ -63,9 +64,15 @@ pub fn after_orders(
             NodeReason::AwaitingSlot,
             Scope::Node,
             Ends::by_itself_if(ctx.found.abandoned_orders.contains(first) && ctx.will_be_released(first)),
-            messages::slot_of_order(first),
+            earlier_order(ctx, first),
         )
     })
+}
+
+/// Says until when the order on a node is awaited.
+pub fn earlier_order(ctx: &Context<'_>, name: &str) -> String {
+    let order = ctx.cluster.node(name).and_then(|node| Order::on(node));
+    messages::slot_of_order(name, order.map(|order| order.deadline))
 }
 
 /// Holds the other nodes of a plan that has left a maintenance without a result. The update may have broken that node.

@@ -1,6 +1,7 @@
 //! Nodes that a plan cannot take: somebody else works on them, their machine is dead, or its Jobs cannot run there.
 
 use super::hold::{Ends, Hold, Scope};
+use super::slots;
 use crate::api::NodeReason;
 use crate::cluster::{FOREIGN_DRAIN, Node, REMOVAL_TAINTS};
 use crate::planner::context::Context;
@@ -15,6 +16,10 @@ const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 /// Holds a node that another plan has claimed, or that another tool removes or maintains.
 pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let message = match ctx.taken.holders.get(&node.name) {
+        // The plan of such an order may be deleted, and this plan may have its name.
+        Some(by) if by.uid != draft.uid() && ctx.found.abandoned_orders.contains(&node.name) => {
+            slots::earlier_order(ctx, &node.name)
+        }
         Some(by) if by.uid != draft.uid() => messages::held_by(&by.name, by.is_command),
         _ if ctx.mode.protects_cluster => work_of_others(draft, node)?,
         _ => return None,

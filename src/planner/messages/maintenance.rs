@@ -191,9 +191,10 @@ pub fn maintenance_cancelled(node: &str) -> String {
 }
 
 /// An order uses a slot, although no node in progress stands for it.
-pub fn slot_of_order(node: &str) -> String {
+pub fn slot_of_order(node: &str, deadline: Option<Timestamp>) -> String {
+    let deadline = deadline.map(|deadline| format!(" at {}", instant(deadline))).unwrap_or_default();
     format!(
-        "an earlier order to maintain node {node} may still be carried out; it uses a slot until the node is back or reaches its deadline"
+        "an earlier order to maintain node {node} may still be carried out; it uses a slot until the node is back or reaches its deadline{deadline}"
     )
 }
 

@@ -121,6 +121,11 @@ fn an_uncordon_ends_the_wait_of_a_deletion_but_not_the_order() {
     delete_by_force(&mut world);
     world.apply("q", &reboots());
     assert!(!world.cordoned("a") && !world.cordoned("b"), "the order uses the only slot");
+    let message = &world.status("q").conditions[0].message;
+    assert!(
+        message.contains("its deadline at 2027-01-15T08:10:01Z") && !message.contains("held by"),
+        "{message}"
+    );
     world.change("a", new_boot);
     assert!(world.announced("a") || world.announced("b"));
 }
