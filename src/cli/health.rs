@@ -173,6 +173,7 @@ fn messages(plan: &DrainPlan) -> Vec<String> {
         messages.push(format!("warning: {}", warning.message));
     }
     match status.phase {
+        _ if plan.metadata.deletion_timestamp.is_some() => {}
         Some(PlanPhase::Suspended) => messages.push(format!(
             "the plan drains nothing until you run: kubectl drainplan resume {}",
             plan.name_any()
@@ -189,12 +190,13 @@ fn messages(plan: &DrainPlan) -> Vec<String> {
                 .waiting_for
                 .iter()
                 .filter(|next| !ready.contains(&next.message))
-                .map(|next| format!("the next node waits: {}", next.message)),
+                .map(|next| format!("next node: {}", next.message)),
         ),
     }
     if !ready.is_empty() {
         messages.push(ready.to_owned());
     }
+    messages.extend(status::idle_deadline(status));
     let worst = status.nodes.iter().flat_map(|node| &node.waiting).rev().max_by_key(|pod| pod.outlook);
     if let Some(pod) = worst
         && pod.outlook != Outlook::WillClear

@@ -132,7 +132,8 @@ fn work_may_go_on(plan: &DrainPlan) -> Option<String> {
     let names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
     (!names.is_empty()).then(|| {
         format!(
-            "The label {STATE} is removed from {}. A reboot or other work that has begun there goes on, so the cordon stays.\n",
+            "The label {STATE} is removed from {}. A reboot or other work that has begun there goes on, so the cordon stays.\n\
+             A deletion of the plan waits for an ordered reboot or upgrade, at most until the node's deadline.\n",
             words::list(&names)
         )
     })

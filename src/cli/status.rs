@@ -91,6 +91,13 @@ pub(super) fn is_blocked(plan: &DrainPlan) -> bool {
         || (status.finished_at.is_none() && is_true(condition::DRAIN_BLOCKED))
 }
 
+/// Says when a plan that idles gives up. The message of a stalled plan has that time already.
+pub(super) fn idle_deadline(status: &DrainPlanStatus) -> Option<String> {
+    let time = instant(status.waiting_for.as_ref()?.fails_at.as_ref()?.0);
+    let is_told = status.condition(condition::READY).is_some_and(|ready| ready.message.contains(&time));
+    (!is_told).then(|| format!("unless a drain can begin, the pending nodes fail at {time} (timeouts.idle)"))
+}
+
 /// Formats the status as text. `problem` says why no controller seems to be running.
 pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> String {
     let name = plan.name_any();
@@ -107,6 +114,9 @@ pub(super) fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> St
     let ready = status.condition(condition::READY);
     if let Some(ready) = ready {
         messages.sentence(&ready.message);
+    }
+    if let Some(deadline) = idle_deadline(status) {
+        messages.sentence(&format!("Warning: {deadline}."));
     }
     // The message of a plan at work has the first warnings. That of a suspended plan, or between two runs, has none.
     for warning in &status.warnings {
@@ -374,4 +384,23 @@ fn waiting(status: &DrainPlanStatus, width: usize) -> Option<String> {
     }
     let when = if status.run_has_ended() { "The pods that were left when their nodes ended:\n" } else { "" };
     (!groups.is_empty()).then(|| format!("{when}{}", table.render()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn says_once_when_an_idle_plan_fails() {
+        let time = "2027-01-15T08:15:00Z";
+        for message in ["0 of 1 node done".to_owned(), format!("1 node fails at {time}")] {
+            let ready = serde_json::json!({"type": "Ready", "status": "False", "reason": "Running", "message": message,
+                "lastTransitionTime": "2027-01-15T08:00:00Z"});
+            let plan = serde_json::json!({"metadata": {"name": "p"}, "spec": {"nodes": {"names": ["a"]}},
+                "status": {"phase": "Running", "conditions": [ready],
+                    "waitingFor": {"reason": "AwaitingHealth", "message": "b is not Ready", "failsAt": time}}});
+            let text = table(&serde_json::from_value(plan).unwrap(), None, 120);
+            assert_eq!(text.matches(time).count(), 1, "{text}");
+        }
+    }
 }
