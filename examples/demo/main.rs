@@ -141,6 +141,12 @@ async fn tell(task: Task) -> Result<bool> {
     stages.print();
 
     if keep {
+        // A plan completes a moment before its last uncordon. A controller that is terminated gives up its Lease.
+        if good {
+            verdict::given_back(&story).await.map_err(anyhow::Error::msg)?;
+        }
+        installation.controller.terminate()?;
+        installation.controller.ends(harness::TIMEOUT).await?;
         say!(
             "\nThe cluster is still there (DEMO_KEEP=1); the controller has ended with the demo. To look at it:"
         );

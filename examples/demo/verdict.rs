@@ -237,7 +237,8 @@ fn stayed_ready(story: &Story) -> Finding {
     check(fewest + 1 >= story.originals.len(), || format!("only {fewest} of {REPLICAS} at some moment"))
 }
 
-async fn given_back(story: &Story) -> Finding {
+/// Waits until no node has a cordon or a mark of drainplan.
+pub async fn given_back(story: &Story) -> Finding {
     let clean = story.nodes.until("uncordoned", TIMEOUT, |record| {
         let left = record.now.values().filter(|node| cordoned(node) || !drainplan_keys(node).is_empty());
         let left: Vec<String> =
