@@ -6,11 +6,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 use std::time::{Duration, Instant};
 
-use anyhow::{Context as _, Result};
+use anyhow::{Context as _, Result, bail};
 use drainplan::api::{PlanPhase, names};
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use harness::{Check, Installation, PlanRun, Recorder, Template, TestNamespace, is_ready, nodes, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};
+use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::{Api, ResourceExt as _};
 use serde_json::{Map, json};
 
@@ -24,10 +25,13 @@ const GOAL: f64 = 0.8;
 /// How long a pod of a StatefulSet takes to stop. If its name is back before the disruption controller has seen it end, its budget
 /// counts it as evicted for two minutes.
 const STATEFUL_STOP: &str = "2s";
+/// On a busy machine that happens anyway. A run is discarded when a budget has counted a pod as evicted for so many seconds.
+const STALE_SECONDS: i64 = 30;
+const ATTEMPTS: usize = 4;
 const NAMESPACE: &str = "fleet";
 const TIMEOUT: Duration = Duration::from_mins(15);
 
-#[derive(Clone, Copy)]
+#[derive(Clone, Copy, Debug)]
 enum Way {
     Loops,
     Plan,
@@ -51,14 +55,14 @@ pub async fn compare(controller: &Path) -> Result<bool> {
     );
     println!("| rebooted by | wall time | × the loops | evictions a pod | seconds of pods without a node |");
     println!("| --- | --- | --- | --- | --- |");
-    let loops = once(&fleet, controller, Way::Loops).await?;
+    let loops = measure(&fleet, controller, Way::Loops).await?;
     let print = |name: &str, Measured { seconds, evictions_a_pod, without_node }: &Measured| {
         let ratio = seconds / loops.seconds;
         println!("| {name} | {seconds:.1} s | {ratio:.2} | {evictions_a_pod:.2} | {without_node:.0} |");
         ratio
     };
     print("loops of `kubectl drain`", &loops);
-    let holds = print("a plan, `Fastest`", &once(&fleet, controller, Way::Plan).await?) <= GOAL;
+    let holds = print("a plan, `Fastest`", &measure(&fleet, controller, Way::Plan).await?) <= GOAL;
     println!("\n{}", if holds { "The goal holds." } else { "MISSED" });
     Ok(holds)
 }
@@ -68,11 +72,22 @@ fn scaled(seconds: u32) -> Duration {
     Duration::from_secs(seconds.into()) / 60
 }
 
-/// Reboots the fleet on a new control plane.
-async fn once(fleet: &Fleet, controller: &Path, way: Way) -> Result<Measured> {
+/// Returns the first run that is not discarded.
+async fn measure(fleet: &Fleet, controller: &Path, way: Way) -> Result<Measured> {
+    for _ in 0..ATTEMPTS {
+        if let Some(measured) = once(fleet, controller, way).await? {
+            return Ok(measured);
+        }
+    }
+    bail!("the disruption controller fell behind in {ATTEMPTS} runs: measure on an idle machine")
+}
+
+/// Reboots the fleet on a new control plane. Returns `None` if the run is discarded.
+async fn once(fleet: &Fleet, controller: &Path, way: Way) -> Result<Option<Measured>> {
     let name = format!("fleet-{}", std::process::id());
     let installation = Installation::create(&name, false, controller.to_owned()).await?;
     let pods = load(&installation, fleet).await?;
+    let budgets = Recorder::start(Api::namespaced(installation.client(), NAMESPACE), None).await?;
     let began = Instant::now();
     let work = async {
         match way {
@@ -84,12 +99,33 @@ async fn once(fleet: &Fleet, controller: &Path, way: Way) -> Result<Measured> {
     tokio::select! {
         done = work => done?,
         counted = count_without_node(&pods, &mut without_node) => counted?,
+        pod = stale_eviction(&budgets) => {
+            eprintln!("A run ({way:?}) is discarded: {pod} has been in disruptedPods for {STALE_SECONDS} s.");
+            return Ok(None);
+        }
     }
     let seconds = began.elapsed().as_secs_f64();
     let evictions = installation.audit().evictions(NAMESPACE)?;
     let accepted = u32::try_from(evictions.iter().filter(|eviction| eviction.code == 201).count())?;
     let evictions_a_pod = f64::from(accepted) / f64::from(fleet.pods());
-    Ok(Measured { seconds, evictions_a_pod, without_node: without_node.as_secs_f64() })
+    Ok(Some(Measured { seconds, evictions_a_pod, without_node: without_node.as_secs_f64() }))
+}
+
+/// Waits until a budget counts a pod as evicted for too long, and returns the pod's name.
+async fn stale_eviction(budgets: &Recorder<PodDisruptionBudget>) -> String {
+    let mut ticks = tokio::time::interval(Duration::from_secs(1));
+    loop {
+        ticks.tick().await;
+        let limit = jiff::Timestamp::now().as_second() - STALE_SECONDS;
+        let stale = budgets.with(|record| {
+            let statuses = record.now.values().filter_map(|budget| budget.status.as_ref());
+            let mut evicted = statuses.flat_map(|status| status.disrupted_pods.iter().flatten());
+            evicted.find(|(_, at)| at.0.as_second() < limit).map(|(pod, _)| pod.clone())
+        });
+        if let Some(pod) = stale {
+            return pod;
+        }
+    }
 }
 
 /// Creates the fleet, and returns when its budgets allow evictions. The room of a node is a number of pods.
