@@ -109,7 +109,11 @@ impl Record {
 
     /// Whether no success of the plan can have written it. Times have whole seconds, so a quick success may have the same one.
     pub fn awaits_success(&self) -> bool {
-        self.result == Outcome::MaintenanceFailed || (self.result == Outcome::Done && self.back.is_none())
+        match self.result {
+            Outcome::DrainFailed | Outcome::MaintenanceFailed => true,
+            Outcome::Done => self.back.is_none(),
+            Outcome::KeptOut | Outcome::Uncordoned | Outcome::UncordonedAndCleared => false,
+        }
     }
 
     /// Returns the patch that stores the record.

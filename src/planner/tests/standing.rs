@@ -325,6 +325,17 @@ fn labels_trip_no_breaker_and_one_that_stays_is_tried_again_after_a_day() {
 }
 
 #[test]
+fn a_success_in_the_second_of_a_failed_drain_is_recorded() {
+    let mut world = labelled(&json!({"afterDrain": {"waitFor": "Nothing", "then": "Uncordon"}}));
+    let failure = json!({"p": {"result": "DrainFailed", "at": world.now, "spec": "another"}}).to_string();
+    world.set_node("a", |node| _ = node.annotations.insert(names::LAST_RESULT.into(), failure.into()));
+    world.add_label("a", "patch", "");
+    world.run(None);
+    assert!(world.cluster.node("a").unwrap().annotations[names::LAST_RESULT].contains("Done"));
+    assert_eq!(world.need("a"), Some(NeedState::AwaitingRetry));
+}
+
+#[test]
 fn a_failed_drain_does_not_blame_the_maintenance_of_last_week() {
     let mut world = labelled(&json!({}));
     world.add_label("a", "patch", "");
