@@ -225,16 +225,21 @@ async fn free_devices_let_nodes_go_together(env: CaseEnv) -> Result<()> {
         .await?;
     ensure!(forecast.contains("lists no devices during its maintenance"), "{forecast}");
 
-    // The role of an earlier release.
+    // The roles of earlier releases have neither right.
     let roles = kube::Api::<ClusterRole>::all(env.client());
-    let mut role = roles.get("drainplan-controller").await?;
-    role.rules
-        .get_or_insert_default()
-        .retain(|rule| rule.api_groups != Some(vec!["resource.k8s.io".to_owned()]));
-    roles.replace("drainplan-controller", &kube::api::PostParams::default(), &role).await?;
-    env.installation.kill_controller().await?;
-    controller.start().await?;
-    says(&plan, &["uses resource claims, so it is not known where it fits"]).await?;
+    for (verb, refused) in [("list", "cannot watch resource"), ("get", "cannot list resource")] {
+        let mut role = roles.get("drainplan-controller").await?;
+        let mut rules = role.rules.iter_mut().flatten();
+        let rule = rules.find(|rule| rule.api_groups == Some(vec!["resource.k8s.io".to_owned()]));
+        rule.context("no rule for devices")?.verbs = vec![verb.to_owned()];
+        roles.replace("drainplan-controller", &kube::api::PostParams::default(), &role).await?;
+        harness::in_effect::rules(env.client()).await?;
+        env.installation.kill_controller().await?;
+        controller.start().await?;
+        says(&plan, &["uses resource claims, so it is not known where it fits"]).await?;
+        let log = controller.log_tail(200);
+        ensure!(log.contains(refused), "{log}");
+    }
     ensure!(env.accepted()?.len() == 3, "evictions: {:#?}", env.evictions()?);
 
     // Devices that cannot be read are not taken for present.

@@ -60,22 +60,39 @@ impl Watch {
         Ok(())
     }
 
+    /// Takes in the events of a moment.
+    async fn collect(&mut self) -> anyhow::Result<()> {
+        let until = Instant::now() + COALESCE;
+        while let Ok(taken) = timeout_at(until, self.next()).await {
+            taken?;
+        }
+        Ok(())
+    }
+
     /// Reports each change, until something fails.
-    async fn report(
-        &mut self,
-        sender: &mpsc::Sender<Observation>,
-        were_read: &CancellationToken,
-    ) -> anyhow::Result<()> {
+    async fn report(&mut self, sender: &mpsc::Sender<Observation>) -> anyhow::Result<()> {
         loop {
             sender.send(Observation::Devices(self.objects.count())).await?;
-            were_read.cancel();
             self.next().await?;
-            let until = Instant::now() + COALESCE;
-            while let Ok(taken) = timeout_at(until, self.next()).await {
-                taken?;
-            }
+            self.collect().await?;
         }
     }
+}
+
+/// Returns a watch that has lasted for a moment, because the right to list is not the right to watch.
+async fn connect(
+    client: &Client,
+    sender: &mpsc::Sender<Observation>,
+    were_read: &CancellationToken,
+) -> anyhow::Result<Watch> {
+    let mut watch = Watch::start(client).await?;
+    // The start of the controller waits only for the lists.
+    if !were_read.is_cancelled() {
+        sender.send(Observation::Devices(watch.objects.count())).await?;
+        were_read.cancel();
+    }
+    watch.collect().await?;
+    Ok(watch)
 }
 
 /// Reads the devices once.
@@ -85,7 +102,12 @@ pub async fn read(client: &Client) -> Devices {
 
 /// Whether the cluster lacks the kinds, or the controller lacks the rights.
 fn is_refusal(error: &anyhow::Error) -> bool {
-    matches!(error.downcast_ref(), Some(watcher::Error::InitialListFailed(kube::Error::Api(status))) if matches!(status.code, 403 | 404))
+    use watcher::Error::{InitialListFailed, WatchFailed, WatchStartFailed};
+    let Some(InitialListFailed(cause) | WatchStartFailed(cause) | WatchFailed(cause)) = error.downcast_ref()
+    else {
+        return false;
+    };
+    matches!(cause, kube::Error::Api(status) if matches!(status.code, 403 | 404))
 }
 
 /// Sends the devices to the main loop whenever they change, until it has ended. While they are not known, none is free.
@@ -100,23 +122,24 @@ pub async fn watch(
         |published| Observation::Devices(Devices { published, is_outdated: true, ..Devices::default() });
     let watching = async {
         let _ = sender.send(outdated(None)).await;
-        let (mut has_failed, mut refusals) = (false, 0_u64);
+        let (mut has_failed, mut has_watched, mut refusals) = (false, false, 0_u64);
         loop {
-            match Watch::start(&client).await {
+            match connect(&client, &sender, &were_read).await {
                 Ok(mut watch) => {
-                    refusals = 0;
-                    let _ = watch.report(&sender, &were_read).await;
+                    (has_watched, refusals) = (true, 0);
+                    let _ = watch.report(&sender).await;
                     let _ = sender.send(outdated(watch.objects.count().published)).await;
                     sleep(COALESCE * 10).await;
                 }
                 Err(error) => {
                     were_read.cancel();
-                    if !std::mem::replace(&mut has_failed, true) {
+                    let is_first_failure = !std::mem::replace(&mut has_failed, true);
+                    if is_first_failure {
                         tracing::info!(%error, "cannot read ResourceSlices and ResourceClaims; nodes whose pods have claims go one at a time");
                     }
                     // One refusal can come from an API server that is starting. After two, no further node is to wait for its devices.
                     refusals += u64::from(is_refusal(&error));
-                    if refusals == 2 {
+                    if refusals == 2 || (is_first_failure && !has_watched) {
                         let _ = sender.send(outdated(None)).await;
                     }
                     sleep(PATIENCE).await;
@@ -127,5 +150,71 @@ pub async fn watch(
     tokio::select! {
         () = sender.closed() => Ok(()),
         never = watching => never,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::sync::{Arc, Mutex};
+
+    use http::{Request, Response};
+    use kube::client::Body;
+
+    use super::*;
+
+    /// Gives the lists and the watches each pair of codes for five minutes. Returns what was reported in these times, without repetitions.
+    async fn reports(codes: &[(u16, u16)]) -> Vec<Vec<&'static str>> {
+        let present = Arc::new(Mutex::new(codes[0]));
+        let served = Arc::clone(&present);
+        let service = tower::service_fn(move |request: Request<Body>| {
+            let is_watch = request.uri().to_string().contains("watch=true");
+            let (of_list, of_watch) = *served.lock().unwrap();
+            let code = if is_watch { of_watch } else { of_list };
+            let (milliseconds, body) = match (code, is_watch) {
+                (200, true) => (10_000, String::new()),
+                (200, false) => (0, json!({"metadata": {"resourceVersion": "1"}, "items": []}).to_string()),
+                _ => (10, json!({"kind": "Status", "status": "Failure", "code": code}).to_string()),
+            };
+            async move {
+                sleep(Duration::from_millis(milliseconds)).await;
+                Response::builder().status(code).body(Body::from(body.into_bytes()))
+            }
+        });
+        let (sender, mut receiver) = mpsc::channel(100);
+        tokio::spawn(watch(Client::new(service, "default"), sender, CancellationToken::new()));
+        let mut all = Vec::new();
+        for pair in codes {
+            *present.lock().unwrap() = *pair;
+            sleep(PATIENCE * 5).await;
+            let mut reports = Vec::new();
+            while let Ok(Observation::Devices(devices)) = receiver.try_recv() {
+                reports.push(match (devices.published, devices.is_outdated) {
+                    (None, _) => "none",
+                    (Some(_), true) => "kept",
+                    (Some(_), false) => "current",
+                });
+            }
+            reports.dedup();
+            all.push(reports);
+        }
+        all
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn keeps_the_last_slices_through_an_outage() {
+        let reports = reports(&[(200, 200), (500, 500), (200, 200)]).await;
+        assert_eq!(reports[1..], [["kept"], ["current"]]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn forgets_the_slices_when_either_right_is_lost() {
+        for refusal in [(403, 403), (404, 404), (200, 403)] {
+            assert_eq!(reports(&[(200, 200), refusal]).await[1], ["kept", "none"], "{refusal:?}");
+        }
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn keeps_no_slices_that_it_could_never_watch() {
+        assert_eq!(reports(&[(200, 403)]).await, [["none", "current", "none"]]);
     }
 }
