@@ -7,8 +7,8 @@ use serde::Serialize;
 use super::course::Course;
 use crate::api::{DrainPlan, JobStep, Reason, condition};
 use crate::cluster::{Cluster, Pod, Unmodelled};
-use crate::planner::selects;
-use crate::scheduler::{is_predictable, unmodelled};
+use crate::planner::{is_predictable, selects};
+use crate::scheduler::unmodelled;
 
 /// Something that the forecast ignores. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

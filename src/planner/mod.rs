@@ -34,6 +34,7 @@ pub use cordon::report::CordonedNode;
 pub use cordon::rules::Claimant;
 pub use decision::{Decision, Decisions, Waits};
 pub use event::{PlanEvent, Severity, Subject};
+pub(crate) use gates::predictions::is_predictable;
 pub use input::{Plans, Settings, UnreadablePlan};
 pub use lifecycle::warnings::of_spec as warnings_of_spec;
 pub use messages::pod_message;

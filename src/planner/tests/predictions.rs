@@ -36,16 +36,15 @@ fn after_first_eviction(world: World) -> World {
     for _ in 0..6 {
         world.step();
     }
-    world.replace_going(None);
-    world.cluster.apply_pod(Pod {
-        ready: false,
-        placement,
-        created: Some(world.now),
-        ..pod("new", "a0", None)
-    });
+    replace_with_pending(&mut world, Pod { placement, ..pod("new", "a0", None) });
     world.run(None);
     assert_eq!(in_progress(&world), ["a"]);
     world
+}
+
+fn replace_with_pending(world: &mut World, replacement: Pod) {
+    world.replace_going(None);
+    world.cluster.apply_pod(Pod { ready: false, created: Some(world.now), ..replacement });
 }
 
 fn bind(world: &mut World) {
@@ -135,13 +134,7 @@ fn a_node_that_starts_beside_another_plan_makes_no_prediction() {
         world.step();
     }
     assert_eq!(in_progress(&world), ["b"]);
-    world.replace_going(None);
-    world.cluster.apply_pod(Pod {
-        ready: false,
-        placement,
-        created: Some(world.now),
-        ..pod("late", "b0", None)
-    });
+    replace_with_pending(&mut world, Pod { placement, ..pod("late", "b0", None) });
     world.wait(61);
     world.step();
     assert!(!world.status("p").predictions.as_ref().unwrap().failed);
