@@ -11,6 +11,7 @@ use kube::{Api, ResourceExt as _};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
+use super::drain_command::{run, text};
 use super::support::{TIMEOUT, report};
 use super::windows::from_now;
 
@@ -26,6 +27,7 @@ pub fn cases() -> Vec<Case> {
         shared!(97, waits_for_detached_volumes),
         shared!(98, kubectl_wait_sees_failed_maintenance),
         shared!(99, exclusion_and_suspension_do_not_end_maintenance),
+        shared!(448, commands_say_that_a_deletion_waits_for_the_reboot),
     ]
 }
 
@@ -228,6 +230,35 @@ async fn upgrade_and_deletion_end_maintenance(env: CaseEnv) -> Result<()> {
     // A new node with the same name is not part of the plan.
     let [again] = env.nodes(["b"], 1).await?;
     env.node_becomes(&again, false, &[]).await
+}
+
+async fn commands_say_that_a_deletion_waits_for_the_reboot(env: CaseEnv) -> Result<()> {
+    let nodes = with_pods(&env, ["a"]).await?;
+    let [a] = &nodes;
+    let plan = env.plan("plan", with_maintenance(&nodes, "Reboot", "10m")).await?;
+    plan.starts_maintenance(a, TIMEOUT).await?;
+    env.node_in_maintenance(a).await?;
+    let stopped = text(&run(&env, &["stop", &plan.name]).await?);
+    ensure!(stopped.contains("A deletion of the plan waits for an ordered reboot"), "{stopped}");
+    plan.shows("the stop", TIMEOUT, |status| status.phase == Some(PlanPhase::Suspended)).await?;
+
+    plan.delete().await?;
+    let waits = format!("the plan is deleted when node {a} is back");
+    plan.shows("the wait", TIMEOUT, |status| ready(status).2.contains(&waits)).await?;
+    let overview: Value = serde_json::from_slice(&run(&env, &["status", "-o", "json"]).await?.stdout)?;
+    let mut plans = overview["health"]["plans"].as_array().into_iter().flatten();
+    let listed = plans.find(|listed| listed["name"] == plan.name).context("status does not list the plan")?;
+    let said = listed["messages"].to_string();
+    ensure!(
+        listed["state"] == "Deleting" && said.contains(&waits) && !said.contains("drains nothing"),
+        "{listed}"
+    );
+
+    ensure!(run(&env, &["resume", &plan.name]).await?.status.success());
+    env.node_in_maintenance(a).await?;
+    nodes::tells(env.client(), a, json!({"bootID": "another-boot"})).await?;
+    plan.gone(TIMEOUT).await?;
+    env.node_becomes(a, false, &[]).await
 }
 
 async fn deleted_plan_leaves_unreleased_nodes_cordoned(env: CaseEnv) -> Result<()> {
