@@ -29,8 +29,8 @@ pub struct Notice {
 
 /// A notice that may have been sent before.
 struct Candidate {
-    /// Of the candidates of one status, only those with the lowest rank are sent.
-    rank: u8,
+    /// The candidates with a rank tell of the same blocked pods, so only those with the lowest one are sent. The others replace none.
+    rank: Option<u8>,
     notice: Notice,
     /// Whether it is news even if its problems are known.
     is_progress: bool,
@@ -90,10 +90,9 @@ pub fn notices(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent])
         new.retain(|problem| !candidate.problems.contains(&(problem.node.clone(), problem.cause.clone())));
         candidate.is_progress || new.len() < before
     });
-    let best = news.iter().map(|candidate| candidate.rank).min();
-    let news =
-        news.into_iter().filter(|candidate| Some(candidate.rank) == best).map(|candidate| candidate.notice);
-    start(plan, status).into_iter().chain(news).collect()
+    let best = news.iter().filter_map(|candidate| candidate.rank).min();
+    news.retain(|candidate| candidate.rank.is_none() || candidate.rank == best);
+    start(plan, status).into_iter().chain(news.into_iter().map(|candidate| candidate.notice)).collect()
 }
 
 /// Returns the start of a run, unless the run only tries again what has failed.
@@ -130,7 +129,7 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
     let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
     let foreseen =
         status.warnings.iter().filter(|warning| warning.is_of_rehearsal()).map(|warning| Candidate {
-            rank: 0,
+            rank: None,
             notice: Notice { verb: "has a warning about its next run", sentence: warning.message.clone() },
             is_progress: false,
             problems: vec![(String::new(), warning.reason.clone())],
@@ -149,17 +148,17 @@ fn candidate(
         "Completed" | "Failed" => return end(plan, status, event),
         reason if reason == NodeReason::NodeNotReady.as_str() && event.action == "Skip" => {
             let dead = status.needs.as_ref()?.nodes.iter().filter(|need| need.state == NeedState::NotReady);
-            (0, "cannot drain a node", dead.map(|need| (need.name.clone(), DEAD.to_owned())).collect())
+            (None, "cannot drain a node", dead.map(|need| (need.name.clone(), DEAD.to_owned())).collect())
         }
         reason if status.stalled_reason() == Some(reason) => {
             let is_blocked = reason == StallReason::AllBlocked.as_str();
             if is_blocked {
                 sentence.extend(remedy(status));
             }
-            (u8::from(is_blocked), "is stalled", vec![(String::new(), reason.to_owned())])
+            (is_blocked.then_some(1), "is stalled", vec![(String::new(), reason.to_owned())])
         }
         _ if event.severity == Severity::Warning && event.action == "Wait" => {
-            (2, "is blocked", vec![(String::new(), cause(status, events, event))])
+            (Some(2), "is blocked", vec![(String::new(), cause(status, events, event))])
         }
         _ => return None,
     };
@@ -189,7 +188,7 @@ fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<
         "has completed"
     };
     let is_progress = problems.is_empty() || counts.done > 0;
-    Some(Candidate { rank: 0, notice: Notice { verb, sentence }, is_progress, problems })
+    Some(Candidate { rank: Some(0), notice: Notice { verb, sentence }, is_progress, problems })
 }
 
 /// Returns the problems of a run that has failed.

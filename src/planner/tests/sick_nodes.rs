@@ -69,6 +69,19 @@ fn a_dead_node_with_a_signal_is_reported_once() {
 }
 
 #[test]
+fn the_message_about_a_dead_node_does_not_replace_that_about_a_blocked_one() {
+    let mut world = labelled(&json!({})).service("db", &["b"], Some(("maxUnavailable", 0)));
+    world.set_node("a", |node| node.ready = "Unknown".into());
+    for node in ["a", "b", "c"] {
+        world.add_label(node, "patch", "");
+    }
+    world.run(None);
+    for words in ["cannot drain a node: a needs the plan", "Budget shop/db"] {
+        assert_eq!(world.chat.iter().filter(|said| said.contains(words)).count(), 1, "{:#?}", world.chat);
+    }
+}
+
+#[test]
 fn a_reboot_during_the_drain_is_the_maintenance_if_it_ends_the_signal() {
     for (clears, state) in [(true, "Done -"), (false, "Maintenance -")] {
         let mut world = repairing(&json!({"timeouts": {"node": "15m"}})).service("web", &["a"], None);
