@@ -143,8 +143,14 @@ impl PlanRun {
     ) -> Result<()> {
         self.recorder
             .until(&format!("plan {}: shows {what}", self.name), within, |record| {
-                let mut statuses = record.events.iter().filter_map(|seen| seen.object.status.as_ref());
-                if statuses.any(&wanted) { Check::Found(()) } else { Check::NotYet("not yet".to_owned()) }
+                let statuses = || record.events.iter().filter_map(|seen| seen.object.status.as_ref());
+                if statuses().any(&wanted) {
+                    Check::Found(())
+                } else {
+                    Check::NotYet(
+                        statuses().next_back().map_or_else(|| "no status".to_owned(), describe_status),
+                    )
+                }
             })
             .await
     }
@@ -234,6 +240,9 @@ pub fn describe_status(status: &DrainPlanStatus) -> String {
     for node in &status.nodes {
         let reason = node.reason.as_deref().unwrap_or("-");
         let _ = write!(text, "; {} {:?} {reason} {} left", node.name, node.phase, node.pods_left);
+        if let Some(message) = &node.message {
+            let _ = write!(text, " ({message})");
+        }
         for pod in &node.waiting {
             let _ = write!(text, ", {} {}: {}", pod.pod, pod.reason, pod.message);
         }

@@ -124,7 +124,17 @@ node_programs() {
     # A new kernel of the machine must not make update-and-reboot.yaml reboot a node.
     mount -t tmpfs tmpfs /boot
     mount -t tmpfs tmpfs /usr/local/sbin
-    printf '#!/bin/sh\ntest -e /run/node-of-the-testbed && kill -USR1 1\n' >/usr/local/sbin/restart-this-node
+    # A real shutdown leaves containerd the time to record the start of the calling container. Without that record, the pod of a Job
+    # stays Pending after the reboot.
+    cat >/usr/local/sbin/restart-this-node <<'REBOOT'
+#!/bin/sh
+test -e /run/node-of-the-testbed || exit
+for _ in $(seq 100); do
+    grep -qs '"StartedAt":0,"FinishedAt":0' /var/lib/containerd/io.containerd.grpc.v1.cri/containers/*/status || break
+    sleep 0.1
+done
+kill -USR1 1
+REBOOT
     chmod +x /usr/local/sbin/restart-this-node
     for name in apt-get apt-mark kubeadm restart-this-kubelet restart-this-runtime; do
         ln -s "$SELF.d/stand-in" "/usr/local/sbin/$name"
