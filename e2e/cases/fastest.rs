@@ -225,7 +225,7 @@ async fn free_devices_let_nodes_go_together(env: CaseEnv) -> Result<()> {
         .await?;
     ensure!(forecast.contains("lists no devices during its maintenance"), "{forecast}");
 
-    // The roles of earlier releases have neither right.
+    // The roles of earlier releases allow neither `list` nor `watch`.
     let roles = kube::Api::<ClusterRole>::all(env.client());
     for (verb, refused) in [("list", "cannot watch resource"), ("get", "cannot list resource")] {
         let mut role = roles.get("drainplan-controller").await?;

@@ -126,10 +126,18 @@ pub async fn watch(
         loop {
             match connect(&client, &sender, &were_read).await {
                 Ok(mut watch) => {
-                    (has_watched, refusals) = (true, 0);
-                    let _ = watch.report(&sender).await;
-                    let _ = sender.send(outdated(watch.objects.count().published)).await;
-                    sleep(COALESCE * 10).await;
+                    has_watched = true;
+                    let began = Instant::now();
+                    let is_refused = watch.report(&sender).await.is_err_and(|error| is_refusal(&error));
+                    // A slow API server refuses a watch only after `connect` has returned it.
+                    refusals = if is_refused && began.elapsed() < PATIENCE { refusals + 1 } else { 0 };
+                    let (kept, pause) = if refusals < 2 {
+                        (watch.objects.count().published, COALESCE * 10)
+                    } else {
+                        (None, PATIENCE)
+                    };
+                    let _ = sender.send(outdated(kept)).await;
+                    sleep(pause).await;
                 }
                 Err(error) => {
                     were_read.cancel();
@@ -164,6 +172,10 @@ mod tests {
 
     /// Gives the lists and the watches each pair of codes for five minutes. Returns what was reported in these times, without repetitions.
     async fn reports(codes: &[(u16, u16)]) -> Vec<Vec<&'static str>> {
+        reports_with_errors_after(10, codes).await
+    }
+
+    async fn reports_with_errors_after(delay_ms: u64, codes: &[(u16, u16)]) -> Vec<Vec<&'static str>> {
         let present = Arc::new(Mutex::new(codes[0]));
         let served = Arc::clone(&present);
         let service = tower::service_fn(move |request: Request<Body>| {
@@ -173,7 +185,7 @@ mod tests {
             let (milliseconds, body) = match (code, is_watch) {
                 (200, true) => (10_000, String::new()),
                 (200, false) => (0, json!({"metadata": {"resourceVersion": "1"}, "items": []}).to_string()),
-                _ => (10, json!({"kind": "Status", "status": "Failure", "code": code}).to_string()),
+                _ => (delay_ms, json!({"kind": "Status", "status": "Failure", "code": code}).to_string()),
             };
             async move {
                 sleep(Duration::from_millis(milliseconds)).await;
@@ -216,5 +228,11 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn keeps_no_slices_that_it_could_never_watch() {
         assert_eq!(reports(&[(200, 403)]).await, [["none", "current", "none"]]);
+    }
+
+    #[tokio::test(start_paused = true)]
+    async fn forgets_the_slices_when_a_slow_server_refuses_the_watch() {
+        let reports = reports_with_errors_after(2000, &[(200, 403)]).await;
+        assert_eq!(reports[0][..7], ["none", "current", "kept", "current", "none", "current", "none"]);
     }
 }
