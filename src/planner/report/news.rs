@@ -15,6 +15,9 @@ use crate::planner::state::seconds::as_stored;
 const MAX_PROBLEMS: usize = 30;
 /// A stall or a dead node that ends and returns within this time is no news.
 const FLAPPING: SignedDuration = SignedDuration::from_mins(30);
+/// After this time the same failure is news again: its cause may have ended and returned between two runs, or the message was lost.
+/// It is less than a week, so that each weekly window has its message.
+const REMINDER: SignedDuration = SignedDuration::from_hours(6 * 24);
 /// The causes of a node that is not Ready, and of a run whose drains have failed.
 const DEAD: &str = "NotReady";
 const FAILED: &str = "Failed";
@@ -29,7 +32,8 @@ pub struct Notice {
 
 /// A notice that may have been sent before.
 struct Candidate {
-    /// The candidates with a rank tell of the same blocked pods, so only those with the lowest one are sent. The others replace none.
+    /// The end of a run (0), the stall `AllBlocked` (1) and a blocked node (2) tell of the same pods, so only the lowest rank is sent.
+    /// A candidate without a rank is sent beside them.
     rank: Option<u8>,
     notice: Notice,
     /// Whether it is news even if its problems are known.
@@ -42,15 +46,30 @@ struct Candidate {
 pub fn record(plan: &DrainPlan, status: &mut DrainPlanStatus, events: &[PlanEvent], now: Timestamp) {
     let mut reported = std::mem::take(&mut status.reported);
     reported.retain(|problem| lasts(plan, status, problem, now));
-    for (node, cause) in candidates(plan, status, events).into_iter().flat_map(|candidate| candidate.problems)
-    {
+    for candidate in candidates(plan, status, events) {
+        add(&mut reported, candidate, now);
+    }
+    status.reported = reported;
+}
+
+/// Adds the new problems of a candidate. The problem `Failed` gets the time of each message about a failure.
+fn add(reported: &mut Vec<ReportedProblem>, candidate: Candidate, now: Timestamp) {
+    let is_failure = candidate.problems.iter().any(|(_, cause)| cause == FAILED);
+    let mut is_news = candidate.is_progress;
+    for (node, cause) in candidate.problems {
         let is_known = reported.iter().any(|known| known.node == node && known.cause == cause);
         let alike = reported.iter().filter(|known| known.node.is_empty() == node.is_empty()).count();
         if !is_known && alike < MAX_PROBLEMS {
             reported.push(ReportedProblem { node, cause, at: as_stored(now) });
+            is_news = true;
         }
     }
-    status.reported = reported;
+    if is_failure
+        && let Some(failure) = reported.iter_mut().find(|known| known.cause == FAILED)
+        && (is_news || now.duration_since(failure.at.0) >= REMINDER)
+    {
+        failure.at = as_stored(now);
+    }
 }
 
 /// Whether a problem is still the one that was reported.

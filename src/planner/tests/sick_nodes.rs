@@ -57,6 +57,24 @@ fn the_drain_of_a_sick_node_is_tried_again_behind_its_cordon_and_reported_once()
 }
 
 #[test]
+fn a_plan_that_still_fails_says_so_again_every_six_days() {
+    let mut world = repairing(&keeping_out()).service("db", &["a"], Some(("maxUnavailable", 0)));
+    world.sicken("a");
+    world.after(60);
+    let mut days = Vec::new();
+    for day in 1..=13 {
+        world.chat.clear();
+        world.after(24 * HOUR);
+        world.after(60);
+        for said in &world.chat {
+            assert!(said.starts_with("has failed") && said.contains("Budget shop/db"), "{said}");
+            days.push(day);
+        }
+    }
+    assert_eq!(days, [6, 12]);
+}
+
+#[test]
 fn a_dead_node_with_a_signal_is_reported_once() {
     let mut world = repairing(&json!({}));
     world.set_node("a", |node| node.ready = "Unknown".into());

@@ -166,7 +166,9 @@ impl<'f> Judge<'f> {
         let has_done_work =
             status.run_has_ended() && status.node_counts.as_ref().is_some_and(|counts| counts.done > 0);
         let before = self.sent.insert(text.clone(), now);
-        hold(NEWS, has_done_work || before < Some(year.changed_at), || {
+        let is_reminder = notice.verb == "has failed"
+            && before.is_some_and(|before| now.as_second() - before.as_second() >= (DAY * 6).as_secs());
+        hold(NEWS, has_done_work || is_reminder || before < Some(year.changed_at), || {
             format!("after {before:?} again: {text}")
         })
     }
