@@ -69,7 +69,7 @@ metrics: 120
 kstatus: 86
 notifications: 373
 deprecated spellings: 262
-what the last release has stored: 265
+what the last release has stored: 266
 
 # The plugin
 drain command: 182

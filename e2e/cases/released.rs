@@ -27,6 +27,7 @@ pub fn cases() -> Vec<Case> {
         own!(261, finishes_what_4b890a5_stored),
         own!(264, finishes_what_b6490d3_stored),
         own!(265, finishes_what_06d7518_stored),
+        own!(266, finishes_what_6b9bcee_stored),
     ]
 }
 
@@ -58,6 +59,25 @@ async fn finishes_what_06d7518_stored(env: CaseEnv) -> Result<()> {
     finish_with_jobs(&env, "06d7518", Box::pin(finish_standing(&env))).await
 }
 
+async fn finishes_what_6b9bcee_stored(env: CaseEnv) -> Result<()> {
+    let more = async { tokio::try_join!(finish_standing(&env), finish_operated(&env)).map(drop) };
+    finish_with_jobs(&env, "6b9bcee", Box::pin(more)).await
+}
+
+/// The other pod of the node still waits for the operator.
+async fn finish_operated(env: &CaseEnv) -> Result<()> {
+    let plan = PlanRun::watch(env.client(), "operated").await?;
+    plan.change(json!({"timeouts": {"node": "2h"}})).await?;
+    plan.shows("both pods in a new status", TIMEOUT, |status| {
+        status.observed_generation == Some(2)
+            && status.nodes.iter().any(|node| node.waiting.len() == 2 && node.awaiting_operators.len() == 1)
+    })
+    .await?;
+    env.installation.testbed.kubectl(&["delete", "pdb/operated", "--namespace=default"]).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_becomes("operated", false, &[]).await
+}
+
 /// Finishes the plans of a release that has Jobs. `more` finishes those that later releases have added.
 async fn finish_with_jobs(
     env: &CaseEnv,
@@ -70,7 +90,7 @@ async fn finish_with_jobs(
     let controller = env.installation.controller.with(&["--jobs-namespace", names::JOBS_NAMESPACE])?;
     controller.start().await?;
     stored.retain(|name, _| {
-        !["job", "canary", "checked", "kept-out", "ordered", "stalled"].contains(&name.as_str())
+        !["job", "canary", "checked", "kept-out", "ordered", "stalled", "operated"].contains(&name.as_str())
     });
     tokio::try_join!(
         finish_plans(env, &stored),
@@ -259,13 +279,16 @@ async fn restore(client: &Client, objects: &[Value]) -> Result<BTreeMap<String, 
     Ok(plans)
 }
 
-/// Replaces UIDs and moves times, also between the slashes of a claim.
+/// Replaces UIDs and moves times, also between the slashes of a claim and in the JSON of an annotation.
 fn moved(value: &Value, uids: &BTreeMap<String, String>, by: SignedDuration) -> Value {
     let part = |part: &str| match part.parse::<Timestamp>() {
         Ok(time) => (time + by).to_string(),
         Err(_) => uids.get(part).map_or(part, String::as_str).to_owned(),
     };
     match value {
+        Value::String(text) if let Ok(inner @ Value::Object(_)) = serde_json::from_str(text) => {
+            moved(&inner, uids, by).to_string().into()
+        }
         Value::String(text) => text.split('/').map(part).collect::<Vec<_>>().join("/").into(),
         Value::Array(items) => items.iter().map(|item| moved(item, uids, by)).collect(),
         Value::Object(fields) => {
