@@ -373,6 +373,8 @@ async fn waits_for_detached_volumes(env: CaseEnv) -> Result<()> {
     attachments.create(&PostParams::default(), &serde_json::from_value(object)?).await?;
     let attached = Patch::Merge(json!({"status": {"attached": true}}));
     attachments.patch_status(&attachment, &PatchParams::default(), &attached).await?;
+    let in_use = json!({"status": {"volumesInUse": [format!("kubernetes.io/csi/csi.example^{volume}")]}});
+    Api::<Node>::all(env.client()).patch_status(a, &PatchParams::default(), &Patch::Merge(in_use)).await?;
 
     let plan = env.plan("plan", with_maintenance(&nodes, "Release", "10m")).await?;
     let message = plan

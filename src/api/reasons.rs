@@ -362,6 +362,8 @@ reasons! {
         UnknownLabel,
         /// Nothing is known that would reboot the nodes. A tool of the user may do so.
         RebootUnknown,
+        /// A volume is attached to a node although no pod uses it, so the plan does not wait until it is detached.
+        UnusedAttachment,
     }
 }
 

@@ -351,6 +351,9 @@ pub struct NodeStatus {
     /// Internal: how often the node was uncordoned before, because an operator did not move its pod.
     #[serde(default, skip_serializing_if = "is_zero")]
     pub times_unanswered: i32,
+    /// Internal: up to 32 VolumeAttachments that nothing used when the drain began. The node does not wait for them.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub unused_attachments: Vec<String>,
 }
 
 impl NodeStatus {

@@ -35,6 +35,7 @@ mod startup;
 mod surge_index;
 #[cfg(test)]
 mod tests;
+mod volume_users;
 mod volumes;
 mod wire;
 mod workload;
@@ -63,6 +64,7 @@ pub use pod::{
 pub use pod_indexes::PodsOfOwner;
 pub use resources::{DEVICE_MARK, Resources, quantity};
 pub use startup::Startup;
+pub(crate) use volume_users::VolumeUsers;
 pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};
 pub use wire::{DeviceObjects, Kind, Watched, WireObject, go_duration, kinds, placement_of};
 pub use workload::{DaemonSet, Job, Ordinals, Scale, Surge, Workload, WorkloadKind};

@@ -56,6 +56,8 @@ pub struct Node {
     pub conditions: Box<[NodeCondition]>,
     pub boot_id: Text,
     pub kubelet_version: Text,
+    /// The attachable volumes that the kubelet has mounted, or is about to mount (`status.volumesInUse`).
+    pub volumes_in_use: Box<[Text]>,
 }
 
 /// A condition of a node, without its heartbeat.

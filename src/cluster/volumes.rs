@@ -31,6 +31,8 @@ pub struct PersistentVolume {
     pub shared: bool,
     /// Its CSI driver, or the one that has replaced its in-tree plugin.
     pub driver: Option<Text>,
+    /// The ID that its CSI driver has given it.
+    pub handle: Option<Text>,
     /// A label names its zone or region.
     pub has_zone_label: bool,
     /// The phase is Released: its claim was deleted, and another one may have that name now.
@@ -137,6 +139,11 @@ impl Volumes {
         let volumes = self.by_claim.get(claim)?.iter().filter_map(|name| self.persistent.get(name));
         let mut bound = volumes.filter(|volume| !volume.released);
         bound.next().filter(|_| bound.next().is_none())
+    }
+    /// Returns the PersistentVolume of an attachment, if it is known.
+    #[must_use]
+    pub fn of_attachment(&self, attachment: &VolumeAttachment) -> Option<&PersistentVolume> {
+        self.persistent.get(attachment.volume.as_ref()?)
     }
     /// Returns the claim that a volume is bound to.
     #[must_use]

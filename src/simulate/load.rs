@@ -11,7 +11,7 @@ use super::setup::{Delay, MoveStrategy, OperatorSetup, OwnerKind, Template, Timi
 use super::state::{Event, Origin, WorldState};
 use super::store::Store;
 use super::world::World;
-use super::{disruption, maintenance, owners, scheduler};
+use super::{disruption, maintenance, owners, scheduler, volumes};
 use crate::api::{DrainPlan, NodePhase};
 use crate::budget::operator;
 use crate::cluster::{Cluster, Pod, PodPhase, Scale, Text, WorkloadKind};
@@ -61,6 +61,7 @@ impl World {
             }
             add_pod(&mut world, pod, template);
         }
+        volumes::load(&mut world, &cluster);
         // Their controllers may not have seen the last changes yet.
         disruption::wake_all_budgets(&mut world);
         owners::wake_all_owners(&mut world);
@@ -82,9 +83,12 @@ impl World {
 
     /// Adds a plan as it is, with its status. Maintenance that is in progress goes on, if it was set before.
     pub fn add_plan(&mut self, plan: DrainPlan) {
-        let nodes = plan.status.iter().flat_map(|status| &status.nodes);
-        for node in nodes.filter(|node| node.phase == NodePhase::Maintenance) {
-            maintenance::resume(&mut self.state, node, &plan);
+        for node in plan.status.iter().flat_map(|status| &status.nodes) {
+            match node.phase {
+                NodePhase::Maintenance => maintenance::resume(&mut self.state, node, &plan),
+                NodePhase::Draining => volumes::resume_drain(&mut self.state, &node.name),
+                _ => {}
+            }
         }
         self.state.store.put_plan(plan);
         super::world::react(&mut self.state);

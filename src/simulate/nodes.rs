@@ -33,6 +33,7 @@ pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
         conditions: Box::default(),
         boot_id: "boot-1".into(),
         kubelet_version: "v1.37.2".into(),
+        volumes_in_use: Box::default(),
         cordon: Cordon { foreign: setup.cordoned, ..Cordon::default() },
     };
     world.store.put_node(node);

@@ -94,6 +94,8 @@ pub(super) enum Event {
     },
     /// The pods of a deleted node are deleted.
     Garbage(Text),
+    /// A VolumeAttachment is deleted, if no pod needs it any more.
+    Detach(Text),
     /// The maintenance of a node continues.
     Work {
         node: Text,
@@ -133,6 +135,8 @@ pub(super) struct WorldState {
     pub(super) operators: BTreeMap<String, Operator>,
     pub(super) kubelets: BTreeMap<Text, Kubelet>,
     pub(super) pods: HashMap<Text, PodState>,
+    /// The PersistentVolumes that are attached to the nodes of their pods.
+    pub(super) attachable: HashSet<Text>,
     pub(super) manager_up: bool,
     /// Whether the controller may evict pods.
     pub(super) permission: Permission,
@@ -186,6 +190,7 @@ impl WorldState {
             operators: BTreeMap::new(),
             kubelets: BTreeMap::new(),
             pods: HashMap::default(),
+            attachable: HashSet::default(),
             manager_up: true,
             permission: Permission::Granted,
             scheduler_up: true,

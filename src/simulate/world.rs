@@ -14,7 +14,7 @@ use super::store::{Store, StoredChange};
 use super::trace::TraceEvent;
 use super::{
     calls, disruption, kubelet, maintenance, nodes, operators, owners, process_start, process_stop,
-    scheduler, watches, workloads,
+    scheduler, volumes, watches, workloads,
 };
 use crate::cluster::{Object, Pod};
 use crate::planner::Settings;
@@ -202,6 +202,7 @@ fn handle(world: &mut WorldState, event: Event) {
         Event::Pod { key, uid, step } => kubelet::step_pod(world, &key, &uid, step),
         Event::Unreachable { node, since, evict } => kubelet::unreachable(world, &node, since, evict),
         Event::Garbage(node) => kubelet::collect_garbage(world, &node),
+        Event::Detach(name) => volumes::detach(world, &name),
         Event::Work { node, uid, step } => maintenance::work(world, &node, &uid, step),
     }
 }
@@ -248,6 +249,7 @@ fn pod_changed(world: &mut WorldState, pod: &Arc<Pod>, gone: bool) {
         owners::wake_owner(world, &owner);
         operators::wake_operator(world, &owner);
     }
+    volumes::pod_changed(world, pod, gone);
     process_start::pod_changed_for_process(world, pod, gone);
     if gone {
         world.pods.remove(&pod.uid);

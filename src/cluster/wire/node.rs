@@ -5,7 +5,7 @@ use smol_str::SmolStr;
 
 use crate::api::names;
 use crate::cluster::interner::Interner;
-use crate::cluster::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, Taint};
+use crate::cluster::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, Taint, Text};
 
 use super::meta::{Condition, Meta, OURS, condition, or_default, writers};
 use super::resources::Amounts;
@@ -54,6 +54,8 @@ struct Status {
     allocatable: Amounts,
     #[serde(deserialize_with = "or_default")]
     node_info: NodeInfo,
+    #[serde(deserialize_with = "or_default")]
+    volumes_in_use: Vec<Text>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -136,6 +138,7 @@ impl WireNode {
             conditions,
             boot_id: status.node_info.boot_id.into(),
             kubelet_version: interner.text(&status.node_info.kubelet_version),
+            volumes_in_use: status.volumes_in_use.into(),
         }
     }
 }

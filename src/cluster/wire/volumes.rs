@@ -5,7 +5,7 @@ use serde::de::IgnoredAny;
 use smol_str::SmolStr;
 
 use crate::cluster::interner::Interner;
-use crate::cluster::{PersistentVolume, PodKey, VolumeAttachment};
+use crate::cluster::{PersistentVolume, PodKey, Text, VolumeAttachment};
 
 use super::meta::{Meta, or_default};
 use super::placement::RequiredTerms;
@@ -85,8 +85,9 @@ struct VolumeSpec {
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
-#[serde(default)]
+#[serde(rename_all = "camelCase", default)]
 struct CsiSource {
+    volume_handle: Option<Text>,
     #[serde(deserialize_with = "or_default")]
     driver: SmolStr,
 }
@@ -151,6 +152,7 @@ impl WirePersistentVolume {
             nodes: spec.node_affinity.required.read(interner),
             shared: spec.access_modes.iter().any(|mode| mode.ends_with("Many")),
             driver,
+            handle: spec.csi.and_then(|csi| csi.volume_handle),
             has_zone_label: ZONE_LABELS.iter().any(|label| metadata.labels.contains_key(*label)),
             released: status.phase == "Released",
         }

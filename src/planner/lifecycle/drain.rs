@@ -195,7 +195,7 @@ impl Drain<'_, '_> {
         if !pods.pods.is_empty() || !ctx.memory.evictions.is_empty_confirmed(&node.name, since) {
             return Some(Left::Pods);
         }
-        let volumes = volumes::attached(&draft.plan.spec, ctx.cluster, &node.name).map(Left::Volumes);
+        let volumes = volumes::attached(&draft.plan.spec, ctx.cluster, node, state).map(Left::Volumes);
         let returns = returning_pods::awaited(ctx, state, deadline).map(Left::Returns);
         let hold = || {
             draft.plan.spec.has_maintenance().then(|| gates::hold(draft, ctx, node, Moment::Maintenance))?

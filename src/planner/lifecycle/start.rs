@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::early_reboot;
 use super::transition::{self, Next};
-use super::warnings;
+use super::{volumes, warnings};
 use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after};
 use crate::cluster::{Node, Text};
 use crate::planner::cache::last_search::LastSearch;
@@ -218,6 +218,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
         draft.state.warn(reason, warning);
     }
     ctx.taken.going_down.extend(draft.plan.spec.has_maintenance().then(|| node.name.clone()));
+    volumes::begin(&draft.plan.spec, ctx.cluster, node, &mut state);
     operators::begin(draft, ctx, node, &mut state);
     stranded::begin(draft, ctx, node, &mut state);
     if let Some(pods) = draft.pods.get(&node.name) {

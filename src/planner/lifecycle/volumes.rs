@@ -1,37 +1,57 @@
 //! Volumes that are still attached to a node without pods.
-
-use foldhash::HashSet;
+//!
+//! A VolumeAttachment can outlive its volume, and no eviction removes it then. So an attachment that nothing used at the start of the
+//! drain holds the node only while the kubelet reports its volume in use.
 
 use crate::api::DrainPlanSpec;
-use crate::cluster::{Cluster, PodKey, VolumeAttachment};
+use crate::cluster::{Cluster, Node, VolumeAttachment, VolumeUsers};
 use crate::planner::messages;
+use crate::planner::state::plan_state::NodeState;
+
+/// How many unused attachments of a node a status lists. Further ones are awaited.
+const MAX_UNUSED: usize = 32;
+
+/// Records which attachments a node that starts now will not wait for.
+pub fn begin(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, state: &mut NodeState) {
+    state.unused_attachments = unused(spec, cluster, node).iter().map(|it| it.name.to_string()).collect();
+}
+
+/// Returns a sentence about the attachments that a drain would not wait for.
+pub fn warning(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node) -> Option<String> {
+    let names: Vec<String> = unused(spec, cluster, node).into_iter().map(describe).collect();
+    (!names.is_empty()).then(|| messages::attachments_unused(&node.name, &names))
+}
 
 /// Returns a sentence about the volumes that must be detached before the node is empty. Volumes of pods that stay do not count.
-pub fn attached(spec: &DrainPlanSpec, cluster: &Cluster, node: &str) -> Option<String> {
+pub fn attached(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, state: &NodeState) -> Option<String> {
+    let users = users(spec, cluster, node)?;
+    let mut awaited = Vec::new();
+    for attachment in cluster.volumes.attached_to(&node.name) {
+        let was_unused = state.unused_attachments.iter().any(|name| **name == *attachment.name);
+        if !users.has_pod(attachment) && (!was_unused || users.is_mounted(attachment)) {
+            awaited.push(describe(attachment));
+        }
+    }
+    (!awaited.is_empty()).then(|| messages::volumes_attached(&awaited))
+}
+
+fn unused<'a>(spec: &DrainPlanSpec, cluster: &'a Cluster, node: &Node) -> Vec<&'a VolumeAttachment> {
+    let Some(users) = users(spec, cluster, node) else { return Vec::new() };
+    cluster.volumes.attached_to(&node.name).filter(|it| users.is_unused(it)).take(MAX_UNUSED).collect()
+}
+
+/// Returns the users of a node's volumes, if the node has volumes and the plan waits for them.
+fn users<'a>(spec: &DrainPlanSpec, cluster: &'a Cluster, node: &'a Node) -> Option<VolumeUsers<'a>> {
     let waits = spec.awaits_volumes_detached();
-    if !waits || cluster.volumes.attached_to(node).next().is_none() {
+    if !waits || cluster.volumes.attached_to(&node.name).next().is_none() {
         return None;
     }
-    // The volumes of finished pods are detached too.
-    let staying = cluster.pods_on(node).filter(|pod| !pod.finished());
-    let claims: HashSet<PodKey> = staying
-        .flat_map(|pod| {
-            let claim = |name: &_| PodKey { namespace: pod.namespace.clone(), name: Clone::clone(name) };
-            pod.claims.iter().map(claim).collect::<Vec<_>>()
-        })
-        .collect();
-    let stays = |attachment: &VolumeAttachment| {
-        let claim = attachment.volume.as_ref().and_then(|volume| cluster.volumes.claim_of(volume));
-        claim.is_some_and(|claim| claims.contains(claim))
-    };
-    let attached: Vec<String> = cluster
-        .volumes
-        .attached_to(node)
-        .filter(|attachment| !stays(attachment))
-        .map(|attachment| match &attachment.volume {
-            Some(volume) => format!("PersistentVolume {volume} (VolumeAttachment {})", attachment.name),
-            None => format!("VolumeAttachment {}", attachment.name),
-        })
-        .collect();
-    (!attached.is_empty()).then(|| messages::volumes_attached(&attached))
+    Some(VolumeUsers::on(cluster, node))
+}
+
+fn describe(attachment: &VolumeAttachment) -> String {
+    match &attachment.volume {
+        Some(volume) => format!("PersistentVolume {volume} (VolumeAttachment {})", attachment.name),
+        None => format!("VolumeAttachment {}", attachment.name),
+    }
 }

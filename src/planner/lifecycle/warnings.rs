@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::versions;
+use super::{versions, volumes};
 use crate::api::{DrainPlanSpec, IntOrPercent, PlanWarning, Then, WaitFor, WarningReason};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
@@ -133,6 +133,9 @@ pub fn of(
     }
     let unmoved = evicted().filter_map(|judged| ctx.explainer.unmoved_singleton(&judged.pod, &draft.policy));
     warnings.extend(unmoved.map(|warning| (WarningReason::SingletonEvicted, warning)));
+    if let Some(warning) = volumes::warning(&draft.plan.spec, ctx.cluster, node) {
+        warnings.push((WarningReason::UnusedAttachment, warning));
+    }
     if ctx.mode.annotates_cordons {
         warnings.extend(of_cordon(draft, node));
     }

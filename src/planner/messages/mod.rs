@@ -385,6 +385,16 @@ pub fn volumes_attached(attached: &[String]) -> String {
     )
 }
 
+/// Volumes are attached to a node although nothing uses them.
+pub fn attachments_unused(node: &str, unused: &[String]) -> String {
+    format!(
+        "node {node} has {} that no pod uses: {}. The plan does not wait for unused attachments. If one stays, check the log of its \
+         CSI driver",
+        count(unused.len(), "attached volume"),
+        list(unused)
+    )
+}
+
 /// The node has no pods, and the replacement of one may come back.
 pub fn may_return(owner: Option<&str>, until: Timestamp) -> String {
     format!(

@@ -43,7 +43,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     let Some(pods) = pods else { return };
     let moved = pods.pods.iter().filter(|judged| judged.is_moved_by_operator()).take(MAX_AWAITED);
     state.awaited = moved.map(|judged| judged.pod.uid.to_string()).collect();
-    update_timer(&draft.plan.spec, ctx, &node.name, state, pods);
+    update_timer(&draft.plan.spec, ctx, node, state, pods);
 }
 
 /// Updates which operators have not reacted, and holds back the other pods until all have.
@@ -62,7 +62,7 @@ pub fn update(
     let since = state.started_at;
     let is_silent = |uid: &String| pods.find(uid).is_some_and(|judged| is_silent(ctx, judged, since));
     state.awaited.retain(|uid| is_silent(uid) && !draft.policy.evicts_others());
-    update_timer(&draft.plan.spec, ctx, &node.name, state, pods);
+    update_timer(&draft.plan.spec, ctx, node, state, pods);
     if let Some(deadline) = deadline(draft, state) {
         ctx.wake(deadline);
     }
@@ -248,7 +248,7 @@ fn hold_back_others(ctx: &Context<'_>, state: &NodeState, pods: &mut EvictablePo
 fn update_timer(
     spec: &DrainPlanSpec,
     ctx: &Context<'_>,
-    node: &str,
+    node: &Node,
     state: &mut NodeState,
     pods: &EvictablePods,
 ) {
@@ -257,7 +257,10 @@ fn update_timer(
         .iter()
         .map(|judged| &*judged.pod)
         .partition(|pod| state.awaited.iter().any(|uid| **uid == *pod.uid));
-    if awaited.is_empty() || spec.suspend || may_wait_for_others(spec, ctx.cluster, node, &awaited, &others) {
+    if awaited.is_empty()
+        || spec.suspend
+        || may_wait_for_others(spec, ctx.cluster, node, state, &awaited, &others)
+    {
         state.awaited_since = None;
     } else {
         state.awaited_since.get_or_insert(ctx.now);
@@ -268,11 +271,14 @@ fn update_timer(
 fn may_wait_for_others(
     spec: &DrainPlanSpec,
     cluster: &Cluster,
-    node: &str,
+    node: &Node,
+    state: &NodeState,
     awaited: &[&Pod],
     others: &[&Pod],
 ) -> bool {
-    if !have_claims(awaited) && (have_claims(others) || volumes::attached(spec, cluster, node).is_some()) {
+    if !have_claims(awaited)
+        && (have_claims(others) || volumes::attached(spec, cluster, node, state).is_some())
+    {
         return true;
     }
     !others.is_empty() && awaited.iter().all(|pod| may_be_storage(cluster, pod))

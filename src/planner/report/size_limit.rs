@@ -168,9 +168,10 @@ fn node_size(node: &NodeStatus) -> usize {
             + pod.remedy.as_ref().map_or(0, String::len)
             + budgets
     });
+    let names = [&node.awaiting_room, &node.unused_attachments];
     NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()
-        + node.awaiting_room.iter().map(|budget| budget.len() + 3).sum::<usize>()
+        + names.into_iter().flatten().map(|name| name.len() + 3).sum::<usize>()
         + node.maintenance.as_ref().map_or(0, |maintenance| {
             let devices: usize = maintenance.devices.keys().map(|name| name.len() + 24).sum();
             NODE + daemon_pods::size(&maintenance.node_pods) + devices

@@ -147,6 +147,8 @@ pub struct NodeState {
     pub awaited_since: Option<Timestamp>,
     /// Since when the pods that were left at the deadline are deleted.
     pub deleting_since: Option<Timestamp>,
+    /// The VolumeAttachments that nothing used when the drain began.
+    pub unused_attachments: Vec<String>,
 }
 
 impl Default for PlanState {
@@ -383,6 +385,7 @@ impl NodeState {
             awaited: node.awaiting_operators.clone(),
             awaited_since: time(&node.awaiting_operators_since),
             deleting_since: time(&node.deleting_since),
+            unused_attachments: node.unused_attachments.clone(),
         }
     }
 
@@ -412,6 +415,7 @@ impl NodeState {
             awaiting_operators: drain.awaited.clone(),
             awaiting_operators_since: drain.awaited_since.map(Time),
             deleting_since: drain.deleting_since.map(Time),
+            unused_attachments: drain.unused_attachments.clone(),
             ..NodeStatus::default()
         }
     }

@@ -6,8 +6,15 @@ use crate::cluster::{DaemonSet, PersistentVolume, PodKey, VolumeAttachment};
 /// A node with a pod, and its volume attached.
 fn attached(changes: &Value) -> World {
     let mut world = World::new().node("a").service("web", &["a"], None).plan("p", &over(&["a"], changes));
+    world.cluster.apply_pod(Pod { claims: Box::new(["data".into()]), ..pod("web-0", "web", Some("a")) });
     attach(&mut world, "csi-1", "pv-web", ("shop", "data"), true);
     world
+}
+
+/// The kubelet reports these volumes in use.
+fn mount(world: &mut World, handles: &[&str]) {
+    let names = handles.iter().map(|handle| format!("kubernetes.io/csi/disks^{handle}").into());
+    world.set_node("a", |node| node.volumes_in_use = names.collect());
 }
 
 fn attach(world: &mut World, name: &str, volume: &str, claim: (&str, &str), attached: bool) {
@@ -16,6 +23,8 @@ fn attach(world: &mut World, name: &str, volume: &str, claim: (&str, &str), atta
         name: volume.into(),
         uid: volume.into(),
         claim: Some(PodKey { namespace: claim.0.into(), name: claim.1.into() }),
+        driver: Some("disks".into()),
+        handle: Some(volume.into()),
         ..PersistentVolume::default()
     });
     volumes.attach(VolumeAttachment {
@@ -92,6 +101,7 @@ fn ignores_volumes_of_pods_that_stay() {
     attach(&mut world, "csi-2", "pv-cache", ("shop", "cache"), true);
     attach(&mut world, "csi-3", "pv-results", ("shop", "results"), true);
     attach(&mut world, "csi-4", "pv-other", ("other", "cache"), true);
+    mount(&mut world, &["pv-cache", "pv-results", "pv-other"]);
     world.cluster.volumes.detach("csi-1");
     world.run(Some("c"));
     let message = world.node_status("p", "a").message.clone().unwrap();
@@ -113,7 +123,39 @@ fn waits_for_an_attachment_with_an_unknown_volume() {
         volume: None,
         attached: true,
     });
+    mount(&mut world, &["inline"]);
     world.run(None);
     let message = world.node_status("p", "a").message.clone().unwrap();
     assert!(message.contains("attached: VolumeAttachment csi-1."), "{message}");
+}
+
+#[test]
+fn an_unused_attachment_is_named_beforehand_and_holds_nothing() {
+    for (preflight, end) in [(true, PlanPhase::Checked), (false, PlanPhase::Completed)] {
+        let mut world = attached(&json!({"preflightOnly": preflight}));
+        attach(&mut world, "csi-2", "pv-gone", ("shop", "gone"), true);
+        world.cluster.volumes.remove("pv-gone");
+        mount(&mut world, &["pv-web"]);
+        world.run(Some("c"));
+        let [warning] = &world.status("p").warnings[..] else { panic!("{:?}", world.status("p")) };
+        let text = "node a has 1 attached volume that no pod uses: PersistentVolume pv-gone (VolumeAttachment csi-2).";
+        assert!(warning.message.starts_with(text), "{warning:?}");
+        mount(&mut world, &[]);
+        world.run(Some("c"));
+        assert_ne!(world.phase("p"), PlanPhase::Completed, "the volume of the pod is still attached");
+        world.cluster.volumes.detach("csi-1");
+        world.run(Some("c"));
+        assert_eq!(world.phase("p"), end);
+    }
+}
+
+#[test]
+fn an_attachment_that_comes_into_use_during_the_drain_is_awaited() {
+    let mut world = attached(&json!({}));
+    attach(&mut world, "csi-2", "pv-late", ("shop", "late"), true);
+    world.run(Some("c"));
+    mount(&mut world, &["pv-late"]);
+    world.cluster.volumes.detach("csi-1");
+    world.run(Some("c"));
+    assert_eq!(world.node_status("p", "a").reason.as_deref(), Some("VolumesAttached"));
 }

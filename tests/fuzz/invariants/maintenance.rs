@@ -86,7 +86,7 @@ impl Maintenance {
     }
 }
 
-/// Checks that no volume was attached, as far as the process knew. Pods that stay use no volumes here.
+/// Checks that no volume was attached, as far as the process knew, except those that were unused from the start. Pods that stay use no volumes here.
 fn detached(world: &World, process: usize, decisions: &Decisions) -> Verdict {
     let Some(decider) = world.processes().get(process) else { return Ok(()) };
     let volumes = &decider.reconciler().cluster().volumes;
@@ -100,7 +100,8 @@ fn detached(world: &World, process: usize, decisions: &Decisions) -> Verdict {
                 new.uid == old.uid && matches!(new.phase, NodePhase::Done | NodePhase::Maintenance)
             };
             let empties = after.nodes.iter().any(|new| empty(&new)) && plan.spec.awaits_volumes_detached();
-            let attached = volumes.attached_to(&old.name).next();
+            let mut attached = volumes.attached_to(&old.name);
+            let attached = attached.find(|it| !old.unused_attachments.contains(&it.name.to_string()));
             hold(DETACHED, !empties || attached.is_none(), || format!("{} has {attached:?}", old.name))?;
         }
     }
