@@ -82,9 +82,9 @@ spec:
                     type: string
                   leaveLoadBalancers:
                     description: |-
-                      How long external load balancers get to remove the empty node before its maintenance begins, such as 30s. The plan sets
-                      the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the maintenance ends. No
-                      default.
+                      How long external load balancers get to remove a node before its maintenance begins, and to add it again afterwards, such as
+                      3m. The plan sets the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the
+                      maintenance ends. Pods of a Service with externalTrafficPolicy: Local are evicted only after this time. No default.
                     maxLength: 20
                     type: string
                     x-kubernetes-validations:
@@ -2272,6 +2272,9 @@ spec:
                             type: integer
                           description: "Internal: the extended resources that were allocatable when the maintenance began, such as nvidia.com/gpu, with their amounts."
                           type: object
+                        excludedFirst:
+                          description: "Internal: whether the node leaves its load balancers before its pods, which extends timeouts.node."
+                          type: boolean
                         excludedSince:
                           description: "Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers)."
                           format: date-time
@@ -2441,6 +2444,15 @@ spec:
                       description: When the node was started.
                       format: date-time
                       type: string
+                    switchovers:
+                      description: "Internal: the PodDisruptionBudgets of the node's primaries, such as shop/db-primary, until each selects a Ready pod on another node."
+                      items:
+                        type: string
+                      type: array
+                    switchoversSince:
+                      description: "Internal: since when the operators of all switchovers have reacted."
+                      format: date-time
+                      type: string
                     timesUnanswered:
                       description: "Internal: how often the node was uncordoned before, because an operator did not move its pod."
                       format: int32
@@ -2468,6 +2480,11 @@ spec:
                         UID of the node. A node that is created again with the same name is another
                         node.
                       type: string
+                    unusedAttachments:
+                      description: "Internal: up to 32 VolumeAttachments that nothing used when the drain began. The node does not wait for them."
+                      items:
+                        type: string
+                      type: array
                     waiting:
                       description: Pods that cannot be evicted now, at most 20.
                       items:

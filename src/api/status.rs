@@ -330,6 +330,12 @@ pub struct NodeStatus {
     /// Internal: since when the node has waited only for the pods in awaitingOperators. timeouts.operator counts from this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub awaiting_operators_since: Option<Time>,
+    /// Internal: the PodDisruptionBudgets of the node's primaries, such as shop/db-primary, until each selects a Ready pod on another node.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub switchovers: Vec<String>,
+    /// Internal: since when the operators of all switchovers have reacted.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub switchovers_since: Option<Time>,
     /// When the plan began to delete the pods that remained at the deadline (onNodeTimeout: DeletePods). timeouts.termination
     /// counts from this time.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]

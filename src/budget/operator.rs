@@ -3,7 +3,8 @@
 use std::sync::Arc;
 
 use super::numbers::selected;
-use crate::cluster::{Cluster, Labels, OwnerRef, Pdb, Pod, Scale, Text};
+use super::owners::{DesiredReplicas, desired_replicas};
+use crate::cluster::{Amount, Cluster, Labels, Operator, OwnerRef, Pdb, Pod, RestartPolicy, Scale, Text};
 
 /// Labels that differ between the pods of one owner and do not mark a role.
 const OWN_LABELS: [&str; 4] = [
@@ -25,6 +26,59 @@ pub fn operator<'a>(cluster: &Cluster, budget: &'a Pdb, pod: &'a Pod) -> Option<
     let owner = operated_owner(cluster, budget, pod)?;
     let is_operated = |pod: &Arc<Pod>| pod.finished() || operated_owner(cluster, budget, pod).is_some();
     selected(cluster, budget).all(is_operated).then_some(owner)
+}
+
+/// Returns the budget that selects a pod by a role which an operator can give to another pod.
+#[must_use]
+pub fn role_budget<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Arc<Pdb>> {
+    let budget = cluster.budgets_of(pod).next()?;
+    (is_about_a_role(cluster, budget, pod) && single_instance(cluster, pod).is_none()).then_some(budget)
+}
+
+/// Returns the pod that a budget protects as the primary of a database: the only pod with a role that one pod must have.
+#[must_use]
+pub fn primary<'a>(cluster: &'a Cluster, budget: &'a Pdb) -> Option<&'a Arc<Pod>> {
+    if budget.min_available != Some(Amount::Int(1)) || budget.status.disruptions_allowed > 0 {
+        return None;
+    }
+    let pod = only(selected(cluster, budget))?;
+    if is_for_replicas(budget) || role_budget(cluster, pod).is_none() {
+        return None;
+    }
+    Some(pod)
+}
+
+/// Whether a budget selects the role `replica`. While one of two replicas is being replaced, only that word tells their budget from
+/// the budget of the primary.
+fn is_for_replicas(budget: &Pdb) -> bool {
+    let mut requirements = budget.selector.iter().flat_map(|selector| &selector.requirements);
+    requirements.any(|it| it.operator == Operator::In && it.values.iter().any(|value| &**value == "replica"))
+}
+
+/// Returns the owner of a pod that is the only instance of an operator's database.
+///
+/// A virtual machine has no scale, and does not restart. A storage pod has no claim, or belongs to a Deployment.
+#[must_use]
+pub fn single_instance<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a OwnerRef> {
+    let owner = pod.owner.as_deref().filter(|owner| owner.is_custom() || &*owner.kind == "StatefulSet")?;
+    if pod.claims.is_empty() || pod.restart_policy != RestartPolicy::Always {
+        return None;
+    }
+    let budget = cluster.budgets_of(pod).next()?;
+    only(cluster.pods_of(&owner.uid))?;
+    only(selected(cluster, budget))?;
+    operator(cluster, budget, pod)?;
+    match desired_replicas(cluster, &owner.api_version, &owner.kind, &owner.uid) {
+        // A rehearsal reads no scale, and most dumps have none.
+        DesiredReplicas::Known(1) | DesiredReplicas::Unread => Some(owner),
+        DesiredReplicas::Known(_) | DesiredReplicas::None => None,
+    }
+}
+
+/// Returns the pod that has not finished, if there is exactly one.
+fn only<'a>(pods: impl Iterator<Item = &'a Arc<Pod>>) -> Option<&'a Arc<Pod>> {
+    let mut pods = pods.filter(|pod| !pod.finished());
+    pods.next().filter(|_| pods.next().is_none())
 }
 
 /// Returns the owner of the pod if an operator moves its pods.
@@ -54,7 +108,9 @@ fn is_about_a_role(cluster: &Cluster, budget: &Pdb, pod: &Pod) -> bool {
         // A pod that is missing may or may not have the role.
         Some(of) => {
             let missing = || usize::try_from(of.replicas).is_ok_and(|wanted| pods().count() < wanted);
-            unlike(&of.template_labels) && (missing() || is_given())
+            // The only instance of a database has no other pod to differ from.
+            let is_alone = of.replicas == 1 && &*owner.kind == "StatefulSet" && !pod.claims.is_empty();
+            unlike(&of.template_labels) && (is_alone || missing() || is_given())
         }
         None => is_given(),
     }

@@ -14,6 +14,14 @@ pub struct BudgetKey {
     pub name: Text,
 }
 
+impl BudgetKey {
+    /// Reads a name such as `shop/db`.
+    pub(crate) fn parse(text: &str) -> Option<Self> {
+        let (namespace, name) = text.split_once('/')?;
+        Some(Self { namespace: namespace.into(), name: name.into() })
+    }
+}
+
 /// A `PodDisruptionBudget`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct Pdb {

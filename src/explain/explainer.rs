@@ -300,6 +300,11 @@ impl<'a> Explainer<'a> {
         node_waits::awaits_operators(self.snapshot.cluster, pod, silent)
     }
 
+    /// Returns why a pod waits for its turn in the sequence of its node.
+    pub(crate) fn awaits_turn(&self, pod: &Pod, earlier: node_waits::Earlier<'_>, outlook: Outlook) -> Wait {
+        node_waits::awaits_turn(self.snapshot.cluster, pod, earlier, outlook)
+    }
+
     /// Explains pods of a budget whose replacements find no other node.
     #[must_use]
     pub fn stranded(&self, budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {

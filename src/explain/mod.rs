@@ -22,8 +22,10 @@ pub use cache::{Cache, Revision};
 pub use clock::Clock;
 pub use explainer::{Explainer, FollowUp};
 pub use facts::refusals::{is_denied, reason_of_answer};
+pub(crate) use facts::storage::{is_local_storage, may_be_storage};
 pub use findings::BudgetProblem;
 pub use judgement::{Judgement, Thresholds, Treatment, Wait};
+pub(crate) use node_waits::Earlier;
 pub use rules::has_operator_rule;
 
 /// What no object of a cluster shows before a drain. Each answer that says "fine" names it.

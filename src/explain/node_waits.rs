@@ -77,6 +77,43 @@ pub fn awaits_operators(cluster: &Cluster, pod: &Pod, silent: &[&Pod]) -> Wait {
     )
 }
 
+/// What comes before a pod in the sequence of its node.
+#[derive(Clone, Copy)]
+pub enum Earlier<'a> {
+    /// The switchovers of these budgets, which are awaited until a time.
+    Switchovers(&'a [String], Timestamp),
+    /// The move of another pod of the same database.
+    Replica,
+    /// The pod that owns it.
+    Owner(&'a Pod),
+    /// The pods that may need it.
+    Users(&'a [&'a Pod]),
+}
+
+/// A pod waits for its turn. Whatever holds an earlier pod is reported with that pod.
+pub fn awaits_turn(cluster: &Cluster, pod: &Pod, earlier: Earlier<'_>, outlook: Outlook) -> Wait {
+    let message = match earlier {
+        Earlier::Switchovers(budgets, until) => format!(
+            "An operator is switching over to another primary, and may run on this node. The other pods wait until budget {} selects \
+             a Ready pod on another node, at most until {}.",
+            messages::list(budgets, Clone::clone),
+            messages::instant(until)
+        ),
+        Earlier::Replica => {
+            "This replica leaves the node before its primary. No budget selects it, so it waits until the replica before it has moved."
+                .to_owned()
+        }
+        Earlier::Owner(owner) => format!("This pod belongs to pod {}, which must be gone first.", owner.name),
+        Earlier::Users(users) => format!(
+            "Storage pods and system-node-critical pods leave last, because other pods may need them. {} must be gone first: {}.",
+            messages::count(users.len(), "pod"),
+            messages::list(users, |pod| pod.name.to_string())
+        ),
+    };
+    let remedy = Remedy::wait("nothing to change for this pod: wait for its turn");
+    wait(cluster, pod, (Reason::AwaitingOrder, outlook), messages::shorten(message), remedy)
+}
+
 /// Other pods of the node move with an extra replica, and their new pods have no node yet.
 pub fn awaits_surge(cluster: &Cluster, pod: &Pod, moved: &[&Pod]) -> Wait {
     let names = messages::list(moved, |pod| pod.name.to_string());
@@ -221,8 +258,9 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
             Remedy::edit_budget(format!("{allow}, or move these pods to other nodes")),
         )
     } else {
+        let otherwise = if budget.operator.is_some() { String::new() } else { format!(", or {allow}") };
         let remedy = format!(
-            "add or uncordon a node that fits these pods, or {allow}; if an autoscaler adds a node, the plan succeeds"
+            "add or uncordon a node that fits these pods{otherwise}; if an autoscaler adds a node, the plan succeeds"
         );
         (Outlook::MayClear, "would find no other node", Remedy::other(remedy))
     };

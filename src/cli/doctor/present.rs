@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use super::repairs::Diagnosis;
-use crate::api::{Eviction, Finding, Outlook, PodPolicy, Protected, Reason};
+use crate::api::{Eviction, Finding, Outlook, PodPolicy, Protected, Reason, RemedyKind};
 use crate::budget;
 use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::{Clock, Explainer, Thresholds, Wait};
@@ -77,6 +77,10 @@ impl Present {
     fn judge(&mut self, cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) {
         let statement = |wait: Wait| Statement::new(budget, wait.reason.as_str(), wait.message, wait.remedy);
         match worst_wait(cluster, explainer, budget) {
+            // No operator moves a single instance without harm.
+            Some(wait) if wait.reason == Reason::AwaitingOperator && wait.remedy_kind != RemedyKind::Wait => {
+                self.blocked_now.push(statement(wait));
+            }
             // Nobody knows whether the operator acts, or the new pods become Ready.
             Some(wait) if wait.reason == Reason::AwaitingOperator || wait.outlook == Outlook::WillClear => {
                 self.not_checked.push(statement(wait));

@@ -184,7 +184,9 @@ impl Patient {
 
     /// Returns changes of the spec that may correct a problem, the best first.
     fn candidates(&self, key: &BudgetKey, finding: Finding) -> Vec<Value> {
-        let Some(budget) = self.cluster.budget(key) else { return Vec::new() };
+        let Some(budget) = self.cluster.budget(key).filter(|budget| budget.operator.is_none()) else {
+            return Vec::new();
+        };
         let pods: Vec<&Arc<Pod>> = budget::selected(&self.cluster, budget).collect();
         let count = |counts: fn(&Pod) -> bool| {
             let counted = pods.iter().filter(|pod| !pod.finished() && counts(pod)).count();

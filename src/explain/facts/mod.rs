@@ -5,4 +5,5 @@ pub mod deletions;
 pub mod owners;
 pub mod refusals;
 pub mod stateful_sets;
+pub mod storage;
 pub mod unready;

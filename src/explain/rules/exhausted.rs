@@ -267,6 +267,10 @@ pub fn budget_refused(case: &Case<'_, '_>) -> Option<Explanation> {
 fn unknown_budget(case: &Case<'_, '_>) -> Option<Explanation> {
     let refusal =
         case.refusal.filter(|refusal| refusal.causes.iter().any(|cause| &**cause == "DisruptionBudget"))?;
+    // The budget was known when it refused. It has been deleted since, or the pod has lost its role.
+    if refusal.signals_operator || !refusal.budgets.is_empty() {
+        return None;
+    }
     let namespace = &case.pod.namespace;
     Some(Explanation {
         outlook: Outlook::MayClear,

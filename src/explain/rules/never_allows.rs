@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::Outlook;
+use crate::api::{Outlook, after};
 use crate::budget::{self, Cause};
 use crate::cluster::{Amount, Cluster, Pdb, Workload, WorkloadKind};
 use crate::explain::facts::budget::BudgetDetails;
@@ -18,6 +18,13 @@ pub fn multiple_budgets(case: &Case<'_, '_>) -> Option<Explanation> {
     (case.verdict.cause == Cause::SeveralBudgets).then(|| {
         let names = messages::list(&case.verdict.budgets, |name| format!("{}/{name}", case.pod.namespace));
         let budgets: Vec<&Pdb> = case.snapshot.cluster.budgets_of(case.pod).map(AsRef::as_ref).collect();
+        if are_being_replaced(case, &budgets) {
+            return Explanation {
+                outlook: Outlook::WillClear,
+                message: format!("An operator is replacing the budget of this pod, so several budgets select it for a moment: {names}."),
+                remedy: Remedy::wait("nothing to change: wait until the operator has deleted the old budget"),
+            };
+        }
         Explanation {
             outlook: Outlook::NeverClears,
             message: format!(
@@ -29,6 +36,14 @@ pub fn multiple_budgets(case: &Case<'_, '_>) -> Option<Explanation> {
             })),
         }
     })
+}
+
+/// Whether one operator owns all these budgets, and has just written one of them. Rook creates a budget before it deletes the old one.
+fn are_being_replaced(case: &Case<'_, '_>, budgets: &[&Pdb]) -> bool {
+    let Some(owner) = budgets.first().and_then(|budget| budget.operator.as_ref()) else { return false };
+    let Some(written) = budgets.iter().filter_map(|budget| budget.spec_since).max() else { return false };
+    budgets.iter().all(|budget| budget.operator.as_ref() == Some(owner))
+        && !case.snapshot.clock.has_come(after(written, case.snapshot.thresholds.stale))
 }
 
 /// Returns what is wrong with a budget that selects the same pods as others.

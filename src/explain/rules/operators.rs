@@ -7,11 +7,40 @@ use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::refusals;
+use crate::explain::facts::storage::is_local_storage;
 use crate::explain::judgement::{Explanation, Remedy};
 use crate::explain::messages;
+use crate::scheduler::is_tied_to;
+
+/// Only an operator can let the pod go.
+pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
+    moves_pod(case).or_else(|| changes_budget(case))
+}
+
+/// The budget of an operator waits for replacements that can run only on this pod's node. Rook then replaces its budget.
+fn changes_budget(case: &Case<'_, '_>) -> Option<Explanation> {
+    let cluster = case.snapshot.cluster;
+    let details = case.budget_by_numbers()?;
+    let owner = Some(details.budget.operator.as_deref()?);
+    let node = cluster.node(case.pod.node.as_ref()?)?;
+    let pending = &details.unhealthy.unschedulable;
+    if pending.is_empty() || details.recovers() || !pending.iter().all(|pod| is_tied_to(cluster, pod, node)) {
+        return None;
+    }
+    Some(Explanation {
+        outlook: Outlook::MayClear,
+        message: format!(
+            "{} allows no eviction without {}, which can run only on this node. {} probably changes the budget when it sees the drain.",
+            name(details),
+            messages::list(pending, |pod| pod.name.to_string()),
+            capitalized(&operator(owner)),
+        ),
+        remedy: wait_for(owner, case.pod),
+    })
+}
 
 /// The budget never allows an eviction, and an operator moves the pod when it sees the drain.
-pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
+fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
     let has_rule = case.action == PodAction::AwaitOperator;
     let details = case.budget_by_numbers().filter(|details| never_allows(details, has_rule))?;
     let budget = details.budget;
@@ -23,6 +52,33 @@ pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
     let why = sync_error.map_or_else(String::new, |why| {
         format!(", because the disruption controller cannot compute it: {}", messages::quote(why))
     });
+    if let Some(database) = budget::single_instance(case.snapshot.cluster, case.pod) {
+        return Some(Explanation {
+            outlook: Outlook::MayClear,
+            message: format!(
+                "{} allows no eviction{why}, and {} {} has only one instance. Its operator cannot switch to another one, so this pod \
+                 blocks its node, or is down while it moves.",
+                name(details),
+                database.kind,
+                database.name
+            ),
+            remedy: Remedy::other(
+                "add a second instance, or accept the downtime and turn off the budget in the operator's settings (CloudNativePG: \
+                 spec.enablePDB: false)",
+            ),
+        });
+    }
+    if budget.operator.is_some() && is_local_storage(case.snapshot.cluster, case.pod) {
+        return Some(Explanation {
+            outlook: Outlook::MayClear,
+            message: format!(
+                "{} allows no eviction{why}. {} probably changes the budget when the storage on the other nodes has recovered.",
+                name(details),
+                capitalized(&operator(owner))
+            ),
+            remedy: wait_for(owner, case.pod),
+        });
+    }
     let how = match owner {
         Some(owner) if budget.operator.is_none() && !owner.is_custom() => format!(
             "It selects a role among the pods of {} {}, and an operator probably gives that role to another pod",
@@ -40,16 +96,23 @@ pub fn awaiting_operator(case: &Case<'_, '_>) -> Option<Explanation> {
             "{} allows no eviction{why}. {how} when it sees the cordon or the eviction request.{answer}",
             name(details)
         ),
-        remedy: Remedy::wait(format!(
-            "wait for {}; if the pod stays, {}",
-            operator(owner),
-            where_to_look(owner, &case.pod.namespace)
-        )),
+        remedy: wait_for(owner, case.pod),
     })
 }
 
-/// The remedy after an operator has not reacted in time.
+fn wait_for(owner: Option<&OwnerRef>, pod: &Pod) -> Remedy {
+    Remedy::wait(format!(
+        "wait for {}; if the pod stays, {}",
+        operator(owner),
+        where_to_look(owner, &pod.namespace)
+    ))
+}
+
+/// The remedy after an operator has not reacted in time. A single instance keeps its own remedy.
 pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<String> {
+    if budget::single_instance(cluster, pod).is_some() {
+        return None;
+    }
     let owner = budget::operator(cluster, cluster.budgets_of(pod).next()?, pod);
     Some(format!(
         "find out why {} did not react: {}; once it is repaired, or if it needs more time, raise spec.timeouts.operator to try \

@@ -59,7 +59,10 @@ pub fn hold_back(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
             let is_peer = serves(&other.pod, webhook) && other.pod.ready && !other.pod.terminating();
             let waits =
                 other.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder);
-            other.pod.uid != last.pod.uid && (is_here || is_peer) && !waits
+            other.pod.uid != last.pod.uid
+                && (is_here || is_peer)
+                && !waits
+                && !other.may_wait_for_neighbours()
         };
         let is_due =
             !has_gap && !leaving.iter().any(goes_before) && due.is_none_or(|uid| uid == &last.pod.uid);

@@ -25,7 +25,20 @@ pub fn hold(
     let unanswered = operators::unanswered(draft, ctx, node, pods);
     let protected = protected(draft, ctx, pods);
     stranded::mark_tied(draft, ctx, node, pods);
-    pods.blocked(&draft.policy).or(unanswered).or(protected).map(|message| blocked(ctx, message))
+    let single = single_instance(draft, ctx, pods);
+    pods.blocked(&draft.policy).or(unanswered).or(protected).or(single).map(|message| blocked(ctx, message))
+}
+
+/// Names a database with one instance in a preflight. A real plan tries its node, because some operators accept the downtime.
+fn single_instance(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<String> {
+    if !draft.is_preflight() {
+        return None;
+    }
+    let mut singles = pods
+        .waiting()
+        .filter(|judged| judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline);
+    let first = singles.next()?;
+    Some(messages::blocked(1 + singles.count(), &first.describe(false)))
 }
 
 /// Holds a node whose budgets would wait for replacements that find no room.

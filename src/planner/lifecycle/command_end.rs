@@ -4,7 +4,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Reason, after};
+use crate::api::{Outlook, Reason, after};
 use crate::budget::Cause;
 use crate::explain::Treatment;
 use crate::memory::Refusal;
@@ -21,11 +21,15 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 
 /// Returns why a command ends the drain of a node that it started at `since`: no pod is left whose eviction can succeed.
 pub fn reason(ctx: &Context<'_>, since: Timestamp, pods: &EvictablePods) -> Option<String> {
-    let first = pods.pods.first().filter(|_| ctx.mode.gives_up_early)?;
+    // A pod that waits for its turn shares the fate of the earlier ones.
+    let mut earlier = pods.pods.iter().filter(|judged| {
+        judged.judgement.wait.as_ref().is_none_or(|wait| wait.reason != Reason::AwaitingOrder)
+    });
+    let first = earlier.clone().next().filter(|_| ctx.mode.gives_up_early)?;
     let impatient_at = after(since, PATIENCE);
     ctx.wake(impatient_at);
     let is_hopeless = |judged: &JudgedPod| is_hopeless(ctx, judged, ctx.now >= impatient_at);
-    pods.pods.iter().all(is_hopeless).then(|| messages::given_up(pods.pods.len(), &first.describe(true)))
+    earlier.all(is_hopeless).then(|| messages::given_up(pods.pods.len(), &first.describe(true)))
 }
 
 fn is_hopeless(ctx: &Context<'_>, judged: &JudgedPod, is_impatient: bool) -> bool {
@@ -41,7 +45,7 @@ fn is_hopeless(ctx: &Context<'_>, judged: &JudgedPod, is_impatient: bool) -> boo
     };
     wait.reason != Reason::NamespaceTerminating
         && (judgement.treatment == Treatment::Refuse
-            || verdict.cause == Cause::SeveralBudgets
+            || (verdict.cause == Cause::SeveralBudgets && wait.outlook != Outlook::WillClear)
             || ctx.memory.permissions.denied(&pod.namespace)
             || ctx.memory.evictions.refusal(&pod.uid).is_some_and(has_failed)
             || (is_impatient && (is_wrongly_allowed || verdict.code == 403)))

@@ -15,7 +15,9 @@ use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::gates::{self, replacements};
 use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::pods::{accepted_returns, deletions, judge, operators, returning_pods, stranded, surge};
+use crate::planner::pods::{
+    accepted_returns, deletions, judge, last_pods, operators, returning_pods, stranded, surge, switchovers,
+};
 use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
@@ -122,6 +124,8 @@ impl Drain<'_, '_> {
         step.pods_awaiting_status = returning_pods::update(ctx, since, state, &mut pods);
         step.refilled = returning_pods::refilled(draft, ctx, &node.name, state);
         step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, &mut pods));
+        switchovers::update(draft, ctx, node, state, &mut pods);
+        last_pods::hold_back(ctx, &draft.policy, &mut pods);
         surge::hold_back_others(draft, ctx, &mut pods);
         if !draft.policy.evicts_others() {
             stranded::hold_back_others(ctx, node, state, &mut pods);

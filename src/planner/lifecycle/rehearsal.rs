@@ -108,11 +108,11 @@ fn obstacles(trial: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Vec<Obsta
         return Vec::new();
     }
     let Some(checked) = preflight::check(trial, ctx, name) else { return Vec::new() };
-    let pods = checked
-        .pods
-        .iter()
-        .flat_map(|pods| &pods.pods)
-        .filter(|judged| judged.never_clears() || judged.needs_repair());
+    let pods = checked.pods.iter().flat_map(|pods| &pods.pods).filter(|judged| {
+        judged.never_clears()
+            || judged.needs_repair()
+            || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline)
+    });
     let mut found: Vec<Obstacle> = pods.filter_map(|judged| of_pod(ctx, judged)).collect();
     let hold = checked.hold;
     if hold.reason.fails_preflight()

@@ -2,11 +2,13 @@
 //!
 //! In an upgrade the control plane comes first, and a canary is a node without broken pods. Sick nodes go before routine work. Nodes
 //! whose last drain has failed come late, the latest failure last, and so do nodes that were uncordoned to resolve a deadlock. Then the
-//! domain in progress counts. Among nodes that are equal in all this, `pace.order` decides.
+//! domain in progress counts. With a selector, nodes with the primary of a database follow the others, so that the database switches
+//! over once. Among nodes that are equal in all this, `pace.order` decides.
 
-use foldhash::HashMap;
+use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
+use crate::budget;
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -24,6 +26,7 @@ pub struct Class {
     failed_at: Option<Timestamp>,
     yielded: Option<usize>,
     is_in_other_domain: bool,
+    has_primary: bool,
 }
 
 /// What counts more than `pace.order`.
@@ -33,6 +36,8 @@ pub struct Precedence {
     chooses_canary: bool,
     /// When the last drain of a pending node has failed.
     failed: HashMap<Text, Timestamp>,
+    /// The pending nodes with the primary of a database.
+    primaries: HashSet<Text>,
 }
 
 impl Precedence {
@@ -42,6 +47,7 @@ impl Precedence {
             domain: domain::current_domain(draft, ctx),
             chooses_canary: has_slot && canary::is_chosen_next(draft, ctx),
             failed: failed_before(draft, ctx),
+            primaries: nodes_with_primaries(draft, ctx),
         }
     }
 
@@ -56,6 +62,7 @@ impl Precedence {
             failed_at: self.failed.get(node).copied(),
             yielded: draft.state.yielded.iter().position(|yielded| *yielded.name == **node),
             is_in_other_domain: domain::is_in_other_domain(ctx, self.domain.as_ref(), node),
+            has_primary: self.primaries.contains(node),
         }
     }
 
@@ -64,7 +71,8 @@ impl Precedence {
         let mut members = ctx.cluster.control_plane_nodes().map(|member| &member.name);
         let has_first =
             members.any(|name| control_plane::goes_first(draft, ctx, name) && draft.is_pending(name));
-        let has_last = !draft.state.yielded.is_empty() || !self.failed.is_empty();
+        let has_last =
+            !draft.state.yielded.is_empty() || !self.failed.is_empty() || !self.primaries.is_empty();
         if self.domain.is_none()
             && !has_first
             && !has_last
@@ -77,6 +85,14 @@ impl Precedence {
         nodes.sort_by_cached_key(|node| (self.class(draft, ctx, node), draft.selection.position(node)));
         Some(nodes.into_iter().cloned().collect())
     }
+}
+
+fn nodes_with_primaries(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> HashSet<Text> {
+    if draft.plan.spec.nodes.selector.is_none() {
+        return HashSet::default();
+    }
+    let primaries = ctx.cluster.budgets().filter_map(|budget| budget::primary(ctx.cluster, budget));
+    primaries.filter_map(|pod| pod.node.clone()).filter(|node| draft.is_pending(node)).collect()
 }
 
 /// Reads from the pending nodes when their last drain has failed. Otherwise the same nodes could end each run before the others start.

@@ -4,6 +4,7 @@ use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
 use crate::api::{Outlook, PodPolicy, Reason};
+use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod, Text};
 use crate::explain::{Judgement, Treatment, Wait};
 use crate::memory::Memory;
@@ -186,6 +187,17 @@ impl JudgedPod {
     /// Whether only its budget's numbers, or nothing, keeps the pod from being evicted.
     pub fn is_free(&self) -> bool {
         self.judgement.wait.as_ref().is_none_or(|wait| !wait.reason.keeps_pod())
+    }
+
+    /// Whether the pod's budget waits for a replacement with pod affinity, which may find a node only when other pods have moved.
+    pub fn may_wait_for_neighbours(&self) -> bool {
+        self.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::ReplacementPending)
+            && self.pod.placement.as_ref().is_some_and(|placement| !placement.near.is_empty())
+    }
+
+    /// Whether the pod is the only instance of a database, and its operator would have to move it.
+    pub fn is_single_instance(&self, cluster: &Cluster) -> bool {
+        self.is_moved_by_operator() && budget::single_instance(cluster, &self.pod).is_some()
     }
 
     /// Whether the pod never leaves by itself.

@@ -5,7 +5,8 @@
 //! operators has reacted: otherwise the node might be left half empty. If an operator does not react within
 //! `timeouts.operator`, the node is uncordoned.
 //!
-//! It is tried again after a pause, with twice the time. Meanwhile no other node is started that needs the same operator.
+//! It is tried again after a pause, with twice the time. Meanwhile no other node is started that needs the same operator. In the
+//! last try the pods that can run elsewhere leave, in case the operator waits for them.
 //!
 //! A storage operator releases its pod only when the other pods of the node are gone. Its own pod has no volume. So the other
 //! pods do not wait while only such pods are awaited.
@@ -17,15 +18,17 @@ use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
+use super::{last_pods, switchovers};
 use crate::api::{DrainPlanSpec, Reason, UnansweredNode, after};
 use crate::budget;
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
-use crate::explain::is_denied;
+use crate::explain::{is_denied, may_be_storage};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::volumes;
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
+use crate::scheduler::is_tied_to;
 
 /// How many pods of a node are awaited. Operators that have moved these move the others too.
 const MAX_AWAITED: usize = 20;
@@ -43,6 +46,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     let Some(pods) = pods else { return };
     let moved = pods.pods.iter().filter(|judged| judged.is_moved_by_operator()).take(MAX_AWAITED);
     state.awaited = moved.map(|judged| judged.pod.uid.to_string()).collect();
+    switchovers::begin(ctx.cluster, state, pods);
     update_timer(&draft.plan.spec, ctx, node, state, pods);
 }
 
@@ -69,7 +73,7 @@ pub fn update(
     if state.awaited.is_empty() {
         return pods.pods.iter().map(|judged| judged.pod.uid.clone()).collect();
     }
-    hold_back_others(ctx, state, pods);
+    hold_back_others(&draft.plan.spec, ctx, node, state, pods);
     BTreeSet::new()
 }
 
@@ -203,11 +207,6 @@ fn have_one_operator(cluster: &Cluster, pod: &Pod, other: &Pod) -> bool {
     })
 }
 
-/// Whether a pod may provide volumes to the others: it has none itself, and its budget is about no role.
-fn may_be_storage(cluster: &Cluster, pod: &Pod) -> bool {
-    pod.claims.is_empty() && operator_of(cluster, pod).is_some_and(OwnerRef::is_custom)
-}
-
 /// Whether the operator of a pod has not reacted since an instant. Reactions are: the pod is terminating, its budget has
 /// changed, or a webhook has denied the eviction.
 fn is_silent(ctx: &Context<'_>, judged: &JudgedPod, since: Option<Timestamp>) -> bool {
@@ -225,23 +224,48 @@ fn was_signalled(ctx: &Context<'_>, uid: &str) -> bool {
 }
 
 /// Holds back the other pods. All may leave if a storage operator may wait for them, and those with volumes if any operator may.
-fn hold_back_others(ctx: &Context<'_>, state: &NodeState, pods: &mut EvictablePods) {
+fn hold_back_others(
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    node: &Node,
+    state: &NodeState,
+    pods: &mut EvictablePods,
+) {
+    let cluster = ctx.cluster;
     let awaited: Vec<Arc<Pod>> =
         state.awaited.iter().filter_map(|uid| Some(Arc::clone(&pods.find(uid)?.pod))).collect();
     let awaited: Vec<&Pod> = awaited.iter().map(AsRef::as_ref).collect();
     let may_need_volumes_gone =
-        awaited.iter().all(|pod| pod.claims.is_empty() && was_signalled(ctx, &pod.uid));
-    if may_need_volumes_gone && awaited.iter().all(|pod| may_be_storage(ctx.cluster, pod)) {
+        awaited.iter().all(|pod| may_provide_volumes(cluster, pod) && was_signalled(ctx, &pod.uid));
+    if may_need_volumes_gone && awaited.iter().all(|pod| may_be_storage(cluster, pod)) {
         return;
     }
+    // No eviction gives a single instance a second one.
+    let is_last_try = is_last_try(spec, ctx, state)
+        && awaited.iter().all(|pod| budget::single_instance(cluster, pod).is_none());
+    let first = switchovers::first_to_leave(cluster, pods);
+    switchovers::pace_replicas(ctx, state, pods);
     for judged in &mut pods.pods {
-        let (pod, wait) = (&judged.pod, &judged.judgement.wait);
-        let is_stronger = wait.as_ref().is_some_and(|wait| wait.reason <= Reason::AwaitingOperator);
-        if is_stronger || pod.terminating() || (may_need_volumes_gone && !pod.claims.is_empty()) {
-            continue;
+        let pod = &judged.pod;
+        let is_stronger =
+            judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason <= Reason::AwaitingOperator);
+        let may_leave = first.contains(&pod.uid)
+            || (may_need_volumes_gone && !pod.claims.is_empty())
+            || (is_last_try && !is_tied_to(cluster, pod, node));
+        if !is_stronger && !may_leave && !pod.terminating() {
+            judged.set_wait(ctx.explainer.behind_operators(pod, &awaited));
         }
-        judged.set_wait(ctx.explainer.behind_operators(pod, &awaited));
     }
+}
+
+/// Whether no further try follows this one. If `timeouts.node` allows only one try, its second half counts as the last.
+fn is_last_try(spec: &DrainPlanSpec, ctx: &Context<'_>, state: &NodeState) -> bool {
+    let timeout = spec.node_timeout().value();
+    let ends_node = patience(spec, state.times_unanswered) >= timeout;
+    if state.times_unanswered > 0 {
+        return ends_node || state.times_unanswered >= MAX_RELEASES - 1;
+    }
+    ends_node && state.started_at.is_some_and(|since| !ctx.is_before(after(since, timeout / 2)))
 }
 
 /// Starts the time of the operators. Stops it while the plan is suspended, or while a storage operator may wait for other pods.
@@ -252,38 +276,24 @@ fn update_timer(
     state: &mut NodeState,
     pods: &EvictablePods,
 ) {
-    let (awaited, others): (Vec<&Pod>, Vec<&Pod>) = pods
-        .pods
-        .iter()
-        .map(|judged| &*judged.pod)
-        .partition(|pod| state.awaited.iter().any(|uid| **uid == *pod.uid));
-    if awaited.is_empty()
-        || spec.suspend
-        || may_wait_for_others(spec, ctx.cluster, node, state, &awaited, &others)
-    {
+    let awaited: Vec<&JudgedPod> = state.awaited.iter().filter_map(|uid| pods.find(uid)).collect();
+    let may_wait = awaited.iter().all(|judged| may_provide_volumes(ctx.cluster, &judged.pod))
+        && (has_users(ctx, pods, &awaited) || volumes::attached(spec, ctx.cluster, node, state).is_some());
+    if awaited.is_empty() || spec.suspend || may_wait {
         state.awaited_since = None;
     } else {
         state.awaited_since.get_or_insert(ctx.now);
     }
 }
 
-/// Whether the operators of the `awaited` pods may wait until other pods or their volumes have left the node.
-fn may_wait_for_others(
-    spec: &DrainPlanSpec,
-    cluster: &Cluster,
-    node: &Node,
-    state: &NodeState,
-    awaited: &[&Pod],
-    others: &[&Pod],
-) -> bool {
-    if !have_claims(awaited)
-        && (have_claims(others) || volumes::attached(spec, cluster, node, state).is_some())
-    {
-        return true;
-    }
-    !others.is_empty() && awaited.iter().all(|pod| may_be_storage(cluster, pod))
+/// Whether the node has pods that the operators of the `awaited` pods may wait for: any for storage, or else those with volumes.
+fn has_users(ctx: &Context<'_>, pods: &EvictablePods, awaited: &[&JudgedPod]) -> bool {
+    let is_storage = awaited.iter().all(|judged| may_be_storage(ctx.cluster, &judged.pod));
+    let mut users = awaited.iter().flat_map(|judged| last_pods::users_of(ctx, pods, judged));
+    users.any(|user| is_storage || !user.pod.claims.is_empty())
 }
 
-fn have_claims(pods: &[&Pod]) -> bool {
-    pods.iter().any(|pod| !pod.claims.is_empty())
+/// Whether a pod has neither a claim nor a role. Only a rule of the plan may tell of its operator.
+fn may_provide_volumes(cluster: &Cluster, pod: &Pod) -> bool {
+    pod.claims.is_empty() && budget::role_budget(cluster, pod).is_none()
 }

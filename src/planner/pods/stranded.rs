@@ -7,6 +7,7 @@
 //! - Otherwise a new node may help, and an autoscaler adds one only for Pending pods. So the node starts, and the pods of the budget
 //!   go first. The others wait until the budget can let the node become empty.
 //! - A preflight names both.
+//! - Tied pods do not count if an operator owns their budget, because it may change the budget during the drain.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -54,7 +55,12 @@ impl Crowded<'_> {
 }
 
 /// Returns the crowded budgets of a node. There are none where the plan says that the node is emptied as far as possible.
-fn crowded<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, pods: &EvictablePods) -> Vec<Crowded<'a>> {
+fn crowded<'a>(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'a>,
+    node: &Node,
+    pods: &EvictablePods,
+) -> Vec<Crowded<'a>> {
     if !ctx.mode.protects_cluster || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods {
         return Vec::new();
     }
@@ -68,7 +74,9 @@ fn crowded<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, pods: &EvictablePods) -
     };
     let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<Arc<Pod>>)> = BTreeMap::new();
     for JudgedPod { pod, .. } in pods.to_evict().filter(counts) {
-        if let Some(budget) = ctx.cluster.budgets_of(pod).next() {
+        if let Some(budget) = ctx.cluster.budgets_of(pod).next()
+            && !(budget.operator.is_some() && is_tied_to(ctx.cluster, pod, node))
+        {
             by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(Arc::clone(pod));
         }
     }
@@ -94,7 +102,7 @@ pub fn mark_tied(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &m
     if !pods.to_evict().any(|judged| judged.judgement.has_budget && is_tied(&judged.pod)) {
         return;
     }
-    for crowded in crowded(draft, ctx, pods) {
+    for crowded in crowded(draft, ctx, node, pods) {
         let Some(tied) = crowded.stranded(is_tied) else { continue };
         if draft.is_preflight()
             || pods.to_evict().any(|other| !crowded.has(&other.pod) && is_tied(&other.pod))
@@ -132,7 +140,7 @@ pub fn check(
     node: &Node,
     pods: &mut EvictablePods,
 ) -> Option<String> {
-    let crowded = crowded(draft, ctx, pods);
+    let crowded = crowded(draft, ctx, node, pods);
     let left = without_room(ctx, node, pods, &crowded);
     let is_stranded = |judged: &&JudgedPod| {
         is_searched(ctx) && !without_other_node(ctx.cluster, node, &[&judged.pod]).is_empty()
@@ -152,7 +160,7 @@ pub fn check(
 /// Records which budgets go first on a node that starts now.
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
     let Some(pods) = draft.pods.get(&node.name).filter(|_| !draft.policy.evicts_others()) else { return };
-    let crowded = crowded(draft, ctx, pods);
+    let crowded = crowded(draft, ctx, node, pods);
     let is_other = |pod: &Pod| !crowded.iter().any(|of| of.has(pod));
     if pods.to_evict().any(|judged| is_other(&judged.pod))
         && without_room(ctx, node, pods, &crowded).iter().any(|pod| is_other(pod))
@@ -164,11 +172,8 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
 
 /// Holds back the other pods of a node until the budgets that go first have enough pods on other nodes.
 pub fn hold_back_others(ctx: &Context<'_>, node: &Node, state: &NodeState, pods: &mut EvictablePods) {
-    let budgets = state.awaiting_room.iter().filter_map(|name| {
-        let (namespace, name) = name.split_once('/')?;
-        ctx.cluster.budget(&BudgetKey { namespace: namespace.into(), name: name.into() }).map(AsRef::as_ref)
-    });
-    let budgets: Vec<&Pdb> = budgets.collect();
+    let budgets = state.awaiting_room.iter().filter_map(|name| ctx.cluster.budget(&BudgetKey::parse(name)?));
+    let budgets: Vec<&Pdb> = budgets.map(AsRef::as_ref).collect();
     let selects = |budget: &Pdb, pod: &Pod| pod.namespace == budget.namespace && budget.selects(&pod.labels);
     let lacks_room = |budget: &&&Pdb| {
         let is_elsewhere = |pod: &&Arc<Pod>| {
@@ -178,7 +183,7 @@ pub fn hold_back_others(ctx: &Context<'_>, node: &Node, state: &NodeState, pods:
         let mut here = pods.to_evict().filter(|judged| selects(budget, &judged.pod)).peekable();
         // Its pods may wait for the others themselves.
         here.peek().is_some()
-            && here.all(JudgedPod::is_free)
+            && here.all(|judged| judged.is_free() && !judged.may_wait_for_neighbours())
             && usize::try_from(ctx.explainer.budget_state(budget).best_case.required)
                 .is_ok_and(|required| elsewhere < required)
     };

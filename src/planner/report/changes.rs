@@ -26,7 +26,13 @@ pub enum StatusChange {
 macro_rules! read_back {
     ($plan:expr, $nodes:expr, $awaited:ident, $finished:ident, $last:ident) => {{
         let nodes = $nodes.map(|(name, node)| {
-            let pods = (&node.returned, &node.tolerating, &node.$awaited, &node.deleting_since);
+            let pods = (
+                &node.returned,
+                &node.tolerating,
+                &node.$awaited,
+                &node.switchovers_since,
+                &node.deleting_since,
+            );
             (name, (node.phase, &node.started_at, &node.uid, &node.maintenance, node.canary, pods))
         });
         let times = (

@@ -168,7 +168,7 @@ fn node_size(node: &NodeStatus) -> usize {
             + pod.remedy.as_ref().map_or(0, String::len)
             + budgets
     });
-    let names = [&node.awaiting_room, &node.unused_attachments];
+    let names = [&node.awaiting_room, &node.switchovers, &node.unused_attachments];
     NODE + RETURNED_POD * (node.returned.len() + node.tolerating.len())
         + UID * node.awaiting_operators.len()
         + names.into_iter().flatten().map(|name| name.len() + 3).sum::<usize>()

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeStatus, Outlook, Reason, WaitingPod};
+use crate::api::{
+    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, Reason, RemedyKind, WaitingPod,
+};
 use crate::planner::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
 
@@ -11,10 +13,17 @@ const MAX_EVENTS: usize = 20;
 
 /// Whether somebody should know that a pod waits: it waits for more than time.
 ///
-/// A pod that its operator moves needs nobody, unless the node was uncordoned because of it.
+/// A pod that its operator moves needs nobody, unless it blocks its node. Neither does a pod that waits for its turn: the earlier pod is
+/// the cause.
 pub fn holds_up(node: &NodeStatus, pod: &WaitingPod) -> bool {
-    let is_moved = node.phase == NodePhase::Draining && pod.reason == Reason::AwaitingOperator.as_str();
-    pod.outlook != Outlook::WillClear && !is_moved
+    let goes_on = node.phase == NodePhase::Draining
+        || node.reason.as_deref() == Some(NodeReason::PreflightOnly.as_str());
+    let is_routine = match Reason::parse(&pod.reason) {
+        Some(Reason::AwaitingOperator) => pod.remedy_kind != Some(RemedyKind::Other),
+        Some(Reason::AwaitingOrder) => true,
+        _ => false,
+    };
+    pod.outlook != Outlook::WillClear && !(goes_on && is_routine)
 }
 
 /// A pod that holds up a draining or pending node.

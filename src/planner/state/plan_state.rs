@@ -145,6 +145,10 @@ pub struct NodeState {
     pub awaited: Vec<String>,
     /// Since when these operators could react.
     pub awaited_since: Option<Timestamp>,
+    /// The budgets whose role no pod on another node has yet.
+    pub switchovers: Vec<String>,
+    /// Since when all their operators have reacted.
+    pub switchovers_since: Option<Timestamp>,
     /// Since when the pods that were left at the deadline are deleted.
     pub deleting_since: Option<Timestamp>,
     /// The VolumeAttachments that nothing used when the drain began.
@@ -384,6 +388,8 @@ impl NodeState {
             times_unanswered: node.times_unanswered,
             awaited: node.awaiting_operators.clone(),
             awaited_since: time(&node.awaiting_operators_since),
+            switchovers: node.switchovers.clone(),
+            switchovers_since: time(&node.switchovers_since),
             deleting_since: time(&node.deleting_since),
             unused_attachments: node.unused_attachments.clone(),
         }
@@ -414,6 +420,8 @@ impl NodeState {
             times_unanswered: self.times_unanswered,
             awaiting_operators: drain.awaited.clone(),
             awaiting_operators_since: drain.awaited_since.map(Time),
+            switchovers: drain.switchovers.clone(),
+            switchovers_since: drain.switchovers_since.map(Time),
             deleting_since: drain.deleting_since.map(Time),
             unused_attachments: drain.unused_attachments.clone(),
             ..NodeStatus::default()
