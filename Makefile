@@ -114,7 +114,7 @@ docs: # Writes the examples in docs/reasons.md from e2e/reasons.yaml.
 	@$(STAGE) "docs/reasons.md" env MAKE_DOCS=1 cargo test --locked --test offline the_page_shows_the_messages
 
 # Fuzz runs without SEED use the seeds from 1 on, then a fifth as many steps from a random seed, which is printed.
-.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks
+.PHONY: fuzz fuzz-quick fuzz-long fuzz-planted outlooks beside-kubectl
 fuzz: # Simulates random drains with faults and checks the invariants after every step. [STEPS=50000 SEED=n DIGESTS=1]
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@STEPS=$(or $(STEPS),50000) SEED=$(SEED) $(FUZZ)
@@ -123,11 +123,16 @@ outlooks: # Simulates random clusters and checks what the controller predicts fo
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@CLUSTERS=$(or $(CLUSTERS),5000) SEED=$(SEED) $(FUZZ)
 
-fuzz-quick: # Runs fuzz for 60,000 steps and outlooks for 600 clusters, from seed 1 on.
-	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ)
+beside-kubectl: # Drains random clusters with operators by a plan and as kubectl does, and compares them. [CLUSTERS=300 SEED=n]
+	@$(STAGE) "plans beside kubectl" env BESIDE_KUBECTL=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ)
 
-fuzz-long: # Runs fuzz for 1,000,000 steps and outlooks for 20,000 clusters.
+fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters and beside-kubectl for 40, from seed 1 on.
+	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ)
+	@$(MAKE) beside-kubectl CLUSTERS=40 SEED=1
+
+fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters and beside-kubectl for 2,000.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ)
+	@$(STAGE) "plans beside kubectl" env BESIDE_KUBECTL=2000 $(LONG_FUZZ)
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
 	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" hack/planted/run $(LONG_FUZZ) --features planted

@@ -107,11 +107,12 @@ impl Live {
         Ok(cluster)
     }
 
-    /// Adds the PersistentVolumes, which may tie pods to some nodes. Continues without them if they may not be listed.
+    /// Adds the PersistentVolumes, which may tie pods to some nodes, and their attachments. Continues without them if they may not be listed.
     pub(super) async fn read_volumes(&self, cluster: &mut Cluster) -> anyhow::Result<()> {
         // The scope allows it to go on without permission.
         let mut lists = Lists::new(self.client.clone(), &self.server, &Scope::One(String::new()));
         lists.read_cluster_scoped::<kinds::PersistentVolume>();
+        lists.read_cluster_scoped::<kinds::VolumeAttachment>();
         lists.add_to(cluster).await
     }
 

@@ -22,6 +22,8 @@ pub struct Owner {
     pub(super) created: u64,
     /// One of its pods, if it was copied from a real cluster. New pods are like it.
     pub(super) model: Option<Arc<Pod>>,
+    /// The copied pods of a custom resource, if each has its own name and claims. A replacement has them too.
+    pub(super) instances: Vec<Arc<Pod>>,
     /// The number of the first pod of a StatefulSet.
     pub(super) first_ordinal: i32,
 }
@@ -31,6 +33,15 @@ pub struct Owner {
 pub struct Operator {
     /// Uids of the pods whose eviction was requested.
     pub(super) requested: BTreeSet<Text>,
+    pub(super) roles: Option<Roles>,
+}
+
+/// The label by which the operator of a database assigns roles, and its values.
+#[derive(Debug, Clone)]
+pub struct Roles {
+    pub(super) label: Text,
+    pub(super) primary: Text,
+    pub(super) replica: Option<Text>,
 }
 
 /// The kubelet of a node.

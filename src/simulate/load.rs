@@ -6,16 +6,19 @@ use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::components::{Kubelet, Owner, PodState, PodStep};
+use super::components::{Kubelet, Owner, PodState, PodStep, Roles};
 use super::setup::{Delay, MoveStrategy, OperatorSetup, OwnerKind, Template, Timing, WorkloadSetup};
 use super::state::{Event, Origin, WorldState};
 use super::store::Store;
 use super::world::World;
-use super::{disruption, maintenance, owners, scheduler, volumes};
+use super::{disruption, maintenance, operators, owners, scheduler, volumes};
 use crate::api::{DrainPlan, NodePhase};
-use crate::budget::operator;
-use crate::cluster::{Cluster, Pod, PodPhase, Scale, Text, WorkloadKind};
+use crate::budget;
+use crate::cluster::{BudgetKey, Cluster, Pod, PodPhase, Scale, Text, WorkloadKind};
 use crate::planner::Settings;
+
+/// How long each of the two steps of a switchover takes.
+const SWITCHOVER_STEP: Duration = Duration::from_secs(10);
 
 /// How long the pods of a workload take, and its operator.
 #[derive(Debug, Clone, Copy)]
@@ -65,6 +68,7 @@ impl World {
         // Their controllers may not have seen the last changes yet.
         disruption::wake_all_budgets(&mut world);
         owners::wake_all_owners(&mut world);
+        operators::wake_all_operators(&mut world);
         scheduler::wake_scheduler(&mut world);
         Self { state: world }
     }
@@ -76,13 +80,21 @@ impl World {
             let Some(takes) = owner.model.as_ref().and_then(|pod| takes(store.cluster(), pod)) else {
                 continue;
             };
-            owner.setup.operator = Some(asked_operator(takes));
+            owner.setup.operator.get_or_insert(asked_operator(takes));
             operators.entry(key.clone()).or_default();
         }
     }
 
     /// Adds a plan as it is, with its status. Maintenance that is in progress goes on, if it was set before.
-    pub fn add_plan(&mut self, plan: DrainPlan) {
+    pub fn add_plan(&mut self, mut plan: DrainPlan) {
+        let cluster = self.state.store.cluster();
+        for node in plan.status.iter_mut().flat_map(|status| &mut status.nodes) {
+            // Without a primary no pod shows the roles. Such a switchover is about to end.
+            node.switchovers.retain(|name| {
+                let budget = BudgetKey::parse(name).and_then(|key| cluster.budget(&key));
+                budget.is_some_and(|budget| budget::primary(cluster, budget).is_some())
+            });
+        }
         for node in plan.status.iter().flat_map(|status| &status.nodes) {
             match node.phase {
                 NodePhase::Maintenance => maintenance::resume(&mut self.state, node, &plan),
@@ -97,6 +109,31 @@ impl World {
 
 fn asked_operator(takes: Duration) -> OperatorSetup {
     OperatorSetup { moves: MoveStrategy::WhenAsked, takes: Delay::After(takes) }
+}
+
+/// Returns the operator that the budgets of an owner's pods show, and its roles.
+fn operator_of(cluster: &Cluster, owner: &str, takes: Duration) -> Option<(OperatorSetup, Option<Roles>)> {
+    let mut budgets = BTreeMap::new();
+    for pod in cluster.pods_of(owner) {
+        budgets.extend(cluster.budgets_of(pod).map(|budget| (&budget.name, (budget, pod))));
+    }
+    if let Some(roles) = budgets.values().find_map(|(budget, _)| Roles::of_budget(cluster, budget)) {
+        let setup = OperatorSetup { moves: MoveStrategy::Role, takes: Delay::After(SWITCHOVER_STEP) };
+        return Some((setup, Some(roles)));
+    }
+    let (_, pod) = budgets.values().find(|(budget, pod)| budget::operator(cluster, budget, pod).is_some())?;
+    let takes =
+        if budget::single_instance(cluster, pod).is_some() { Delay::Never } else { Delay::After(takes) };
+    Some((OperatorSetup { moves: MoveStrategy::WhenAsked, takes }, None))
+}
+
+/// Returns the pods of a custom resource, if all exist and each has its own name and claims.
+fn instances(cluster: &Cluster, owner: &str, replicas: i32) -> Vec<Arc<Pod>> {
+    let pods: Vec<Arc<Pod>> =
+        cluster.pods_of(owner).filter(|pod| !pod.finished_by_itself()).cloned().collect();
+    let are_all = usize::try_from(replicas).is_ok_and(|replicas| pods.len() >= replicas);
+    let are_distinct = pods.iter().all(|pod| !pod.name_is_generated && pod.lasting_claims().next().is_some());
+    if are_all && are_distinct { pods } else { Vec::new() }
 }
 
 fn template(pod: &Pod, times: PodTimes) -> Template {
@@ -140,19 +177,26 @@ fn add_owner(
     let first_ordinal = workload.map_or(0, |workload| workload.ordinals.start).max(0);
     // Each pod of a StatefulSet needs an ordinal.
     let replicas = replicas.clamp(0, i32::MAX - first_ordinal);
-    let is_operated = cluster.budgets_of(pod).any(|budget| operator(cluster, budget, pod).is_some());
+    let (operator, roles) = operator_of(cluster, &reference.uid, operator_takes).unzip();
+    let is_custom = matches!(kind, OwnerKind::Custom { .. });
+    let instances = if is_custom { instances(cluster, &reference.uid, replicas) } else { Vec::new() };
     let setup = WorkloadSetup {
         namespace: pod.namespace.to_string(),
         name: reference.name.to_string(),
         kind,
         replicas,
         template: Template::clone(template),
-        operator: is_operated.then(|| asked_operator(operator_takes)),
+        operator,
         ..WorkloadSetup::deployment("", "", 0)
     };
     let key = reference.uid.to_string();
-    if is_operated {
-        world.operators.entry(key.clone()).or_default();
+    let is_database = matches!(roles, Some(Some(_))) || budget::single_instance(cluster, pod).is_some();
+    if is_custom && is_database && cluster.scale(&reference.uid).is_none() {
+        // Most dumps lack the custom resource, which would then count as deleted.
+        world.store.put_scale(&reference.uid, Scale::Replicas { uid: reference.uid.clone(), replicas });
+    }
+    if let Some(roles) = roles {
+        world.operators.entry(key.clone()).or_default().roles = roles;
     }
     // In a rollout no ReplicaSet has all replicas of its Deployment.
     let parent = workload.and_then(|set| cluster.workload(&set.owner.as_ref()?.uid));
@@ -165,6 +209,7 @@ fn add_owner(
         template: Arc::clone(template),
         created: 0,
         model: Some(Arc::clone(pod)),
+        instances,
         first_ordinal,
     };
     world.owners.insert(key, owner);

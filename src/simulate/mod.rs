@@ -12,7 +12,7 @@
 //! | `load.rs` | a copy of a real cluster instead of new objects |
 //! | `store.rs` `server.rs` | the API server: its objects and its responses |
 //! | `state.rs` `components.rs` `process.rs` `call.rs` | the state of everything else, and the events to come |
-//! | `disruption.rs` `surges.rs` `workloads.rs` `operators.rs` `scheduler.rs` `room.rs` `kubelet.rs` `volumes.rs` | the components of the cluster |
+//! | `disruption.rs` `surges.rs` `workloads.rs` `operators.rs` `databases.rs` `scheduler.rs` `room.rs` `kubelet.rs` `volumes.rs` | the components of the cluster |
 //! | `process_start.rs` `process_stop.rs` `calls.rs` `watches.rs` | the controller's processes, their requests and watches |
 //! | `maintenance.rs` `nodes.rs` | the maintenance of drained nodes |
 //! | `faults/` | scenarios: what people, machines and networks do. Only with the feature `faults`, which tests turn on |
@@ -21,6 +21,7 @@
 mod call;
 mod calls;
 mod components;
+mod databases;
 mod disruption;
 #[cfg(feature = "faults")]
 mod faults;

@@ -5,13 +5,15 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use super::databases::switch_over;
 use super::disruption::{own_budget, put_budget};
-use super::owners::{has_role, is_migrated, remove_pod, role, wake_owner};
+use super::owners::{is_cordoned, is_migrated, lives, remove_pod, role, wake_owner};
 use super::server::{Refused, refused};
 use super::setup::{BudgetSetup, Delay, MoveStrategy, OperatorSetup};
-use super::state::{Event, WorldState};
+use super::state::{Event, Origin, WorldState};
+use super::store::whole_second;
 use super::trace::TraceEvent;
-use crate::cluster::{Amount, BudgetKey, OwnerRef, Pod, PodPhase, Text};
+use crate::cluster::{Amount, BudgetKey, Operator, OwnerRef, Pdb, Pod, PodPhase, Requirement, Text};
 use crate::planner::Evict;
 
 /// Wakes the operator of a workload, if it has one that reacts.
@@ -41,7 +43,7 @@ pub(super) fn operate(world: &mut WorldState, workload: &str) {
         operator.requested.retain(|uid| there.contains(uid));
     }
     match moves {
-        MoveStrategy::Role => switch_over(world, &pods),
+        MoveStrategy::Role => switch_over(world, workload, &pods),
         MoveStrategy::Migrates => end_migrated(world, workload, &pods),
         MoveStrategy::OneByOne => roll(world, workload, &pods),
         MoveStrategy::WhenAsked => {
@@ -54,23 +56,12 @@ pub(super) fn operate(world: &mut WorldState, workload: &str) {
                 remove_pod(world, &pod);
             }
         }
-        MoveStrategy::AfterVolumes | MoveStrategy::WhenWhole => {}
+        MoveStrategy::AfterVolumes | MoveStrategy::WhenWhole | MoveStrategy::ByHost => {}
     }
-    write_budget_of(world, workload, moves);
-}
-
-/// Gives the role to another pod if the node of the present one is cordoned.
-fn switch_over(world: &mut WorldState, pods: &[Arc<Pod>]) {
-    let stays = |pod: &&Arc<Pod>| lives(pod) && pod.ready && !is_cordoned(world, pod);
-    let Some(primary) = pods.iter().find(|pod| has_role(pod)) else { return };
-    if lives(primary) && !is_cordoned(world, primary) {
-        return;
+    // The budgets of a real cluster stay as they are.
+    if world.origin == Origin::Empty {
+        write_budget_of(world, workload, moves);
     }
-    let Some(next) = pods.iter().filter(stays).find(|pod| !has_role(pod)) else { return };
-    world.count_fault("operator gives a role to another pod");
-    let (of_primary, of_next) = (primary.labels.clone(), next.labels.clone());
-    world.store.edit_pod(&primary.key(), |pod| pod.labels = of_next);
-    world.store.edit_pod(&next.key(), |pod| pod.labels = of_primary);
 }
 
 /// Ends migrated pods when enough other pods are Ready.
@@ -124,6 +115,7 @@ pub(super) fn write_budget_of(world: &mut WorldState, workload: &str, moves: Mov
         }
         MoveStrategy::OneByOne => at_least(replicas),
         MoveStrategy::WhenAsked => return,
+        MoveStrategy::ByHost => return protect_other_hosts(world, workload, &budget),
         MoveStrategy::AfterVolumes => {
             at_least(replicas);
             if pods.iter().any(|pod| lives(pod) && is_cordoned(world, pod) && !has_volumes(world, pod)) {
@@ -153,6 +145,37 @@ pub(super) fn write_budget_of(world: &mut WorldState, workload: &str, moves: Mov
     }
 }
 
+/// Replaces the usual budget with one for the pods of the other hosts when a pod finds no node, and back when all pods are Ready.
+fn protect_other_hosts(world: &mut WorldState, workload: &str, usual: &BudgetSetup) {
+    let pods = world.pods_of(workload);
+    let usual_key =
+        BudgetKey { namespace: usual.namespace.as_str().into(), name: usual.name.as_str().into() };
+    let others_key = BudgetKey { name: format!("{}-other-hosts", usual.name).into(), ..usual_key.clone() };
+    let Some(present) = world.store.cluster().budget(&usual_key).cloned() else {
+        let ready = pods.iter().filter(|pod| lives(pod) && pod.ready).count();
+        if pods.is_empty() || ready >= world.replicas(workload) {
+            put_budget(world, usual);
+            own_budget(world, &usual_key, custom_owner(world, workload));
+            world.store.delete_budget(&others_key);
+        }
+        return;
+    };
+    let Some(host) = pods.iter().find(|pod| pod.finds_no_node()).and_then(|pod| pod.labels.get("host"))
+    else {
+        return;
+    };
+    let mut others = Pdb::clone(&present);
+    others.uid = world.store.new_uid(&others_key.name);
+    others.name = others_key.name;
+    others.max_unavailable = Some(Amount::Int(0));
+    others.spec_since = Some(whole_second(world.now));
+    let elsewhere = Requirement { key: "host".into(), operator: Operator::NotIn, values: vec![host.clone()] };
+    others.selector.get_or_insert_default().requirements.push(elsewhere);
+    world.count_fault("operator replaces its budget");
+    world.store.put_budget(others);
+    world.store.delete_budget(&usual_key);
+}
+
 /// Returns the custom resource that the operator manages.
 fn custom_owner(world: &WorldState, workload: &str) -> Option<Arc<OwnerRef>> {
     let known = world.reference_of(workload)?;
@@ -168,13 +191,18 @@ fn custom_owner(world: &WorldState, workload: &str) -> Option<Arc<OwnerRef>> {
 pub(super) fn operator_denies(world: &mut WorldState, eviction: &Evict) -> Option<Refused> {
     let workload = world.pods.get(&eviction.uid)?.owner.clone()?;
     let OperatorSetup { moves, takes } = world.operator_of(&workload)?;
-    let has_webhook =
-        matches!(moves, MoveStrategy::Migrates | MoveStrategy::OneByOne | MoveStrategy::WhenAsked);
-    let denies = has_webhook && takes != Delay::Never;
-    if !denies || !world.store.pod_of(&eviction.pod, &eviction.uid).is_some_and(|pod| lives(pod)) {
+    let has_webhook = matches!(moves, MoveStrategy::Migrates | MoveStrategy::OneByOne);
+    let is_asked = moves == MoveStrategy::WhenAsked && eviction.signals_operator;
+    let reacts = (has_webhook || is_asked) && takes != Delay::Never;
+    if !reacts || !world.store.pod_of(&eviction.pod, &eviction.uid).is_some_and(|pod| lives(pod)) {
         return None;
     }
     world.operators.get_mut(&workload)?.requested.insert(eviction.uid.clone());
+    if is_asked {
+        // Nothing shows whether the operator of a real cluster has a webhook, so the budget answers.
+        wake_operator(world, &workload);
+        return None;
+    }
     world.record(TraceEvent::OperatorReacted { pod: eviction.uid.clone() });
     if moves == MoveStrategy::Migrates {
         // The budget protects both pods during the migration.
@@ -187,17 +215,12 @@ pub(super) fn operator_denies(world: &mut WorldState, eviction: &Evict) -> Optio
     Some(refused(429, "TooManyRequests", message))
 }
 
-fn is_cordoned(world: &WorldState, pod: &Pod) -> bool {
-    let node = pod.node.as_ref().and_then(|node| world.store.cluster().node(node));
-    node.is_some_and(|node| node.unschedulable)
-}
-
-/// Whether pods with volumes run on the pod's node.
+/// Whether other pods with volumes run on the pod's node.
 fn has_volumes(world: &WorldState, pod: &Pod) -> bool {
     let Some(node) = &pod.node else { return false };
-    world.store.cluster().pods_on(node).any(|other| !other.finished() && !other.claims.is_empty())
-}
-
-fn lives(pod: &Pod) -> bool {
-    !pod.finished() && !pod.terminating()
+    world
+        .store
+        .cluster()
+        .pods_on(node)
+        .any(|other| other.uid != pod.uid && !other.finished() && !other.claims.is_empty())
 }

@@ -9,12 +9,6 @@ pub(super) fn role(workload: &str) -> String {
     format!("{workload}-primary")
 }
 
-/// Whether a new pod of the workload gets the role because no other pod has it.
-pub(super) fn gets_role(world: &WorldState, workload: &str) -> bool {
-    let by_role = world.operator_of(workload).is_some_and(|of| of.moves == MoveStrategy::Role);
-    by_role && !world.pods_of(workload).iter().any(|pod| has_role(pod))
-}
-
 /// Whether the operator is migrating the pod, so that the workload has one more pod meanwhile.
 pub(super) fn is_migrated(world: &WorldState, workload: &str, pod: &Pod) -> bool {
     let migrates = world.operator_of(workload).is_some_and(|of| of.moves == MoveStrategy::Migrates);
@@ -71,7 +65,11 @@ pub(super) fn remove_pod(world: &mut WorldState, pod: &Pod) {
     world.store.delete_pod(&pod.key(), grace, now);
 }
 
-/// Whether the pod has the role.
-pub(super) fn has_role(pod: &Pod) -> bool {
-    pod.labels.get("app").is_some_and(|app| app.ends_with("-primary"))
+pub(super) fn is_cordoned(world: &WorldState, pod: &Pod) -> bool {
+    let node = pod.node.as_ref().and_then(|node| world.store.cluster().node(node));
+    node.is_some_and(|node| node.unschedulable)
+}
+
+pub(super) fn lives(pod: &Pod) -> bool {
+    !pod.finished() && !pod.terminating()
 }

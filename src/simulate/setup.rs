@@ -46,6 +46,7 @@ impl NodeSetup {
 
 /// A pod template, and how its pods behave.
 #[derive(Debug, Clone, PartialEq, Eq)]
+#[allow(clippy::struct_excessive_bools, reason = "any of them can be true together")]
 pub struct Template {
     pub labels: Vec<(String, String)>,
     /// How many CPUs a pod requests.
@@ -70,6 +71,8 @@ pub struct Template {
     pub node_selector: Option<(String, String)>,
     /// A node has at most one pod of the owner.
     pub spread: bool,
+    /// Each pod of a StatefulSet can run only on its node in `placed`, as with a local disk. The label `host` names that node.
+    pub tied: bool,
 }
 
 impl Template {
@@ -90,6 +93,7 @@ impl Template {
             tolerates_cordon: false,
             node_selector: None,
             spread: false,
+            tied: false,
         }
     }
 }
@@ -118,7 +122,7 @@ pub enum OwnerKind {
 /// How an operator moves the pods of a workload.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum MoveStrategy {
-    /// Its webhook denies the eviction, and the operator deletes the pod some time later. The budget stays as it is.
+    /// It deletes the pod some time after an eviction that was meant for it. The budget stays as it is.
     WhenAsked,
     /// The budget selects the one pod with a role, such as the primary of a database. A cordon moves the role to
     /// another pod.
@@ -131,6 +135,8 @@ pub enum MoveStrategy {
     OneByOne,
     /// The budget allows an eviction while all pods are Ready. Replicated storage does this.
     WhenWhole,
+    /// The budget allows one eviction. While a tied pod is down, it protects only the pods of the other hosts. Rook does this.
+    ByHost,
 }
 
 /// An operator.

@@ -2,17 +2,17 @@
 
 use std::sync::Arc;
 
-use super::components::{Owner, PodState};
+use super::components::{Owner, PodState, Roles};
+use super::databases::with_role;
 use super::operators::write_budget_of;
-use super::owners::{gets_role, is_migrated, remove_pod, role, wake_owner};
-use super::setup::{OwnerKind, ScaleManagers, Template, WorkloadSetup, cpus, labels};
+use super::owners::{is_migrated, remove_pod, role, wake_owner};
+use super::setup::{MoveStrategy, OwnerKind, ScaleManagers, Template, WorkloadSetup, cpus, labels};
 use super::state::WorldState;
 use super::store::whole_second;
 use crate::api::names;
 use crate::cluster::{
-    DaemonSet, Job, Labels, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase, PodTerm,
-    Protection, Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration, Workload,
-    WorkloadKind,
+    DaemonSet, Job, Node, Operator, Ordinals, OwnerRef, Placement, Pod, PodPhase, PodTerm, Protection,
+    Requirement, RestartPolicy, Running, Scale, Selector, Surge, Text, Toleration, Workload, WorkloadKind,
 };
 use crate::planner::SurgeChange;
 use jiff::Timestamp;
@@ -25,7 +25,17 @@ pub(super) fn add_workload(world: &mut WorldState, setup: WorkloadSetup) {
     let has_no_controller = matches!(setup.kind, OwnerKind::Nobody | OwnerKind::Kubelet);
     let template = Arc::new(setup.template.clone());
     let (replicas, operator) = (setup.replicas, setup.operator);
-    let owner = Owner { setup, reference, deployment, template, created: 0, model: None, first_ordinal: 0 };
+    let roles = operator.filter(|it| it.moves == MoveStrategy::Role).map(|_| Roles::of_workload(&setup.name));
+    let owner = Owner {
+        setup,
+        reference,
+        deployment,
+        template,
+        created: 0,
+        model: None,
+        instances: Vec::new(),
+        first_ordinal: 0,
+    };
     world.owners.insert(key.clone(), owner);
     if has_no_controller {
         for _ in 0..replicas {
@@ -33,7 +43,7 @@ pub(super) fn add_workload(world: &mut WorldState, setup: WorkloadSetup) {
         }
     }
     if let Some(operator) = operator {
-        world.operators.entry(key.clone()).or_default();
+        world.operators.entry(key.clone()).or_default().roles = roles;
         write_budget_of(world, &key, operator.moves);
     }
 }
@@ -149,6 +159,14 @@ pub(super) fn sync_owner(world: &mut WorldState, key: &str) {
     }
     let Some(owner) = world.owners.get(key) else { return };
     let (kind, replicas) = (owner.setup.kind, owner.setup.replicas);
+    if !owner.instances.is_empty() {
+        let missing = owner.instances.iter().filter(|pod| world.store.cluster().pod(&pod.key()).is_none());
+        let names: Vec<Text> = missing.map(|pod| pod.name.clone()).collect();
+        for name in names {
+            create_pod(world, key, Some(&name), None);
+        }
+        return;
+    }
     if let (Some(_), Some(reference)) = (&owner.deployment, &owner.reference) {
         let uid = reference.uid.clone();
         world.store.edit_workload(&uid, |set| set.replicas = replicas);
@@ -251,7 +269,6 @@ fn keep_on_nodes(world: &mut WorldState, key: &str, pods: &[Arc<Pod>]) {
 
 fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Option<Text>) {
     let now = world.now;
-    let gets_role = gets_role(world, key);
     let Some(owner) = world.owners.get_mut(key) else { return };
     let placed = usize::try_from(owner.created).ok().and_then(|number| owner.setup.placed.get(number));
     let node = node.or_else(|| placed.map(|node| Text::from(node.as_str())));
@@ -261,12 +278,15 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
     let drawn = name.is_none();
     let name = name.map_or_else(|| format!("{of}-{:03}", owner.created), ToOwned::to_owned);
     let is_job = owner.setup.kind == OwnerKind::Job;
-    if let Some(model) = owner.model.clone() {
-        let pod = like(&model, &name, world.store.new_uid(&name), now);
-        world.count_step();
-        world.pods.insert(pod.uid.clone(), PodState::new(template, Some(key.to_owned())));
-        return world.store.put_pod(pod);
+    let instance = owner.instances.iter().find(|pod| *pod.name == name);
+    if let Some(model) = instance.or(owner.model.as_ref()) {
+        let mut pod = like(model, &name, world.store.new_uid(&name), now);
+        if instance.is_some() {
+            pod.claims.clone_from(&model.claims);
+        }
+        return add_pod(world, key, pod, template);
     }
+    let template = tied_template(&owner.setup, &template, &name).map_or(template, Arc::new);
     let pod = Pod {
         namespace: owner.setup.namespace.as_str().into(),
         name: name.as_str().into(),
@@ -274,7 +294,7 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         uid: world.store.new_uid(&name),
         created: Some(whole_second(now)),
         generation: 1,
-        labels: if gets_role { with_role(&owner.setup.name) } else { labels(&template.labels) },
+        labels: labels(&template.labels),
         node,
         phase: PodPhase::Pending,
         ready: false,
@@ -297,6 +317,21 @@ fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Optio
         trouble: None,
         unschedulable: None,
     };
+    add_pod(world, key, pod, template);
+}
+
+/// Returns the template for a pod of a StatefulSet that is tied to its node.
+fn tied_template(setup: &WorkloadSetup, template: &Template, name: &str) -> Option<Template> {
+    let (_, ordinal) = name.rsplit_once('-').filter(|_| template.tied)?;
+    let host = setup.placed.get(ordinal.parse::<usize>().ok()?)?;
+    let mut tied = template.clone();
+    tied.labels.push(("host".to_owned(), host.clone()));
+    tied.node_selector = Some(("kubernetes.io/hostname".to_owned(), host.clone()));
+    Some(tied)
+}
+
+fn add_pod(world: &mut WorldState, key: &str, mut pod: Pod, template: Arc<Template>) {
+    pod.labels = with_role(world, key, pod.labels);
     world.count_step();
     world.pods.insert(pod.uid.clone(), PodState::new(template, Some(key.to_owned())));
     world.store.put_pod(pod);
@@ -358,9 +393,4 @@ fn placement(template: &Template) -> Placement {
         apart: template.spread.then_some(siblings).into_iter().collect(),
         ..Placement::default()
     }
-}
-
-/// Returns the labels of a new pod that gets the role.
-fn with_role(name: &str) -> Labels {
-    labels(&[("app".to_owned(), role(name))])
 }

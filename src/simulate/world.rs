@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use super::faults::{self, FaultEvent, ScenarioStep, Update};
 use super::process::Process;
 use super::setup::{BudgetSetup, MaintenanceSetup, NodeSetup, Timing, WorkloadSetup};
-use super::state::{Event, Reuse, WorldState};
+use super::state::{Event, Origin, Reuse, WorldState};
 use super::store::{Store, StoredChange};
 use super::trace::TraceEvent;
 use super::{
@@ -252,6 +252,10 @@ fn pod_changed(world: &mut WorldState, pod: &Arc<Pod>, gone: bool) {
     volumes::pod_changed(world, pod, gone);
     process_start::pod_changed_for_process(world, pod, gone);
     if gone {
+        if world.origin == Origin::Empty && !pod.claims.is_empty() {
+            // A storage operator may wait for this pod.
+            operators::wake_all_operators(world);
+        }
         world.pods.remove(&pod.uid);
         world.assumed.remove(&pod.uid);
         world.room.remove_pod(&pod.uid);

@@ -17,6 +17,7 @@ mod endless;
 mod fuzz;
 mod hooks;
 mod invariants;
+mod kubectl;
 mod maintenance;
 mod operators;
 mod outlook;
@@ -95,6 +96,11 @@ fn main() -> ExitCode {
     }
     if let Some(years) = number("YEARS") {
         let result = year::run(number("SEED").unwrap_or_else(random), years, number("WEEKS").unwrap_or(52));
+        println!("{}", result.as_ref().unwrap_or_else(|failure| failure));
+        return if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+    }
+    if let Some(clusters) = number("BESIDE_KUBECTL") {
+        let result = kubectl::compare(number("SEED").unwrap_or_else(random), clusters);
         println!("{}", result.as_ref().unwrap_or_else(|failure| failure));
         return if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }

@@ -19,7 +19,7 @@ pub fn workload(chance: &mut Chance, number: u64) -> WorkloadSetup {
     let replicas = match moves {
         MoveStrategy::AfterVolumes | MoveStrategy::WhenAsked => 1,
         MoveStrategy::Role | MoveStrategy::Migrates => chance.int(1, 3),
-        MoveStrategy::OneByOne | MoveStrategy::WhenWhole => chance.int(2, 4),
+        MoveStrategy::OneByOne | MoveStrategy::WhenWhole | MoveStrategy::ByHost => chance.int(2, 4),
     };
     let mut workload = WorkloadSetup::deployment("shop", &format!("op-{number}"), replicas);
     workload.kind = match moves {

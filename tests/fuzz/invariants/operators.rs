@@ -83,13 +83,19 @@ impl Operators {
             in_time((cluster, memory), plan, status, node, now)?;
         }
         for eviction in decision.requests.iter().filter_map(|action| action.evicts()) {
-            self.evicts((cluster, memory), plan, eviction)?;
+            self.evicts((cluster, memory), plan, eviction, now)?;
         }
         Ok(())
     }
 
     /// Checks an ordinary eviction while an operator has not reacted.
-    fn evicts(&self, (cluster, memory): (&Cluster, &Memory), plan: &DrainPlan, eviction: &Evict) -> Verdict {
+    fn evicts(
+        &self,
+        (cluster, memory): (&Cluster, &Memory),
+        plan: &DrainPlan,
+        eviction: &Evict,
+        now: Timestamp,
+    ) -> Verdict {
         let uid = plan.metadata.uid.clone().unwrap_or_default();
         let node = cluster.node(&eviction.node).map(|node| node.uid.to_string()).unwrap_or_default();
         let silent = self.silent.get(&(uid, node)).into_iter().flatten();
@@ -98,9 +104,36 @@ impl Operators {
         let claims = |key: &PodKey| cluster.pod(key).is_some_and(|pod| !pod.claims.is_empty());
         let was_asked = |uid: &str| memory.evictions.refusal(uid).is_some_and(|of| of.signals_operator);
         let first = silent.find(|(pod, (uid, ..))| claims(pod) || !was_asked(uid));
-        hold(FIRST, eviction.signals_operator || first.is_none(), || {
+        let may_leave = eviction.signals_operator
+            || is_beside_its_primary(cluster, eviction)
+            || is_last_try(plan, &eviction.node, now);
+        hold(FIRST, may_leave || first.is_none(), || {
             format!("{} is evicted from {}, and {first:?} is as it was", eviction.uid, eviction.node)
         })
+    }
+}
+
+/// Whether the evicted pod is a replica on the node of its primary, whose operator may wait for it.
+fn is_beside_its_primary(cluster: &Cluster, eviction: &Evict) -> bool {
+    let Some(replica) = cluster.pod(&eviction.pod) else { return false };
+    let mut siblings =
+        cluster.pods_on(&eviction.node).filter(|pod| pod.owner == replica.owner && pod.uid != replica.uid);
+    siblings.any(|pod| pod.labels.get("app").is_some_and(|app| app.ends_with("-primary")))
+}
+
+/// Whether no further try follows for the operators of a node. Of an only try, the second half counts.
+fn is_last_try(plan: &DrainPlan, name: &str, now: Timestamp) -> bool {
+    let mut nodes = plan.status.iter().flat_map(|status| &status.nodes);
+    let Some(node) = nodes.find(|node| node.name == name) else { return false };
+    let timeout = plan.spec.node_timeout().value();
+    let patience = plan.spec.operator_timeout().value();
+    match node.times_unanswered {
+        0 => {
+            patience >= timeout
+                && node.started_at.as_ref().is_some_and(|at| now.duration_since(at.0) >= timeout / 2)
+        }
+        1 => patience * 2 >= timeout,
+        _ => true,
     }
 }
 
