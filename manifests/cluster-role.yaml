@@ -46,7 +46,8 @@ rules:
   verbs: [list, watch]
 - apiGroups: [""]
   resources: [services]
-  verbs: [get]
+  # list, watch: only to find the pods behind load balancers. Plans also work without them.
+  verbs: [get, list, watch]
 # Know which Deployments would lose an extra replica at once. Plans also work without this.
 - apiGroups: [autoscaling]
   resources: [horizontalpodautoscalers]

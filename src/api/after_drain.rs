@@ -41,9 +41,9 @@ pub struct AfterDrain {
     /// nvidia.com/gpu. Default: true.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub await_node_pods: Option<bool>,
-    /// How long external load balancers get to remove the empty node before its maintenance begins, such as 30s. The plan sets
-    /// the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the maintenance ends. No
-    /// default.
+    /// How long external load balancers get to remove a node before its maintenance begins, and to add it again afterwards, such as
+    /// 3m. The plan sets the label node.kubernetes.io/exclude-from-external-load-balancers, and removes the label when the
+    /// maintenance ends. Pods of a Service with externalTrafficPolicy: Local are evicted only after this time. No default.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub leave_load_balancers: Option<PlanDuration>,
     /// What to do with the node after its drain and maintenance. This field is required with waitFor: Nothing. Otherwise the

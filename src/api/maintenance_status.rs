@@ -26,6 +26,9 @@ pub struct MaintenanceStatus {
     /// Internal: since when the node is excluded from load balancers (afterDrain.leaveLoadBalancers).
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub excluded_since: Option<Time>,
+    /// Internal: whether the node leaves its load balancers before its pods, which extends timeouts.node.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub excluded_first: bool,
     /// Since when the node is Ready after its reboot, upgrade or release.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub ready_since: Option<Time>,

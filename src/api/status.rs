@@ -363,6 +363,13 @@ pub struct NodeStatus {
 }
 
 impl NodeStatus {
+    /// Returns from when on the work on the empty node could begin, if load balancers get this time to remove the node.
+    pub(crate) fn work_from(&self, leaving: Option<jiff::SignedDuration>) -> Option<jiff::Timestamp> {
+        let drained = self.drained_at.as_ref()?;
+        let excluded = self.maintenance.as_ref().and_then(|course| course.excluded_since.as_ref());
+        Some(super::after(excluded.unwrap_or(drained).0, leaving.unwrap_or_default()).max(drained.0))
+    }
+
     /// Returns the listed waiting pods.
     pub fn waiting(&self) -> impl Iterator<Item = &WaitingPod> {
         self.waiting.iter().map(AsRef::as_ref)

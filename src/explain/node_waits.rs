@@ -84,6 +84,8 @@ pub enum Earlier<'a> {
     Switchovers(&'a [String], Timestamp),
     /// The move of another pod of the same database.
     Replica,
+    /// The removal of the node from the load balancer of this Service, which may take until a time.
+    LoadBalancer(&'a str, Timestamp),
     /// The pod that owns it.
     Owner(&'a Pod),
     /// The pods that may need it.
@@ -103,6 +105,11 @@ pub fn awaits_turn(cluster: &Cluster, pod: &Pod, earlier: Earlier<'_>, outlook: 
             "This replica leaves the node before its primary. No budget selects it, so it waits until the replica before it has moved."
                 .to_owned()
         }
+        Earlier::LoadBalancer(service, until) => format!(
+            "The load balancer of Service {service} sends requests to this pod's node. The pod stays until {}, so that the load \
+             balancer can remove the node first (spec.afterDrain.leaveLoadBalancers).",
+            messages::instant(until)
+        ),
         Earlier::Owner(owner) => format!("This pod belongs to pod {}, which must be gone first.", owner.name),
         Earlier::Users(users) => format!(
             "Storage pods and system-node-critical pods leave last, because other pods may need them. {} must be gone first: {}.",

@@ -309,8 +309,7 @@ pub fn maintenance(plan: &DrainPlan, question: &Question) -> Option<MaintenanceS
         // The simulation adds the waits for load balancers and for the node's pods.
         let course = node.maintenance.as_ref();
         let ended = course.and_then(|course| course.ready_since.as_ref()).or(node.finished_at.as_ref())?;
-        let leaving = plan.spec.leave_load_balancers().unwrap_or_default();
-        let took = ended.0.duration_since(node.drained_at.as_ref()?.0).checked_sub(leaving)?;
+        let took = ended.0.duration_since(node.work_from(plan.spec.leave_load_balancers())?);
         Duration::try_from(took).ok()
     });
     let mut seen: Vec<Duration> = took.collect();

@@ -310,9 +310,8 @@ impl<'a> PlanDraft<'a> {
     }
 
     /// Returns when a node that was started at `since` must be empty. Times without a view of the cluster do not count.
-    pub fn drain_deadline(&self, gaps: &WatchGaps, since: Timestamp) -> Timestamp {
-        let timeout = self.plan.spec.node_timeout().value().saturating_add(gaps.since(since));
-        after(since, timeout)
+    pub fn drain_deadline(&self, gaps: &WatchGaps, since: Timestamp, node: &NodeState) -> Timestamp {
+        after(since, node.drain_time(&self.plan.spec).saturating_add(gaps.since(since)))
     }
 
     /// Returns when the maintenance of a node must be over.

@@ -192,7 +192,7 @@ pub enum NodeChange {
     AnnounceMaintenance { claim: String },
     /// Remove that label. The claim and the order stay, because a tool may have read the label.
     WithdrawLabel,
-    /// Set marks for other programs on a node in maintenance, or store its order. Restores a claim that somebody removed.
+    /// Set marks for other programs on a node in progress, or store its order. Restores a claim that somebody removed.
     AddMarks { claim: String, marks: Vec<Mark> },
     /// Claim and cordon a node that has registered again during its maintenance.
     ClaimAgain { claim: String },

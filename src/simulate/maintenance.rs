@@ -75,9 +75,7 @@ pub(super) fn resume(world: &mut WorldState, status: &NodeStatus, plan: &DrainPl
         world.maintained.insert(node.uid.clone());
     }
     if has_drained_label(&node) && !is_ready {
-        let since = status.drained_at.as_ref().map_or(world.now, |at| at.0);
-        let since =
-            since.saturating_add(plan.spec.leave_load_balancers().unwrap_or_default()).unwrap_or(since);
+        let since = status.work_from(plan.spec.leave_load_balancers()).unwrap_or(world.now);
         begin_work(
             world,
             &node,

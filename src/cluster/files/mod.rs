@@ -27,7 +27,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::wire::DeviceObjects;
-use super::{Cluster, ObjectEvent, ObjectKind, Text, WireObject};
+use super::{Cluster, Intermediaries, LocalLoadBalancer, ObjectEvent, ObjectKind, Text, WireObject};
 use crate::api::DrainPlan;
 use custom_resources::CustomResources;
 pub use documents::yaml_documents;
@@ -47,6 +47,7 @@ pub struct Files {
     cluster: Cluster,
     custom: CustomResources,
     devices: DeviceObjects,
+    load_balancers: Vec<LocalLoadBalancer>,
     notes: Notes,
     /// The file and the uid of each budget, by namespace and name.
     budgets: BTreeMap<(String, String), (String, Option<String>)>,
@@ -125,12 +126,13 @@ impl Files {
     /// Returns the cluster that the files describe.
     #[must_use]
     pub fn finish(self) -> (Cluster, Notes) {
-        let Self { mut cluster, custom, mut devices, notes, .. } = self;
+        let Self { mut cluster, custom, mut devices, load_balancers, notes, .. } = self;
         for kind in ObjectKind::ALL {
             cluster.observe(ObjectEvent::ListCompleted(kind));
         }
         custom.record_scales(&mut cluster);
         cluster.set_devices(devices.count());
+        cluster.set_intermediaries(Intermediaries { load_balancers, ..Intermediaries::default() });
         cluster.mark_owners_incomplete();
         if lacks_nodes(&cluster) {
             cluster.mark_nodes_incomplete();
@@ -159,6 +161,10 @@ impl Files {
             self.notes.plans.push(object.value()?.to_string());
         } else if *api_version == DeviceObjects::API_VERSION && DeviceObjects::KINDS.contains(kind) {
             self.devices.apply(kind, &object.value()?);
+        } else if (*api_version, *kind) == ("v1", "Service")
+            && let Some(balancer) = serde_json::from_str(json).ok().and_then(|it| LocalLoadBalancer::of(&it))
+        {
+            self.load_balancers.push(balancer);
         } else if !self
             .custom
             .add(api_version, kind, json)

@@ -1,4 +1,4 @@
-//! Reads the admission webhooks and the autoscalers. A drain works without them, so a missing permission is no error.
+//! Reads the admission webhooks, the autoscalers and the load balancers. A drain works without them, so a missing permission is no error.
 
 use std::collections::BTreeMap;
 use std::future::ready;
@@ -22,23 +22,28 @@ use tokio_util::sync::CancellationToken;
 use super::call::{REQUEST_TIMEOUT, with_timeout};
 use super::connection::url_path::segment;
 use super::observation::Observation;
-use crate::cluster::{Intermediaries, Operator, Requirement, Selector, Text, Webhook};
+use crate::cluster::{Intermediaries, LocalLoadBalancer, Selector, Text, Webhook};
 
-/// How often the webhooks are read without a change of their configurations: their Services are not watched.
+/// How often the webhooks are read without a change of their configurations, because their Services may have changed.
 const INTERVAL: Duration = Duration::from_mins(1);
 /// How long changes are collected.
 const COALESCE: Duration = Duration::from_millis(50);
 
-/// Reads webhooks and autoscalers once. What cannot be read is left out.
+/// Reads all intermediaries once. What cannot be read is left out.
 pub async fn read(client: &Client) -> Intermediaries {
-    let (api, all) = (Api::<HorizontalPodAutoscaler>::all(client.clone()), ListParams::default());
-    let (webhooks, autoscalers) = tokio::join!(
+    let autoscalers = Api::<HorizontalPodAutoscaler>::all(client.clone());
+    let services = Api::<Service>::all(client.clone());
+    let all = ListParams::default();
+    let (webhooks, autoscalers, services) = tokio::join!(
         with_timeout(REQUEST_TIMEOUT, webhooks(client)),
-        with_timeout(REQUEST_TIMEOUT, api.list(&all))
+        with_timeout(REQUEST_TIMEOUT, autoscalers.list(&all)),
+        with_timeout(REQUEST_TIMEOUT, services.list(&all))
     );
-    let entry = |of: HorizontalPodAutoscaler| Some((target(&of)?, of.name_any().into()));
-    let autoscalers = autoscalers.into_iter().flatten().filter_map(entry).collect();
-    Intermediaries { webhooks: webhooks.unwrap_or_default(), autoscalers }
+    Intermediaries {
+        webhooks: webhooks.unwrap_or_default(),
+        autoscalers: autoscalers.iter().flatten().filter_map(target).collect(),
+        load_balancers: services.iter().flatten().filter_map(LocalLoadBalancer::of).collect(),
+    }
 }
 
 /// Returns the webhooks that see new pods or evictions, one for each Service.
@@ -60,14 +65,7 @@ pub async fn webhooks(client: &Client) -> Result<Vec<Webhook>, kube::Error> {
     for ((namespace, service), name) in services {
         let (Ok(in_path), Ok(service)) = (segment(&namespace), segment(&service)) else { continue };
         let service = Api::<Service>::namespaced(client.clone(), &in_path).get_opt(&service).await?;
-        let labels = service.and_then(|service| service.spec?.selector).unwrap_or_default();
-        let has = |(key, value): (String, String)| Requirement {
-            key: key.into(),
-            operator: Operator::In,
-            values: vec![value.into()],
-        };
-        if !labels.is_empty() {
-            let servers = Selector { requirements: labels.into_iter().map(has).collect() };
+        if let Some(servers) = service.as_ref().and_then(Selector::of_service) {
             webhooks.push(Webhook { name: name.into(), namespace: namespace.into(), servers });
         }
     }
@@ -92,46 +90,59 @@ fn service(
     Some(((service.namespace, service.name), name))
 }
 
-/// Returns the Deployment that an autoscaler scales down, with its namespace.
-fn target(autoscaler: &HorizontalPodAutoscaler) -> Option<(Text, Text)> {
+/// Returns the Deployment that an autoscaler scales down, with its namespace, and the name of the autoscaler.
+fn target(autoscaler: &HorizontalPodAutoscaler) -> Option<((Text, Text), Text)> {
     let spec = &autoscaler.spec;
     let policy =
         spec.behavior.as_ref().and_then(|behavior| behavior.scale_down.as_ref()?.select_policy.as_deref());
     let scales_down = spec.scale_target_ref.kind == "Deployment" && policy != Some("Disabled");
-    scales_down.then(|| {
-        (autoscaler.namespace().unwrap_or_default().into(), spec.scale_target_ref.name.as_str().into())
-    })
+    let deployment =
+        (autoscaler.namespace().unwrap_or_default().into(), spec.scale_target_ref.name.as_str().into());
+    scales_down.then(|| (deployment, autoscaler.name_any().into()))
 }
 
-/// The target and the name of each autoscaler, by its uid.
-#[derive(Default)]
-struct Autoscalers {
-    known: BTreeMap<String, ((Text, Text), Text)>,
-    listed: BTreeMap<String, ((Text, Text), Text)>,
+/// What matters of the objects of one watch, by their uids.
+struct Entries<K, T> {
+    entry: fn(&K) -> Option<T>,
+    known: BTreeMap<String, T>,
+    listed: BTreeMap<String, T>,
+    /// Whether the first list has ended or failed.
+    was_tried: bool,
 }
 
-impl Autoscalers {
-    /// Takes in an event. Returns false if `known` is as before, as after new metrics.
-    fn take_in(&mut self, event: Event<HorizontalPodAutoscaler>) -> bool {
-        let uid = |autoscaler: &HorizontalPodAutoscaler| autoscaler.uid().unwrap_or_default();
-        let entry = |of: &HorizontalPodAutoscaler| Some((target(of)?, Text::from(of.name_any())));
+impl<K: Resource, T: Clone + PartialEq> Entries<K, T> {
+    fn new(entry: fn(&K) -> Option<T>) -> Self {
+        Self { entry, known: BTreeMap::new(), listed: BTreeMap::new(), was_tried: false }
+    }
+
+    /// Takes in an event. Returns false if nothing has changed that matters, as after new metrics of an autoscaler.
+    fn take_in(&mut self, event: kube::runtime::watcher::Result<Event<K>>) -> bool {
         match event {
-            Event::Init => self.listed.clear(),
-            Event::InitApply(autoscaler) => {
-                self.listed.extend(entry(&autoscaler).map(|it| (uid(&autoscaler), it)));
+            Ok(Event::Init) => {
+                self.listed.clear();
+                false
             }
-            Event::InitDone => {
+            Ok(Event::InitApply(object)) => {
+                self.listed.extend(object.uid().zip((self.entry)(&object)));
+                false
+            }
+            Ok(Event::InitDone) => {
                 self.known = std::mem::take(&mut self.listed);
-                return true;
+                self.was_tried = true;
+                true
             }
-            Event::Apply(autoscaler) => {
-                let (before, now) = (self.known.remove(&uid(&autoscaler)), entry(&autoscaler));
-                self.known.extend(now.clone().map(|it| (uid(&autoscaler), it)));
-                return before != now;
+            Ok(Event::Apply(object)) => {
+                let before = self.known.remove(&object.uid().unwrap_or_default());
+                let now = (self.entry)(&object);
+                self.known.extend(object.uid().zip(now.clone()));
+                before != now
             }
-            Event::Delete(autoscaler) => return self.known.remove(&uid(&autoscaler)).is_some(),
+            Ok(Event::Delete(object)) => self.known.remove(&object.uid().unwrap_or_default()).is_some(),
+            Err(_) => {
+                self.was_tried = true;
+                true
+            }
         }
-        false
     }
 }
 
@@ -154,11 +165,14 @@ pub async fn watch(
         events::<ValidatingWebhookConfiguration>(&client).filter_map(|event| ready(event.ok().map(drop)));
     let mut changes = stream::select(mutating, validating);
     let mut scalers = events::<HorizontalPodAutoscaler>(&client);
-    let (mut autoscalers, mut sent) = (Autoscalers::default(), Intermediaries::default());
+    let mut autoscalers = Entries::new(target);
+    let mut services = events::<Service>(&client);
+    let mut load_balancers = Entries::new(LocalLoadBalancer::of);
+    let mut sent = Intermediaries::default();
     let mut reading = tokio::time::interval(INTERVAL);
     reading.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
     let (mut known_webhooks, mut has_failed) = (Vec::new(), false);
-    let (mut webhooks_tried, mut autoscalers_tried) = (false, false);
+    let mut webhooks_tried = false;
     loop {
         tokio::select! {
             () = sender.closed() => return Ok(()),
@@ -167,10 +181,14 @@ pub async fn watch(
                 continue;
             }
             Some(event) = scalers.next() => {
-                if event.is_ok_and(|event| !autoscalers.take_in(event)) {
+                if !autoscalers.take_in(event) {
                     continue;
                 }
-                autoscalers_tried = true;
+            }
+            Some(event) = services.next() => {
+                if !load_balancers.take_in(event) {
+                    continue;
+                }
             }
             _ = reading.tick() => {
                 webhooks_tried = true;
@@ -186,12 +204,13 @@ pub async fn watch(
         let present = Intermediaries {
             webhooks: known_webhooks.clone(),
             autoscalers: autoscalers.known.values().cloned().collect(),
+            load_balancers: load_balancers.known.values().cloned().collect(),
         };
         if present != sent {
             sent = present.clone();
             let _ = sender.send(Observation::Intermediaries(present)).await;
         }
-        if webhooks_tried && autoscalers_tried {
+        if webhooks_tried && autoscalers.was_tried && load_balancers.was_tried {
             were_read.cancel();
         }
     }

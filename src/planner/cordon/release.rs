@@ -120,7 +120,7 @@ impl Work<'_> {
 /// Whether the node reached its own deadline, not that of the plan. Times in a status have whole seconds.
 fn reached_its_deadline(spec: &DrainPlanSpec, state: &NodeState) -> bool {
     let Some((started, finished)) = state.started_at.zip(state.finished_at) else { return true };
-    finished.as_second().saturating_sub(started.as_second()) >= spec.node_timeout().value().as_secs()
+    finished.as_second().saturating_sub(started.as_second()) >= state.drain_time(spec).as_secs()
 }
 
 /// Whether a node can take pods. All its own pods count, because nothing says which of them an earlier maintenance has broken.

@@ -13,6 +13,7 @@ pub mod domain;
 mod earlier_jobs;
 pub mod health;
 pub mod hold;
+mod load_balancers;
 mod other_plans;
 pub mod predictions;
 pub mod replacements;
@@ -94,6 +95,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("shared checks", &[Start], Once(shared_checks::hold)),
     Gate("checks", &[Start], Once(checks::hold)),
     Gate("window", &[Queue, Start], EachNode(|c| window::hold(c.draft, c.ctx))),
+    Gate("load balancers", &[Start], EachNode(|c| load_balancers::hold(c.draft, c.ctx, c.node, c.round.in_progress.len()))),
     Gate("other plans", &[Start], EachNode(|c| c.round.other_plans(c.draft, c.ctx, c.node))),
     Gate("capacity", &[Start], EachNode(|c| c.round.capacity(c.draft, c.ctx, c.node))),
 ]};

@@ -16,7 +16,8 @@ use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::gates::{self, replacements};
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::{
-    accepted_returns, deletions, judge, last_pods, operators, returning_pods, stranded, surge, switchovers,
+    accepted_returns, deletions, judge, last_pods, load_balancers, operators, returning_pods, stranded,
+    surge, switchovers,
 };
 use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
@@ -57,8 +58,13 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     }
     // Absent only if `startedAt` could not be read. Then the time starts now.
     let since = *step.state.started_at.get_or_insert(ctx.now);
-    let drain =
-        Drain { draft, ctx, node, since, deadline: draft.drain_deadline(&ctx.memory.watch_gaps, since) };
+    let drain = Drain {
+        draft,
+        ctx,
+        node,
+        since,
+        deadline: draft.drain_deadline(&ctx.memory.watch_gaps, since, &step.state),
+    };
     ctx.wake(drain.deadline);
     if draft.plan.spec.suspend && ctx.now >= drain.deadline {
         // A suspension is a pause, and no failure.
@@ -125,6 +131,7 @@ impl Drain<'_, '_> {
         step.refilled = returning_pods::refilled(draft, ctx, &node.name, state);
         step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, &mut pods));
         switchovers::update(draft, ctx, node, state, &mut pods);
+        step.requests.extend(load_balancers::hold_back(draft, ctx, node, state, &mut pods));
         last_pods::hold_back(ctx, &draft.policy, &mut pods);
         surge::hold_back_others(draft, ctx, &mut pods);
         if !draft.policy.evicts_others() {
@@ -233,7 +240,7 @@ impl Drain<'_, '_> {
         if let Some(why) = command_end::reason(ctx, since, pods) {
             return Some(Next::Fail(NodeReason::Blocked, why));
         }
-        let timeout = draft.plan.spec.node_timeout().value();
+        let timeout = state.drain_time(&draft.plan.spec);
         let had_its_time =
             !draft.plan.spec.suspend && ctx.now.duration_until(self.deadline) <= grace(timeout);
         if draft.must_stop_for_window() && had_its_time && draft.window.next_cuts_off(timeout) {

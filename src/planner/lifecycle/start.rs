@@ -18,7 +18,7 @@ use crate::planner::gates::round::Round;
 use crate::planner::gates::{self, canary, control_plane, slots, window};
 use crate::planner::order::precedence::Precedence;
 use crate::planner::order::queue::Queue;
-use crate::planner::pods::{deletions, moved_owners, operators, returning_pods, stranded};
+use crate::planner::pods::{deletions, load_balancers, moved_owners, operators, returning_pods, stranded};
 use crate::planner::report::summary;
 use crate::planner::state::node_patch::has_pending_taint;
 use crate::planner::state::plan_state::NodeState;
@@ -218,6 +218,7 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
         draft.state.warn(reason, warning);
     }
     ctx.taken.going_down.extend(draft.plan.spec.has_maintenance().then(|| node.name.clone()));
+    state.maintenance.excluded_first = load_balancers::delay(draft, ctx, node).is_some();
     volumes::begin(&draft.plan.spec, ctx.cluster, node, &mut state);
     operators::begin(draft, ctx, node, &mut state);
     stranded::begin(draft, ctx, node, &mut state);

@@ -219,3 +219,19 @@ pub fn rebooted_again(node: &str) -> String {
         "node {node} has rebooted more than once in one maintenance: check that only one tool reboots it, and that it does not crash"
     )
 }
+
+/// A node that is done still uses the slot.
+pub fn rejoining_load_balancers(until: Timestamp) -> String {
+    format!(
+        "a node that has returned keeps its slot until {}, so that load balancers can add it again (afterDrain.leaveLoadBalancers)",
+        instant(until)
+    )
+}
+
+/// The rest of the window is too short for a node whose pods wait for load balancers.
+pub fn no_time_for_load_balancers(closes: Timestamp, needed: jiff::SignedDuration) -> String {
+    format!(
+        "drains must end at {}, and this one may take {needed:#} (timeouts.node and afterDrain.leaveLoadBalancers)",
+        instant(closes)
+    )
+}

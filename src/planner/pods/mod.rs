@@ -6,6 +6,7 @@ pub mod deletions;
 pub mod evictable_pods;
 pub mod judge;
 pub mod last_pods;
+pub mod load_balancers;
 pub mod moved_owners;
 pub mod moving_pods;
 pub mod operators;

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, SurgedDeployment};
 use crate::planner::messages;
@@ -21,9 +21,10 @@ const POD: usize = 240;
 const RETURNED_POD: usize = 110;
 const UID: usize = 40;
 
-/// Shortens the report if the status is too long. At most `listed_done` nodes that are done are listed.
-pub fn apply(status: &mut DrainPlanStatus, listed_done: usize) {
-    list_names(status, listed_done);
+/// Shortens the report if the status is too long. At most `listed_done` nodes that are done are listed, beside those that may
+/// still be `rejoining` their load balancers.
+pub fn apply(status: &mut DrainPlanStatus, listed_done: usize, rejoining: SignedDuration) {
+    list_names(status, listed_done, rejoining);
     status.budgets.truncate(MAX_BUDGETS);
     // First the remedies go, which the messages repeat. Then shorter messages, then fewer pods: a name says more than a sentence.
     for (message, pods) in [(usize::MAX, 20), (512, 20), (256, 20), (256, 5), (128, 1), (0, 0)] {
@@ -37,8 +38,9 @@ pub fn apply(status: &mut DrainPlanStatus, listed_done: usize) {
 }
 
 /// Replaces nodes beyond the limit by their names.
-fn list_names(status: &mut DrainPlanStatus, listed_done: usize) {
+fn list_names(status: &mut DrainPlanStatus, listed_done: usize, rejoining: SignedDuration) {
     let last = status.nodes.iter().filter_map(drained_and_done_at).max();
+    let last = last.and_then(|at| at.saturating_sub(rejoining).ok());
     status
         .nodes
         .sort_by(|a, b| (Rank::for_space(a, last), &a.name).cmp(&(Rank::for_space(b, last), &b.name)));
@@ -85,9 +87,9 @@ impl Rank {
         }
     }
 
-    /// Decisions read back the canaries, the nodes that are kept out, and for `pace.soak` the node that was done `last`.
+    /// Decisions read back the canaries, the nodes that are kept out, and for `pace.soak` and the slots those that were done from `last` on.
     fn for_space(node: &NodeStatus, last: Option<Timestamp>) -> Self {
-        let is_last = last.is_some() && drained_and_done_at(node) == last;
+        let is_last = last.is_some() && drained_and_done_at(node) >= last;
         let is_kept_out = node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str());
         let is_canary = node.canary.is_some() && node.drained_at.is_some();
         if is_last || is_kept_out || is_canary { Self::Needed } else { Self::of(node) }

@@ -171,7 +171,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     let failing = status.checks.iter().find(|check| !is_checked && check.result != CheckResult::Passing);
     let failing = failing.map(|check| format!("check {}", check.name));
     status.blocked_on = failing.or_else(|| blocked_on(&status));
-    size_limit::apply(&mut status, ctx.settings.listed_done);
+    let rejoining = draft.plan.spec.leave_load_balancers().unwrap_or_default();
+    size_limit::apply(&mut status, ctx.settings.listed_done, rejoining);
     status.pod_counts = Some(counts::pods(draft, &status.nodes));
     if draft.repeats() {
         status.last_run = ended_run(draft, &status).or(status.last_run);
@@ -420,7 +421,7 @@ fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Opti
         _ if state.ended_by(NodeReason::MaintenanceJobFailed) => draft.maintenance_deadline(state),
         _ if state.ended_by(NodeReason::CanaryFailed) => state.finished_at,
         _ if state.deleting_since.is_some() => deletions::deadline(draft, state),
-        _ => state.started_at.map(|since| draft.drain_deadline(&ctx.memory.watch_gaps, since)),
+        _ => state.started_at.map(|since| draft.drain_deadline(&ctx.memory.watch_gaps, since, state)),
     }
 }
 

@@ -20,7 +20,7 @@ pub const FOR_AUTOSCALERS: [Mark; 2] =
     [Mark::Annotation(names::SCALE_DOWN_DISABLED), Mark::Annotation(names::DO_NOT_DISRUPT)];
 /// The last one keeps medik8s away from a node that is not Ready.
 const PROTECTIONS: [Mark; 3] = [FOR_AUTOSCALERS[0], FOR_AUTOSCALERS[1], Mark::Label(names::NO_REMEDIATION)];
-const NO_LOAD_BALANCERS: Mark = Mark::Label(names::NO_LOAD_BALANCERS);
+pub const NO_LOAD_BALANCERS: Mark = Mark::Label(names::NO_LOAD_BALANCERS);
 
 impl Mark {
     /// Returns the key of the label or annotation.

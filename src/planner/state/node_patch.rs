@@ -185,6 +185,10 @@ pub fn add_draining_taints(node: &Node) -> Request {
     request(node, NodeChange::AddDrainingTaints, |patch| patch.add_taints(&TAINTS))
 }
 
+pub fn add_mark(node: &Node, claim: String, mark: Mark) -> Request {
+    request(node, NodeChange::AddMarks { claim, marks: vec![mark] }, |patch| patch.add_marks(&[mark]))
+}
+
 pub fn remove_taints(node: &Node) -> Request {
     let mut patch = Patch::of(node);
     patch.remove_taints();

@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{
@@ -426,6 +426,13 @@ impl NodeState {
             unused_attachments: drain.unused_attachments.clone(),
             ..NodeStatus::default()
         }
+    }
+
+    /// Returns how long its drain may take: `timeouts.node`, and the time in which its pods wait for load balancers.
+    #[must_use]
+    pub fn drain_time(&self, spec: &DrainPlanSpec) -> SignedDuration {
+        let leaving = spec.leave_load_balancers().filter(|_| self.maintenance.excluded_first);
+        spec.node_timeout().value().saturating_add(leaving.unwrap_or_default())
     }
 
     /// Whether the node is Draining or in Maintenance.

@@ -62,6 +62,11 @@ impl WindowState {
         }
     }
 
+    /// Whether the open window has at least this length.
+    pub fn lasts(&self, time: SignedDuration) -> bool {
+        self.open.and_then(length).is_none_or(|length| length >= time)
+    }
+
     /// Whether a drain with this timeout would be cut off by the end of the next window, even if it began at once.
     pub fn next_cuts_off(&self, timeout: SignedDuration) -> bool {
         self.next.and_then(length).is_some_and(|length| length <= timeout)
