@@ -58,7 +58,7 @@ pub fn hold_back(
 }
 
 fn set_waits(ctx: &Context<'_>, pods: &mut EvictablePods, until: Timestamp) {
-    for judged in pods.pods.iter_mut().filter(|judged| judged.is_free()) {
+    for judged in pods.pods.iter_mut().filter(|judged| judged.is_free() || judged.awaits_surge()) {
         let balancer = balancers_of(ctx, &judged.pod).next();
         if let Some(balancer) = balancer {
             let earlier = Earlier::LoadBalancer(&balancer.name, until);

@@ -52,7 +52,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
 
 /// Updates which operators have not reacted, and holds back the other pods until all have.
 ///
-/// Returns the uids of pods that wait for the next status: it has to say first that no operator is awaited any more.
+/// Returns the uids of pods that get no request yet. That is all pods until the status says that no operator is awaited any more.
 pub fn update(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
@@ -74,7 +74,7 @@ pub fn update(
         return pods.pods.iter().map(|judged| judged.pod.uid.clone()).collect();
     }
     hold_back_others(&draft.plan.spec, ctx, node, state, pods);
-    BTreeSet::new()
+    switchovers::not_asked_yet(&draft.plan.spec, ctx, state, pods)
 }
 
 /// Returns when the operators of a node must have reacted.

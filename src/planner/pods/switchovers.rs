@@ -3,10 +3,12 @@
 //! The replicas on the node leave first, because CloudNativePG begins no switchover before that. The other pods stay until a pod on
 //! another node has the role. The operator may be among them, and the database accepts no write until the operator has finished.
 
-use jiff::Timestamp;
+use std::collections::BTreeSet;
+
+use jiff::{SignedDuration, Timestamp};
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
-use crate::api::{Outlook, after};
+use crate::api::{DrainPlanSpec, Outlook, after};
 use crate::budget::{self, DesiredReplicas, desired_replicas};
 use crate::cluster::{BudgetKey, Cluster, Node, Pod, Text};
 use crate::explain::Earlier;
@@ -14,6 +16,9 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::as_stored;
+
+/// How long an operator gets to react to the cordon alone.
+const CORDON_ONLY: SignedDuration = SignedDuration::from_secs(10);
 
 /// Records the budgets of the awaited pods that have a role.
 pub fn begin(cluster: &Cluster, state: &mut NodeState, pods: &EvictablePods) {
@@ -72,6 +77,21 @@ fn has_ended(cluster: &Cluster, node: &Node, name: &str, pods: &EvictablePods) -
 
 fn has_role(cluster: &Cluster, judged: &JudgedPod) -> bool {
     judged.is_moved_by_operator() && budget::role_budget(cluster, &judged.pod).is_some()
+}
+
+/// Returns the uids of the primaries whose eviction is not requested yet. A request that arrives just after the operator has taken
+/// the role away is accepted, and stops the old primary in the middle of the switchover.
+pub fn not_asked_yet(
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    state: &NodeState,
+    pods: &EvictablePods,
+) -> BTreeSet<Text> {
+    let wait = CORDON_ONLY.min(spec.operator_timeout().value() / 2).min(spec.node_timeout().value() / 2);
+    let primaries = pods.pods.iter().filter(|judged| has_role(ctx.cluster, judged));
+    let early =
+        primaries.filter(|_| state.awaited_since.is_some_and(|since| ctx.is_before(after(since, wait))));
+    early.map(|judged| judged.pod.uid.clone()).collect()
 }
 
 /// Returns the pods that share their node and their owner with a primary.
