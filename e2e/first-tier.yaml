@@ -16,6 +16,7 @@ dead node: 84
 budget that has lost an owner: 110
 denial by admission: 134
 operators that move their pods: 150
+operators that replace their budgets: 450
 extra replica: 230
 deletion at the deadline: 240
 pods that tolerate the cordon: 245
@@ -75,6 +76,7 @@ what the last release has stored: 266
 drain command: 182
 doctor: 185
 forecast: 342
+forecast with volumes and a database: 452
 live view: 370
 create and retry: 372
 

@@ -298,6 +298,16 @@
   kind: EditBudget
   case: 157
 
+- row: MultipleBudgets/WillClear
+  when: an operator replaces its budget
+  budgets: [again, web]
+  message: >-
+    An operator is replacing the budget of this pod, so several budgets select it for a moment: shop/again and shop/web.
+  remedy: >-
+    nothing to change: wait until the operator has deleted the old budget
+  kind: Wait
+  unit: it lasts only milliseconds, between two requests of the operator
+
 - row: AwaitingOperator/MayClear
   budgets: [db]
   message: >-
@@ -319,6 +329,18 @@
     -n shop
   kind: Wait
   case: 151
+
+- row: AwaitingOperator/MayClear/single
+  when: a database with one instance
+  budgets: [db-primary]
+  message: >-
+    Budget shop/db-primary (minAvailable 1 of 1) allows no eviction, and Cluster db has only one instance. Its operator
+    cannot switch to another one, so this pod blocks its node, or is down while it moves.
+  remedy: >-
+    add a second instance, or accept the downtime and turn off the budget in the operator's settings (CloudNativePG:
+    spec.enablePDB: false)
+  kind: Other
+  case: 451
 
 - row: AwaitingOperator/MayClear/role
   when: a PDB without an owner selects a pod by its role

@@ -1,9 +1,12 @@
 //! Pods that are moved by their operators, and machines that fail.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{NodePhase, PlanPhase, WaitingPod};
-use harness::operators::{Behavior, Operator, Pool, ROLE};
-use harness::{CaseEnv, Check, Custom, Recorder, Template, Webhook, is_ready, node_of, terminating};
+use harness::operators::{Behavior, HOST, Operator, Pool, ROLE};
+use harness::{
+    CaseEnv, Check, Custom, Recorder, Template, Webhook, is_ready, node_of, owned_by, terminating,
+};
+use k8s_openapi::api::apps::v1::Deployment;
 use k8s_openapi::api::core::v1::{PersistentVolume, PersistentVolumeClaim, Pod};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
 use kube::api::{DeleteParams, Patch, PatchParams, PostParams};
@@ -12,6 +15,7 @@ use serde_json::{Value, json};
 use tokio::sync::watch;
 
 use super::case::{Case, shared};
+use super::new_plans::answers;
 use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
@@ -24,15 +28,17 @@ pub fn cases() -> Vec<Case> {
         shared!(155, uncordons_when_an_operator_never_reacts),
         shared!(156, evict_others_empties_a_failing_machine),
         shared!(157, budgets_never_block_finishing_pods_forever),
+        shared!(450, storage_operator_replaces_its_budget),
+        shared!(451, names_a_single_instance_in_advance),
     ]
 }
 
-const fn kind(group: &'static str, kind: &'static str, plural: &'static str) -> Custom {
+pub const fn kind(group: &'static str, kind: &'static str, plural: &'static str) -> Custom {
     Custom { group, kind, plural, scaled: false }
 }
 
 /// Defines a custom resource and starts an operator for its pods.
-async fn operate(
+pub async fn operate(
     env: &CaseEnv,
     custom: &Custom,
     (name, pods): (&str, usize),
@@ -40,7 +46,7 @@ async fn operate(
     manner: Behavior,
 ) -> Result<Operator> {
     custom.define(env.client()).await?;
-    let owner = custom.create(env.client(), &env.name, name, json!({})).await?;
+    let owner = custom.create(env.client(), &env.name, name, json!({"replicas": pods})).await?;
     let namespace = env.namespace.clone();
     let pool = Pool { namespace, name: name.to_owned(), pods, owner, template, manner };
     let operator = Operator::start(env.client(), pool).await?;
@@ -74,29 +80,107 @@ fn ensure_evictions(env: &CaseEnv, accepted: usize, refused: usize) -> Result<()
     Ok(())
 }
 
+/// Fails if drainplan has published a Warning Event in the namespace.
+async fn ensure_no_warning(env: &CaseEnv) -> Result<()> {
+    let output =
+        r#"--output=jsonpath={range .items[*]}{.reportingComponent} {.reason} {.message}{"\n"}{end}"#;
+    let query = ["get", "events", "-n", &env.name, "--field-selector=type=Warning", output];
+    let events = env.installation.testbed.kubectl(&query).await?;
+    ensure!(!events.lines().any(|line| line.starts_with("drainplan")), "{events}");
+    Ok(())
+}
+
+/// All three instances and the operator's own pod share a node.
 async fn database_operator_switches_the_primary(env: CaseEnv) -> Result<()> {
-    const CLUSTERS: Custom = kind("sql.example.dev", "Cluster", "clusters");
-    let nodes = env.nodes(["a", "b", "c"], 1).await?;
+    const CLUSTERS: Custom = Custom { scaled: true, ..kind("sql.example.dev", "Cluster", "clusters") };
+    let nodes = env.nodes(["a"], 110).await?;
     let template = Template::new().sim("ready-after", "1s");
     let operator = operate(&env, &CLUSTERS, ("db", 3), template, Behavior::SwitchOver).await?;
+    env.namespace.deployment("operator", 1, &Template::new()).await?;
+    env.namespace.all_ready("operator", 1).await?;
     env.namespace.budget_allows("db-primary", 1, 0).await?;
     env.namespace.budget_allows("db", 2, 1).await?;
-    env.nodes(["spare"], 110).await?;
+    let [spare] = env.nodes(["spare"], 110).await?;
 
     let watched = record_pods(&env).await?;
     let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    // Each of three pods is evicted once. A primary refuses the first eviction.
-    ensure_evictions(&env, 3, 3)?;
-    let is = |role: &'static str| move |pod: &Pod| pod.labels().get(ROLE).is_some_and(|of| of == role);
-    ensure!(min_ready(&watched, is("primary")) == 1, "there was no primary for a moment");
-    ensure!(min_ready(&watched, |_| true) == 2, "fewer pods were Ready than the budgets want");
+    ensure!(env.accepted()?.len() == 4, "evictions: {:#?}", env.evictions()?);
+    let promoted = first_event(&watched, |pod| {
+        node_of(pod) == spare && pod.labels().get(ROLE).is_some_and(|role| role == "primary")
+    })?;
+    let stopped = first_event(&watched, |pod| owned_by(pod, "operator") && terminating(pod))?;
+    ensure!(promoted < stopped, "the operator's pod has left before the end of the switchover");
+    ensure!(min_ready(&watched, |pod| owned_by(pod, "db")) == 2, "two instances were down together");
+    ensure_no_warning(&env).await?;
+    operator.stop().await?;
+    CLUSTERS.delete_definition(env.client()).await
+}
+
+/// Returns the number of the first event with such a pod.
+fn first_event(record: &Recorder<Pod>, wanted: impl Fn(&Pod) -> bool) -> Result<usize> {
+    record.with(|record| record.events.iter().position(|seen| wanted(&seen.object))).context("no such event")
+}
+
+async fn names_a_single_instance_in_advance(env: CaseEnv) -> Result<()> {
+    const CLUSTERS: Custom = Custom { scaled: true, ..kind("single.example.dev", "Cluster", "clusters") };
+    let nodes = env.nodes(["a"], 110).await?;
+    claim(&env, "data").await?;
+    let operator =
+        operate(&env, &CLUSTERS, ("db", 1), Template::new().claim("data"), Behavior::SwitchOver).await?;
+    env.namespace.budget_allows("db-primary", 1, 0).await?;
+    env.nodes(["spare"], 110).await?;
+
+    answers(&env, &format!("doctor -n {}", env.name), 3, &["BLOCKS NOW", "enablePDB"]).await?;
+    let mut spec = over(&nodes, "15m", "Uncordon");
+    spec["preflightOnly"] = json!(true);
+    let plan = env.plan("plan", spec).await?;
+    env.shows_and_explains("AwaitingOperator/MayClear/single", &plan, "db-0").await?;
+    answers(&env, &format!("forecast {}", plan.name), 3, &["enablePDB"]).await?;
+
+    plan.change(json!({"preflightOnly": false})).await?;
+    env.node_is_cordoned(&nodes[0]).await?;
+    env.namespace.budgets().delete("db-primary", &DeleteParams::default()).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    operator.stop().await?;
+    CLUSTERS.delete_definition(env.client()).await
+}
+
+/// Each node has two disks, and the first one also a pod that is tied to it.
+async fn storage_operator_replaces_its_budget(env: CaseEnv) -> Result<()> {
+    const CLUSTERS: Custom = kind("disks.example.dev", "Cluster", "clusters");
+    let nodes = env.nodes(["a", "b"], 110).await?;
+    for (number, node) in nodes.iter().chain(&nodes).enumerate() {
+        let labels = json!({"app": "osd", HOST: node, "id": number.to_string()});
+        let pod = json!({"nodeSelector": {"kubernetes.io/hostname": node}, "containers": [{"name": "osd", "image": "osd"}]});
+        let spec = json!({"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": pod}});
+        env.namespace
+            .add::<Deployment>(json!({"metadata": {"name": format!("osd-{number}")}, "spec": spec}))
+            .await?;
+    }
+    env.namespace
+        .deployment("user", 1, &Template::new().only_on(&[&nodes[0]]).sim("terminate-after", "2s"))
+        .await?;
+    env.namespace.all_ready("user", 1).await?;
+    env.namespace.all_ready("osd", 4).await?;
+    let operator = operate(&env, &CLUSTERS, ("osd", 4), Template::new(), Behavior::ByHost).await?;
+    env.namespace.budget_allows("osd", 4, 1).await?;
+
+    let watched = record_pods(&env).await?;
+    let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    let unmounted = watched
+        .with(|record| record.events.iter().position(|seen| seen.deleted && owned_by(&seen.object, "user")));
+    let stopped = first_event(&watched, |pod| owned_by(pod, "osd") && terminating(pod))?;
+    ensure!(unmounted.is_some_and(|at| at < stopped), "a disk has left before its user");
+    ensure!(min_ready(&watched, |pod| owned_by(pod, "osd")) == 2, "disks of both nodes were down together");
+    ensure_no_warning(&env).await?;
     operator.stop().await?;
     CLUSTERS.delete_definition(env.client()).await
 }
 
 /// Creates a claim with a volume that any node can mount.
-async fn claim(env: &CaseEnv, name: &str) -> Result<()> {
+pub async fn claim(env: &CaseEnv, name: &str) -> Result<()> {
     let volume = env.named(name);
     let volumes: Api<PersistentVolume> = Api::all(env.client());
     let common = json!({"accessModes": ["ReadWriteOnce"], "storageClassName": ""});
@@ -109,7 +193,7 @@ async fn claim(env: &CaseEnv, name: &str) -> Result<()> {
     };
     let spec = with(json!({
         "capacity": {"storage": "1Gi"},
-        "hostPath": {"path": "/data"},
+        "csi": {"driver": "disks.example.dev", "volumeHandle": volume},
         "claimRef": {"namespace": env.name, "name": name},
     }));
     let object = json!({"metadata": {"name": volume}, "spec": spec});
@@ -235,7 +319,7 @@ async fn waits_until_storage_is_clean(env: CaseEnv) -> Result<()> {
 }
 
 /// Two budgets never allow an eviction: one has a custom resource as its owner, one selects a role. No operator moves
-/// the pods, so the node is uncordoned with all its pods, and tried again after a change.
+/// the pods, so the node is uncordoned with its other pods, and tried again after a change.
 async fn uncordons_when_an_operator_never_reacts(env: CaseEnv) -> Result<()> {
     const CLUSTERS: Custom = kind("silent.example.dev", "Cluster", "clusters");
     let nodes = env.nodes(["a"], 110).await?;
@@ -266,6 +350,11 @@ async fn uncordons_when_an_operator_never_reacts(env: CaseEnv) -> Result<()> {
     let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
     env.shows_and_explains("AwaitingOperator/MayClear", &plan, "db-0").await?;
     env.shows_and_explains("AwaitingOperator/MayClear/role", &plan, "sql-0").await?;
+    env.namespace
+        .pods_until("sql", "the replica has moved", |pods| {
+            pods.iter().any(|pod| pod.name_any() == "sql-1" && node_of(pod) != a)
+        })
+        .await?;
     plan.times_out_after("operator", env.shows("AwaitingOrder/MayClear/operators", &plan, "web-")).await?;
     let uncordoned = plan.until("uncordons the node", TIMEOUT, |status| match report(status, a) {
         Ok(node) if node.phase == NodePhase::Pending => Check::Found(node.clone()),
@@ -282,7 +371,8 @@ async fn uncordons_when_an_operator_never_reacts(env: CaseEnv) -> Result<()> {
     );
     env.shows("AwaitingOperator/MayClear/timedOut", &plan, "db-0").await?;
     env.node_becomes(a, false, &[]).await?;
-    ensure_evictions(&env, 0, 2)?;
+    // The replica has left the node of its primary.
+    ensure_evictions(&env, 1, 2)?;
 
     for budget in ["db", "sql"] {
         env.namespace.budgets().delete(budget, &DeleteParams::default()).await?;

@@ -23,6 +23,7 @@ pub fn cases() -> Vec<Case> {
         shared!(303, next_run_waits_for_a_node_that_is_not_back),
         shared!(304, autoscalers_are_kept_away_only_during_maintenance),
         shared!(305, node_leaves_load_balancers_before_it_is_handed_over),
+        shared!(453, node_leaves_a_local_load_balancer_before_its_pod),
         shared!(306, budget_over_a_daemon_set_holds),
         shared!(307, others_wait_until_the_canary_has_stayed_well),
         shared!(308, next_node_waits_for_min_ready_seconds),
@@ -178,6 +179,28 @@ async fn node_leaves_load_balancers_before_it_is_handed_over(env: CaseEnv) -> Re
         .duration_since(first_with("exclude-from-external-load-balancers")?);
     ensure!(waited.as_secs() >= 4, "the node was handed over {waited:#} after the label");
     Ok(())
+}
+
+async fn node_leaves_a_local_load_balancer_before_its_pod(env: CaseEnv) -> Result<()> {
+    let service = json!({"metadata": {"name": "public"},
+        "spec": {"type": "LoadBalancer", "externalTrafficPolicy": "Local", "selector": {"app": "ingress"}, "ports": [{"port": 80}]}});
+    env.namespace.add::<k8s_openapi::api::core::v1::Service>(service).await?;
+    let all = env.nodes(["a", "b"], 1).await?;
+    let [a, _] = &all;
+    env.namespace.deployment("ingress", 2, &Template::new()).await?;
+    env.namespace.all_ready("ingress", 2).await?;
+    env.nodes(["spare"], 110).await?;
+    let plan = env
+        .plan("plan", maintaining(&all[..1], "Reboot", &json!({"afterDrain": {"leaveLoadBalancers": "9m"}})))
+        .await?;
+    plan.shows_waiting("its load balancer", TIMEOUT, |_, pod| pod.message.contains("Service public")).await?;
+    env.node_until(a, "only the label for load balancers", |node| marks(node) == [false, false, false, true])
+        .await?;
+    ensure!(env.evictions()?.is_empty(), "evictions: {:#?}", env.evictions()?);
+    plan.change(json!({"afterDrain": {"leaveLoadBalancers": "1s"}})).await?;
+    boot(&env, a).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_until(a, "no mark", |node| marks(node) == [false; 4]).await
 }
 
 async fn budget_over_a_daemon_set_holds(env: CaseEnv) -> Result<()> {

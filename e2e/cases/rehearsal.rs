@@ -4,13 +4,15 @@ use std::fs;
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{NodePhase, PlanPhase, names};
-use harness::{CaseEnv, Check, PlanRun, Template, in_repository};
+use harness::operators::{Behavior, Operator};
+use harness::{CaseEnv, Check, Custom, PlanRun, Template, in_repository};
 use serde_json::{Value, json};
 
 use super::case::{Case, own, shared};
 use super::chat::Chat;
 use super::manual::whole_plans;
 use super::new_plans::answers;
+use super::operators::{claim, kind, operate};
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
@@ -20,10 +22,12 @@ pub fn cases() -> Vec<Case> {
         shared!(442, doctor_renders_the_overlays_of_a_repository),
         shared!(443, a_plan_waits_for_the_replacements_of_another_plan),
         own!(444, explains_a_node_that_somebody_else_drains),
+        own!(452, forecasts_agree_beside_volumes_and_a_database),
     ]
 }
 
-async fn add_ons(env: &CaseEnv) -> Result<[String; 6]> {
+/// Returns six nodes with the add-ons, and the operators, which run until they are dropped.
+async fn add_ons(env: &CaseEnv) -> Result<([String; 6], [Operator; 2])> {
     let (nodes, testbed) = (env.nodes(["a", "b", "c", "d", "e", "f"], 110).await?, &env.installation.testbed);
     testbed.kubectl(&["label", "nodes", "--all", "pool=workers"]).await?;
     testbed
@@ -48,7 +52,68 @@ async fn add_ons(env: &CaseEnv) -> Result<[String; 6]> {
     for (budget, healthy) in [("monitoring", 2), ("alerts", 3), ("secrets", 3), ("mesh", 2)] {
         env.namespace.budget_allows(budget, healthy, 1).await?;
     }
-    Ok(nodes)
+    Ok((nodes, stateful_add_ons(env).await?))
+}
+
+/// Adds a database, and two pods whose volumes the real attach-detach controller attaches.
+async fn stateful_add_ons(env: &CaseEnv) -> Result<[Operator; 2]> {
+    const CLUSTERS: Custom = Custom { scaled: true, ..kind("sql.example.dev", "Cluster", "clusters") };
+    let managed = "volumes.kubernetes.io/controller-managed-attach-detach=true";
+    env.installation.testbed.kubectl(&["annotate", "nodes", "--all", "--overwrite", managed]).await?;
+    let attacher = Operator::attacher(env.client()).await?;
+    for name in ["logs", "registry"] {
+        claim(env, name).await?;
+        env.namespace.stateful_set(name, 1, &Template::new().claim(name)).await?;
+    }
+    let database = operate(env, &CLUSTERS, ("db", 3), Template::new(), Behavior::SwitchOver).await?;
+    env.namespace.budget_allows("db", 2, 1).await?;
+    for name in ["logs", "registry"] {
+        env.namespace.all_ready(name, 1).await?;
+    }
+    let nodes = env.record_nodes().await?;
+    nodes
+        .until("both volumes are attached", TIMEOUT, |record| {
+            let statuses = record.now.values().filter_map(|node| node.status.as_ref());
+            match statuses.filter_map(|status| status.volumes_attached.as_ref()).flatten().count() {
+                2 => Check::Found(()),
+                attached => Check::NotYet(format!("{attached} are attached")),
+            }
+        })
+        .await?;
+    Ok([attacher, database])
+}
+
+/// The plan waits for its window, so all three simulate the same cluster from the same instant.
+async fn forecasts_agree_beside_volumes_and_a_database(env: CaseEnv) -> Result<()> {
+    let (_, _operators) = add_ons(&env).await?;
+    let testbed = &env.installation.testbed;
+    let opens =
+        (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(12)).strftime("0 %H * * *").to_string();
+    let spec = json!({"nodes": {"selector": {"matchLabels": {"pool": "workers"}}}, "pods": {"emptyDir": "Evict"},
+        "windows": [{"schedule": opens, "duration": "8h"}], "afterDrain": {"then": "Uncordon"}});
+    let plan = env.plan("plan", spec).await?;
+    let eta = plan
+        .until("has an ETA", TIMEOUT, |status| match &status.expected_end {
+            Some(end) => Check::Found(end.0),
+            None => Check::NotYet(harness::describe_status(status)),
+        })
+        .await?;
+    let kinds = "pods,pdb,deploy,rs,sts,ds,nodes,namespaces,pv,volumeattachments,drainplans";
+    let dump = testbed.dir().join("dump.json");
+    fs::write(&dump, testbed.kubectl(&["get", kinds, "--all-namespaces", "--output=json"]).await?)?;
+    for source in [String::new(), format!(" --from {}", dump.display())] {
+        let printed =
+            answers(&env, &format!("forecast {} -o json{source}", plan.name), 0, &["AwaitingOperator"])
+                .await?;
+        let answer: Value = serde_json::from_str(&printed)?;
+        let end: jiff::Timestamp = answer["endsAt"].as_str().context("no end")?.parse()?;
+        ensure!(
+            end.duration_since(eta).as_secs().abs() <= 3,
+            "the ETA is {eta}, but forecast{source} says {printed}"
+        );
+        ensure!(!printed.contains("AdmissionDenied"), "{printed}");
+    }
+    Ok(())
 }
 
 fn spec_of_readme(changes: &Value) -> Result<Value> {
@@ -65,7 +130,7 @@ async fn warns(plan: &PlanRun, reasons: &[&str]) -> Result<()> {
 }
 
 async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result<()> {
-    let nodes = add_ons(&env).await?;
+    let (nodes, _operators) = add_ons(&env).await?;
     let (mut chat, _controller) = Chat::with_controller(&env, &["--max-cordoned-nodes", "1"]).await?;
     let opens =
         (jiff::Timestamp::now() + jiff::SignedDuration::from_hours(72)).strftime("0 %H * * %w").to_string();
@@ -115,7 +180,8 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
 }
 
 async fn each_plan_of_the_manual_completes_beside_add_ons(env: CaseEnv) -> Result<()> {
-    let (nodes, testbed) = (add_ons(&env).await?, &env.installation.testbed);
+    let (nodes, _operators) = add_ons(&env).await?;
+    let testbed = &env.installation.testbed;
     // The forecast plays the windows, checks, Jobs and machines.
     let (plans, file) = (whole_plans()?, testbed.dir().join("plan.json"));
     ensure!(plans.len() >= 10, "only {} plans", plans.len());

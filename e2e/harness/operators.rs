@@ -1,13 +1,16 @@
 //! Operators that move their pods themselves when they see a drain, because their budgets never allow an eviction.
 //!
-//! Each behaves like a well-known operator during a drain, by that operator's documentation and public source.
+//! Each behaves like a well-known operator during a drain, by that operator's documentation and public source. Those of
+//! CloudNativePG and Rook follow what the real ones do in `make test-databases` and `make test-neighbours`.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
+use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
+use k8s_openapi::api::storage::v1::VolumeAttachment;
 use kube::api::{DeleteParams, ListParams, Patch, PatchParams, PostParams};
 use kube::{Api, Client, ResourceExt as _};
 use serde_json::{Map, Value, json};
@@ -20,15 +23,19 @@ use super::{Recorder, Template, TestNamespace, cordoned, is_ready, node_of, owne
 pub const ROLE: &str = "role";
 /// The label `app` of pods that use a volume of [`Behavior::ReleaseNode`] without a claim.
 pub const FILE_SERVER: &str = "file-server";
+/// The label with the node that a pod of [`Behavior::ByHost`] is tied to.
+pub const HOST: &str = "host";
+/// How long a database has no primary in a switchover.
+const PROMOTION: Duration = Duration::from_secs(2);
 const PRIMARY: &str = "primary";
 const REPLICA: &str = "replica";
 
 /// How an operator moves its pods.
 pub enum Behavior {
-    /// CloudNativePG: a budget selects the primary. When the primary's node is cordoned, a replica on another node
-    /// becomes the primary.
+    /// CloudNativePG: a budget selects the primary. When the primary's node is cordoned and all replicas are Ready on other nodes,
+    /// the primary loses its role. A replica gets it a moment later. A new pod has no role until it is Ready.
     SwitchOver,
-    /// Zalando's operator: the same with this role for the primary. A StatefulSet owns the pods, and nobody owns the
+    /// Zalando's operator: a pod on another node gets this role when the primary's node is cordoned. A StatefulSet owns the pods, and nobody owns the
     /// budget.
     GiveRole(String),
     /// Longhorn: a budget without an owner selects the only pod on a node. When the node is cordoned and no pod there
@@ -39,7 +46,10 @@ pub enum Behavior {
     Migrate(watch::Receiver<BTreeSet<String>>),
     /// Strimzi with its Drain Cleaner: its webhook denies the eviction. The operator deletes the pods one at a time.
     RollOneByOne(watch::Receiver<BTreeSet<String>>),
-    /// Rook: a budget selects the pods of a Deployment. It allows an eviction only while all pods are Ready and their
+    /// Rook: a budget allows one eviction among pods that are tied to their nodes, and have the label [`HOST`]. While a pod is down,
+    /// budgets for the other hosts replace it, which allow none.
+    ByHost,
+    /// Replicated storage: a budget selects the pods of a Deployment. It allows an eviction only while all pods are Ready and their
     /// data are clean.
     WhenClean(watch::Receiver<bool>),
 }
@@ -71,6 +81,24 @@ impl Operator {
         let nodes = Recorder::<Node>::start(Api::all(client), None).await?;
         pool.write_budgets().await?;
         Ok(Self(tokio::spawn(async move { pool.run(&pods, &nodes).await })))
+    }
+
+    /// Confirms each VolumeAttachment, as the attacher of a CSI driver does, until it is dropped.
+    pub async fn attacher(client: Client) -> Result<Self> {
+        let api = Api::<VolumeAttachment>::all(client);
+        let record = Recorder::start(api.clone(), None).await?;
+        Ok(Self(tokio::spawn(async move {
+            let attached = Patch::Merge(json!({"status": {"attached": true}}));
+            let mut changes = record.changes();
+            loop {
+                changes.borrow_and_update();
+                let names: Vec<String> = record.with(|record| record.now.keys().cloned().collect());
+                for name in names {
+                    allow_code(404, api.patch_status(&name, &PatchParams::default(), &attached).await)?;
+                }
+                changes.changed().await?;
+            }
+        })))
     }
 
     /// Stops the operator. Fails if it had failed before, because its pods would then have stayed for that reason.
@@ -143,14 +171,9 @@ impl Pool {
             let own = all.iter().filter(|pod| owned_by(pod, &self.name)).cloned().collect();
             let now = Now { pods: own, all, cordoned: nodes.with(leaving) };
             match &self.manner {
-                Behavior::SwitchOver => {
-                    for name in self.missing(&now) {
-                        let first = now.pods.is_empty() && name.ends_with("-0");
-                        self.create(&name, &[(ROLE, if first { PRIMARY } else { REPLICA })]).await?;
-                    }
-                    self.switch_over(&now, PRIMARY).await?;
-                }
-                Behavior::GiveRole(primary) => self.switch_over(&now, primary).await?,
+                Behavior::SwitchOver => self.run_database(&now).await?,
+                Behavior::GiveRole(primary) => self.give_role(&now, primary).await?,
+                Behavior::ByHost => self.protect_hosts(&now).await?,
                 Behavior::ReleaseNode(node) => self.release(&now, node).await?,
                 Behavior::Migrate(_) => self.migrate(&now, &wanted).await?,
                 Behavior::RollOneByOne(_) => self.roll(&now, &wanted).await?,
@@ -180,7 +203,7 @@ impl Pool {
             Behavior::ReleaseNode(_) | Behavior::Migrate(_) | Behavior::RollOneByOne(_) => {
                 json!({"minAvailable": self.pods, "selector": all})
             }
-            Behavior::GiveRole(_) => return Ok(()),
+            Behavior::GiveRole(_) | Behavior::ByHost => return Ok(()),
             Behavior::WhenClean(_) => json!({"maxUnavailable": 0, "selector": all}),
         };
         self.write_budget(&self.name, pods, !matches!(self.manner, Behavior::ReleaseNode(_))).await
@@ -199,10 +222,8 @@ impl Pool {
     }
 
     /// Creates a pod. It may exist already, because the list may be out of date.
-    async fn create(&self, name: &str, more: &[(&str, &str)]) -> Result<()> {
-        let mut labels = Map::from_iter([("app".to_owned(), json!(self.name))]);
-        labels.extend(more.iter().map(|(key, value)| ((*key).to_owned(), json!(value))));
-        let pod = self.template.json(&Value::Object(labels), self.namespace.node_labels());
+    async fn create(&self, name: &str) -> Result<()> {
+        let pod = self.template.json(&json!({"app": self.name}), self.namespace.node_labels());
         let mut pod: Pod = serde_json::from_value(pod)?;
         pod.metadata.name = Some(name.to_owned());
         pod.metadata.owner_references = Some(vec![serde_json::from_value(self.owner.clone())?]);
@@ -221,19 +242,72 @@ impl Pool {
         names.filter(|name| now.named(name).is_none()).collect()
     }
 
+    async fn run_database(&self, now: &Now) -> Result<()> {
+        for name in self.missing(now) {
+            self.create(&name).await?;
+        }
+        // The known pods may lack the last changes of roles.
+        let own = ListParams::default().labels(&format!("app={}", self.name));
+        let mut ready = self.namespace.pods().list(&own).await?.items;
+        ready.retain(well);
+        let mut primary = ready.iter().find(|pod| pod.labels().get(ROLE).is_some_and(|role| role == PRIMARY));
+        let successor = ready.iter().find(|pod| !now.is_leaving(pod));
+        if let Some(old) = primary
+            && now.is_leaving(old)
+            && successor.is_some()
+            && ready.iter().filter(|pod| node_of(pod) != node_of(old)).count() + 1 == self.pods
+        {
+            self.patch(&old.name_any(), json!({"labels": {ROLE: "unhealthy"}})).await?;
+            tokio::time::sleep(PROMOTION).await;
+            primary = None;
+        }
+        let Some(primary) = primary.or(successor) else { return Ok(()) };
+        self.patch(&primary.name_any(), json!({"labels": {ROLE: PRIMARY}})).await?;
+        for replica in ready.iter().filter(|pod| pod.uid() != primary.uid()) {
+            self.patch(&replica.name_any(), json!({"labels": {ROLE: REPLICA}})).await?;
+        }
+        Ok(())
+    }
+
+    /// Creates the new budgets before it deletes the old ones, as Rook does.
+    async fn protect_hosts(&self, now: &Now) -> Result<()> {
+        let mut wanted = Map::new();
+        if let Some(down) = now.pods.iter().find(|pod| node_of(pod).is_empty()) {
+            for host in
+                now.pods.iter().map(|pod| &pod.labels()[HOST]).filter(|host| **host != down.labels()[HOST])
+            {
+                let spec = json!({"maxUnavailable": 0, "selector": {"matchLabels": {HOST: host}}});
+                wanted.insert(format!("{}-{host}", self.name), spec);
+            }
+        } else if now.pods.iter().filter(|pod| well(pod)).count() == self.pods {
+            wanted.insert(
+                self.name.clone(),
+                json!({"maxUnavailable": 1, "selector": {"matchLabels": {"app": self.name}}}),
+            );
+        } else {
+            return Ok(());
+        }
+        let present = self.namespace.budgets().list(&ListParams::default()).await?;
+        let present: Vec<String> = present.iter().map(PodDisruptionBudget::name_any).collect();
+        for (name, spec) in wanted.iter().filter(|(name, _)| !present.contains(name)) {
+            self.write_budget(name, spec.clone(), true).await?;
+        }
+        for name in present.iter().filter(|name| name.starts_with(&self.name) && !wanted.contains_key(*name))
+        {
+            self.namespace.budgets().delete(name, &DeleteParams::default()).await?;
+        }
+        Ok(())
+    }
+
     /// Makes one Ready pod the primary, on a node that is not cordoned if there is one.
-    async fn switch_over(&self, now: &Now, primary: &str) -> Result<()> {
+    async fn give_role(&self, now: &Now, primary: &str) -> Result<()> {
         let is_primary = |pod: &&&Arc<Pod>| pod.labels().get(ROLE).is_some_and(|role| role == primary);
         let (leaving, staying): (Vec<_>, Vec<_>) = now.pods.iter().partition(|pod| now.is_leaving(pod));
-        // CloudNativePG moves nothing while a pod is still joining, unless there is no primary.
-        let may_move = !matches!(self.manner, Behavior::SwitchOver)
-            || !leaving.iter().any(|pod| is_primary(&pod))
-            || now.pods.iter().filter(|pod| well(pod)).count() == self.pods;
         if staying.iter().any(|pod| is_primary(&pod)) {
             for old in leaving.iter().filter(is_primary) {
                 self.patch(&old.name_any(), json!({"labels": {ROLE: REPLICA}})).await?;
             }
-        } else if let Some(next) = staying.iter().find(|pod| well(pod)).filter(|_| may_move) {
+        } else if let Some(next) = staying.iter().find(|pod| well(pod)) {
             self.patch(&next.name_any(), json!({"labels": {ROLE: primary}})).await?;
         }
         Ok(())
@@ -252,7 +326,7 @@ impl Pool {
             return Ok(());
         }
         if now.pods.is_empty() {
-            self.create(&format!("{}-0", self.name), &[]).await?;
+            self.create(&format!("{}-0", self.name)).await?;
         }
         if budget.is_none() { self.write_budgets().await } else { Ok(()) }
     }
@@ -262,11 +336,11 @@ impl Pool {
         let leaving = running.iter().find(|pod| asked.contains(&pod.name_any()));
         let next = format!("{}-{}", self.name, now.pods.len());
         match (leaving, running.len()) {
-            (_, 0) => self.create(&next, &[]).await,
+            (_, 0) => self.create(&next).await,
             (Some(_), 1) => {
                 // Protects both pods meanwhile.
                 self.change_budget(json!({"minAvailable": 2})).await?;
-                self.create(&next, &[]).await
+                self.create(&next).await
             }
             (Some(old), 2) if running.iter().all(|pod| well(pod)) => {
                 let finish = json!({"annotations": {"sim.drainplan.dev/complete-after": "1s"}});
@@ -279,7 +353,7 @@ impl Pool {
 
     async fn roll(&self, now: &Now, asked: &BTreeSet<String>) -> Result<()> {
         for name in self.missing(now) {
-            self.create(&name, &[]).await?;
+            self.create(&name).await?;
         }
         // A replacement has the same name as the deleted pod, but runs on another node.
         let next = now.pods.iter().find(|pod| asked.contains(&pod.name_any()) && now.is_leaving(pod));

@@ -1,11 +1,11 @@
 //! Asks `doctor`, a preflight and `forecast`, and then runs the plan. If one of them has said "fine", the plan must complete, or the
-//! answer must have named what it could not check.
+//! answer must have named what it could not check. The real `kubectl drain` then tries each node that the plan could not empty.
 
 use std::process::Command;
 use std::time::Duration;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{DrainPlanStatus, PlanPhase, Reason, WaitingPod, condition};
+use drainplan::api::{DrainPlanStatus, NodeReason, PlanPhase, Reason, WaitingPod, condition};
 use drainplan::explain::NOT_FORESEEN;
 use harness::{Check, PlanRun, describe_status, program};
 use serde_json::{Map, Value, json};
@@ -17,6 +17,14 @@ use super::world::World;
 const TIMEOUT: Duration = Duration::from_mins(5);
 /// The sentence by which `doctor` and a preflight leave the room on the nodes to the forecast.
 const ROOM: &str = "find room";
+/// The reasons for which a plan may keep a pod that kubectl evicts (`docs/blocked-pods.md`).
+const STRICTER: [Reason; 5] = [
+    Reason::Protected,
+    Reason::AwaitingCompletion,
+    Reason::ReturnsToNode,
+    Reason::BudgetShrunk,
+    Reason::BudgetStale,
+];
 
 /// What one of the three has said.
 struct Answer {
@@ -67,7 +75,7 @@ pub async fn check(
         preflight(world, &name, &spec).await?,
         ask(world, "forecast", &["-f", &file.to_string_lossy()]).await?,
     ];
-    let run = PlanRun::create(world.plane.testbed().client(), &name, spec).await?;
+    let run = PlanRun::create(world.plane.testbed().client(), &name, spec.clone()).await?;
     let ends = |status: &DrainPlanStatus| match &status.finished_at {
         Some(_) => Check::Found(status.clone()),
         None => Check::NotYet(describe_status(status)),
@@ -86,14 +94,51 @@ pub async fn check(
             describe_status(&status)
         );
     }
+    run.holds_nothing(TIMEOUT).await?;
+    let emptied = emptied_by_kubectl(world, &spec, &status).await?;
     let said =
         answers.map(|answer| format!("{} {}", answer.by, if answer.is_fine { "fine" } else { "warns" }));
     let reasons: Vec<&str> = stayed.iter().map(|pod| &*pod.reason).collect();
     Ok(format!(
         "{}; the plan {}",
         said.join(", "),
-        if has_completed { "completes".to_owned() } else { format!("fails {reasons:?}") }
+        if has_completed {
+            "completes".to_owned()
+        } else {
+            format!("fails {reasons:?}, and kubectl then empties {emptied:?}")
+        }
     ))
+}
+
+/// Returns the nodes that only `kubectl drain` empties. Fails unless the manual lists the reason why the plan has not.
+async fn emptied_by_kubectl(
+    world: &World<'_>,
+    spec: &Value,
+    status: &DrainPlanStatus,
+) -> Result<Vec<String>> {
+    let testbed = world.plane.testbed();
+    let force = format!("--force={}", spec["pods"]["unmanaged"] == "Evict");
+    let data = format!("--delete-emptydir-data={}", spec["pods"]["emptyDir"] == "Evict");
+    // The gates between nodes are not compared.
+    let reasons = [NodeReason::Blocked, NodeReason::TimedOut].map(NodeReason::as_str);
+    let mut emptied = Vec::new();
+    for node in
+        status.nodes.iter().filter(|node| node.reason.as_deref().is_some_and(|it| reasons.contains(&it)))
+    {
+        let drain = ["drain", &node.name, "--ignore-daemonsets", "--timeout=20s", &force, &data];
+        if testbed.kubectl(&drain).await.is_ok() {
+            let reason = node.waiting().next().and_then(|pod| Reason::parse(&pod.reason));
+            ensure!(
+                reason.is_some_and(|it| STRICTER.contains(&it)),
+                "only kubectl empties {}: {}",
+                node.name,
+                describe_status(status)
+            );
+            emptied.push(node.name.clone());
+        }
+        testbed.kubectl(&["uncordon", &node.name]).await?;
+    }
+    Ok(emptied)
 }
 
 async fn ask(world: &World<'_>, by: &'static str, arguments: &[&str]) -> Result<Answer> {

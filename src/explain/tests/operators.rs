@@ -115,7 +115,18 @@ fn an_operator_moves_the_role_that_a_budget_selects() {
     let all = set().change("web-1", role("primary"));
     assert_eq!(about(all, "role", "primary").reason("web-0"), Some(Reason::BudgetNeverAllows));
     let alone = World::new().stateful_set("web", 1).change("web-0", role("primary"));
-    assert_eq!(about(alone, "role", "primary").reason("web-0"), Some(Reason::BudgetNeverAllows));
+    let alone = about(alone, "role", "primary");
+    assert_eq!(alone.reason("web-0"), Some(Reason::BudgetNeverAllows));
+    // With a volume it is a database, and Zalando's operator moves such a pod.
+    let wait = alone
+        .change("web-0", |pod| pod.claims = Box::new(["data".into()]))
+        .judge("web-0")
+        .wait
+        .expect("it waits");
+    assert!(
+        wait.reason == Reason::AwaitingOperator && wait.message.contains("only one instance"),
+        "{wait:?}"
+    );
 }
 
 /// A custom resource with a scale is a workload like a Deployment.

@@ -12,6 +12,16 @@ fn surging(mut world: World) -> World {
     world
 }
 
+/// Lets one operator own all budgets, which it has just written.
+fn just_written(mut world: World) -> World {
+    let operator = Some(Arc::new(owner("storage.example.dev/v1", "Cluster", "main")));
+    let budgets: Vec<Pdb> = world.cluster.budgets().map(|budget| Pdb::clone(budget)).collect();
+    for budget in budgets {
+        world.cluster.apply_budget(Pdb { operator: operator.clone(), spec_since: Some(NOW), ..budget });
+    }
+    world
+}
+
 /// For each row a world and its waiting pod.
 fn worlds() -> Vec<(&'static str, World, &'static str)> {
     let web = || World::new().deployment("web", 3).budget("web", "maxUnavailable: 1");
@@ -24,6 +34,7 @@ fn worlds() -> Vec<(&'static str, World, &'static str)> {
         ),
         ("BudgetExhausted/MayClear/creating", creating().budget("web", "maxUnavailable: 1"), "web-7d-0"),
         ("AwaitingSurge/MayClear", surging(creating()).budget("web", "minAvailable: 1"), "web-7d-0"),
+        ("MultipleBudgets/WillClear", just_written(web().budget("again", "maxUnavailable: 0")), "web-7d-0"),
         ("Forbidden/MayClear", refused::before_the_authorizer_is_asked(), "web-0"),
         (
             "BudgetSyncFailed/NeverClears/misspelt",

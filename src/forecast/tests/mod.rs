@@ -3,6 +3,7 @@
 mod advice;
 mod room;
 mod selection;
+mod storage;
 
 use serde_json::{Value, json};
 

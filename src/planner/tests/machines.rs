@@ -99,6 +99,26 @@ impl World {
         self.after(10);
     }
 
+    /// Gives a pod a node selector for its present node.
+    pub fn tie(&mut self, name: &str) {
+        let node = self.cluster.pod(&key(name)).unwrap().node.clone().unwrap();
+        self.add_label(&node, "host", &node);
+        let host = Requirement { key: "host".into(), operator: Operator::In, values: vec![node] };
+        let placement =
+            crate::cluster::Placement { labels: Selector { requirements: vec![host] }, ..Default::default() };
+        self.set_pod(name, |pod| pod.placement = Some(Arc::new(placement)));
+    }
+
+    /// Returns the reasons of the Warning Events that the present status has caused.
+    pub fn warning_events(&self) -> Vec<&'static str> {
+        let events = events_between("p", None, self.status("p"));
+        events
+            .iter()
+            .filter(|it| it.severity == crate::planner::Severity::Warning)
+            .map(|it| it.reason)
+            .collect()
+    }
+
     pub fn add_label(&mut self, node: &str, key: &str, value: &str) {
         self.set_node(node, |node| node.labels = node.labels.with(key, Some(value)));
     }

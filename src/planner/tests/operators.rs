@@ -10,7 +10,7 @@ const DENIED: &str = "admission webhook \"vm.example.dev\" denied the request: i
 
 impl World {
     /// A virtual machine with a disk on node a.
-    fn machine(self, name: &str) -> Self {
+    pub(super) fn machine(self, name: &str) -> Self {
         self.operated(name, "a", Box::new(["disk".into()]))
     }
 
@@ -56,7 +56,7 @@ impl World {
     }
 
     /// The operator's webhook has denied the eviction of a pod.
-    fn denied(&mut self, name: &str) {
+    pub(super) fn denied(&mut self, name: &str) {
         let pod = self.cluster.pod(&crate::cluster::PodKey { namespace: "shop".into(), name: name.into() });
         let pod = pod.unwrap().clone();
         let evict = Evict {
@@ -72,13 +72,13 @@ impl World {
         self.answered(&evict, DENIED, false);
     }
 
-    fn steps(&mut self, steps: usize) {
+    pub(super) fn steps(&mut self, steps: usize) {
         for _ in 0..steps {
             self.step();
         }
     }
 
-    fn says(&self, pod: &str) -> (String, Outlook) {
+    pub(super) fn says(&self, pod: &str) -> (String, Outlook) {
         let waiting = self.node_status("p", "a").waiting.iter().find(|of| of.pod == pod);
         let waiting = waiting.unwrap_or_else(|| panic!("{pod} does not wait"));
         (waiting.reason.clone(), waiting.outlook)

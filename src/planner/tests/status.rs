@@ -125,7 +125,7 @@ fn shortens_only_the_report() {
         }
         status.nodes.push(node);
     }
-    crate::planner::report::size_limit::apply(&mut status, 100);
+    crate::planner::report::size_limit::apply(&mut status, 100, SignedDuration::ZERO);
     let size = serde_json::to_string(&status).unwrap().len();
     assert!(size < 512 * 1024, "{size} bytes");
     assert_eq!(status.nodes.iter().filter(|node| node.phase == NodePhase::Draining).count(), 100);

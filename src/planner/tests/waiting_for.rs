@@ -185,7 +185,7 @@ fn the_remedies_leave_a_large_status_first() {
     let node = |name: usize| json!({"name": name.to_string(), "phase": "Draining", "podsLeft": 20, "podsEvicted": 0, "waiting": vec![&pod; 20]});
     let mut status: DrainPlanStatus =
         serde_json::from_value(json!({"nodes": (0..20).map(node).collect::<Vec<_>>()})).unwrap();
-    crate::planner::report::size_limit::apply(&mut status, 100);
+    crate::planner::report::size_limit::apply(&mut status, 100, SignedDuration::ZERO);
     let pods: Vec<_> = status
         .nodes
         .iter()
