@@ -17,7 +17,7 @@ use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{MovedOwner, NodeReason, after};
+use crate::api::{MovedOwner, NodeReason, Then, after};
 use crate::cluster::{Node, Placement, Pod, Startup, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
@@ -238,6 +238,10 @@ pub fn short_owners<'r>(
 fn cordoned_for(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
     let in_progress = draft.state.in_progress().map(|(name, _)| name);
     let claimed = ctx.found.claimed.get(draft.uid()).into_iter().flatten();
+    // The pods of a node that is about to be uncordoned will start again.
+    let uncordons = draft.plan.spec.then() == Some(Then::Uncordon);
+    let claimed =
+        claimed.filter(|name| !uncordons || !draft.state.node(name).is_some_and(|state| state.was_done()));
     let is_kept = |node: &&Arc<Node>| keepers::is_kept_by(node, draft.name());
     let kept = ctx.cluster.marked_nodes().filter(is_kept).map(|node| &node.name);
     in_progress.chain(claimed).chain(kept).cloned().collect()

@@ -61,6 +61,18 @@ fn storage_leaves_last_and_its_operator_may_change_the_budget() {
 }
 
 #[test]
+fn the_next_node_waits_for_the_pods_that_are_tied_to_the_last_one() {
+    let mut world = World::new().node("a").node("b").service("disk", &["a"], None);
+    world.tie("disk-0");
+    let mut world = world.plan("p", &over(&["a", "b"], &json!({"pace": {"awaitReplacements": true}})));
+    world.steps(6);
+    strand(&mut world, "disk-0");
+    world.run(None);
+    assert_eq!(world.node_status("p", "a").phase, NodePhase::Done);
+    assert_eq!(world.status("p").waiting_for.as_ref().unwrap().reason, "AwaitingReplacements");
+}
+
+#[test]
 fn a_preflight_accepts_tied_pods_under_the_budget_of_an_operator() {
     let mut world = ceph().plan("p", &over(&["a"], &json!({"preflightOnly": true})));
     world.run(None);
