@@ -3,7 +3,7 @@
 use std::process::Stdio;
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{CheckResult, DrainPlanStatus, PlanPhase, names};
+use drainplan::api::{CheckResult, DrainPlanStatus, PlanPhase, condition, names};
 use futures::{StreamExt as _, TryStreamExt as _};
 use harness::{CaseEnv, Custom, PlanRun, in_effect, in_repository, program};
 use k8s_openapi::api::admissionregistration::v1::{
@@ -15,13 +15,13 @@ use kube::api::{ApiResource, DeleteParams, DynamicObject, GroupVersionKind, Patc
 use serde_json::{Value, json};
 use tokio::io::AsyncWriteExt as _;
 
-use super::case::{Case, alone, shared, slow};
+use super::case::{Case, alone, own, shared, slow};
 use super::support::{TIMEOUT, over, says};
 
 pub fn cases() -> Vec<Case> {
     vec![
         shared!(360, a_check_on_objects_holds_the_next_node),
-        alone!(361, ready_checks_tell_healthy_from_unhealthy),
+        own!(361, ready_checks_tell_healthy_from_unhealthy),
         alone!(362, a_bad_expression_stops_only_its_check),
         slow!(366, a_check_refuses_ten_thousand_objects),
         shared!(380, an_expression_passes_only_if_the_api_server_agrees),
@@ -150,10 +150,103 @@ fn documents(file: &str) -> Result<Vec<Value>> {
 }
 
 async fn ready_checks_tell_healthy_from_unhealthy(env: CaseEnv) -> Result<()> {
-    let nodes = env.nodes(["a"], 10).await?;
+    let nodes = env.nodes(["a", "b", "c"], 50).await?;
     let projects = ["rook", "longhorn", "cloudnative-pg", "elasticsearch", "strimzi"];
     let all = projects.map(|project| ready_check(&env, &nodes, project));
-    futures::future::try_join_all(all).await.map(drop)
+    futures::future::try_join_all(all).await?;
+
+    create_workloads(&env, &nodes).await?;
+    for file in std::fs::read_dir(in_repository("manifests/checks"))? {
+        passes_its_preflight(&env, &file?.file_name().to_string_lossy()).await?;
+    }
+    Ok(())
+}
+
+/// Applies objects in the namespace of the case. Calls at the same time need different names.
+async fn apply(env: &CaseEnv, name: &str, items: &[Value]) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let file = testbed.dir().join(format!("{name}.json"));
+    std::fs::write(&file, json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())?;
+    testbed.kubectl(&["apply", "-n", &env.namespace.name, "-f", &file.display().to_string()]).await.map(drop)
+}
+
+/// Defines a kind of an operator, with any fields. Only the kind of CloudNativePG has a scale.
+async fn define(env: &CaseEnv, kind: &GroupVersionKind, plural: &str) -> Result<()> {
+    let name = format!("{plural}.{}", kind.group);
+    let schema = json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
+    let mut version = json!({"name": kind.version, "served": true, "storage": true, "schema": schema});
+    if name == "clusters.postgresql.cnpg.io" {
+        version["subresources"] = json!({"scale": {"specReplicasPath": ".spec.instances", "statusReplicasPath": ".status.instances"}});
+    }
+    let definition = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
+        "metadata": {"name": name},
+        "spec": {"group": kind.group, "scope": "Namespaced", "names": {"kind": kind.kind, "plural": plural},
+            "versions": [version]}});
+    apply(env, &name, &[definition]).await?;
+    env.installation.testbed.crds_established().await
+}
+
+/// Creates the objects of `checks/workloads.yaml`, and waits until their pods are Ready.
+async fn create_workloads(env: &CaseEnv, nodes: &[String]) -> Result<()> {
+    define(env, &GroupVersionKind::gvk("longhorn.io", "v1beta2", "InstanceManager"), "instancemanagers")
+        .await?;
+    define(env, &GroupVersionKind::gvk("core.strimzi.io", "v1", "StrimziPodSet"), "strimzipodsets").await?;
+    let mut pods = 0;
+    for document in documents("e2e/cases/checks/workloads.yaml")? {
+        let (template, mut items) = (document.to_string(), Vec::new());
+        let copies = if template.contains("NODE") { nodes.len() } else { 1 };
+        for (node, role) in nodes.iter().zip(["primary", "replica", "replica"]).take(copies) {
+            let mut object: Value =
+                serde_json::from_str(&template.replace("NODE", node).replace("ROLE", role))?;
+            if let Some(owner) = object.pointer_mut("/metadata/ownerReferences/0") {
+                let uid = uid_of(env, owner).await?;
+                owner["uid"] = json!(uid);
+            }
+            let replicas = object.pointer("/spec/replicas").and_then(Value::as_u64);
+            pods += if object["kind"] == "Pod" { 1 } else { usize::try_from(replicas.unwrap_or(0))? };
+            items.push(object);
+        }
+        apply(env, "workloads", &items).await?;
+    }
+    let recorder = harness::Recorder::start(env.namespace.pods(), None).await?;
+    recorder
+        .until(&format!("{pods} pods are Ready"), TIMEOUT, |record| {
+            let ready = record.now.values().filter(|pod| harness::is_ready(pod)).count();
+            if ready == pods {
+                harness::Check::Found(())
+            } else {
+                harness::Check::NotYet(format!("{ready} are Ready"))
+            }
+        })
+        .await
+}
+
+/// Returns the uid of the object that an owner reference names.
+async fn uid_of(env: &CaseEnv, owner: &Value) -> Result<String> {
+    let text = |field: &str| owner[field].as_str().with_context(|| format!("{owner} has no {field}"));
+    let (group, version) = text("apiVersion")?.split_once('/').context("no group")?;
+    let kind = GroupVersionKind::gvk(group, version, text("kind")?);
+    let owners = objects(env, &kind, &ApiResource::from_gvk(&kind).plural);
+    owners.get(text("name")?).await?.metadata.uid.context("no uid")
+}
+
+/// Runs the plan of a file in `manifests/checks`, for the objects named `healthy`. This case has no Prometheus, so queries are left out.
+async fn passes_its_preflight(env: &CaseEnv, file: &str) -> Result<()> {
+    let mut sample = documents(&format!("manifests/checks/{file}"))?.pop().context("no plan")?;
+    let checks = sample["spec"]["checks"].as_array_mut().context("no checks")?;
+    checks.retain(|check| check.get("objects").is_some());
+    for check in checks {
+        check["objects"]["name"] = json!("healthy");
+    }
+    let plan =
+        env.plan(sample["metadata"]["name"].as_str().context("no name")?, sample["spec"].clone()).await?;
+    let passes = |status: &DrainPlanStatus| {
+        status
+            .condition(condition::PREFLIGHT_PASSED)
+            .is_some_and(|found| found.status == "True" && found.message.contains("3 of 3 nodes"))
+    };
+    plan.shows("a preflight that passes", TIMEOUT, passes).await?;
+    plan.delete().await
 }
 
 /// Applies the ClusterRole of a ready check, and evaluates its expression for each object in `checks/`.
@@ -167,18 +260,8 @@ async fn ready_check(env: &CaseEnv, nodes: &[String], project: &str) -> Result<(
         (text(&check["objects"]["apiVersion"])?, text(&role["rules"][0]["resources"][0])?);
     let (group, version) = version.split_once('/').context("no group")?;
     let kind = GroupVersionKind::gvk(group, version, &text(&check["objects"]["kind"])?);
-    let schema = json!({"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}});
-    let definition = json!({"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition",
-        "metadata": {"name": format!("{plural}.{group}")},
-        "spec": {"group": group, "scope": "Namespaced", "names": {"kind": kind.kind, "plural": plural},
-            "versions": [{"name": version, "served": true, "storage": true, "schema": schema}]}});
-    let testbed = &env.installation.testbed;
-    let file = testbed.dir().join(format!("{project}.json"));
-    std::fs::write(&file, format!("{definition}\n{role}"))?;
-    testbed.kubectl(&["apply", "-f", &file.display().to_string()]).await?;
-    testbed
-        .kubectl(&["wait", "--for=condition=Established", "--timeout=2m", &format!("crd/{plural}.{group}")])
-        .await?;
+    apply(env, project, std::slice::from_ref(&role)).await?;
+    define(env, &kind, &plural).await?;
 
     let (mut checks, mut expected) = (Vec::new(), Vec::new());
     for object in documents(&format!("e2e/cases/checks/{project}.yaml"))? {
