@@ -48,7 +48,7 @@ test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot co
 	@$(STAGE) "cases on a real machine" cargo test --locked --test nodes \
 		--config 'target."cfg(unix)".runner = ["e2e/machine/testbed", "run", "$(or $(CARGO_TARGET_DIR),target)/machine"]' -- --machine $(ONLY)
 
-test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter and k9s; needs micromamba. [ONLY="argocd flux karpenter k9s"]
+test-neighbours: testbed build ## Runs drainplan beside the real Argo CD, Flux, Karpenter, k9s and Rook; needs micromamba. [ONLY="argocd flux karpenter k9s rook"]
 	@$(STAGE) "real neighbours" e2e/neighbours/run $(DEBUG) $(ONLY)
 
 test-slow: $(SLOW) ## Runs make test-extended, and the tests that take hours together. For each night.

@@ -30,12 +30,12 @@ from_conda() {
 }
 
 # go_in DIRECTORY ARG…: runs Go in a module, with the flags of e2e/testbed, so that both use the same compiled packages.
-go_in() { env GOWORK=off GOFLAGS='-mod=readonly -trimpath' CGO_ENABLED=0 go -C "$@"; }
+go_in() { env GOWORK=off GOFLAGS='-mod=readonly -trimpath -gcflags=all=-dwarf=false' CGO_ENABLED=0 go -C "$@"; }
 
 # from_go NAME DIRECTORY PACKAGE: builds a package with the go.mod and go.sum in DIRECTORY, once, and adds it to PATH as NAME.
 from_go() {
     local bin
-    bin=$CACHE/$1-$(sha256sum <"$2/go.sum" | cut -c 1-8)
+    bin=$CACHE/$1-$(shopt -s nullglob && cat "$2/go.sum" "$2"/*.go | sha256sum | cut -c 1-8)
     if [[ ! -x $bin/$1 ]]; then
         say "building $1 into $bin"
         go_in "$2" build -ldflags '-s -w' -o "$bin/$1.new" "$3"
