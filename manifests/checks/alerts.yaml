@@ -14,6 +14,10 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
+  pods:
+    # Pods of the Prometheus Operator have emptyDir volumes, and without `storage` the metrics are in one.
+    # In a real plan, Evict deletes the data in the emptyDir volumes of all evicted pods.
+    emptyDir: Evict
   afterDrain:
     then: Uncordon
   checks:

@@ -25,6 +25,10 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
+  pods:
+    # Elasticsearch has emptyDir volumes for logs and temporary files.
+    # In a real plan, Evict deletes the data in the emptyDir volumes of all evicted pods.
+    emptyDir: Evict
   afterDrain:
     then: Uncordon
   checks:

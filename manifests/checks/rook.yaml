@@ -1,6 +1,8 @@
-# Rook: each Ceph cluster reports HEALTH_OK, so no OSD or monitor is down, and no data is degraded.
-# Any warning blocks, also an old crash report or the flag noout. If a Job sets noout, another Job must unset it in `jobs.afterReturn`.
-# The check does not see muted warnings. If Rook's operator is down, the last health stays in the object.
+# Rook: no Ceph cluster reports an error or a warning, so no OSD or monitor is down, and no data is degraded.
+# The warnings AUTH_INSECURE_* pass: they are about old keys and clients, and with Rook's defaults they never end.
+# Warnings that you mute in the CephCluster's `healthCheck.muteHealthWarning` pass too.
+# Any other warning blocks, also an old crash report or the flag noout. If a Job sets noout, another Job must unset it in `jobs.afterReturn`.
+# If Rook's operator is down, the last health stays in the object.
 # Apply this file to see the result, which changes no node. Then copy `checks` into your own plan.
 #   kubectl apply --server-side -f manifests/checks/rook.yaml
 #   kubectl drainplan status check-rook
@@ -25,11 +27,20 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
+  pods:
+    # Rook's operator and Ceph's managers have emptyDir volumes.
+    # In a real plan, Evict deletes the data in the emptyDir volumes of all evicted pods.
+    emptyDir: Evict
   afterDrain:
     then: Uncordon
   checks:
   - name: ceph
     objects: {apiVersion: ceph.rook.io/v1, kind: CephCluster}
-    expression: object.?status.?ceph.?health.orValue('') == 'HEALTH_OK'
+    # `details` also lists the muted warnings.
+    expression: >-
+      object.?status.?ceph.?health.orValue('') == 'HEALTH_OK'
+      || (object.?status.?ceph.?health.orValue('') == 'HEALTH_WARN'
+      && object.status.ceph.details.all(code, code.startsWith('AUTH_INSECURE_')
+      || object.spec.?healthCheck.?muteHealthWarning[?code].?policy.orValue('') == 'mute'))
     # Rook asks Ceph only once a minute.
     for: 5m

@@ -25,6 +25,10 @@ spec:
     selector:
       matchLabels:
         kubernetes.io/os: linux
+  pods:
+    # Each broker has an emptyDir volume for /tmp, and with `ephemeral` storage also for its partitions.
+    # In a real plan, Evict deletes the data in the emptyDir volumes of all evicted pods.
+    emptyDir: Evict
   afterDrain:
     then: Uncordon
   checks:

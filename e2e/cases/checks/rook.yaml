@@ -103,3 +103,72 @@ status:
     lastChecked: "2026-03-07T02:14:00Z"
     details:
       error: {severity: Urgent, message: timed out}
+---
+# Rook's defaults give the CSI driver keys of the old type, because most kernels know no other.
+apiVersion: ceph.rook.io/v1
+kind: CephCluster
+metadata:
+  name: healthy-old-keys
+  generation: 1
+spec:
+  cephVersion: {image: "quay.io/ceph/ceph:v19.2.6"}
+status:
+  phase: Ready
+  ceph:
+    health: HEALTH_WARN
+    details:
+      AUTH_INSECURE_CLIENT_KEY_TYPE: {severity: HEALTH_WARN, message: 4 clients have old keys}
+      AUTH_INSECURE_KEYS_ALLOWED: {severity: HEALTH_WARN, message: old keys are allowed}
+      AUTH_INSECURE_KEYS_CREATABLE: {severity: HEALTH_WARN, message: old keys can be created}
+---
+# Ceph lists a muted warning like any other.
+apiVersion: ceph.rook.io/v1
+kind: CephCluster
+metadata:
+  name: healthy-muted
+  generation: 1
+spec:
+  cephVersion: {image: "quay.io/ceph/ceph:v19.2.6"}
+  healthCheck:
+    muteHealthWarning: {RECENT_CRASH: {policy: mute}}
+status:
+  phase: Ready
+  ceph:
+    health: HEALTH_WARN
+    details:
+      AUTH_INSECURE_KEYS_ALLOWED: {severity: HEALTH_WARN, message: old keys are allowed}
+      RECENT_CRASH: {severity: HEALTH_WARN, message: 1 daemon has crashed}
+---
+# The warnings that pass hide no other warning.
+apiVersion: ceph.rook.io/v1
+kind: CephCluster
+metadata:
+  name: unhealthy-old-keys-and-down
+  generation: 1
+spec:
+  cephVersion: {image: "quay.io/ceph/ceph:v19.2.6"}
+  healthCheck:
+    muteHealthWarning: {RECENT_CRASH: {policy: mute}, MON_DOWN: {policy: unmute}}
+status:
+  phase: Ready
+  ceph:
+    health: HEALTH_WARN
+    details:
+      AUTH_INSECURE_KEYS_ALLOWED: {severity: HEALTH_WARN, message: old keys are allowed}
+      MON_DOWN: {severity: HEALTH_WARN, message: 1 of 3 monitors is down}
+      RECENT_CRASH: {severity: HEALTH_WARN, message: 1 daemon has crashed}
+---
+# An error blocks, whatever its name.
+apiVersion: ceph.rook.io/v1
+kind: CephCluster
+metadata:
+  name: unhealthy-key-error
+  generation: 1
+spec:
+  cephVersion: {image: "quay.io/ceph/ceph:v19.2.6"}
+status:
+  phase: Ready
+  ceph:
+    health: HEALTH_ERR
+    details:
+      AUTH_INSECURE_SERVICE_KEY_TYPE: {severity: HEALTH_ERR, message: 6 daemons have old keys}
