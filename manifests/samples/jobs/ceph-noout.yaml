@@ -11,11 +11,26 @@
 # The plan starts at once, on the nodes with the label pool=storage. It reboots nothing: for that, add jobs.maintenance as in
 # update-and-reboot.yaml. Add the check for Rook from docs/checks.md too, so that Ceph recovers before the next node starts.
 #
+# Give both Jobs the image of your CephCluster, because an older client may not know the type of the key.
+#
 # With managePodBudgets, Rook itself sets noout on a drained failure domain, by default for 30 minutes, and removes the flag from all
 # other failure domains. So these Jobs set the flag on single OSDs, where Rook leaves it alone. If you have set noout on these OSDs
 # yourself, the second Job removes your flag too.
 #
 # No test runs this file. The script and the user's rights were tried against one monitor of Ceph 16, but not with Rook or this image.
+apiVersion: v1
+kind: Service
+metadata:
+  # Rook 1.17 and newer list the monitors in EndpointSlices for this name, but do not create the Service that puts them into DNS.
+  name: rook-ceph-active-mons
+  namespace: rook-ceph
+  # The Job that unsets the flag needs this Service, and other clients of Ceph may use it too. So Flux and Argo CD must not prune it.
+  annotations:
+    kustomize.toolkit.fluxcd.io/prune: disabled
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+spec:
+  clusterIP: None
+---
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -29,7 +44,7 @@ data:
   noout: |
     # Usage: noout set|unset
     set -euo pipefail
-    # Rook 1.17 and newer have this name for the monitors. For older ones, list the addresses of the Services rook-ceph-mon-*.
+    # This is the Service above. Before Rook 1.17, list the addresses of the Services rook-ceph-mon-*.
     monitors=rook-ceph-active-mons.rook-ceph.svc.cluster.local
     # The name of the node in `ceph osd tree`. Rook writes dashes for dots. Portable OSDs on PVCs have no such name.
     host=${NODE_NAME//./-}
