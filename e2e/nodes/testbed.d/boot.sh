@@ -109,7 +109,7 @@ localStorageCapacityIsolation: false
 staticPodPath: $dir/static
 volumePluginDir: /var/lib/flex
 resolvConf: ""
-clusterDNS: [127.0.0.1]
+clusterDNS: [10.200.0.1]
 KUBELET
 }
 
