@@ -1,4 +1,4 @@
-# Nine commands to remember: check, test, test-extended, test-nodes, test-machine, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
+# Ten commands to remember: check, test, test-extended, test-nodes, test-databases, test-machine, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -25,7 +25,7 @@ SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed
 
 # ── Commands: a comment after ## is shown by `make help`
 
-.PHONY: help check test test-extended test-nodes test-machine test-neighbours test-slow bench demo
+.PHONY: help check test test-extended test-nodes test-databases test-machine test-neighbours test-slow bench demo
 help:
 	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
@@ -41,6 +41,9 @@ test-nodes: ## Runs the image, the chart and the reboot component on real kubele
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
 	@$(STAGE) "cases on real nodes" cargo test --locked --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+
+test-databases: database-packages ## Reboots real nodes under CloudNativePG while a client writes; needs root. [ONLY=word CLUSTERS=3]
+	@$(STAGE) "cases with a real database" cargo test --locked --test nodes -- --databases $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot component; needs root. [ONLY=word]
 	@$(STAGE) "QEMU and the guest" e2e/machine/testbed build
@@ -90,7 +93,7 @@ clippy: clippy-quick # Also runs clippy with the features of the shipped program
 	@$(STAGE) "lints of the pure core, without a client" cargo clippy --locked --lib --bin drainplan-lab --no-default-features --features lab -- -D warnings
 	@$(STAGE) "lints of the site's server" clippy-driver --edition 2024 -D warnings --emit metadata --out-dir $(DEBUG) site/serve.rs
 
-scripts-check: # Lints shell and JavaScript files, except those in hack/lint/exempt. Needs shellcheck and Node.js.
+scripts-check: # Lints shell, Go and JavaScript files, except those in hack/lint/exempt. Needs shellcheck, Go and Node.js.
 	@$(STAGE) "lints of scripts" hack/lint/run
 
 deny: # Checks dependencies for duplicates, licenses and sources.
@@ -232,6 +235,15 @@ agreement: testbed # Compares doctor, preflight and forecast with the end of rea
 
 fidelity: testbed build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
 	@$(STAGE) "fidelity" cargo test --locked --test fidelity -- $(ONLY)
+
+.PHONY: database-packages bench-database
+database-packages: # Builds all that test-databases and bench-database install. [PROGRAMS=directory]
+	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
+	@$(STAGE) "CloudNativePG and PostgreSQL" e2e/nodes/databases/build $(or $(CARGO_TARGET_DIR),target)/nodes/packages/databases
+	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
+
+bench-database: database-packages # Compares a database's time without writes under a plan and under kubectl drain; needs root. [CLUSTERS=2]
+	@$(STAGE) "time without writes" cargo test --locked --test nodes -- --bench-database $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 .PHONY: bench-decisions bench-drain bench-fleet bench-scale bench-budgets demo-selfcheck evidence
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.

@@ -59,6 +59,15 @@ impl Cluster {
         Ok(printed.trim().to_owned())
     }
 
+    /// Starts a command that runs until the cluster ends. Its output goes to the log with this name.
+    pub async fn launch(&self, log: &str, command: &str) -> Result<()> {
+        self.sh(&format!("{command} &>>{STATE}/logs/{log}.log &")).await.map(drop)
+    }
+
+    pub async fn apply(&self, object: &Value) -> Result<()> {
+        self.sh(&format!("kubectl apply --filename - <<'JSON'\n{object}\nJSON")).await.map(drop)
+    }
+
     /// Fails unless a script prints this.
     pub async fn prints(&self, script: &str, expected: &str) -> Result<()> {
         let printed = self.sh(script).await?;

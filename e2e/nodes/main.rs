@@ -7,6 +7,7 @@
 
 mod chart;
 mod cluster;
+mod databases;
 mod failures;
 mod forecasts;
 mod installation;
@@ -25,9 +26,10 @@ use std::time::Instant;
 
 use anyhow::{Context as _, Result, ensure};
 use futures::future::LocalBoxFuture;
-use libtest_mimic::{Arguments, Trial};
+use libtest_mimic::{Arguments, Conclusion, Trial};
 
 use cluster::Cluster;
+use databases::bench;
 
 /// Clusters that run at the same time, unless --test-threads says otherwise. Each needs 1.5 GB of memory.
 const CLUSTERS: usize = 3;
@@ -42,7 +44,7 @@ macro_rules! cases {
     };
 }
 
-/// All cases, the longest first.
+/// The cases of `make test-nodes`, the longest first.
 const CASES: &[Case] = cases![
     reboots::a_slow_daemon_set_never_misses_two_pods,
     jobs::a_failed_job_stops_the_plan_and_a_good_one_upgrades_kubelets,
@@ -66,6 +68,17 @@ const CASES: &[Case] = cases![
     isolation::the_cluster_reaches_nothing_outside,
 ];
 
+/// The cases of `make test-databases`, the longest first.
+const WITH_DATABASES: &[Case] = cases![
+    databases::three_weekly_runs_on_attachable_volumes,
+    databases::three_weekly_runs_on_local_volumes,
+    databases::drains_a_primary_beside_its_replica,
+    databases::names_a_single_instance_in_advance,
+];
+
+/// The two sides of `make bench-database`.
+const BENCHMARK: &[Case] = cases![bench::reboots_by_plan, bench::reboots_by_kubectl];
+
 /// The cases of `make test-machine`, in their order. The last one removes the reboot component from the guest.
 const ON_MACHINE: &[Case] = cases![
     machine::weekly_reboots_evict_and_reboot,
@@ -81,16 +94,29 @@ fn main() -> Result<ExitCode> {
     {
         return run_inside(name).map(|()| ExitCode::SUCCESS);
     }
-    if std::env::args().nth(1).as_deref() == Some("--machine") {
-        return run_on_machine(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS);
+    // The flag of a suite takes the place of the program's name.
+    let after_flag = || Arguments::from_iter(std::env::args().skip(1));
+    match std::env::args().nth(1).as_deref() {
+        Some("--machine") => {
+            run_on_machine(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS)
+        }
+        Some("--databases") => Ok(run_all(WITH_DATABASES, after_flag()).exit_code()),
+        Some("--bench-database") => {
+            run_all(BENCHMARK, after_flag()).exit_if_failed();
+            bench::compare(&directory().join("logs")).map(|()| ExitCode::SUCCESS)
+        }
+        _ => Ok(run_all(CASES, Arguments::from_args()).exit_code()),
     }
-    let mut arguments = Arguments::from_args();
+}
+
+/// Runs the cases that the arguments select, each on a new cluster.
+fn run_all(cases: &[Case], mut arguments: Arguments) -> Conclusion {
     arguments.test_threads.get_or_insert(CLUSTERS);
     let trial = |(name, _): &Case| {
         let name = *name;
         Trial::test(name, move || on_new_cluster(name).map_err(|error| format!("{error:#}").into()))
     };
-    Ok(libtest_mimic::run(&arguments, CASES.iter().map(trial).collect()).exit_code())
+    libtest_mimic::run(&arguments, cases.iter().map(trial).collect())
 }
 
 /// Returns the directory with the packages and the logs.
@@ -109,16 +135,18 @@ fn on_new_cluster(name: &str) -> Result<()> {
     testbed.args(["run", "--logs"]).arg(&logs).arg(std::env::current_exe()?).args([INSIDE, name]);
     let output = testbed.stdin(Stdio::null()).output().context("cannot run e2e/nodes/testbed")?;
     let complaint = String::from_utf8_lossy(&output.stderr);
-    ensure!(output.status.success(), "{}\nthe logs are in {}", complaint.trim(), logs.display());
+    let printed = String::from_utf8_lossy(&output.stdout);
+    ensure!(output.status.success(), "{printed}{}\nthe logs are in {}", complaint.trim(), logs.display());
     let after = isolation::machine();
     ensure!(before == after, "the machine has changed from {before:#?} to {after:#?}");
-    print!("{name} took {} s\n{}", began.elapsed().as_secs(), String::from_utf8_lossy(&output.stdout));
+    print!("{name} took {} s\n{printed}", began.elapsed().as_secs());
     Ok(())
 }
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_inside(name: &str) -> Result<()> {
-    let (_, case) = CASES.iter().find(|(known, _)| *known == name).context("no such case")?;
+    let mut cases = CASES.iter().chain(WITH_DATABASES).chain(BENCHMARK);
+    let (_, case) = cases.find(|(known, _)| *known == name).context("no such case")?;
     let cluster = Cluster::connect(directory().join("packages")).await?;
     let result = case(&cluster).await;
     if result.is_err() {

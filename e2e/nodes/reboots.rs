@@ -10,7 +10,7 @@ use serde_json::json;
 use super::cluster::{Cluster, NODES, STATE, TIMEOUT, replaced};
 
 const NAMESPACE: &str = "drainplan-reboot";
-const COMPONENT: &str = "--set components.reboot=true";
+pub const COMPONENT: &str = "--set components.reboot=true";
 /// The command of the testbed that boots a node again.
 pub const RESTART: &str = "restart-this-node";
 const SAMPLE: &str = "manifests/samples/nightly-reboots.yaml";
