@@ -1,4 +1,4 @@
-# The parts of `make test-slow`, side by side, the real neighbours, and each version of Kubernetes that the README calls tested.
+# The parts of `make test-slow`, side by side, the real neighbours, a real database, and each version of Kubernetes that the README calls tested.
 # Seeds are new in each run.
 name: nightly
 on:
@@ -59,6 +59,17 @@ jobs:
       with: {go-version-file: e2e/control-plane/go.mod, cache: false}
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-machine
+
+  databases:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@v6
+    # CloudNativePG needs a later Go than the control plane.
+    - uses: actions/setup-go@v6
+      with: {go-version: "~1.26.4", cache: false}
+    - uses: mamba-org/setup-micromamba@v2.0.5
+    - run: sudo --preserve-env env "PATH=$PATH" make test-databases
 
   neighbours:
     runs-on: ubuntu-24.04
