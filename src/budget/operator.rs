@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::numbers::selected;
-use super::owners::{DesiredReplicas, desired_replicas};
+use super::owners::{DesiredReplicas, desired_replicas, scaled_owner};
 use crate::cluster::{Amount, Cluster, Labels, Operator, OwnerRef, Pdb, Pod, RestartPolicy, Scale, Text};
 
 /// Labels that differ between the pods of one owner and do not mark a role.
@@ -13,6 +13,18 @@ const OWN_LABELS: [&str; 4] = [
     "controller-revision-hash",
     "batch.kubernetes.io/job-completion-index",
 ];
+
+/// Whether an operator probably writes a budget: a custom resource owns it, or the Deployment of its pods. Rook gives the budgets of
+/// its monitors and managers no owner.
+#[must_use]
+pub fn seems_operated(cluster: &Cluster, budget: &Pdb) -> bool {
+    if budget.operator.is_some() {
+        return true;
+    }
+    let owner = selected(cluster, budget).next().and_then(|pod| scaled_owner(cluster, pod));
+    let Some(deployment) = owner.filter(|owner| &*owner.kind == "Deployment") else { return false };
+    cluster.workload(&deployment.uid).and_then(|it| it.owner.as_deref()).is_some_and(OwnerRef::is_custom)
+}
 
 /// Returns the owner whose operator moves the pod when it sees the drain. That is a custom resource that owns the budget or
 /// runs the pod, or the owner of the pod where the budget is about a role.

@@ -11,7 +11,6 @@ use super::workers::Workers;
 use crate::api::NodePhase;
 use crate::budget;
 use crate::cluster::{Amount, BudgetKey, Cluster, Pdb};
-use crate::explain::is_local_storage;
 
 /// How many budgets are tried.
 const MAX_TRIED: usize = 3;
@@ -75,18 +74,14 @@ fn seconds_of(mut times: Vec<(Timestamp, Timestamp)>) -> i64 {
 
 /// Returns the field that gives a budget room for one more eviction, and its trial. The budget still keeps one pod.
 fn looser(question: &Question, budget: &BudgetKey) -> Option<(String, Trial)> {
-    let budget =
-        question.cluster.budget(budget).filter(|budget| !is_of_operator(&question.cluster, budget))?;
+    let budget = question
+        .cluster
+        .budget(budget)
+        .filter(|budget| !budget::seems_operated(&question.cluster, budget))?;
     let unavailable = Unavailable::of(&question.cluster, budget, question.now)?;
     let (change, changed) = (unavailable.allowed < unavailable.pods - 1)
         .then(|| unavailable.allow(budget, unavailable.allowed + 1))?;
     Some((change, Trial::Budget(Box::new(changed))))
-}
-
-/// Whether an operator writes a budget. Rook does not say so on the budget of its monitors.
-fn is_of_operator(cluster: &Cluster, budget: &Pdb) -> bool {
-    let pod = budget::selected(cluster, budget).next();
-    budget.operator.is_some() || pod.is_some_and(|pod| is_local_storage(cluster, pod))
 }
 
 /// How many pods of a budget may be unavailable at once.

@@ -6,7 +6,7 @@ use super::budget_numbers;
 use super::case::Case;
 use super::stale::CHECK_CONTROLLER;
 use crate::api::{Outlook, after};
-use crate::budget::Cause;
+use crate::budget::{Cause, seems_operated};
 use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::facts::budget::{self, BudgetDetails, UnhealthyPods};
 use crate::explain::facts::owners::Owner;
@@ -177,7 +177,7 @@ fn wait(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
         Some(until) => format!("nothing to change: wait until {}", messages::instant(until)),
         None => "nothing to change: wait until the replacements are Ready".to_owned(),
     };
-    if details.budget.operator.is_some() {
+    if seems_operated(case.snapshot.cluster, details.budget) {
         return wait;
     }
     format!("{wait}; to drain faster, let budget {name} allow more evictions at once")

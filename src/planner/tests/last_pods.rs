@@ -61,6 +61,18 @@ fn storage_leaves_last_and_its_operator_may_change_the_budget() {
 }
 
 #[test]
+fn no_remedy_changes_the_unowned_budget_of_an_operators_deployment() {
+    let mut world = ceph().plan("p", &over(&["a"], &json!({})));
+    let created = Some(world.now);
+    world.set_pod("mon-1", |pod| (pod.ready, pod.created) = (false, created));
+    world.report_budgets();
+    world.run(Some("b"));
+    let status = serde_json::to_string(world.status("p")).unwrap();
+    assert!(status.contains("wait until the replacements are Ready"), "{status}");
+    assert!(!status.contains("to drain faster"), "{status}");
+}
+
+#[test]
 fn the_next_node_waits_for_the_pods_that_are_tied_to_the_last_one() {
     let mut world = World::new().node("a").node("b").service("disk", &["a"], None);
     world.tie("disk-0");
