@@ -11,8 +11,8 @@ use harness::{Check, Record, Recorder};
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
 
-use super::Violations;
 use super::postgres::{Database, Role};
+use super::violations::Violations;
 use super::volumes::Volumes;
 use super::weekly::WeeklyPlan;
 use crate::cluster::{Cluster, NODES, STATE, TIMEOUT};

@@ -2,6 +2,7 @@
 
 pub mod bench;
 mod postgres;
+mod violations;
 mod volumes;
 mod weekly;
 mod writer;
@@ -20,30 +21,12 @@ use serde_json::Value;
 use crate::cluster::{Cluster, NODES, STATE, TIMEOUT};
 use crate::reboots::ensure_reboots;
 use postgres::{Database, Role, ensure_operator_stayed};
+use violations::Violations;
 use volumes::Volumes;
 use weekly::WeeklyPlan;
 use writer::Writes;
 
 const READY_CHECK: &str = "manifests/checks/cloudnative-pg.yaml";
-
-/// The violated assertions of a case. A case takes minutes, so it goes on for as long as it can.
-#[derive(Default)]
-struct Violations(Vec<String>);
-
-impl Violations {
-    fn check(&mut self, subject: &str, result: Result<()>) {
-        if let Err(error) = result {
-            self.0.push(format!("- {subject}: {error:#}"));
-        }
-    }
-
-    /// Saves the logs, and fails if an assertion was violated.
-    async fn conclude(mut self, cluster: &Cluster) -> Result<()> {
-        self.check("logs", cluster.sh("e2e/nodes/databases/record save").await.map(drop));
-        ensure!(self.0.is_empty(), "these assertions are violated:\n{}", self.0.join("\n"));
-        Ok(())
-    }
-}
 
 pub async fn drains_a_primary_beside_its_replica(cluster: &Cluster) -> Result<()> {
     let database = Database::install(cluster, 3, Volumes::Attachable).await?;
