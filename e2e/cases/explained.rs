@@ -281,7 +281,9 @@ async fn reports_a_stale_budget(env: CaseEnv) -> Result<()> {
         env.shows("OwnerScalingDown/MayClear/idle", &plan, "web-").await?;
         let told_before = plan.statuses();
         let called_slow = told_before.iter().flat_map(|status| &status.nodes).flat_map(|node| &node.waiting);
-        let early = called_slow.filter(|pod| pod.reason == "BudgetExhausted");
+        // A status can be written before the eviction has its answer. Nothing is stale then.
+        let early = called_slow
+            .filter(|pod| pod.reason == "BudgetExhausted" && !pod.message.contains("(eviction sent)"));
         ensure!(
             early.into_iter().all(|it| it.message.contains(MANAGER)),
             "said to be slow: {told_before:#?}"
