@@ -12,7 +12,8 @@ pub struct VolumeUsers<'a> {
     has_unknown_claim: bool,
     /// The names in `status.volumesInUse`.
     mounted: HashSet<&'a str>,
-    has_unknown_mount: bool,
+    /// Those of them that belong to no attachment with a known volume.
+    unknown_mounts: Vec<&'a str>,
 }
 
 impl<'a> VolumeUsers<'a> {
@@ -27,7 +28,7 @@ impl<'a> VolumeUsers<'a> {
             volumes,
             has_unknown_claim: claims.iter().any(|claim| volumes.of_claim(claim).is_none()),
             claims,
-            has_unknown_mount: mounted.iter().any(|name| !known.contains(*name)),
+            unknown_mounts: mounted.iter().copied().filter(|name| !known.contains(*name)).collect(),
             mounted,
         }
     }
@@ -38,11 +39,12 @@ impl<'a> VolumeUsers<'a> {
         claim.is_some_and(|claim| self.claims.contains(claim))
     }
 
-    /// Whether the kubelet reports the volume in use. A volume without a known ID counts if the kubelet reports any unknown one.
+    /// Whether the kubelet reports the volume in use. A volume without a known ID counts if the kubelet reports an unknown one
+    /// of the same driver.
     pub fn is_mounted(&self, attachment: &VolumeAttachment) -> bool {
         match self.volumes.of_attachment(attachment).and_then(name_for_kubelet) {
             Some(name) => self.mounted.contains(name.as_str()),
-            None => self.has_unknown_mount,
+            None => self.unknown_mounts.iter().any(|name| may_be_of(name, &attachment.attacher)),
         }
     }
 
@@ -56,4 +58,12 @@ impl<'a> VolumeUsers<'a> {
 /// Returns the name of a CSI volume in the status of a node (`csi_plugin.go: GetVolumeName`).
 fn name_for_kubelet(volume: &PersistentVolume) -> Option<String> {
     Some(format!("kubernetes.io/csi/{}^{}", volume.driver.as_ref()?, volume.handle.as_ref()?))
+}
+
+/// Whether a name in the status of a node may be that of a volume of this CSI driver.
+fn may_be_of(name: &str, attacher: &str) -> bool {
+    match name.strip_prefix("kubernetes.io/csi/").and_then(|rest| rest.split_once('^')) {
+        Some((driver, _)) => attacher.is_empty() || driver == attacher,
+        None => true,
+    }
 }

@@ -14,6 +14,8 @@ pub struct VolumeAttachment {
     pub node: Text,
     /// The PersistentVolume; `None` when the volume is described in place.
     pub volume: Option<Text>,
+    /// The CSI driver, or empty if it is not known.
+    pub attacher: Text,
     /// The driver has attached the volume.
     pub attached: bool,
 }

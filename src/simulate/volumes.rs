@@ -52,7 +52,14 @@ pub(super) fn pod_changed(world: &mut WorldState, pod: &Pod, is_gone: bool) {
         } else if attached.is_empty() && volume.as_ref().is_some_and(|name| world.attachable.contains(name)) {
             let name = world.store.new_uid("attachment");
             let uid = name.clone();
-            world.store.attach(VolumeAttachment { name, uid, node: node.clone(), volume, attached: true });
+            world.store.attach(VolumeAttachment {
+                name,
+                uid,
+                node: node.clone(),
+                volume,
+                attacher: "".into(),
+                attached: true,
+            });
         }
     }
 }

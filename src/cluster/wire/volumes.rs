@@ -34,6 +34,8 @@ struct AttachmentSpec {
     #[serde(deserialize_with = "or_default")]
     node_name: SmolStr,
     #[serde(deserialize_with = "or_default")]
+    attacher: SmolStr,
+    #[serde(deserialize_with = "or_default")]
     source: Source,
 }
 
@@ -132,6 +134,7 @@ impl WireVolumeAttachment {
             uid: metadata.uid("VolumeAttachment"),
             node: interner.text(&spec.node_name),
             volume: spec.source.persistent_volume_name.map(|name| interner.text(&name)),
+            attacher: interner.text(&spec.attacher),
             attached: status.attached,
         }
     }

@@ -32,6 +32,7 @@ fn attach(world: &mut World, name: &str, volume: &str, claim: (&str, &str), atta
         uid: name.into(),
         node: "a".into(),
         volume: Some(volume.into()),
+        attacher: "disks".into(),
         attached,
     });
 }
@@ -121,6 +122,7 @@ fn waits_for_an_attachment_with_an_unknown_volume() {
         uid: "csi-1".into(),
         node: "a".into(),
         volume: None,
+        attacher: "disks".into(),
         attached: true,
     });
     mount(&mut world, &["inline"]);
@@ -158,4 +160,14 @@ fn an_attachment_that_comes_into_use_during_the_drain_is_awaited() {
     world.cluster.volumes.detach("csi-1");
     world.run(Some("c"));
     assert_eq!(world.node_status("p", "a").reason.as_deref(), Some("VolumesAttached"));
+}
+
+#[test]
+fn a_mount_of_another_driver_does_not_make_an_attachment_used() {
+    let mut world = World::new().node("a").plan("p", &over(&["a"], &json!({})));
+    attach(&mut world, "csi-2", "pv-gone", ("shop", "gone"), true);
+    world.cluster.volumes.remove("pv-gone");
+    world.set_node("a", |node| node.volumes_in_use = ["kubernetes.io/csi/files^share".into()].into());
+    world.run(None);
+    assert_eq!(world.phase("p"), PlanPhase::Completed);
 }

@@ -239,6 +239,7 @@ fn attach(world: &mut WorldState, node: &str, volume: &str, lasts: Delay) {
         uid: world.store.new_uid(volume),
         node: node.into(),
         volume: Some(volume.into()),
+        attacher: "".into(),
         attached: true,
     };
     world.store.attach(attachment);
