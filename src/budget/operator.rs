@@ -60,6 +60,15 @@ pub fn primary<'a>(cluster: &'a Cluster, budget: &'a Pdb) -> Option<&'a Arc<Pod>
     Some(pod)
 }
 
+/// Returns the pod that a budget protects as the only instance of a database.
+#[must_use]
+pub fn only_instance<'a>(cluster: &'a Cluster, budget: &'a Pdb) -> Option<&'a Arc<Pod>> {
+    if budget.min_available != Some(Amount::Int(1)) || budget.status.disruptions_allowed > 0 {
+        return None;
+    }
+    only(selected(cluster, budget)).filter(|pod| single_instance(cluster, pod).is_some())
+}
+
 /// Whether a budget selects the role `replica`. While one of two replicas is being replaced, only that word tells their budget from
 /// the budget of the primary.
 fn is_for_replicas(budget: &Pdb) -> bool {

@@ -91,7 +91,9 @@ fn nodes_with_primaries(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> HashSet<Tex
     if draft.plan.spec.nodes.selector.is_none() {
         return HashSet::default();
     }
-    let primaries = ctx.cluster.budgets().filter_map(|budget| budget::primary(ctx.cluster, budget));
+    let primaries = ctx.cluster.budgets().filter_map(|budget| {
+        budget::primary(ctx.cluster, budget).or_else(|| budget::only_instance(ctx.cluster, budget))
+    });
     primaries.filter_map(|pod| pod.node.clone()).filter(|node| draft.is_pending(node)).collect()
 }
 

@@ -167,3 +167,10 @@ fn with_a_selector_the_node_of_the_primary_goes_last() {
         assert_eq!(world.in_progress(), [if is_first { "a" } else { "b" }], "{spec}");
     }
 }
+
+#[test]
+fn with_a_selector_the_node_of_a_single_instance_goes_last() {
+    let mut world = database(&["a"]).plan("p", &fleet_plan("Release", &json!({})));
+    world.steps(3);
+    assert_eq!(world.in_progress(), ["b"]);
+}
