@@ -364,6 +364,8 @@ reasons! {
         RebootUnknown,
         /// A volume is attached to a node although no pod uses it, so the plan does not wait until it is detached.
         UnusedAttachment,
+        /// The window is too short to take a node out of its load balancers before their pods are evicted.
+        NoTimeForLoadBalancers,
     }
 }
 

@@ -12,6 +12,7 @@ use crate::planner::draft::PlanDraft;
 use crate::planner::gates::daemon_budgets;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::pods::load_balancers;
 use crate::planner::state::selection::selects;
 use crate::planner::windows::calendar::Calendar;
 
@@ -135,6 +136,9 @@ pub fn of(
     warnings.extend(unmoved.map(|warning| (WarningReason::SingletonEvicted, warning)));
     if let Some(warning) = volumes::warning(&draft.plan.spec, ctx.cluster, node) {
         warnings.push((WarningReason::UnusedAttachment, warning));
+    }
+    if let Some(warning) = load_balancers::warning(draft, ctx, node, pods) {
+        warnings.push((WarningReason::NoTimeForLoadBalancers, warning));
     }
     if ctx.mode.annotates_cordons {
         warnings.extend(of_cordon(draft, node));

@@ -228,6 +228,14 @@ pub fn rejoining_load_balancers(until: Timestamp) -> String {
     )
 }
 
+/// The whole window is too short for pods to wait for their load balancers.
+pub fn window_skips_load_balancers(needed: jiff::SignedDuration) -> String {
+    format!(
+        "the window is shorter than {needed:#} (timeouts.node and afterDrain.leaveLoadBalancers), so pods behind a Service with \
+         externalTrafficPolicy: Local are evicted while they still get requests; use a longer window, or lower timeouts.node"
+    )
+}
+
 /// The rest of the window is too short for a node whose pods wait for load balancers.
 pub fn no_time_for_load_balancers(closes: Timestamp, needed: jiff::SignedDuration) -> String {
     format!(

@@ -11,6 +11,7 @@ use crate::cluster::{LocalLoadBalancer, Node, Pod};
 use crate::explain::Earlier;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
+use crate::planner::messages;
 use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::marks::{self, NO_LOAD_BALANCERS};
@@ -22,15 +23,36 @@ use crate::planner::state::seconds::next_second;
 ///
 /// They do not wait if a load balancer would lose its last target, or if the whole window is too short for that.
 pub fn delay(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<SignedDuration> {
-    let spec = &draft.plan.spec;
-    let time = spec.leave_load_balancers().filter(|_| NO_LOAD_BALANCERS.on(node).is_none())?;
-    let pods = draft.pods.get(&node.name)?;
-    let has_target = pods.to_evict().any(|judged| balancers_of(ctx, &judged.pod).next().is_some());
-    let fits =
-        spec.finishes_after_window() || draft.window.lasts(spec.node_timeout().value().saturating_add(time));
+    wanted_delay(draft, ctx, node, draft.pods.get(&node.name)).filter(|time| fits_window(draft, *time))
+}
+
+/// Returns a sentence if only the length of the window keeps the pods from waiting.
+pub fn warning(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: Option<&EvictablePods>,
+) -> Option<String> {
+    let time = wanted_delay(draft, ctx, node, pods).filter(|time| !fits_window(draft, *time))?;
+    Some(messages::window_skips_load_balancers(draft.plan.spec.node_timeout().value().saturating_add(time)))
+}
+
+fn wanted_delay(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: Option<&EvictablePods>,
+) -> Option<SignedDuration> {
+    let time = draft.plan.spec.leave_load_balancers().filter(|_| NO_LOAD_BALANCERS.on(node).is_none())?;
+    let has_target = pods?.to_evict().any(|judged| balancers_of(ctx, &judged.pod).next().is_some());
     // The label takes the node out of all load balancers, also those of DaemonSet pods.
     let mut balancers = ctx.cluster.pods_on(&node.name).flat_map(|pod| balancers_of(ctx, pod));
-    (has_target && fits && balancers.all(|balancer| has_other_target(ctx, balancer, node))).then_some(time)
+    (has_target && balancers.all(|balancer| has_other_target(ctx, balancer, node))).then_some(time)
+}
+
+fn fits_window(draft: &PlanDraft<'_>, time: SignedDuration) -> bool {
+    let spec = &draft.plan.spec;
+    spec.finishes_after_window() || draft.window.lasts(spec.node_timeout().value().saturating_add(time))
 }
 
 /// Holds back the pods that get requests from a load balancer. Returns the patch that excludes the node, if that is due.

@@ -73,5 +73,7 @@ fn the_window_needs_room_for_the_wait_unless_it_never_has_that() {
         world.wait(late);
         world.steps(6);
         assert_eq!((world.cordoned("a"), is_excluded(&world, "a")), (starts, waits), "{duration} {late}");
+        let warns = world.status("p").warnings.iter().any(|it| it.reason == "NoTimeForLoadBalancers");
+        assert_eq!(warns, starts && !waits, "{duration} {late}");
     }
 }

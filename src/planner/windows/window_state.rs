@@ -62,9 +62,9 @@ impl WindowState {
         }
     }
 
-    /// Whether the open window has at least this length.
+    /// Whether the open window, or else the next, has at least this length.
     pub fn lasts(&self, time: SignedDuration) -> bool {
-        self.open.and_then(length).is_none_or(|length| length >= time)
+        self.open.or(self.next).and_then(length).is_none_or(|length| length >= time)
     }
 
     /// Whether a drain with this timeout would be cut off by the end of the next window, even if it began at once.
