@@ -175,7 +175,7 @@
     The operators that move db-0 and sql-0 have not reacted to the drain yet. The other pods of the node wait for them,
     at most for spec.timeouts.operator.
   remedy: >-
-    nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned. If an operator
+    nothing to change for this pod: wait until the operators have reacted; if one does not, the node is uncordoned. If an operator
     needs the other pods gone first, set spec.pods.whenBlocked: EvictOthers
   kind: Wait
   case: 155

@@ -66,7 +66,7 @@ pub fn awaits_operators(cluster: &Cluster, pod: &Pod, silent: &[&Pod]) -> Wait {
         "The operators that move {names} have not reacted to the drain yet. The other pods of the node wait for them, at most \
          for spec.timeouts.operator."
     );
-    let remedy = "nothing to change: wait until the operators have reacted; if one does not, the node is uncordoned. If an \
+    let remedy = "nothing to change for this pod: wait until the operators have reacted; if one does not, the node is uncordoned. If an \
                   operator needs the other pods gone first, set spec.pods.whenBlocked: EvictOthers";
     wait(
         cluster,

@@ -103,7 +103,7 @@ fn assumed_to_work(course: &Course) -> impl Iterator<Item = NotChecked> {
         (
             Reason::AwaitingOperator,
             "Operators",
-            "operators move pods of this plan; the forecast assumes that they react",
+            "operators move pods of this plan; the forecast assumes that they react, except for a database with one instance",
         ),
         (
             Reason::AwaitingSurge,

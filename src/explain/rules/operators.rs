@@ -93,11 +93,27 @@ fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(Explanation {
         outlook: Outlook::MayClear,
         message: format!(
-            "{} allows no eviction{why}. {how} when it sees the cordon or the eviction request.{answer}",
-            name(details)
+            "{} allows no eviction{why}. {how} when it sees the cordon or the eviction request.{answer}{}",
+            name(details),
+            without_successor(case.snapshot.cluster, case.pod).unwrap_or_default()
         ),
         remedy: wait_for(owner, case.pod),
     })
+}
+
+/// Returns a sentence about a pod with a role that no other pod of its owner can take over.
+fn without_successor(cluster: &Cluster, pod: &Pod) -> Option<String> {
+    budget::role_budget(cluster, pod)?;
+    let pods = cluster.pods_of(&pod.owner.as_ref()?.uid);
+    let others: Vec<_> = pods.filter(|other| other.uid != pod.uid && !other.finished()).collect();
+    if others.is_empty() || others.iter().any(|other| other.ready) {
+        return None;
+    }
+    let states = messages::list(&others, |other| match other.node {
+        Some(_) => format!("{} is not Ready", other.name),
+        None => format!("{} has no node", other.name),
+    });
+    Some(format!(" No other instance can take over now: {states}."))
 }
 
 fn wait_for(owner: Option<&OwnerRef>, pod: &Pod) -> Remedy {

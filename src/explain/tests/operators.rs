@@ -37,6 +37,19 @@ fn an_operator_moves_the_pods_of_its_own_budget() {
     world.change("db-0", |pod| pod.labels = labels(&[("app", "replica")])).goes("db-0");
 }
 
+#[test]
+fn a_primary_names_the_replicas_that_cannot_take_over() {
+    let pending = |pod: &mut Pod| (pod.ready, pod.node) = (false, None);
+    database().change("db-1", |pod| pod.ready = false).change("db-2", pending).waits(
+        "db-0",
+        Reason::AwaitingOperator,
+        Outlook::MayClear,
+        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself \
+         when it sees the cordon or the eviction request. No other instance can take over now: db-1 is not Ready and db-2 has no node.",
+        "wait for the operator of Cluster db; if the pod stays, run kubectl describe cluster.pg.example.dev db -n shop",
+    );
+}
+
 /// No remedy tells people to change a budget that an operator writes.
 #[test]
 fn no_remedy_changes_a_budget_of_an_operator() {
