@@ -16,7 +16,7 @@ use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes};
 use crate::planner::Settings;
 
 /// How to create a complete dump.
-pub(super) const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,nodes,namespaces,pv,volumeattachments,crd -A -o \
+pub(super) const DUMP: &str = "dump all objects with kubectl get pods,pdb,deploy,rs,sts,rc,ds,jobs,nodes,namespaces,pv,volumeattachments,svc,crd -A -o \
      json --show-managed-fields, and the custom resources that own pods";
 
 /// Returns warnings about kinds that the files lack although their objects refer to them. These objects may be deleted, or
