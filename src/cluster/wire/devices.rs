@@ -31,7 +31,7 @@ struct Slice {
     pool: Pool,
     generation: i64,
     node: Text,
-    all_devices: usize,
+    usable_devices: usize,
     /// The name and the kind of each device that one pod takes as a whole.
     devices: Vec<(Text, Text)>,
 }
@@ -142,7 +142,7 @@ impl DeviceObjects {
             drivers
                 .entry(&slice.node)
                 .or_default()
-                .extend(std::iter::repeat_n(&slice.pool.0, slice.all_devices));
+                .extend(std::iter::repeat_n(&slice.pool.0, slice.usable_devices));
         }
         drivers.into_iter().map(|(node, drivers)| (node.clone(), amounts(drivers))).collect()
     }
@@ -151,16 +151,17 @@ impl DeviceObjects {
 impl Slice {
     fn read(object: &Value) -> Self {
         let driver = text(object, "/spec/driver");
-        let whole = list(object, "/spec/devices").iter().filter(|device| {
-            !is_true(device, "/allowMultipleAllocations")
-                && list(device, "/consumesCounters").is_empty()
-                && list(device, "/taints").iter().all(|taint| text(taint, "/effect") == "None")
+        let mut usable: Vec<&Value> = list(object, "/spec/devices").iter().collect();
+        // A driver taints a device that it has lost, and goes on publishing it.
+        usable.retain(|device| list(device, "/taints").iter().all(|taint| text(taint, "/effect") == "None"));
+        let whole = usable.iter().filter(|device| {
+            !is_true(device, "/allowMultipleAllocations") && list(device, "/consumesCounters").is_empty()
         });
         Self {
             pool: (driver.into(), text(object, "/spec/pool/name").into()),
             generation: object.pointer("/spec/pool/generation").and_then(Value::as_i64).unwrap_or(0),
             node: text(object, "/spec/nodeName").into(),
-            all_devices: list(object, "/spec/devices").len(),
+            usable_devices: usable.len(),
             devices: whole.map(|device| (text(device, "/name").into(), kind_of(driver, device))).collect(),
         }
     }
@@ -266,7 +267,8 @@ mod tests {
         json_patch::merge(&mut claim, of_claim);
         objects.apply("ResourceClaim", &claim);
         let devices = objects.count();
-        assert_eq!(devices.published.as_ref().unwrap()["a"].amount("d"), 2000);
+        let is_lost = of_device.pointer("/taints/0/effect").is_some_and(|effect| effect != "None");
+        assert_eq!(devices.published.as_ref().unwrap()["a"].amount("d"), if is_lost { 1000 } else { 2000 });
         objects.delete(&json!({"metadata": {"name": "b1"}}));
         assert_eq!(objects.count().of_pods, devices.of_pods, "while the other node reboots");
         let sum = |amounts: &Resources| amounts.iter().map(|(_, amount)| amount / 1000).sum();
