@@ -264,7 +264,10 @@ fn wanted<'a>(node: &'a Node, plans: &'a [Arc<DrainPlan>]) -> Option<(&'a str, C
         let is_command = claim.expires.is_some();
         let conditions: &[&str] = match plan {
             None if is_command => &[],
+            None if !node.unschedulable && node.annotations.contains_key(names::ORDER) => &[MAINTENANCE],
+            None if !node.unschedulable => &[],
             None => return None,
+            Some(_) if has_drained_label(node) && !node.unschedulable => &[MAINTENANCE],
             Some(_) if has_drained_label(node) => &[DRAINED, MAINTENANCE],
             Some(plan) if node.annotations.contains_key(names::ORDER) || is_returning(node, plan) => {
                 &[MAINTENANCE]
@@ -279,7 +282,8 @@ fn wanted<'a>(node: &'a Node, plans: &'a [Arc<DrainPlan>]) -> Option<(&'a str, C
         let known = plans.iter().find(|of| of.metadata.name.as_deref() == Some(plan));
         // Without a status that says so, only the condition itself is left to tell.
         let is_drained = known.and_then(|plan| is_drained(node, plan));
-        let is_drained = is_drained.unwrap_or_else(|| node.maintenance.contains_key(DRAINED));
+        let is_drained =
+            node.unschedulable && is_drained.unwrap_or_else(|| node.maintenance.contains_key(DRAINED));
         return Some((plan, is_drained.then_some(DRAINED).into_iter().collect()));
     }
     let will_maintain = |plan: &&Arc<DrainPlan>| has_maintenance(plan) && selects(&plan.spec.nodes, node);

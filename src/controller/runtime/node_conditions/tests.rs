@@ -39,6 +39,9 @@ fn conditions_follow_the_phases_of_a_node() {
     assert_eq!(names(&node(&claim), &rehearsal), Some(vec![DRAINING]));
     let mut empty = node(&claim);
     empty.labels = Labels::new([(names::STATE.into(), names::DRAINED.into())]);
+    assert_eq!(names(&empty, &reboot), Some(vec![MAINTENANCE]), "a schedulable node is not drained");
+    assert_eq!(names(&empty, &[]), Some(vec![]), "also if its plan is gone");
+    empty.unschedulable = true;
     assert_eq!(names(&empty, &reboot), Some(vec![DRAINED, MAINTENANCE]));
     assert_eq!(names(&node(&[]), &reboot), Some(vec![]));
 }
@@ -54,7 +57,7 @@ fn a_stale_drained_of_another_program_goes_only_during_a_drain() {
 
 #[test]
 fn a_node_that_stays_cordoned_is_drained_only_if_it_was_emptied() {
-    let kept = node(&[(names::KEPT_CORDONED, "p")]);
+    let kept = Node { unschedulable: true, ..node(&[(names::KEPT_CORDONED, "p")]) };
     let then = json!({"then": "KeepCordoned"});
     let listed = |drained: Value| {
         let mut node = json!({"name": "a", "phase": "Done", "podsLeft": 0, "podsEvicted": 0});
