@@ -2334,8 +2334,8 @@ spec:
                           type: string
                         resumedAt:
                           description: >-
-                            When the maintenance went on after a suspension. timeouts.maintenance counts
-                            from then.
+                            When the maintenance went on after a suspension, or after a time without a
+                            controller. timeouts.maintenance counts from then.
                           format: date-time
                           type: string
                         signalReturned:

@@ -121,7 +121,10 @@ fn the_agent_carries_out_the_order_of_a_released_controller() {
     let step =
         |needs_reboot| agent::next(&node, Some(&plan), &Machine { needs_reboot, boot_id: "first-boot" });
     assert!(matches!(step(true), Step::Record(_)));
-    assert_eq!(step(false), Step::Wait, "that controller would give up a node without the label");
+    assert!(
+        matches!(step(false), Step::Decline(_)),
+        "that controller would give up a node without the label"
+    );
 }
 
 #[test]

@@ -99,28 +99,24 @@ async fn next_run_waits_for_a_node_that_is_not_back(env: CaseEnv) -> Result<()> 
     boot(&env, a).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
     plan.times_out_after("maintenance", says(&plan, &[&format!("{pod} is not Ready")])).await?;
-    says(&plan, &[&format!("node {a} is not back"), &pod, &format!("kubectl uncordon {a}")]).await?;
-
-    let (start, end) = (from_now(1), from_now(4));
-    let changed = plan
-        .change(
-            json!({"timeouts": {"maintenance": "10m"}, "exclusions": [{"start": start, "end": end}, far]}),
-        )
-        .await?;
-    let waits_in_the_next_window = |status: &DrainPlanStatus| {
-        status.observed_generation == changed.metadata.generation
-            && status.next_window.as_ref().is_some_and(|next| next.0 > end)
-            && (status.run, status.stalled_reason()) == (Some(1), Some("NodeNotBack"))
-    };
-    plan.shows("that it waits in the next window", TIMEOUT, waits_in_the_next_window).await?;
+    says(&plan, &["might break the next node", &pod, &format!("kubectl uncordon {a}")]).await?;
     let metric = format!("drainplan_node_not_back{{plan=\"{}\"}} 1", plan.name);
     env.installation.controller.says("/metrics", &metric, TIMEOUT).await?;
-    ensure_order(&plan, &all, &[&[a]])?;
 
-    env.set_cordon(a, false).await?;
+    // The edit begins a new window, in which only the failed node is tried.
+    let exclusions = json!([{"start": from_now(1), "end": from_now(4)}, far]);
+    plan.change(json!({"timeouts": {"maintenance": "10m"}, "exclusions": exclusions})).await?;
     plan.shows("the next run", TIMEOUT, |status| status.run == Some(2)).await?;
-    boot(&env, a).await?;
-    env.node_in_maintenance(b).await?;
+    reboot(&env, "agent", a).await?;
+    says(&plan, &["1 of 2 nodes done"]).await?;
+    let awaits_retried = |status: &DrainPlanStatus| {
+        status
+            .waiting_for
+            .as_ref()
+            .is_some_and(|wait| wait.reason == "AwaitingEarlierNode" && wait.until.is_some())
+    };
+    plan.shows("the end of the ten healthy minutes", TIMEOUT, awaits_retried).await?;
+    env.node_becomes(b, false, &[]).await?;
     plan.delete().await
 }
 

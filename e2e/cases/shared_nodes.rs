@@ -89,8 +89,16 @@ async fn only_a_retry_lifts_a_stop(env: CaseEnv) -> Result<()> {
         .await?;
     boot(&env, a).await?;
     PlanRun::watch(env.client(), &retry).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
-    env.node_becomes(a, false, &[]).await?;
-    env.node_is_cordoned(b).await
+    let marks = format!("{}={},{}", names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT);
+    env.node_becomes(a, false, &[marks]).await?;
+    update
+        .shows("the end of the ten healthy minutes", TIMEOUT, |status| {
+            status
+                .waiting_for
+                .as_ref()
+                .is_some_and(|wait| wait.reason == "AwaitingEarlierNode" && wait.until.is_some())
+        })
+        .await
 }
 
 async fn the_cordon_of_a_command_ends_by_name(env: CaseEnv) -> Result<()> {

@@ -117,7 +117,7 @@ pub fn drainplan_conditions(node: &Node) -> Vec<&str> {
     names
 }
 
-/// Returns the annotations, labels and taints of drainplan on a node, except those that stay: the last results and the sign of the agent.
+/// Returns the annotations, labels and taints of drainplan on a node, except those that stay: the records of past work and the sign of the agent.
 pub fn drainplan_keys(node: &Node) -> Vec<String> {
     let ours = |(key, value): (&String, &String)| {
         key.starts_with(drainplan::api::names::PREFIX).then(|| format!("{key}={value}"))
@@ -127,10 +127,20 @@ pub fn drainplan_keys(node: &Node) -> Vec<String> {
     node.annotations()
         .iter()
         .filter(|(key, _)| {
-            ![drainplan::api::names::LAST_RESULT, drainplan::api::names::REBOOT_AGENT].contains(&key.as_str())
+            ![
+                drainplan::api::names::LAST_RESULT,
+                drainplan::api::names::MAINTENANCE,
+                drainplan::api::names::REBOOT_AGENT,
+            ]
+            .contains(&key.as_str())
         })
         // The details have a time. They count only if they have outlasted their cordon.
         .filter(|(key, _)| *key != drainplan::api::names::CORDON_DETAILS || !cordoned(node))
+        // A failed node keeps autoscalers away.
+        .filter(|(key, _)| {
+            *key != drainplan::api::names::MARKS
+                || !node.annotations().contains_key(drainplan::api::names::LEFT_CORDONED)
+        })
         .filter_map(ours)
         .chain(node.labels().iter().filter_map(ours))
         .chain(taints.map(|taint| format!("{}:{}", taint.key, taint.effect)))

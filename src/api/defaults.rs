@@ -3,9 +3,19 @@
 use jiff::SignedDuration;
 
 use super::{
-    Canary, DrainPlanSpec, DurationOrZero, JobStep, KubeletVersion, NodeOrder, OnNodeTimeout, OnWindowEnd,
-    PlanDuration, PodPolicy, Reboot, Repeat, Then, WaitFor, WhenCordoned,
+    Canary, DrainPlan, DrainPlanSpec, DurationOrZero, JobStep, KubeletVersion, NodeOrder, OnNodeTimeout,
+    OnWindowEnd, PlanDuration, PodPolicy, Reboot, Repeat, Then, WaitFor, WhenCordoned, names,
 };
+
+impl DrainPlan {
+    /// Whether a node is done without a reboot if its machine needs none. A retry has that from its original, by an annotation.
+    #[must_use]
+    pub fn reboots_if_required(&self) -> bool {
+        let annotation = self.metadata.annotations.as_ref().and_then(|all| all.get(names::IF_REQUIRED));
+        self.spec.reboots_if_required()
+            || (annotation.is_some_and(|value| value == "true") && self.spec.leaves_reboot_to_machine())
+    }
+}
 
 impl DrainPlanSpec {
     /// The most nodes that a plan has in progress. Its status has no room for more.
@@ -245,8 +255,39 @@ impl DrainPlanSpec {
     /// Whether a node is back only with its DaemonSet pods and static pods.
     #[must_use]
     pub fn awaits_node_pods(&self) -> bool {
-        let written = self.after_drain.as_ref().and_then(|after_drain| after_drain.await_node_pods);
-        written.unwrap_or(true) && self.expects_return()
+        !self.ignores_node_pods() && self.expects_return()
+    }
+
+    /// Whether the plan says that pods and devices do not count for the health of a node.
+    #[must_use]
+    pub fn ignores_node_pods(&self) -> bool {
+        self.after_drain.as_ref().is_some_and(|after| after.await_node_pods == Some(false))
+    }
+
+    /// Whether the plan uncordons a node after its Job, without waiting for a reboot.
+    #[must_use]
+    pub fn may_miss_reboot(&self) -> bool {
+        self.job(JobStep::Maintenance).is_some()
+            && self.wait_for() != WaitFor::Reboot
+            && self.then() == Some(Then::Uncordon)
+    }
+
+    /// Whether the plan only has the reboot component reboot the nodes that it has labelled.
+    #[must_use]
+    pub fn reboots_if_required(&self) -> bool {
+        let key = names::REBOOT_REQUIRED;
+        let is_signal = self.nodes.when.iter().any(|signal| signal.label.as_deref() == Some(key));
+        let is_selected = self.nodes.selector.as_ref().is_some_and(|selector| {
+            selector.match_labels.contains_key(key)
+                || selector.match_expressions.iter().any(|it| it.key == key)
+        });
+        (is_signal || is_selected) && self.leaves_reboot_to_machine()
+    }
+
+    fn leaves_reboot_to_machine(&self) -> bool {
+        self.wait_for() == WaitFor::Reboot
+            && !self.always_reboots()
+            && self.job(JobStep::Maintenance).is_none()
     }
 
     /// Returns how long an empty node is out of load balancers before its maintenance begins.

@@ -83,7 +83,7 @@ pub struct MaintenanceStatus {
     /// Internal: whether spec.suspend holds back the maintenance.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paused: bool,
-    /// When the maintenance went on after a suspension. timeouts.maintenance counts from then.
+    /// When the maintenance went on after a suspension, or after a time without a controller. timeouts.maintenance counts from then.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub resumed_at: Option<Time>,
 }
@@ -125,6 +125,15 @@ impl PlanWarning {
     #[must_use]
     pub fn is_of_rehearsal(&self) -> bool {
         WarningReason::parse(&self.reason).is_some_and(WarningReason::is_of_rehearsal)
+    }
+
+    /// Whether it names a node that the plan waits for, or cannot take.
+    #[must_use]
+    pub fn holds_plan(&self) -> bool {
+        matches!(
+            WarningReason::parse(&self.reason),
+            Some(WarningReason::WatchedNodeUnhealthy | WarningReason::RecordUnreadable)
+        )
     }
 
     /// Whether it says that the next run will not do its work, unless somebody changes something.

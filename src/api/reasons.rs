@@ -249,6 +249,12 @@ reasons! {
         CanaryFailed,
         /// The plan ended before the node was started.
         PlanEnded,
+        /// Another node is unhealthy after its maintenance, or has failed.
+        AwaitingEarlierNode,
+        /// The reboot component has declined the order, because the machine needs no reboot.
+        RebootDeclined,
+        /// The node was back, and then unhealthy for timeouts.maintenance.
+        FailedAfterReturn,
     }
 }
 
@@ -256,7 +262,13 @@ impl NodeReason {
     /// Whether a node with this reason ends its plan. The same maintenance might break the next node.
     #[must_use]
     pub fn is_failed_maintenance(self) -> bool {
-        matches!(self, Self::MaintenanceTimedOut | Self::MaintenanceJobFailed | Self::CanaryFailed)
+        matches!(
+            self,
+            Self::MaintenanceTimedOut
+                | Self::MaintenanceJobFailed
+                | Self::CanaryFailed
+                | Self::FailedAfterReturn
+        )
     }
 
     /// Whether the plan leaves a node with this reason alone, as its spec says.
@@ -278,7 +290,8 @@ impl NodeReason {
             | AwaitingSlot | AwaitingDomain | CordonRefused | VolumesAttached | PodsMayReturn
             | PodsArrived | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone
             | UncordonedByHand | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed
-            | CanaryFailed | AwaitingSignal | SignalReturned | PlanEnded => false,
+            | CanaryFailed | AwaitingSignal | SignalReturned | PlanEnded | AwaitingEarlierNode
+            | RebootDeclined | FailedAfterReturn => false,
         }
     }
 }
@@ -296,7 +309,7 @@ reasons! {
         TooManyNodes,
         /// No node is in progress, and all others have pods that cannot be evicted.
         AllBlocked,
-        /// A node of the last run is not back from its maintenance.
+        /// The maintenance of a node has failed.
         NodeNotBack,
         /// More nodes have a condition or a taint of nodes.when than nodes.maxSignalled allows.
         TooManySignals,
@@ -366,6 +379,12 @@ reasons! {
         UnusedAttachment,
         /// The window is too short to take a node out of its load balancers before their pods are evicted.
         NoTimeForLoadBalancers,
+        /// A node has been unhealthy for a minute during the watch after its maintenance.
+        WatchedNodeUnhealthy,
+        /// The plan goes on although the maintenance of a node has failed.
+        FailurePassedOver,
+        /// The record on a selected node is unreadable or too long.
+        RecordUnreadable,
     }
 }
 

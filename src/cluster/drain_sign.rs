@@ -53,6 +53,14 @@ impl DrainSign {
     }
 }
 
+impl Node {
+    /// Whether a taint announces that an autoscaler, a cloud or another tool takes the machine away.
+    #[must_use]
+    pub fn is_being_removed(&self) -> bool {
+        self.taints.iter().any(|taint| DRAIN_TAINTS.contains(&&*taint.key) || is_like_cordon(taint))
+    }
+}
+
 fn is_like_cordon(taint: &Taint) -> bool {
     match &*taint.key {
         "eks.amazonaws.com/nodegroup" => &*taint.value == "unschedulable",

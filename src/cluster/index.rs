@@ -301,6 +301,7 @@ impl Cluster {
     fn update_indexes(&mut self, namespace: &str, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
         self.pods_by_owner.update_pod(old, new);
         self.avoiding.update_pod(old, new);
+        self.node_indexes.update_pod(old, new);
         if old.zip(new).is_none_or(|(old, new)| !old.takes_same_room(new)) {
             for pod in old.into_iter().chain(new.map(AsRef::as_ref)) {
                 self.room_changed(pod.node.as_ref());

@@ -56,6 +56,7 @@ pub struct Node {
     pub conditions: Box<[NodeCondition]>,
     pub boot_id: Text,
     pub kubelet_version: Text,
+    pub kernel_version: Text,
     /// The attachable volumes that the kubelet has mounted, or is about to mount (`status.volumesInUse`).
     pub volumes_in_use: Box<[Text]>,
 }
@@ -169,12 +170,13 @@ impl Node {
         (&self.labels, &self.taints, self.unschedulable, &self.ready, &self.allocatable)
             == (&other.labels, &other.taints, other.unschedulable, &other.ready, &other.allocatable)
     }
-    /// Whether the two say the same about which plans they need, and who has them.
+    /// Whether the two say the same about their health, which plans they need, and who has them.
     pub(super) fn tells_the_same(&self, other: &Self) -> bool {
         (&self.uid, &self.labels, &self.annotations, &self.taints, &self.conditions)
             == (&other.uid, &other.labels, &other.annotations, &other.taints, &other.conditions)
             && (self.created, self.unschedulable, self.cordon, &self.ready, &self.kubelet_version)
                 == (other.created, other.unschedulable, other.cordon, &other.ready, &other.kubelet_version)
+            && (&self.boot_id, &self.allocatable) == (&other.boot_id, &other.allocatable)
     }
     /// Whether somebody has marked the machine as off.
     #[must_use]

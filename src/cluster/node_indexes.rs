@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use super::{DrainSign, Node, Text};
+use super::{DrainSign, Node, Pod, Text};
 use crate::api::names;
 
 /// How many changes of nodes are remembered. Whoever has missed more reads all nodes.
@@ -19,7 +19,7 @@ type Nodes = BTreeMap<Text, Arc<Node>>;
 pub(super) struct NodeIndexes {
     /// A node is found faster here than among the sorted ones.
     pub(super) all: HashMap<Text, Arc<Node>>,
-    /// Nodes with a cordon, an annotation, a label, a taint or a condition of drainplan. The result of a standing plan and the sign
+    /// Nodes with a cordon, an annotation, a label, a taint or a condition of drainplan. The records of past work and the sign
     /// of the reboot agent are on all nodes, and do not count.
     pub(super) marked: Nodes,
     pub(super) with_drain_sign: Nodes,
@@ -35,7 +35,8 @@ impl NodeIndexes {
     /// Takes in the new state of a node.
     pub(super) fn update(&mut self, node: &Arc<Node>) {
         let is_marked = node.annotations.keys().any(|key| {
-            key.starts_with(names::PREFIX) && ![names::LAST_RESULT, names::REBOOT_AGENT].contains(&&**key)
+            key.starts_with(names::PREFIX)
+                && ![names::LAST_RESULT, names::MAINTENANCE, names::REBOOT_AGENT].contains(&&**key)
         }) || node.cordon.ours
             || node.labels.get(names::STATE).is_some()
             || node
@@ -57,6 +58,15 @@ impl NodeIndexes {
         }
         self.changed.push_back(name);
         self.changes += 1;
+    }
+
+    /// Counts the change of a DaemonSet pod or a static pod as one of its node, if the node may be watched.
+    pub(super) fn update_pod(&mut self, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
+        let pods = old.into_iter().chain(new.map(AsRef::as_ref));
+        let Some(name) = pods.filter(|pod| pod.stays()).find_map(|pod| pod.node.as_ref()) else { return };
+        if self.all.get(name).is_some_and(|node| node.annotations.contains_key(names::MAINTENANCE)) {
+            self.count_change(name.clone());
+        }
     }
 
     /// Returns the nodes of the changes after this one; `None` if some of them are forgotten.

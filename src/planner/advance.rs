@@ -5,11 +5,10 @@ use std::sync::Arc;
 use super::context::Context;
 use super::draft::{PlanDraft, Stall};
 use super::gates::health::NodeHealth;
-use super::gates::{canary, check_queries, checks, control_plane, predictions, window};
+use super::gates::{canary, check_queries, checks, control_plane, predictions, stops, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
-    in_progress, job_requests, jobs, late_failure, not_back, plan_end, preflight, rehearsal, release, start,
-    versions, warnings,
+    in_progress, job_requests, jobs, plan_end, preflight, rehearsal, release, start, versions, warnings,
 };
 use super::messages;
 use super::needs::{self, standing};
@@ -34,11 +33,13 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         check_spec(&mut draft, ctx);
         check_queries::observe(&mut draft, ctx);
         check_names(&mut draft, ctx);
-        not_back::check(&mut draft, ctx);
+        moved_owners::forget_recovered(&mut draft, ctx);
         if draft.state.finished.is_some() || draft.stands_by() {
             check_queries::stall(&mut draft);
         }
         needs::observe(&mut draft, ctx);
+        stops::find(&mut draft, ctx);
+        stops::stall(&mut draft, ctx);
         standing::record_failures(&mut draft, ctx);
         draft.standby = draft.stands_by().then(|| standing::standby(&draft, ctx)).flatten();
         start_next_run(&mut draft, ctx);
@@ -89,7 +90,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     in_progress::step_nodes(draft, ctx);
     jobs::follow_up(draft, ctx);
     checks::count_from(draft, ctx);
-    late_failure::find_reboots(draft, ctx);
+    stops::list_late_failures(draft, ctx);
     canary::observe(draft, ctx);
     moved_owners::update(draft, ctx);
     moved_owners::wake_when_available(draft, ctx);

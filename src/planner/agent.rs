@@ -24,6 +24,8 @@ pub enum Step {
     Record(String),
     /// Go on asking for the reboot, which is recorded.
     Reboot,
+    /// Ask the sentinel once more. If it says no, store this value in [`names::REBOOT_DECLINED`] unless the node has changed.
+    Decline(String),
 }
 
 /// Decides what to do. `plan` is the one that the claim on the node names.
@@ -42,9 +44,16 @@ pub fn next(node: &Node, plan: Option<&DrainPlan>, machine: &Machine<'_>) -> Ste
     }
     // The controller withdraws the order in these cases, but it may be late or down.
     let is_withdrawn = !node.unschedulable || keepers::was_cordoned_anew(node) || plan.spec.suspend;
-    // The label stays until the reboot: a controller of an earlier release uncordons a node that its plan no longer selects.
-    if !(machine.needs_reboot || plan.spec.always_reboots()) || is_withdrawn || status.pods_left > 0 {
+    if is_withdrawn || status.pods_left > 0 || order::is_declined(node) {
         return Step::Wait;
+    }
+    // The label stays until the reboot: a controller of an earlier release uncordons a node that its plan no longer selects.
+    if !machine.needs_reboot && !plan.spec.always_reboots() {
+        return if order::begun_in_boot(node).is_none() {
+            Step::Decline(claim.to_string())
+        } else {
+            Step::Wait
+        };
     }
     match order::begun_in_boot(node) {
         None => Step::Record(format!("{claim}/{}", machine.boot_id)),

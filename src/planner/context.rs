@@ -10,11 +10,13 @@ use jiff::Timestamp;
 
 use super::cache::known_capacity::KnownCapacity;
 use super::cache::known_pods::KnownPods;
+use super::cache::known_records::KnownRecords;
 use super::cache::known_rehearsal::KnownRehearsal;
 use super::cache::long_preflight::LongPreflight;
 use super::input::Settings;
 use super::mode::Mode;
 use super::needs::known::KnownNeeds;
+use super::node_record::format::Failure;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
@@ -38,7 +40,7 @@ pub struct Context<'a> {
     pub wake_at: Cell<Option<Timestamp>>,
 }
 
-/// What the nodes and the written statuses say. Only `state/holders.rs` writes it, before the first plan has its turn.
+/// What the nodes and the written statuses say. Only `state/holders.rs` and `node_record/follow.rs` write it, before the first plan has its turn.
 #[derive(Default)]
 pub struct Found {
     /// Nodes with a claim, by the uid of the plan.
@@ -57,6 +59,20 @@ pub struct Found {
     pub control_plane_members: i32,
     /// Which plans have drained a node, by the uid of the node.
     pub drained: HashMap<String, Vec<PastDrain>>,
+    /// The failures that nothing has ended, by node.
+    pub failures: BTreeMap<Text, Failure>,
+    /// The watched nodes that are not healthy.
+    pub unhealthy: BTreeMap<Text, Unhealthy>,
+}
+
+/// The problem of a watched node.
+#[derive(Clone)]
+pub struct Unhealthy {
+    pub cause: String,
+    /// Whether only pods and devices are broken.
+    pub only_pods: bool,
+    pub since: Timestamp,
+    pub fails_at: Timestamp,
 }
 
 /// What plans take from each other. Each plan adds to it in its turn, and none removes anything.
@@ -91,6 +107,9 @@ pub struct Cached {
     pub needs: HashMap<String, KnownNeeds>,
     /// The pods of budgets over DaemonSet pods, as far as this decision has counted them.
     pub daemon_budgets: RefCell<HashMap<BudgetKey, Rc<BudgetPods>>>,
+    pub records: KnownRecords,
+    /// Whether a revision of a DaemonSet is broken on untouched nodes, as far as this decision has asked.
+    pub broken_daemon_sets: RefCell<HashMap<(Text, String), bool>>,
 }
 
 /// The plan or command that holds a node.
@@ -119,6 +138,11 @@ impl<'a> Context<'a> {
     /// Returns all plans but the one with this uid.
     pub fn others<'u>(&self, uid: &'u str) -> impl Iterator<Item = &'a KnownPlan> + use<'a, 'u> {
         self.plans.iter().filter(move |known| known.plan.metadata.uid.as_deref() != Some(uid))
+    }
+
+    /// Returns the plan with a name.
+    pub fn plan_named(&self, name: &str) -> Option<&'a KnownPlan> {
+        self.plans.iter().find(|known| known.plan.metadata.name.as_deref() == Some(name))
     }
 
     /// Returns how many nodes may be cordoned for plans.

@@ -42,6 +42,8 @@ pub struct PlanDraft<'a> {
     /// How many nodes the plan has, deleted ones included.
     pub total: usize,
     pub health: NodeHealth,
+    /// The failed and the unhealthy watched nodes that the plan waits for.
+    pub stops: Vec<Stop>,
     /// The pods of the nodes that were checked.
     pub pods: BTreeMap<Text, EvictablePods>,
     /// Why some pending nodes are not started.
@@ -84,6 +86,18 @@ pub struct HookResults {
     pub awaited: Option<String>,
     /// Which Job the plan waits for after its last node.
     pub last_job: Option<String>,
+}
+
+/// A node that may have got a bad update.
+pub struct Stop {
+    pub node: Text,
+    pub hold: Hold,
+    /// Whether only a person can end the wait.
+    pub needs_person: bool,
+    /// Whether work for a fault goes on.
+    pub spares_faults: bool,
+    /// Whether the plan may try failed nodes again.
+    pub may_be_retried: bool,
 }
 
 /// A node to empty.
@@ -143,6 +157,7 @@ impl<'a> PlanDraft<'a> {
             remaining: Arc::default(),
             total: 0,
             health: NodeHealth::default(),
+            stops: Vec::new(),
             pods: BTreeMap::new(),
             pending: BTreeMap::new(),
             others_pending: None,

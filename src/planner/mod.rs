@@ -19,6 +19,7 @@ mod lifecycle;
 mod messages;
 mod mode;
 mod needs;
+mod node_record;
 mod order;
 mod pods;
 mod report;
@@ -103,6 +104,8 @@ pub fn decide(
             rehearsals: std::mem::take(&mut cache.rehearsals),
             needs: std::mem::take(&mut cache.needs),
             daemon_budgets: RefCell::default(),
+            records: std::mem::take(&mut cache.records),
+            broken_daemon_sets: RefCell::default(),
         },
         settings,
         mode: Mode::of(settings),
@@ -118,6 +121,7 @@ pub fn decide(
 
     let mut cleanup = holders::find_holders(&mut ctx, &known, &plans.unreadable);
     holders::add_unwritten(&mut ctx, &known, &plans.nodes_being_written);
+    let records = node_record::follow::follow_all(&mut ctx);
     cleanup.extend(surge::restore(&ctx, &known));
     let in_turn = order::turns::in_turn(&known, cluster).into_iter();
     let by_age: BTreeMap<usize, _> =
@@ -134,7 +138,8 @@ pub fn decide(
     webhooks::hold_back(&ctx, &mut drafts);
     choose::evict_pods(&mut ctx, &mut drafts);
     deadlock::resolve(&ctx, &mut drafts);
-    needs::standing::defer_records(&mut drafts, cleanup.iter().chain(&taints.patches));
+    let records = needs::standing::defer_records(&mut drafts, records, cleanup.iter().chain(&taints.patches));
+    cleanup.extend(records);
     if !taints.left_over {
         for draft in &mut drafts {
             release::remove_finalizer(draft, &ctx);
@@ -160,6 +165,7 @@ pub fn decide(
     cache.preflights = ctx.cache.preflights;
     cache.rehearsals = ctx.cache.rehearsals;
     cache.needs = ctx.cache.needs;
+    cache.records = ctx.cache.records;
     Decisions {
         plans: decisions,
         cleanup,

@@ -216,7 +216,7 @@ pub enum NodeChange {
     DropStaleAnnotation,
     /// Remove the label and the marks of a node that is not in maintenance, and is no canary.
     DropStaleLabel,
-    /// Store the results of standing plans. `value` is the value of the annotation.
+    /// Store the results of standing plans, or the record of a maintenance. `value` is the value of the annotation.
     Record { value: String },
 }
 

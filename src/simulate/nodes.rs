@@ -33,6 +33,7 @@ pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
         conditions: Box::default(),
         boot_id: "boot-1".into(),
         kubelet_version: "v1.37.2".into(),
+        kernel_version: Text::default(),
         volumes_in_use: Box::default(),
         cordon: Cordon { foreign: setup.cordoned, ..Cordon::default() },
     };

@@ -6,6 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
+use drainplan::api::names;
 use drainplan::simulate::{ScenarioStep, World};
 
 use super::chance::Chance;
@@ -51,9 +52,15 @@ fn end(scenario: &Scenario, world: &World) -> BTreeMap<String, String> {
         }
     }
     for node in world.store().cluster().nodes() {
+        let mut annotations = node.annotations.clone();
+        // A crash changes the times in the record.
+        let record = annotations.remove(names::MAINTENANCE).map(|text| {
+            let record: serde_json::Value = serde_json::from_str(&text).expect("a record");
+            ["result", "before", "after", "baseline"].map(|key| record[key].to_string())
+        });
         end.insert(
             format!("node {}", node.name),
-            format!("cordoned {} {:?}", node.unschedulable, node.annotations),
+            format!("cordoned {} {annotations:?} {record:?}", node.unschedulable),
         );
     }
     for workload in &scenario.workloads {

@@ -1,6 +1,6 @@
 //! What can happen next: a write arrives, a machine or a tool takes a step, time passes, or somebody disturbs the plans.
 
-use drainplan::api::{DrainPlan, JobPhase, NodePhase, NodeStatus, Then, WaitFor, names};
+use drainplan::api::{DrainPlan, IntOrPercent, JobPhase, NodePhase, NodeStatus, Then, WaitFor, names};
 use drainplan::cluster::Node;
 use drainplan::memory::JobView;
 use drainplan::planner::agent::{self, Step};
@@ -9,11 +9,13 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use serde_json::json;
 
 use crate::promises;
-use crate::setups::{Kind, Setup, UPGRADE, VERSION, condition, plan};
+use crate::setups::{Kind, Setup, UPGRADE, VERSION, condition, gpus, plan};
 use crate::state::{Actor, COMMAND, Power, RETRY, Shared, State, Target, Write};
 
 /// All claims must have ended after so many deadlines.
 const MAX_TICKS: i32 = 12;
+/// A node may stay watched for ever, if another one has failed first.
+const WATCHED_TICKS: i32 = 5;
 
 #[derive(Debug, Clone, Copy, PartialEq)]
 pub enum Action {
@@ -23,6 +25,10 @@ pub enum Action {
     Upgrade(usize),
     GoDown(usize),
     Boot(usize),
+    /// A machine installs the bad kernel, and needs a reboot.
+    Install(usize),
+    LoseDevices(usize),
+    ControllerReturns,
     Tick,
     /// The controller restarts, and its writes on their way are lost. That may happen any number of times.
     Restart,
@@ -47,6 +53,11 @@ pub enum Disturbance {
     Delay,
     /// The Node of a machine that is down is deleted, and the machine registers again.
     RegisterAgain,
+    /// The spec changes in a way that corrects nothing.
+    HarmlessEdit,
+    /// A person reboots the machine before a plan has it. The node keeps its label until the agent looks.
+    RebootByHand,
+    ControllerAway,
 }
 
 /// Returns what happens by itself.
@@ -61,11 +72,28 @@ pub fn natural(setup: &Setup, state: &State) -> Vec<Action> {
             Power::Up if is_called && !machine.has_bad_update => Some(Action::Upgrade(index)),
             Power::Up => (agent_step(setup, state, index) != Step::Wait).then_some(Action::Agent(index)),
         });
+        let is_up = machine.power == Power::Up;
+        if setup.kind == Kind::KernelLosesDevices && is_up && machine.has_bad_update && !machine.is_broken {
+            actions.push(Action::LoseDevices(index));
+        }
+        let is_next = index > 0 && state.machines[0].has_bad_update && !machine.has_bad_update;
+        if setup.kind.has_bad_kernel() && is_next && !machine.needs_reboot {
+            actions.push(Action::Install(index));
+        }
     }
-    if actions.is_empty() && has_claims(state) && state.ticks < MAX_TICKS {
+    if actions.is_empty() && state.controller_is_away {
+        actions.push(Action::ControllerReturns);
+    }
+    if actions.is_empty() && (has_claims(state) || has_doubtful_node(state)) && state.ticks < MAX_TICKS {
         actions.push(Action::Tick);
     }
     actions
+}
+
+/// Whether time alone decides about a watched node.
+fn has_doubtful_node(state: &State) -> bool {
+    let mut records = state.nodes.iter().filter_map(|node| node.annotations.get(names::MAINTENANCE));
+    state.ticks < WATCHED_TICKS && records.any(|record| record.contains("healthySince"))
 }
 
 /// Returns a write that arrives at once, which keeps the number of states within reach. None of them changes a Node, starts a Job,
@@ -97,7 +125,7 @@ fn has_claims(state: &State) -> bool {
 
 /// Returns the disturbances that would change something.
 #[allow(clippy::enum_glob_use, reason = "a disturbance takes one line")]
-pub fn disturbances(state: &State) -> impl Iterator<Item = Action> {
+pub fn disturbances(setup: &Setup, state: &State) -> impl Iterator<Item = Action> {
     use Disturbance::*;
     let (node, machine) = (&state.nodes[0], &state.machines[0]);
     let first = state.plans[0].as_ref().filter(|plan| plan.metadata.deletion_timestamp.is_none());
@@ -134,6 +162,9 @@ pub fn disturbances(state: &State) -> impl Iterator<Item = Action> {
         (KillCommand, has_command),
         (Delay, has_claims(state)),
         (RegisterAgain, machine.power == Power::Down && is_awaited && state.writes.is_empty()),
+        (HarmlessEdit, first.is_some() && node.annotations.contains_key(names::LEFT_CORDONED)),
+        (RebootByHand, setup.kind == Kind::StaticPod && machine.needs_reboot && Claim::on(node).is_none()),
+        (ControllerAway, setup.kind == Kind::StaticPod && has_claims(state) && !state.controller_is_away),
     ];
     all.into_iter()
         .filter(|(_, is_possible)| *is_possible)
@@ -167,6 +198,12 @@ pub fn apply(setup: &Setup, state: &mut State, action: Action) {
             state.edit_node(index, |node| node.ready = "Unknown".into());
         }
         Action::Boot(index) => boot(setup, state, index),
+        Action::Install(index) => state.machines[index].needs_reboot = true,
+        Action::LoseDevices(index) => {
+            state.edit_node(index, |node| node.allocatable = gpus(0));
+            promises::broken(state, index);
+        }
+        Action::ControllerReturns => (state.ticks, state.controller_is_away) = (state.ticks + 2, false),
         Action::Tick => state.ticks += 1,
         Action::Restart => state.writes.retain(|(actor, _), _| *actor != Actor::Controller),
         Action::Disturb(disturbance) => disturb(setup, state, disturbance),
@@ -212,12 +249,18 @@ fn run_agent(setup: &Setup, state: &mut State, index: usize) {
                 .edit_node(index, |node| _ = node.annotations.insert(names::REBOOTING.into(), record.into()));
             state.machines[index].power = Power::Stopping;
         }
+        Step::Decline(claim) => {
+            state.edit_node(index, |node| {
+                _ = node.annotations.insert(names::REBOOT_DECLINED.into(), claim.into());
+            });
+        }
         Step::Reboot => state.machines[index].power = Power::Stopping,
     }
 }
 
 fn boot(setup: &Setup, state: &mut State, index: usize) {
     let machine = &mut state.machines[index];
+    machine.has_bad_update |= setup.kind.has_bad_kernel();
     let has_bad_update = machine.has_bad_update;
     (machine.power, machine.needs_reboot) = (Power::Up, false);
     state.edit_node(index, |node| {
@@ -227,9 +270,13 @@ fn boot(setup: &Setup, state: &mut State, index: usize) {
             Kind::UpgradeBreaksNetwork if has_bad_update => {
                 (node.kubelet_version, node.conditions) = (VERSION.into(), condition("NetworkUnavailable"));
             }
+            Kind::KernelDoesNotBoot => node.ready = "False".into(),
             _ => {}
         }
     });
+    if setup.kind == Kind::KernelDoesNotBoot {
+        promises::broken(state, index);
+    }
 }
 
 fn disturb(setup: &Setup, state: &mut State, disturbance: Disturbance) {
@@ -247,9 +294,15 @@ fn disturb(setup: &Setup, state: &mut State, disturbance: Disturbance) {
     };
     match disturbance {
         Disturbance::Uncordon => {
+            let node = &state.nodes[0];
+            let is_called_broken =
+                node.annotations.get(names::MAINTENANCE).is_some_and(|it| it.contains("AllPlans"));
+            state.person_has_accepted |=
+                node.annotations.contains_key(names::LEFT_CORDONED) && (is_called_broken || !node.is_ready());
             state.edit_node(0, |node| node.unschedulable = false);
             let machine = &mut state.machines[0];
             (machine.has_pod, machine.is_kept_by_person, machine.is_kept_for_disk) = (true, false, false);
+            state.person_has_accepted |= machine.is_broken || !setup.kind.has_bad_kernel();
             state.person_has_decided = true;
         }
         Disturbance::Cordon => {
@@ -263,6 +316,9 @@ fn disturb(setup: &Setup, state: &mut State, disturbance: Disturbance) {
         Disturbance::RemoveLabel => state.edit_node(0, |node| node.labels = node.labels.with("pool", None)),
         Disturbance::StopOrResume => state.edit_plan(0, |plan| plan.spec.suspend ^= true),
         Disturbance::WaitForNothing => {
+            // After a failure, this edit turns the plan into the retry below.
+            state.person_has_accepted |= setup.kind == Kind::UpgradeFails
+                && state.nodes[0].annotations.contains_key(names::LEFT_CORDONED);
             state.edit_plan(0, |plan| {
                 plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).ok();
             });
@@ -271,12 +327,23 @@ fn disturb(setup: &Setup, state: &mut State, disturbance: Disturbance) {
         Disturbance::DeleteByForce => state.set_plan(0, None),
         Disturbance::Retry => {
             state.set_plan(RETRY, Some(Shared::new(for_first_node("retry", Then::Uncordon))));
+            // That update installs nothing and breaks nothing, so the retry finds a healthy node.
+            state.person_has_accepted |= setup.kind == Kind::UpgradeFails;
             state.person_has_decided = true;
         }
         Disturbance::Drain(then) => {
             let mut command = for_first_node("command", then);
             command.spec.pods.get_or_insert_default().is_command = true;
             state.set_plan(COMMAND, Some(Shared::new(command)));
+        }
+        Disturbance::HarmlessEdit => {
+            let limit = IntOrPercent::Int(state.disturbances.into());
+            state.edit_plan(0, |plan| plan.spec.max_failed_nodes = Some(limit));
+        }
+        Disturbance::RebootByHand => boot(setup, state, 0),
+        Disturbance::ControllerAway => {
+            state.controller_is_away = true;
+            apply(setup, state, Action::Restart);
         }
         Disturbance::KillCommand => state.set_plan(COMMAND, None),
         Disturbance::Delay => (state.ticks, state.was_late) = (state.ticks + 1, true),

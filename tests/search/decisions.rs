@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::{Arc, Mutex};
 
 use drainplan::api::{CheckResult, DrainPlan, DrainPlanStatus, NodePhase, names};
-use drainplan::cluster::{Cluster, Node, Pod, PodPhase, Text};
+use drainplan::cluster::{Cluster, Node, Pod, PodPhase, Running, Text};
 use drainplan::memory::{CheckAnswer, JobView, Memory, Permission};
 use drainplan::planner::{Cache, Claim, Decisions, JobAction, Plans, Request, Settings, decide};
 use jiff::SignedDuration;
@@ -28,7 +28,11 @@ impl Planner {
     /// Lets the controller and the command decide. An earlier write to the same target stays on its way, however outdated it is.
     pub fn decide(&self, state: &mut State) {
         for (actor, own) in [(Actor::Controller, 0..COMMAND), (Actor::Command, COMMAND..COMMAND + 1)] {
-            if actor == Actor::Command && state.plans[COMMAND].is_none() {
+            let runs = match actor {
+                Actor::Controller => !state.controller_is_away,
+                Actor::Command => state.plans[COMMAND].is_some(),
+            };
+            if !runs {
                 continue;
             }
             let pods: Vec<bool> = state.machines.iter().map(|machine| machine.has_pod).collect();
@@ -131,6 +135,9 @@ fn ask(state: &State, actor: Actor, plans: &Plans) -> Decisions {
     let (now, mut cluster, mut memory) = (state.now(), Cluster::new(), Memory::default());
     for (node, machine) in state.nodes.iter().zip(&state.machines) {
         cluster.apply_node(Node::clone(node));
+        if machine.has_static_pod {
+            cluster.apply_pod(static_pod(node));
+        }
         if machine.has_pod {
             let (name, node) = (node.name.clone(), Some(node.name.clone()));
             cluster.apply_pod(Pod {
@@ -171,6 +178,21 @@ fn ask(state: &State, actor: Actor, plans: &Plans) -> Decisions {
         if !has_answers {
             return decisions;
         }
+    }
+}
+
+/// Returns a pod that has a new container in each boot.
+fn static_pod(node: &Node) -> Pod {
+    let since = u32::try_from(node.boot_id.len()).expect("few boots");
+    Pod {
+        uid: "static".into(),
+        name: "static".into(),
+        node: Some(node.name.clone()),
+        mirror: true,
+        phase: PodPhase::Running,
+        ready: node.is_ready(),
+        running: Running { since, ready_since: since },
+        ..Pod::default()
     }
 }
 

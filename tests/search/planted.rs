@@ -1,4 +1,4 @@
-//! Deliberate errors in the ownership of cordons. Checks that the search finds each one.
+//! Deliberate errors in the ownership of cordons, and in the stop after a bad update. Checks that the search finds each one.
 
 use drainplan::cluster::planted::{Planted, plant};
 
@@ -20,7 +20,12 @@ const ERRORS: &[(Planted, &str, &str)] = &[
     (Planted::StopLifted, "any plan lifts the cordon after a failed maintenance", "failed upgrade"),
     (Planted::CordonLostWithNode, "a Node that registers again loses its cordon", "disk and a reboot"),
     (Planted::OrphanUncordoned, "a node without a plan is uncordoned", "a Job"),
-    (Planted::RebootLabelStays, "a plan waits for a reboot that another one has done", "two plans"),
+    (Planted::RefusalIgnored, "a plan waits for a reboot that the agent has declined", "static pod"),
+    (Planted::LateControllerFails, "a late controller fails a healthy node", "static pod"),
+    (Planted::NodeUnwatched, "no node is watched after its reboot", "breaks later"),
+    (Planted::BaselineForgotten, "a retry takes the broken state as normal", "breaks later"),
+    (Planted::EditLiftsStop, "any edit ends the stop", "does not boot"),
+    (Planted::OtherPlansGoOn, "a broken node stops only its own plan", "does not boot"),
     (Planted::LeftWithoutReason, "a node stays cordoned without a reason", "two plans"),
     (Planted::NetworkIgnored, "a node is back without its network", "without a network"),
 ];

@@ -5,7 +5,7 @@ use drainplan::cluster::Node;
 use drainplan::planner::{Claim, CordonedNode, has_drained_label};
 
 use crate::setups::{DISK, DISKS, Kind, Setup};
-use crate::state::{Power, State};
+use crate::state::{Power, State, Write};
 
 const EMPTY: &str = "a reboot is ordered and begun only on a cordoned, empty node";
 const PENDING: &str = "no node is uncordoned whose reboot may still come";
@@ -13,6 +13,7 @@ const QUORUM: &str = "a control-plane node gets its order only while the others 
 const KEPT_OUT: &str = "a node that is kept out returns only by a person or after its repair";
 const STOP: &str = "a bad update stops at its first node";
 const REASON: &str = "each cordon of drainplan has a reason, and each claim ends";
+const HEALTHY: &str = "a healthy machine stalls no plan";
 const WORKS: &str = "undisturbed plans do their work, and leave only a broken node cordoned";
 
 /// An order ends at its deadline. If a person then puts the node back, a machine that reboots even later is not protected.
@@ -37,13 +38,30 @@ pub fn patched(setup: &Setup, state: &mut State, index: usize, after: &Node) {
                 && !(state.machines[other].needs_reboot && has_drained_label(&state.nodes[other]))
         });
         state.check(QUORUM, setup.kind != Kind::ControlPlane || is_alone || is_overruled(state));
+        let may_spread =
+            !machine.has_bad_update && !machine.was_ordered_in_time && !state.person_has_accepted;
+        state.check(STOP, !(may_spread && is_known_as_bad(state, after)));
     }
     // A command may take back its own cordon from a new Node. The state at rest shows whether the old cordon has come back.
     if before.unschedulable && !after.unschedulable && !machine.has_lost_marks {
         let is_sick = after.conditions.iter().any(|condition| *condition.kind == *DISK);
         state.check(PENDING, machine.power == Power::Up || is_overruled(state) || repeats_late_job(state));
         state.check(KEPT_OUT, !(machine.is_kept_by_person || (machine.is_kept_for_disk && is_sick)));
-        state.check(STOP, !machine.has_bad_update || state.person_has_decided);
+        // A node that breaks after it was back is watched in service, until it has failed.
+        let is_bad = match setup.kind {
+            Kind::KernelLosesDevices => {
+                machine.is_broken && before.annotations.contains_key(names::LEFT_CORDONED)
+            }
+            // A person may have uncordoned it during its reboot. A later drain then takes back only its own cordon.
+            Kind::KernelDoesNotBoot => {
+                machine.has_bad_update
+                    && [names::LEFT_CORDONED, names::ORDER]
+                        .iter()
+                        .any(|key| before.annotations.contains_key(*key))
+            }
+            _ => machine.has_bad_update,
+        };
+        state.check(STOP, !is_bad || state.person_has_accepted || is_overruled(state));
         state.machines[index].is_kept_for_disk = false;
     } else if after.unschedulable
         && after.annotations.get(names::KEPT_CORDONED).is_some_and(|plan| **plan == *DISKS)
@@ -52,15 +70,33 @@ pub fn patched(setup: &Setup, state: &mut State, index: usize, after: &Node) {
     }
 }
 
+/// Whether the plan of a claimed node has to know of a broken machine: it selects that node, or has maintained it.
+fn is_known_as_bad(state: &State, claimed: &Node) -> bool {
+    let plan = Claim::on(claimed).expect("a claim").plan;
+    let mut broken = state.nodes.iter().zip(&state.machines).filter(|(_, machine)| machine.is_broken);
+    broken.any(|(node, machine)| node.labels.get("pool").is_some() || machine.rebooted_by == plan)
+}
+
+/// Notes that a node shows the bad kernel.
+pub fn broken(state: &mut State, index: usize) {
+    state.machines[index].is_broken = true;
+    for write in state.writes.values() {
+        if let Write::Node(other, node) = write {
+            state.machines[*other].was_ordered_in_time |= has_drained_label(node);
+        }
+    }
+}
+
 /// Checks the moment in which today's agent asks for a reboot.
 pub fn reboot_asked(state: &mut State, index: usize) {
+    Claim::on(&state.nodes[index]).expect("a claim").plan.clone_into(&mut state.machines[index].rebooted_by);
     state.check(EMPTY, state.nodes[index].unschedulable && !state.machines[index].has_pod);
 }
 
 /// Checks the moment in which a machine gets the bad update.
 pub fn updated(state: &mut State) {
     let is_first = state.machines.iter().all(|machine| !machine.has_bad_update);
-    state.check(STOP, is_first || state.person_has_decided);
+    state.check(STOP, is_first || state.person_has_accepted || is_overruled(state));
 }
 
 /// Checks a state in which nothing more happens by itself.
@@ -73,7 +109,23 @@ pub fn at_rest(setup: &Setup, state: &mut State) {
             Claim::on(node).is_none() && !has_drained_label(node) && (!node.unschedulable || has_reason),
         );
         state.check(KEPT_OUT, node.unschedulable || !(machine.is_kept_by_person || machine.is_kept_for_disk));
-        if state.disturbances == 0 {
+        // A machine that is slower than its deadline is not healthy.
+        if matches!(setup.kind, Kind::Healthy | Kind::StaticPod | Kind::ControlPlane) && !state.was_late {
+            let mut stored = [names::LAST_RESULT, names::MAINTENANCE]
+                .into_iter()
+                .filter_map(|key| node.annotations.get(key));
+            state.check(
+                HEALTHY,
+                !stored.any(|text| text.contains("MaintenanceFailed") || text.contains("AllPlans")),
+            );
+        }
+        if state.disturbances == 0 && setup.kind.has_bad_kernel() {
+            state.check(
+                WORKS,
+                state.nodes.iter().any(|node| node.unschedulable)
+                    && (machine.is_broken || !node.unschedulable),
+            );
+        } else if state.disturbances == 0 {
             let is_broken = index == 0 && setup.ends_cordoned();
             state.check(WORKS, node.unschedulable == is_broken && (is_broken || !machine.needs_reboot));
         }

@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use drainplan::planner::has_drained_label;
 use stateright::{Checker as _, Model, Property};
 
 use crate::actions::{self, Action};
@@ -35,7 +36,7 @@ impl Model for Search {
         actions.extend(actions::natural(&self.setup, state));
         actions.push(Action::Restart);
         if state.disturbances < self.disturbances {
-            actions.extend(actions::disturbances(state));
+            actions.extend(actions::disturbances(&self.setup, state));
         }
     }
 
@@ -54,6 +55,11 @@ impl Model for Search {
             promises::at_rest(&self.setup, &mut state);
         }
         Some(state)
+    }
+
+    /// Once the last node has rightly got its order, a bad kernel cannot spread further.
+    fn within_boundary(&self, state: &State) -> bool {
+        state.broken.is_some() || !self.setup.kind.has_bad_kernel() || !has_drained_label(&state.nodes[1])
     }
 
     fn properties(&self) -> Vec<Property<Self>> {

@@ -1,7 +1,7 @@
 //! The clusters and plans that a search begins with.
 
 use drainplan::api::{DrainPlan, names};
-use drainplan::cluster::{Labels, Node, NodeCondition};
+use drainplan::cluster::{Labels, Node, NodeCondition, Resources};
 use serde_json::{Value, json};
 
 use crate::state::{Machine, START, Shared, State};
@@ -25,6 +25,23 @@ pub enum Kind {
     UpgradeFails,
     UpgradeBreaksNetwork,
     ControlPlane,
+    /// A static pod has to start again after each reboot.
+    StaticPod,
+    /// A machine with the new kernel is never Ready. The second machine installs that kernel later.
+    KernelDoesNotBoot,
+    /// It loses its GPUs at some time after the boot.
+    KernelLosesDevices,
+}
+
+impl Kind {
+    /// A crash that can come at any time multiplies the states, as a disturbance does.
+    pub fn max_disturbances(self) -> u8 {
+        if self == Self::KernelLosesDevices { 2 } else { u8::MAX }
+    }
+
+    pub fn has_bad_kernel(self) -> bool {
+        matches!(self, Self::KernelDoesNotBoot | Self::KernelLosesDevices)
+    }
 }
 
 pub struct Setup {
@@ -56,6 +73,7 @@ pub fn all() -> Vec<Setup> {
         "drain",
         json!({"nodes": {"selector": {"matchLabels": {"name": "a"}}}, "afterDrain": {"then": "Uncordon"}}),
     );
+    let twin = ("daily", weekly().1);
     let setups = [
         ("two plans reboot a node", Kind::Healthy, [once(), weekly()]),
         ("weekly reboots and a drain", Kind::Healthy, [weekly(), drain_first.clone()]),
@@ -69,6 +87,9 @@ pub fn all() -> Vec<Setup> {
         ),
         ("a failed upgrade and a drain", Kind::UpgradeFails, [upgrade(), drain_first]),
         ("an upgrade without a network", Kind::UpgradeBreaksNetwork, [upgrade(), weekly()]),
+        ("a node with a static pod", Kind::StaticPod, [weekly(), twin.clone()]),
+        ("a kernel that does not boot", Kind::KernelDoesNotBoot, [weekly(), twin.clone()]),
+        ("a kernel that breaks later", Kind::KernelLosesDevices, [weekly(), twin]),
         ("three control-plane nodes", Kind::ControlPlane, [weekly(), second]),
     ];
     setups.into_iter().map(|(name, kind, plans)| Setup { name, kind, plans }).collect()
@@ -78,7 +99,10 @@ impl Setup {
     pub fn start(&self) -> State {
         let (names, needing): (&[&str], usize) = match self.kind {
             Kind::ControlPlane => (&["a", "b", "c"], 2),
-            Kind::UpgradeFails | Kind::UpgradeBreaksNetwork => (&["a", "b"], 1),
+            Kind::UpgradeFails
+            | Kind::UpgradeBreaksNetwork
+            | Kind::KernelDoesNotBoot
+            | Kind::KernelLosesDevices => (&["a", "b"], 1),
             _ => (&["a"], 1),
         };
         let mut state = State::default();
@@ -86,7 +110,12 @@ impl Setup {
             let (mut node, needs_reboot) = (self.node(name), index < needing);
             node.labels = node.labels.with(names::REBOOT_REQUIRED, needs_reboot.then_some("true"));
             state.nodes.push(Shared::new(node));
-            state.machines.push(Machine { needs_reboot, has_pod: names.len() == 1, ..Machine::default() });
+            state.machines.push(Machine {
+                needs_reboot,
+                has_pod: names.len() == 1,
+                has_static_pod: self.kind == Kind::StaticPod,
+                ..Machine::default()
+            });
         }
         for (index, (name, spec)) in self.plans.iter().enumerate() {
             let age = jiff::SignedDuration::from_mins(if index == 0 { 2 } else { 1 });
@@ -109,6 +138,7 @@ impl Setup {
             ),
             ready: "True".into(),
             conditions: if is_sick { condition(DISK) } else { Box::default() },
+            allocatable: gpus(if self.kind == Kind::KernelLosesDevices { 4 } else { 0 }),
             boot_id: "boot".into(),
             kubelet_version: "v1.37.2".into(),
             ..Node::default()
@@ -119,6 +149,10 @@ impl Setup {
     pub fn ends_cordoned(&self) -> bool {
         matches!(self.kind, Kind::FailingDisk | Kind::UpgradeFails | Kind::UpgradeBreaksNetwork)
     }
+}
+
+pub fn gpus(amount: i64) -> Resources {
+    Resources::new([("nvidia.com/gpu".into(), amount * 1000)])
 }
 
 pub fn condition(kind: &str) -> Box<[NodeCondition]> {

@@ -96,6 +96,13 @@ pub struct Machine {
     pub needs_reboot: bool,
     pub has_pod: bool,
     pub has_bad_update: bool,
+    /// Its node shows that the bad kernel has broken it.
+    pub is_broken: bool,
+    /// Its order was given, or on its way, when another node showed the bad kernel.
+    pub was_ordered_in_time: bool,
+    /// The plan whose order the agent has last carried out.
+    pub rebooted_by: String,
+    pub has_static_pod: bool,
     /// Its Node has registered again, and the controller has not written to it yet.
     pub has_lost_marks: bool,
     pub is_kept_by_person: bool,
@@ -115,6 +122,10 @@ pub struct State {
     pub was_late: bool,
     /// A person has uncordoned the first node, or has created a plan for it.
     pub person_has_decided: bool,
+    /// A person has accepted what the bad update has done.
+    pub person_has_accepted: bool,
+    /// No controller runs, until nothing else happens and two deadlines have passed.
+    pub controller_is_away: bool,
     /// The promise that the last step has broken.
     pub broken: Option<&'static str>,
 }

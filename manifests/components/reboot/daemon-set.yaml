@@ -107,7 +107,7 @@ spec:
               on_machine "${IS_REBOOT_REQUIRED:-test -e /var/run/reboot-required}"
               case $? in
                   0) touch /shared/required 2>&1 ;;
-                  1) rm -f /shared/required ;;
+                  1) rm -f /shared/required; [ "$asked" = no ] || touch /shared/declined ;;
                   *) failed "the sentinel command" $? ;;
               esac
           }
@@ -168,9 +168,11 @@ spec:
           }
 
           touch /state/refused
-          second=0
+          second=0 asked=no
           while :; do
-              [ $((second % SENTINEL_SECONDS)) != 0 ] || look >/state/looked
+              before=$asked asked=no
+              if [ -e /shared/asked ]; then asked=yes; else [ ! -e /shared/declined ] || rm /shared/declined; fi
+              if [ $((second % SENTINEL_SECONDS)) = 0 ] || [ "$before $asked" = "no yes" ]; then look >/state/looked; fi
               if [ -e /shared/ordered ] || [ -e /shared/reboot ]; then
                   if [ -e /state/rebooting ]; then rm -f /shared/reboot; else follow_order; fi
               else

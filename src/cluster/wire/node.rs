@@ -64,6 +64,7 @@ struct NodeInfo {
     #[serde(rename = "bootID")]
     boot_id: SmolStr,
     kubelet_version: SmolStr,
+    kernel_version: SmolStr,
 }
 
 impl Node {
@@ -138,6 +139,7 @@ impl WireNode {
             conditions,
             boot_id: status.node_info.boot_id.into(),
             kubelet_version: interner.text(&status.node_info.kubelet_version),
+            kernel_version: interner.text(&status.node_info.kernel_version),
             volumes_in_use: status.volumes_in_use.into(),
         }
     }

@@ -20,7 +20,8 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use crate::api::names::{
-    DRAINED, FIELD_MANAGER, ORDER, REBOOT_AGENT, REBOOT_DELAYED, REBOOT_REQUIRED, REBOOTING, STATE,
+    DRAINED, FIELD_MANAGER, ORDER, REBOOT_AGENT, REBOOT_DECLINED, REBOOT_DELAYED, REBOOT_REQUIRED, REBOOTING,
+    STATE,
 };
 use crate::api::{DrainPlan, syntax};
 use crate::cluster;
@@ -170,11 +171,16 @@ async fn step(
     match step {
         Step::Wait if tries_label => {
             label(&nodes, &agent.node, true, true).await?;
-            patch(&nodes, &agent.node, json!({"annotations": {REBOOTING: "", REBOOT_DELAYED: ""}}), true)
-                .await
-                .context(CANNOT_RECORD)?;
+            patch(
+                &nodes,
+                &agent.node,
+                json!({"annotations": {REBOOTING: "", REBOOT_DELAYED: "", REBOOT_DECLINED: ""}}),
+                true,
+            )
+            .await
+            .context(CANNOT_RECORD)?;
         }
-        Step::Wait | Step::Record(_) | Step::Reboot => {}
+        Step::Wait | Step::Record(_) | Step::Reboot | Step::Decline(_) => {}
         Step::Label(true) if *labelled >= MAX_LABELS => anyhow::bail!(
             "the machine needs a reboot, but a webhook or another program removes the label {REBOOT_REQUIRED}; \
              allow the label, and delete this pod"
@@ -221,6 +227,15 @@ async fn follow_order(
     }
     if may_begin && let Step::Record(value) = step {
         annotations.insert(REBOOTING.into(), json!(value));
+    }
+    // Only an answer from after the order counts, because a Job may just have installed an update.
+    set(shared::ASKED, matches!(step, Step::Decline(_)))?;
+    match step {
+        Step::Decline(claim) if host.has_declined => {
+            _ = annotations.insert(REBOOT_DECLINED.into(), json!(claim));
+        }
+        Step::Decline(_) => {}
+        _ => set(shared::DECLINED, false)?,
     }
     let is_recorded = annotations.is_empty() || record(nodes, node, annotations.into()).await?;
     if may_begin && is_recorded {

@@ -6,6 +6,8 @@
 //! | `ordered` | agent | A reboot is ordered, so the locks of the machine matter. |
 //! | `busy` | machine | No reboot may begin. The file says why, and is empty until the locks are checked. |
 //! | `reboot` | agent | The reboot is recorded on the Node, and may begin. |
+//! | `asked` | agent | A reboot is ordered, although the machine seems to need none. |
+//! | `declined` | machine | The sentinel has said no since then. |
 //! | `agent` | agent | The problem of the agent, which the readiness probe prints. Its age shows an agent that hangs. |
 
 use std::io::{ErrorKind, Result};
@@ -15,6 +17,8 @@ pub const REQUIRED: &str = "required";
 pub const ORDERED: &str = "ordered";
 pub const BUSY: &str = "busy";
 pub const REBOOT: &str = "reboot";
+pub const ASKED: &str = "asked";
+pub const DECLINED: &str = "declined";
 pub const PROBLEM: &str = "agent";
 /// How many characters of `busy` are kept.
 const MAX_REASON: usize = 400;
@@ -23,6 +27,7 @@ const MAX_REASON: usize = 400;
 #[derive(PartialEq, Eq)]
 pub struct Host {
     pub needs_reboot: bool,
+    pub has_declined: bool,
     pub busy: Option<String>,
 }
 
@@ -36,7 +41,11 @@ impl Host {
             Err(error) if error.kind() == ErrorKind::NotFound => None,
             Err(error) => Some(format!("the agent cannot read the file {BUSY}: {error}")),
         };
-        Self { needs_reboot: directory.join(REQUIRED).exists(), busy }
+        Self {
+            needs_reboot: directory.join(REQUIRED).exists(),
+            has_declined: directory.join(DECLINED).exists(),
+            busy,
+        }
     }
 }
 

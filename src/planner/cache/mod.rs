@@ -2,6 +2,7 @@
 
 pub mod known_capacity;
 pub mod known_pods;
+pub mod known_records;
 pub mod known_rehearsal;
 pub mod last_search;
 pub mod long_preflight;
@@ -17,6 +18,7 @@ use crate::api::DrainPlan;
 use crate::explain;
 use known_capacity::KnownCapacity;
 use known_pods::KnownPods;
+use known_records::KnownRecords;
 use known_rehearsal::KnownRehearsal;
 use long_preflight::LongPreflight;
 
@@ -33,6 +35,7 @@ pub struct Cache {
     pub(super) rehearsals: HashMap<String, KnownRehearsal>,
     /// What is known about the signals of nodes, by the uid of the plan.
     pub(super) needs: HashMap<String, KnownNeeds>,
+    pub(super) records: KnownRecords,
     /// The plans of the last decision, in order.
     plans: Vec<KnownPlan>,
 }

@@ -7,9 +7,10 @@ use super::order::Order;
 use crate::api::names;
 use crate::cluster::Node;
 use crate::planner::mode::Mode;
+use crate::planner::node_record::format::{self, NodeRecord};
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
-use crate::planner::state::marks::Mark;
+use crate::planner::state::marks::{self, Mark};
 use crate::planner::state::node_patch::{Patch, has_drained_label};
 use crate::planner::state::plan_state::NodeState;
 
@@ -26,7 +27,7 @@ pub fn take(mode: Mode, node: &Node, state: &NodeState, claim: String) -> Reques
     if !node.unschedulable {
         patch.remove(&keepers::MARKS);
         patch.set_cordon(true);
-    } else if Claim::on(node).is_some() {
+    } else if Claim::on(node).is_some() && mode.claims_expire {
         // A command renews its claim, or takes over that of a killed one.
         return patch.into_request(NodeChange::Claim { claim });
     } else if was_stripped(mode, node) {
@@ -34,7 +35,10 @@ pub fn take(mode: Mode, node: &Node, state: &NodeState, claim: String) -> Reques
     } else {
         mark_keepers(&mut patch, node);
     }
-    patch.remove_work(&[]);
+    patch.remove_work(if format::stops_a_plan(node) { &marks::FOR_AUTOSCALERS } else { &[] });
+    if let Some(order) = Order::on(node).filter(|order| Claim::on(node).is_some() && order.claim != claim) {
+        patch.annotate_json(names::ORDER, &Order { claim: claim.clone(), inherited: true, ..order });
+    }
     patch.into_request(NodeChange::Claim { claim })
 }
 
@@ -62,12 +66,15 @@ pub struct Wanted {
     /// The marks for other programs that it lacks.
     pub marks: Vec<Mark>,
     pub order: Option<Order>,
+    pub record: Option<NodeRecord>,
     pub has_label: bool,
+    /// Whether the plan wants the reboot even if the machine needs none. After a refusal, that is a new order.
+    pub insists: bool,
 }
 
 /// Returns the next patch of a node in maintenance. `written` is the node's state in the status that is written.
 pub fn maintain(mode: Mode, node: &Node, written: &NodeState, wanted: Wanted) -> Option<Request> {
-    let Wanted { claim, marks, order, has_label } = wanted;
+    let Wanted { claim, marks, order, record, has_label, insists } = wanted;
     let (course, is_claimed) = (&written.maintenance, Claim::on(node).is_some());
     let is_new = !is_claimed && course.registered_again && !course.uncordoned_early;
     let mut patch = Patch::of(node);
@@ -80,6 +87,12 @@ pub fn maintain(mode: Mode, node: &Node, written: &NodeState, wanted: Wanted) ->
     }
     if let Some(order) = &order {
         patch.annotate_json(names::ORDER, order);
+    }
+    if let Some(record) = &record {
+        patch.annotate_json(names::MAINTENANCE, record);
+    }
+    if insists {
+        patch.remove(&[names::REBOOT_DECLINED]);
     }
     patch.set_label(names::STATE, has_label.then_some(names::DRAINED));
     patch.add_marks(&marks);

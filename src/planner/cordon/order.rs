@@ -24,6 +24,9 @@ pub struct Order {
     /// Whether only a Job gets the order. The annotation comes before the start of the Job, which only the plan's status shows.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub by_job: bool,
+    /// Whether the claim has taken over the order from a plan that is gone. The new plan still has to give its own.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub inherited: bool,
 }
 
 impl Order {
@@ -63,4 +66,10 @@ impl Order {
 pub fn begun_in_boot(node: &Node) -> Option<&str> {
     let (claim, boot_id) = node.annotations.get(names::REBOOTING)?.rsplit_once('/')?;
     (**node.annotations.get(names::CLAIM)? == *claim).then_some(boot_id)
+}
+
+/// Whether the reboot agent has declined the order of the node's claim, and will never carry it out.
+pub fn is_declined(node: &Node) -> bool {
+    let declined = node.annotations.get(names::REBOOT_DECLINED);
+    declined.is_some() && declined == node.annotations.get(names::CLAIM) && begun_in_boot(node).is_none()
 }

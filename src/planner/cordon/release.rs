@@ -2,38 +2,22 @@
 
 use jiff::Timestamp;
 
+use super::ending::{Ending, Work};
 use super::keepers::{self, Details, Keeper};
 use super::order::{self, Order};
 use super::rules::Claimant;
-use crate::api::{
-    DrainPlan, DrainPlanSpec, JobPhase, JobStatus, NodePhase, NodeReason, NodeSignal, OnNodeTimeout, Then,
-    WaitFor, names,
-};
+use crate::api::{DrainPlan, DrainPlanSpec, NodePhase, NodeSignal, Then, names};
 use crate::cluster::Node;
 use crate::planner::context::Context;
+use crate::planner::node_record::format::{self, NodeRecord};
+use crate::planner::node_record::work;
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
-use crate::planner::state::marks::Mark;
+use crate::planner::state::marks::{self, Mark};
 use crate::planner::state::node_patch::{Patch, has_drained_label};
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::record;
+use crate::planner::state::record::{self, Outcome, Record};
 use crate::planner::state::seconds::as_stored;
 use crate::planner::state::selection::shows;
-
-/// How the work of a claim has ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Ending {
-    /// A Job still works on the machine, or an ordered reboot may still come.
-    Outstanding,
-    /// The maintenance has failed, or nobody has seen it succeed.
-    Failed,
-    /// The plan keeps the node cordoned.
-    Kept,
-    /// A command leaves its cordon without an annotation, as `kubectl drain` does.
-    KeptByCommand,
-    /// The claim does not need the cordon any more.
-    Over,
-}
 
 /// A claim that ends.
 pub struct Release<'a> {
@@ -48,88 +32,35 @@ pub struct Release<'a> {
     has_result: bool,
     /// The keepers whose reason for the cordon has ended with the success of the plan.
     lifted: Vec<Keeper<'a>>,
+    /// The record of the node, if the end of the claim changes it.
+    record: Option<NodeRecord>,
 }
 
-/// What the written status says about a node that its plan no longer works on.
-pub struct Work<'a> {
-    pub plan: &'a DrainPlan,
-    /// The default state if the plan has given up the node.
-    pub state: &'a NodeState,
-    /// The Job for the maintenance.
-    pub job: Option<&'a JobStatus>,
-    /// Whether the run has ended, or the plan is being deleted.
-    pub is_over: bool,
-}
-
-impl Work<'_> {
-    fn ending(&self, ctx: &Context<'_>, node: &Node) -> Ending {
-        let (state, job) = (self.state, self.job.map(|job| job.phase));
-        let is_unstarted = self.job.is_some_and(|job| job.uid.is_none());
-        let order = Order::on(node).filter(|order| !(order.by_job && is_unstarted));
-        // An order can reach the Node after the decision that has ended the node. A status without the uid has only the phase.
-        let is_settled = state.maintenance_failed()
-            || (state.was_done() && (state.maintenance.ordered.is_some() || state.uid.is_empty()));
-        let is_open = !is_settled && (order.is_some() || has_drained_label(node));
-        if job == Some(JobPhase::Running) || (is_open && Order::outstanding(node, ctx.now).is_some()) {
-            return Ending::Outstanding;
-        }
-        let (spec, keeps) = (&self.plan.spec, self.keeps_cordon(ctx));
-        let is_in_doubt = match &order {
-            _ if state.maintenance_failed() => keeps || order.is_some() || !node.is_ready(),
-            Some(order) if is_open => {
-                let is_finished = match order.kind {
-                    WaitFor::Nothing => job == Some(JobPhase::Succeeded),
-                    WaitFor::Release => order.is_carried_out(node),
-                    WaitFor::Reboot | WaitFor::Upgrade | WaitFor::Deletion => false,
-                };
-                !is_finished || !is_healthy(ctx, spec, node)
-            }
-            _ if state.was_done() => spec.has_maintenance() && !keeps && !node.is_ready(),
-            _ => is_open || (node.annotations.contains_key(names::MARKS) && !node.is_ready()),
-        };
-        if state.maintenance.left_cordoned
-            || job == Some(JobPhase::Failed)
-            || (node.unschedulable && is_in_doubt)
-        {
-            Ending::Failed
-        } else if !keeps || !node.unschedulable {
-            Ending::Over
-        } else if ctx.mode.annotates_cordons {
-            Ending::Kept
-        } else {
-            Ending::KeptByCommand
-        }
+/// Returns the record that a node gets with the end of a plan's claim.
+fn next_record(
+    ctx: &Context<'_>,
+    node: &Node,
+    work: &Work<'_>,
+    ending: Ending,
+    lifted: &[Keeper<'_>],
+) -> Option<NodeRecord> {
+    let spec = &work.plan.spec;
+    let state = work.state;
+    let claim = node.annotations.get(names::CLAIM).filter(|_| ctx.mode.knows_all_plans)?;
+    let stored = NodeRecord::on(node).ok()?;
+    let lifts_failure = lifted.iter().any(|keeper| matches!(keeper, Keeper::Failure { .. }));
+    let has_worked = state.maintenance.ordered.is_some()
+        || state.maintenance_failed()
+        || stored.as_ref().is_some_and(|record| record.is_in_work() && *record.claim == **claim);
+    let mut record = if has_worked {
+        work::Work { spec, state, claim }.end(ctx, node, stored, ending == Ending::Failed)
+    } else {
+        stored.filter(|_| lifts_failure)?
+    };
+    if lifts_failure {
+        work::mark_retried(ctx, spec, node, &mut record);
     }
-
-    /// Whether the spec wants the node to stay cordoned.
-    fn keeps_cordon(&self, ctx: &Context<'_>) -> bool {
-        let (spec, state) = (&self.plan.spec, self.state);
-        let command_ends =
-            !ctx.mode.annotates_cordons && (self.is_over || state.ended_by(NodeReason::Blocked));
-        if state.ended_by(NodeReason::TimedOut) && reached_its_deadline(spec, state) {
-            spec.on_node_timeout() == OnNodeTimeout::KeepCordoned
-        } else if state.was_done() && state.maintenance.signal_returned {
-            true
-        } else {
-            (state.was_done() || state.maintenance_failed() || command_ends)
-                && spec.then() == Some(Then::KeepCordoned)
-        }
-    }
-}
-
-/// Whether the node reached its own deadline, not that of the plan. Times in a status have whole seconds.
-fn reached_its_deadline(spec: &DrainPlanSpec, state: &NodeState) -> bool {
-    let Some((started, finished)) = state.started_at.zip(state.finished_at) else { return true };
-    finished.as_second().saturating_sub(started.as_second()) >= state.drain_time(spec).as_secs()
-}
-
-/// Whether a node can take pods. All its own pods count, because nothing says which of them an earlier maintenance has broken.
-pub fn is_healthy(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node) -> bool {
-    let ignores_pods = spec.after_drain.as_ref().is_some_and(|after| after.await_node_pods == Some(false));
-    node.is_ready()
-        && !node.lacks_network()
-        && node.startup_taints().next().is_none()
-        && (ignores_pods || !ctx.cluster.pods_on(&node.name).any(|pod| pod.stays_unready()))
+    Some(record)
 }
 
 /// Whether the agent has asked for a reboot that has not come, under this claim or under one that has failed.
@@ -143,14 +74,15 @@ fn is_about_to_reboot(node: &Node) -> bool {
 impl<'a> Release<'a> {
     /// Returns the end of the claim of a plan, or of this command.
     pub fn by_plan(ctx: &Context<'_>, node: &'a Node, work: &Work<'a>) -> Self {
-        let (plan, state, ending) = (work.plan, work.state, work.ending(ctx, node));
+        let Work { plan, state, .. } = *work;
+        let ending = work.ending(ctx, node);
         let has_succeeded = state.phase == NodePhase::Done
             && state.reason.is_none()
             && matches!(ending, Ending::Over | Ending::Kept);
         let mut lifted = if has_succeeded { keepers::of(node) } else { Vec::new() };
         lifted.retain(|keeper| Claimant { plan, node }.may_lift(keeper));
         lifted.retain(|keeper| match keeper {
-            Keeper::Failure { .. } => is_healthy(ctx, &plan.spec, node) && !is_about_to_reboot(node),
+            Keeper::Failure { .. } => work.is_repaired(ctx, node) && !is_about_to_reboot(node),
             Keeper::Signal { signals, .. } => {
                 node.is_ready() && !signals.iter().any(|signal| shows(node, signal))
             }
@@ -165,12 +97,14 @@ impl<'a> Release<'a> {
             ending,
             at: state.finished_at.unwrap_or(ctx.now),
             has_result,
+            record: next_record(ctx, node, work, ending, &lifted),
             lifted,
         }
     }
 
     /// Returns the end of a claim whose plan is gone, or whose command was killed.
-    pub fn of_orphan(node: &'a Node, claim: Claim<'a>, now: Timestamp) -> Self {
+    pub fn of_orphan(ctx: &Context<'_>, node: &'a Node, claim: Claim<'a>) -> Self {
+        let now = ctx.now;
         // Earlier releases have stored no order, and only the marks tell of their Jobs.
         let was_in_maintenance = Order::on(node).is_some()
             || has_drained_label(node)
@@ -184,12 +118,26 @@ impl<'a> Release<'a> {
         } else {
             Ending::Over
         };
-        Self { node, name: claim.plan, plan: None, ending, at: now, has_result: false, lifted: Vec::new() }
+        let mut record = NodeRecord::on(node).ok().flatten().filter(NodeRecord::is_in_work);
+        if let Some(record) = &mut record {
+            work::abandon(ctx, node, record);
+        }
+        Self {
+            node,
+            name: claim.plan,
+            plan: None,
+            ending,
+            at: now,
+            has_result: false,
+            lifted: Vec::new(),
+            record,
+        }
     }
 
     /// Returns the next patch. The marks in `kept` stay on the node.
     pub fn patch(&self, kept: &[Mark]) -> Option<Request> {
-        let (node, plan) = (self.node, self.name.to_owned());
+        let node = self.node;
+        let plan = self.name.to_owned();
         let mut remaining = keepers::of(node);
         remaining.retain(|keeper| !self.lifted.contains(keeper));
         let mut patch = self.without_claim(kept, &remaining);
@@ -227,8 +175,13 @@ impl<'a> Release<'a> {
         let node = self.node;
         let mut patch = Patch::of(node);
         patch.remove(&[names::CLAIM]);
-        patch.remove_work(kept);
-        if Order::on(node).is_some_and(|order| order.has_rebooted(node)) {
+        let stops = self.record.as_ref().map_or_else(|| format::stops_a_plan(node), NodeRecord::stops_a_plan);
+        // An autoscaler that removed the empty node would end the stop.
+        patch.remove_work(if stops { &marks::FOR_AUTOSCALERS } else { kept });
+        if let Some(record) = &self.record {
+            patch.annotate_json(names::MAINTENANCE, record);
+        }
+        if Order::on(node).is_some_and(|order| order.has_rebooted(node)) || order::is_declined(node) {
             // The next plan could claim the node before the agent looks, and wait for a reboot that the machine no longer needs.
             patch.set_label(names::REBOOT_REQUIRED, None);
         }
@@ -308,16 +261,33 @@ fn withdraw_label(node: &Node) -> Option<Request> {
 }
 
 /// Cordons a node that has broken after its claim had ended. The claim of another plan stays, and inherits this cordon.
-pub fn leave_cordoned(node: &Node, plan: &str, now: Timestamp) -> Request {
-    let (mut patch, earlier) = (Patch::of(node), keepers::of(node));
+pub fn leave_cordoned(ctx: &Context<'_>, node: &Node, record: &NodeRecord) -> Request {
+    let plan = record.failure.as_ref().map_or(&record.plan, |failure| &failure.plan);
+    let earlier = keepers::of(node);
+    let mut patch = Patch::of(node);
     if earlier.is_empty() {
         patch.remove(&keepers::MARKS);
     }
     if Claim::on(node).is_none() {
-        patch.remove_work(&[]);
+        patch.remove_work(&marks::FOR_AUTOSCALERS);
     }
+    if record.stops_a_plan() {
+        let mut missing = marks::FOR_AUTOSCALERS.to_vec();
+        missing.retain(|mark| mark.on(node).is_none());
+        patch.add_marks(&missing);
+    }
+    if let Some(failure) = &record.failure
+        && ctx.plan_named(plan).is_some_and(|known| known.plan.spec.is_standing())
+    {
+        let result = Record {
+            spec: failure.spec.clone(),
+            ..Record::new(Outcome::MaintenanceFailed, as_stored(ctx.now).0)
+        };
+        patch.annotate(names::LAST_RESULT, &result.beside_others(node, plan));
+    }
+    patch.annotate_json(names::MAINTENANCE, record);
     patch.annotate_if_absent(names::LEFT_CORDONED, plan);
-    store_details(&mut patch, node, &earlier, now, Vec::new(), keepers::unfinished_by(node).is_some());
+    store_details(&mut patch, node, &earlier, ctx.now, Vec::new(), false);
     patch.set_cordon(true);
     patch.into_request(NodeChange::LeaveCordoned { plan: plan.to_owned() })
 }

@@ -8,16 +8,23 @@ use super::control_plane;
 use super::hold::{Ends, Hold, Scope};
 use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodePhase, NodeReason, WarningReason, after};
 use crate::cluster::{Node, Text};
-use crate::planner::context::Context;
+use crate::planner::context::{Context, Unhealthy};
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::transition::{self, Next};
-use crate::planner::lifecycle::{late_failure, vanished};
+use crate::planner::lifecycle::vanished;
 use crate::planner::messages;
+use crate::planner::node_record::format::{NodeRecord, State, WorkResult};
+use crate::planner::node_record::health::Health;
+use crate::planner::node_record::work::Work;
+use crate::planner::node_record::{follow, watch};
 use crate::planner::pods::daemon_pods::{self, NotHealthy};
 use crate::planner::state::plan_state::NodeState;
 
 /// After so many canaries that were deleted, the plan tries no other. It would update all nodes as canaries, and observe none.
 const MAX_LOST: usize = 3;
+/// How long the cordon of a failed canary is tried.
+const CORDON_TIME: SignedDuration = SignedDuration::from_secs(30);
 
 /// Returns the canaries in a phase. Another node takes the place of one that was not drained.
 fn in_phase<'r>(
@@ -102,7 +109,7 @@ fn passes_at(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &NodeS
 }
 
 /// Returns how long a canary must stay well.
-pub fn soak(spec: &DrainPlanSpec, node: &Node, state: &NodeState) -> SignedDuration {
+fn soak(spec: &DrainPlanSpec, node: &Node, state: &NodeState) -> SignedDuration {
     let soak = spec.canary().map_or(SignedDuration::ZERO, Canary::soak);
     soak.max(daemon_pods::settling(node, state))
 }
@@ -184,6 +191,9 @@ fn check(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &mut NodeS
         state.maintenance.well_since = None;
         return Err("its Node object was deleted".to_owned());
     };
+    if ctx.now >= deadline(spec, state) && is_blameless(ctx, name) {
+        return Ok(());
+    }
     let time = soak(spec, &node, state);
     daemon_pods::check_stable(ctx, &node, state, time).map_err(|mut problem| {
         if let NotHealthy::Settling { until: well_at, .. } = &mut problem {
@@ -201,7 +211,19 @@ fn soaked_at(spec: &DrainPlanSpec, state: &NodeState) -> Timestamp {
     after(state.finished_at.unwrap_or_default(), soak)
 }
 
-/// Returns the failure of a canary that has reached its deadline.
+fn deadline(spec: &DrainPlanSpec, state: &NodeState) -> Timestamp {
+    after(soaked_at(spec, state), spec.maintenance_timeout().value())
+}
+
+/// Whether the watch holds nothing against a node. The rollout of a DaemonSet begins its soak anew, but must not fail it.
+fn is_blameless(ctx: &Context<'_>, name: &Text) -> bool {
+    let Some(record) = ctx.cache.records.all.get(name) else { return false };
+    matches!(&record.state, State::Watched(watch) if watch::crashes(watch) == 0)
+        && !ctx.found.unhealthy.contains_key(name)
+}
+
+/// Fails the record of a canary that has reached its deadline, and the status follows the record. Returns the failure for the status
+/// if the Node cannot be changed.
 fn wait_or_fail(
     draft: &mut PlanDraft<'_>,
     ctx: &Context<'_>,
@@ -209,13 +231,38 @@ fn wait_or_fail(
     state: &mut NodeState,
     why: &str,
 ) -> Option<Next> {
-    let timeout = draft.plan.spec.maintenance_timeout();
-    let deadline = after(soaked_at(&draft.plan.spec, state), timeout.value());
+    let deadline = deadline(&draft.plan.spec, state);
+    draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
     if ctx.is_before(deadline) {
-        draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
         return None;
     }
-    state.maintenance.left_cordoned = late_failure::cordon(draft, ctx, name, state, deadline)?;
-    let message = messages::canary_failed(&timeout, name, state.maintenance.left_cordoned, why);
-    Some(Next::Fail(NodeReason::CanaryFailed, message))
+    if let Some(node) = ctx.cluster.node(name).filter(|node| *node.uid == *state.uid) {
+        if keepers::is_left(node) {
+            state.maintenance.left_cordoned = true;
+            return Some(failure(&draft.plan.spec, name, state, why));
+        }
+        let known = ctx.plan_named(draft.name())?;
+        // The canary of an earlier release has no record, and neither has a Node that has registered again.
+        let work = Work { spec: &draft.plan.spec, state, claim: &known.claim_for(state) };
+        let stored = NodeRecord::on(node).ok().flatten();
+        let record = match stored {
+            Some(record) if record.claim == work.claim => record,
+            other => work.record(ctx, node, other),
+        };
+        let only_pods = Health::of(ctx.cluster, node, &record.baseline).machine.is_none();
+        let unhealthy = Unhealthy { cause: why.to_owned(), only_pods, since: deadline, fails_at: deadline };
+        // A controller that was away at the deadline still tries once.
+        draft.requests.push(follow::fail(ctx, node, record, WorkResult::FailedLater, &unhealthy));
+        if ctx.is_before(after(deadline, CORDON_TIME)) {
+            return None;
+        }
+        state.maintenance.left_cordoned = node.unschedulable;
+    }
+    Some(failure(&draft.plan.spec, name, state, why))
+}
+
+fn failure(spec: &DrainPlanSpec, name: &str, state: &NodeState, why: &str) -> Next {
+    let message =
+        messages::canary_failed(&spec.maintenance_timeout(), name, state.maintenance.left_cordoned, why);
+    Next::Fail(NodeReason::CanaryFailed, message)
 }

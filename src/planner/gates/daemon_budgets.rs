@@ -15,7 +15,7 @@ use crate::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use crate::planner::context::{BudgetPods, Context};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
-use crate::planner::pods::daemon_pods;
+use crate::planner::node_record::health::daemon_set_key;
 
 /// Returns the budgets over the Ready DaemonSet pods of a node, each once.
 fn budgets_on<'a>(draft: &PlanDraft<'_>, cluster: &'a Cluster, node: &Node) -> Vec<&'a Arc<Pdb>> {
@@ -58,8 +58,7 @@ fn count(ctx: &Context<'_>, budget: &Pdb) -> Rc<BudgetPods> {
             }
         }
         let expected = |(set, live): (&DaemonSet, i32)| {
-            let vanished =
-                ctx.found.vanished_pods.get(&daemon_pods::daemon_set_key(&set.namespace, &set.name));
+            let vanished = ctx.found.vanished_pods.get(&daemon_set_key(&set.namespace, &set.name));
             set.desired.max(live).saturating_add(vanished.copied().unwrap_or(0))
         };
         let of_sets = of_sets.into_values().map(expected);

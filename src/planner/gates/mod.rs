@@ -21,6 +21,7 @@ pub mod round;
 pub mod shared_checks;
 pub mod slots;
 pub mod soak;
+pub mod stops;
 pub mod unavailable;
 mod unmodelled_pods;
 mod version_skew;
@@ -71,9 +72,11 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("claim", &[Preflight, Choice], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node))),
     Gate("foreign cordon", &[Choice], EachNode(|c| unavailable::cordoned(c.draft, c.node))),
     Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),
+    Gate("unreadable record", &[Preflight, Choice], EachNode(|c| stops::unreadable(c.draft, c.ctx, c.node))),
     Gate("Job placement", &[Preflight, Choice], EachNode(|c| unavailable::not_admitted(c.draft, c.node))),
     Gate("skipped version", &[Preflight, Choice], EachNode(|c| version_skew::skips_minor(c.draft, c.ctx, c.node))),
     Gate("blocked pods", &[Preflight, Choice], EachNode(|c| blocked_pods::hold(c.draft, c.ctx, c.node, &mut c.pods))),
+    Gate("bad update", &[Queue, Start, Maintenance], EachNode(|c| stops::hold(c.draft, c.ctx, c.node))),
     Gate("control plane", &[Preflight, Queue, Start, Maintenance], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
     Gate("upgrade order", &[Queue, Start], EachNode(|c| control_plane::hold_worker(c.draft, c.ctx, c.node, c.round.member.as_ref()?))),
     Gate("other upgrades", &[Queue, Start], EachNode(|c| version_skew::behind_other_plan(c.draft, c.ctx, c.node))),

@@ -33,7 +33,11 @@ impl OtherPlans {
         let mut others = Self::default();
         for other in ctx.others(draft.uid()) {
             let (uid, name) = (other.plan.uid().unwrap_or_default(), other.plan.name_any());
-            for (node, _) in ctx.taken.holders.iter().filter(|(_, holder)| holder.uid == uid) {
+            for (node, holder) in &ctx.taken.holders {
+                // A command can claim a Node that has registered again during its maintenance.
+                if holder.uid != uid && !other.state.is_in_maintenance(node) {
+                    continue;
+                }
                 if draft.repeats() && other.plan.spec.repeats() && is_ours(draft, ctx, node) {
                     others.in_progress.push((node.clone(), name.clone()));
                 }

@@ -26,6 +26,7 @@ use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::moved_owners;
 use crate::planner::state::plan_state::PlanState;
+use crate::planner::state::selection::fault_on;
 
 /// A replacement is overdue after twice the usual time of its owner's pods, and this much for its image.
 const MARGIN: SignedDuration = SignedDuration::from_secs(30);
@@ -230,8 +231,24 @@ pub fn short_owners<'r>(
     let owners = evicting.moved.values();
     let short = owners.filter_map(|owner| Some((owner, moved_owners::awaited_pods(ctx, owner)?)));
     short.filter(move |(owner, awaited)| {
-        owner.gone_since.is_some() || !waits_for_this_plan(ctx, &cordoned, owner, *awaited)
+        let is_caused_here = waits_for_this_plan(ctx, &cordoned, owner, *awaited)
+            || waits_on_sick_nodes(draft, ctx, owner, *awaited);
+        owner.gone_since.is_some() || !is_caused_here
     })
+}
+
+/// Whether the missing pods are those on the sick nodes that the plan is about to drain. Only that drain helps them.
+fn waits_on_sick_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>, owner: &MovedOwner, awaited: i32) -> bool {
+    let spec = &draft.plan.spec;
+    if !spec.nodes.watches_faults() {
+        return false;
+    }
+    let unready =
+        ctx.cluster.pods_of(&owner.uid).filter(|pod| !pod.ready && !pod.finished() && !pod.terminating());
+    let nodes = unready.filter_map(|pod| ctx.cluster.node(pod.node.as_ref()?));
+    let sick = nodes.filter(|node| draft.is_pending(&node.name) && fault_on(spec, node).is_some()).count();
+    i32::try_from(sick).unwrap_or(i32::MAX)
+        >= awaited.saturating_sub(moved_owners::available(ctx, &owner.uid))
 }
 
 /// Returns the nodes that are cordoned for the plan: those in progress, and those that it left cordoned.

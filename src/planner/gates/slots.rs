@@ -3,15 +3,17 @@
 use std::collections::BTreeSet;
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::NodeReason;
+use crate::api::{NodeReason, Then};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
-use crate::planner::cordon::order::Order;
+use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::daemon_pods;
 use crate::planner::state::claims::Claim;
+use crate::planner::state::node_patch::has_drained_label;
+use crate::planner::state::plan_state::NodeState;
 
 /// Returns the hold of a node that waits for its turn. The nodes in progress have deadlines, also those of other plans.
 pub fn waiting(ctx: &Context<'_>, message: String) -> Hold {
@@ -35,7 +37,36 @@ pub fn earlier_orders(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text
             ordered.insert(name.clone());
         }
     }
+    // A node that the plan has taken over has the slot of its order.
+    ordered.retain(|name| !draft.state.nodes.get(name).is_some_and(NodeState::is_in_progress));
     ordered
+}
+
+/// Whether a plan may take a node despite its order: the plan of that order is gone, and has wanted the same work, which has not begun.
+pub fn may_take_over(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let Some(claim) = Claim::on(node) else { return false };
+    let Some(order) = Order::outstanding(node, ctx.now) else { return false };
+    let has_plan = ctx.found.claimed.contains_key(claim.uid);
+    let has_begun = order.by_job || order::begun_in_boot(node).is_some() || !node.is_ready();
+    order.kind == draft.plan.spec.wait_for()
+        && !has_plan
+        && !has_begun
+        && !has_drained_label(node)
+        && !keepers::exist(node)
+}
+
+/// Returns a node that has ended, and whose uncordon must be seen before the plan cordons the node that has got its slot.
+pub fn awaited_uncordon<'c>(draft: &PlanDraft<'_>, ctx: &'c Context<'_>, next: &Text) -> Option<&'c Text> {
+    if draft.plan.spec.then() != Some(Then::Uncordon) {
+        return None;
+    }
+    let claimed = ctx.found.claimed.get(draft.uid())?;
+    let ended = claimed.iter().find(|name| {
+        draft.written.node(name).is_some_and(|state| state.phase.has_ended())
+            && !ctx.found.abandoned_orders.contains(name)
+    })?;
+    let before = draft.written.in_progress().filter(|(name, _)| *name < next && !claimed.contains(name));
+    if claimed.len() + before.count() >= draft.slots() { Some(ended) } else { None }
 }
 
 /// Holds a node whose earlier claim is being ended. That patch would uncordon the node during its next drain.
@@ -58,7 +89,11 @@ pub fn after_orders(
     in_progress: usize,
 ) -> Option<Hold> {
     let first = ordered.get(&node.name).or(ordered.first())?;
-    let is_held = *first == node.name || in_progress + ordered.len() >= draft.slots();
+    let is_held = if *first == node.name {
+        !may_take_over(draft, ctx, node) || in_progress + ordered.len() > draft.slots()
+    } else {
+        in_progress + ordered.len() >= draft.slots()
+    };
     is_held.then(|| {
         Hold::new(
             NodeReason::AwaitingSlot,

@@ -16,6 +16,7 @@ const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 /// Holds a node that another plan has claimed, or that another tool removes or maintains.
 pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let message = match ctx.taken.holders.get(&node.name) {
+        Some(_) if slots::may_take_over(draft, ctx, node) => work_of_others(draft, node)?,
         // The plan of such an order may be deleted, and this plan may have its name.
         Some(by) if by.uid != draft.uid() && ctx.found.abandoned_orders.contains(&node.name) => {
             slots::earlier_order(ctx, &node.name)

@@ -81,6 +81,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             }
             drain.empty(step, &pods)
         }
+        Some(_) if gates::slots::may_take_over(draft, ctx, node) => drain.cordon(step, &pods),
         // Another plan was faster. This one has not changed the node. But a command takes over the nodes of a killed one.
         Some(_)
             if !ctx.mode.claims_expire
@@ -148,8 +149,11 @@ impl Drain<'_, '_> {
         let Self { draft, ctx, node, since, deadline } = self;
         let refused =
             ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
+        let earlier = gates::slots::awaited_uncordon(draft, ctx, &node.name);
         if ctx.now >= deadline {
-            return Next::Fail(NodeReason::TimedOut, refused.unwrap_or_else(|| pods.timed_out()));
+            let earlier = earlier
+                .map(|name| format!("the plan could not uncordon node {name}, which still uses the slot"));
+            return Next::Fail(NodeReason::TimedOut, refused.or(earlier).unwrap_or_else(|| pods.timed_out()));
         }
         let is_unwanted =
             gates::unavailable::cordoned(draft, node).is_some() || needs::has_cleared(draft, node);
@@ -157,7 +161,9 @@ impl Drain<'_, '_> {
             return Next::Requeue(Requeue::GivenUp);
         }
         step.draining = Some(DrainingNode { node: node.name.clone(), since, is_prepared: false });
-        self.claim_node(step);
+        if earlier.is_none() {
+            self.claim_node(step);
+        }
         Next::Stay(Wait::new(
             NodeStage::Cordoning,
             refused.is_some().then_some(NodeReason::CordonRefused),
@@ -228,6 +234,10 @@ impl Drain<'_, '_> {
             return Next::Stay(Wait::new(NodeStage::Deleting, NodeReason::DeletingPods, message));
         }
         let message = match left {
+            // The node is empty, and the wait for the other node has its own deadline.
+            Left::Hold(hold) if hold.reason == NodeReason::AwaitingEarlierNode => {
+                return Next::Requeue(Requeue::GivenUp);
+            }
             Left::Volumes(why) | Left::Hold(Hold { message: why, .. }) => why.clone(),
             Left::Pods | Left::Returns(_) => pods.timed_out(),
         };

@@ -7,7 +7,8 @@ use crate::api::after;
 use crate::api::{DrainPlanSpec, NodeReason, NodeStage, WaitFor};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::cordon::release::is_healthy;
+use crate::planner::node_record::format::Baseline;
+use crate::planner::node_record::health::is_healthy;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::next_second;
 use crate::planner::state::selection::shows;
@@ -38,7 +39,7 @@ pub fn step(
         let since = state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now)).0;
         let (awaited, until) = match spec.nodes.when.iter().find(|signal| shows(node, signal)) {
             Some(signal) => (format!("the {signal} has cleared"), after(since, DETECTION).min(deadline)),
-            None if is_healthy(ctx, spec, node) => {
+            None if is_healthy(ctx.cluster, spec, node, Baseline::unknown()) => {
                 // The node has shown nothing about the maintenance of this plan.
                 (state.drained_at, state.canary) = (Some(ctx.now), None);
                 return Some(Next::Done(Some(

@@ -55,6 +55,7 @@ fn finish(draft: &mut PlanDraft<'_>, now: Timestamp, step: Step, next: Next) {
         pods_awaiting_status,
         refilled,
         warning,
+        is_gated: _,
     } = step;
     for job in jobs {
         match draft.state.jobs.iter_mut().find(|old| old.node == job.node && old.step == job.step) {

@@ -5,12 +5,12 @@
 
 use std::borrow::Cow;
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::maintenance_stages::{Maintenance, Progress, has_started_job, is_job_to_come, work};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
-use super::{devices, late_failure, vanished};
+use super::vanished;
 use crate::api::{
     DrainPlanSpec, JobPhase, JobStatus, JobStep, NodeReason, NodeStage, WaitFor, WarningReason,
 };
@@ -19,6 +19,7 @@ use crate::planner::context::Context;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
+use crate::planner::node_record::health::{Health, is_broken_elsewhere};
 use crate::planner::pods::daemon_pods;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch::has_drained_label;
@@ -26,8 +27,10 @@ use crate::planner::state::plan_state::{NodeState, has_changed};
 use crate::planner::state::seconds::as_stored;
 use crate::planner::state::selection::fault_on;
 
-/// How many start-up taints of a node a status remembers.
-const MAX_TAINTS: usize = 10;
+/// A controller that runs decides within this time after a deadline.
+const LATE: SignedDuration = SignedDuration::from_secs(5);
+/// A node that the controller has seen Ready for less has had no time to settle.
+const JUST_SEEN: SignedDuration = SignedDuration::from_secs(30);
 
 /// Ends the drain of an empty node: the node is done, or its maintenance begins.
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) -> Next {
@@ -40,10 +43,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
         return Next::Done(None);
     }
     remember(spec, state, node);
-    state.maintenance.node_pods = daemon_pods::record(spec, ctx.cluster, node);
-    state.maintenance.devices = devices::record(spec, ctx.cluster, node);
-    state.maintenance.startup_taints =
-        node.startup_taints().take(MAX_TAINTS).map(ToString::to_string).collect();
+    daemon_pods::store_baseline(spec, ctx.cluster, node, state);
     let (stage, awaited) = if spec.leave_load_balancers().is_some() {
         (NodeStage::LeavingLoadBalancers, messages::leaving_load_balancers(None))
     } else if spec.job(JobStep::Maintenance).is_some() {
@@ -62,10 +62,13 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     if !draft.plan.spec.suspend && std::mem::take(&mut step.state.maintenance.paused) {
         step.state.maintenance.resumed_at = Some(as_stored(ctx.now));
     }
-    let deadline = draft.maintenance_deadline(&step.state).unwrap_or(Timestamp::MAX);
     step.state.maintenance.ordered = find_order(&draft.plan.spec, ctx, step);
     let spec = &*as_ordered(&draft.plan.spec, &step.state);
     let node = vanished::follow(spec, ctx, &step.name, &mut step.state);
+    if let Some(node) = &node {
+        extend_deadline(draft, spec, ctx, node, step);
+    }
+    let deadline = draft.maintenance_deadline(&step.state).unwrap_or(Timestamp::MAX);
     let mut may_wait = ctx.is_before(deadline);
     let progress = match &node {
         _ if draft.is_being_deleted() && !step.state.has_restart_order() => {
@@ -90,7 +93,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     };
     match progress {
         Progress::Over(how) => {
-            if late_failure::may_miss_reboot(spec) {
+            if spec.may_miss_reboot() {
                 step.state.maintenance.last_boot_id = node.map(|node| node.boot_id.to_string());
             }
             Next::Done(Some(how))
@@ -99,8 +102,46 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         Progress::Waiting(stage, reason, awaited) if may_wait => {
             Next::Stay(Wait::new(stage, reason, awaited))
         }
-        Progress::Waiting(..) if step.state.maintenance.paused => Next::Requeue(Requeue::GivenUp),
+        Progress::Waiting(..) if step.state.maintenance.paused || step.is_gated => {
+            Next::Requeue(Requeue::GivenUp)
+        }
         Progress::Waiting(stage, _, awaited) => time_out(spec, ctx, node.as_deref(), step, stage, &awaited),
+    }
+}
+
+/// Gives a node its time once more if it is healthy at its deadline, and the delay was not its fault: no controller has looked, or a
+/// DaemonSet is broken everywhere.
+fn extend_deadline(
+    draft: &PlanDraft<'_>,
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    node: &Node,
+    step: &mut Step,
+) {
+    let Some(deadline) = draft.maintenance_deadline(&step.state).filter(|at| *at <= ctx.now) else { return };
+    let is_late = ctx.now.duration_since(deadline) > LATE;
+    let course = &step.state.maintenance;
+    let has_open_job = step.jobs.iter().any(|job| job.uid.is_some() && !job.phase.has_ended());
+    let was_extended = course.resumed_at.is_some() && ctx.now.duration_since(deadline) <= JUST_SEEN;
+    if was_extended || !spec.expects_return() || (has_open_job && !is_late) {
+        return;
+    }
+    let mut health = Health::of(ctx.cluster, node, &daemon_pods::baseline(&step.state));
+    let was_good = health.is_good();
+    health.pods.retain(|_, pod| !pod.is_some_and(|pod| !pod.ready && is_broken_elsewhere(ctx, pod)));
+    let is_excused = if course.ordered.is_none() {
+        is_late && node.unschedulable && !spec.suspend
+    } else if work(draft.name(), spec, node, &step.state, false).is_ok() {
+        let is_just_seen =
+            course.ready_since.as_ref().is_none_or(|at| ctx.now.duration_since(at.0) < JUST_SEEN);
+        (is_late || is_just_seen || !was_good) && fault_on(spec, node).is_none()
+    } else {
+        // The reboot component waits while a plan is suspended, also if no controller has seen that.
+        is_late && draft.has_new_spec() && spec.wait_for() == WaitFor::Reboot && !has_started_job(step)
+    };
+    if is_excused && health.is_good() {
+        step.state.maintenance.node_pods.retain(|key, _| health.pods.contains_key(key));
+        step.state.maintenance.resumed_at = Some(as_stored(ctx.now));
     }
 }
 
@@ -111,7 +152,9 @@ fn find_order(spec: &DrainPlanSpec, ctx: &Context<'_>, step: &Step) -> Option<Wa
         return known;
     }
     let node = ctx.cluster.node(&step.name).filter(|node| *node.uid == *step.state.uid);
-    let stored = node.and_then(|node| Order::on(node)).filter(|order| !order.by_job || has_started_job(step));
+    let stored = node
+        .and_then(|node| Order::on(node))
+        .filter(|order| !order.inherited && (!order.by_job || has_started_job(step)));
     // A Node that is gone may have had the label. Earlier releases have set only the label.
     let has_label = node.map_or(!is_job_to_come(spec, step), |node| has_drained_label(node));
     match stored {

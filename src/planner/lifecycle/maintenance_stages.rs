@@ -16,6 +16,8 @@ use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::hold::{Hold, Moment};
+use crate::planner::node_record::format::{NodeRecord, State};
+use crate::planner::node_record::work;
 use crate::planner::pods::daemon_pods::{self, NotHealthy};
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::judge;
@@ -24,7 +26,7 @@ use crate::planner::state::marks;
 use crate::planner::state::node_patch::has_drained_label;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::{as_stored, next_second};
-use crate::planner::state::selection::fault_on;
+use crate::planner::state::selection::{fault_on, shows};
 use crate::planner::{gates, messages};
 
 /// How many bytes of the reason for a delayed reboot a status shows.
@@ -150,7 +152,13 @@ impl<'s> Maintenance<'s, '_> {
             Some(JobPhase::Interrupted) => !step.state.has_restarted(spec, node),
             Some(JobPhase::Succeeded | JobPhase::Cancelled) => false,
         };
-        match work(draft.name(), spec, node, &step.state, job.is_some_and(|job| job.complete)) {
+        let mut work = work(draft.name(), spec, node, &step.state, job.is_some_and(|job| job.complete));
+        if work.is_err() && self.accepts_refusal() {
+            // The node has shown nothing about the update.
+            step.state.canary = None;
+            work = Ok("the machine needed no reboot".to_owned());
+        }
+        match work {
             Err(_) if let Some(leaving) = self.leaving_load_balancers(&mut step.state) => leaving,
             _ if awaits_job => Stage::Job,
             Err((stage, awaited)) => Stage::Work(stage, awaited),
@@ -158,6 +166,17 @@ impl<'s> Maintenance<'s, '_> {
             Ok(event) if node.is_ready() => Stage::NodePods(event),
             Ok(event) => Stage::NotReady(event),
         }
+    }
+
+    /// Whether the reboot component has declined, and the plan has taken the node only because of that component's label.
+    fn accepts_refusal(self) -> bool {
+        let Self { draft, spec, node, .. } = self;
+        let mut other_signals =
+            spec.nodes.when.iter().filter(|it| it.label.as_deref() != Some(names::REBOOT_REQUIRED));
+        order::is_declined(node)
+            && spec.wait_for() == WaitFor::Reboot
+            && (spec.reboots_if_required() || draft.plan.reboots_if_required())
+            && !other_signals.any(|signal| shows(node, signal))
     }
 
     /// Whether a suspension holds back work that has not visibly begun.
@@ -189,11 +208,22 @@ impl<'s> Maintenance<'s, '_> {
         }
     }
 
+    /// Whether the node is `Pending` again at its deadline, because the obstacle says nothing against its machine.
+    fn is_gated(self, obstacle: Option<&Obstacle>, arrived: &[String]) -> bool {
+        match obstacle {
+            Some(Obstacle::Gate(_)) => true,
+            // A failure would stop a standing plan until a person acts, and another drain removes the pods.
+            Some(Obstacle::Pods | Obstacle::Unmarked) => self.spec.is_standing() && !arrived.is_empty(),
+            Some(Obstacle::Uncordoned | Obstacle::Suspended) | None => false,
+        }
+    }
+
     /// Runs the Job that does the maintenance. It starts when the Node has its order.
     fn run_job(self, step: &mut Step, arrived: &[String]) -> (Progress, Call) {
         let Self { draft, spec, ctx, node, deadline } = self;
         let is_due = is_job_to_come(spec, step);
         let obstacle = if is_due || !node.unschedulable { self.obstacle(arrived) } else { None };
+        step.is_gated = is_due && self.is_gated(obstacle.as_ref(), arrived);
         let call = if is_due && obstacle.is_none() { Call::Job } else { Call::Nobody };
         let may_start = call == Call::Job && Order::on(node) == self.order(step, call);
         let unfinished = match jobs::run(draft, ctx, step, JobStep::Maintenance, deadline, may_start) {
@@ -207,14 +237,21 @@ impl<'s> Maintenance<'s, '_> {
     /// Calls the tools by the label, and waits for their work.
     fn await_work(
         self,
-        step: &Step,
+        step: &mut Step,
         arrived: &[String],
         stage: NodeStage,
         mut awaited: String,
     ) -> (Progress, Call) {
         let node = self.node;
+        let mut reason = None;
         if !node.is_ready() {
             awaited = format!("{}, and {awaited}", messages::node_not_ready(&node.ready));
+        } else if order::is_declined(node) && !self.spec.always_reboots() {
+            // A Job may have scheduled the reboot itself, so that refusal calls nobody.
+            if !has_started_job(step) {
+                reason = Some(NodeReason::RebootDeclined);
+            }
+            awaited = messages::reboot_declined(&awaited);
         } else if let Some(why) = node.annotations.get(names::REBOOT_DELAYED) {
             awaited = format!(
                 "{awaited}; the reboot is delayed: {}",
@@ -227,9 +264,10 @@ impl<'s> Maintenance<'s, '_> {
         let has_begun =
             (step.state.has_restart_order() && !node.is_ready()) || step.job(JobStep::AfterReturn).is_some();
         if has_begun || self.keeps_label(&step.state) {
-            return (Progress::Waiting(stage, None, awaited), Call::Nobody);
+            return (Progress::Waiting(stage, reason, awaited), Call::Nobody);
         }
         let obstacle = self.obstacle(arrived);
+        step.is_gated = self.is_gated(obstacle.as_ref(), arrived) && order::begun_in_boot(node).is_none();
         let call = if obstacle.is_none() { Call::Tools } else { Call::Nobody };
         let (reason, awaited) = self.explain(obstacle, awaited);
         (Progress::Waiting(stage, reason, awaited), call)
@@ -257,6 +295,14 @@ impl<'s> Maintenance<'s, '_> {
             && is_cordoned
             && !self.spec.suspend
             && !state.maintenance.uncordoned_early
+            && !self.must_withdraw_delayed()
+    }
+
+    /// Whether a gate has closed while the reboot component waits for a lock. It records its start, so the label can still be taken back.
+    fn must_withdraw_delayed(self) -> bool {
+        self.node.annotations.contains_key(names::REBOOT_DELAYED)
+            && order::begun_in_boot(self.node).is_none()
+            && gates::hold(self.draft, self.ctx, self.node, Moment::Maintenance).is_some()
     }
 
     fn claim(self, state: &NodeState) -> String {
@@ -277,7 +323,18 @@ impl<'s> Maintenance<'s, '_> {
             kubelet_version: step.state.kubelet_version.clone(),
             deadline: as_stored(self.deadline).0,
             by_job: has_started_job(step) || (call == Call::Job && !is_ordered),
+            inherited: false,
         })
+    }
+
+    /// Returns the record that the Node should have beside its order.
+    fn record(self, step: &Step, order: &Order) -> Option<NodeRecord> {
+        let work = work::Work { spec: self.spec, state: &step.state, claim: &order.claim };
+        let mut record = work.record(self.ctx, self.node, NodeRecord::on(self.node).ok()?);
+        if has_started_job(step) {
+            record.state = State::Begun;
+        }
+        Some(record)
     }
 
     /// Adds the next patch of the node. Each relies on the status that is written.
@@ -287,10 +344,17 @@ impl<'s> Maintenance<'s, '_> {
         if *written.uid != *node.uid || Claim::on(node).is_some_and(|claim| claim.uid != draft.uid()) {
             return;
         }
+        // After a restart, the old deadline would fail a node that has just got its order.
+        if written.maintenance.resumed_at != step.state.maintenance.resumed_at {
+            return;
+        }
+        let order = self.order(step, call);
         let wanted = Wanted {
             claim: self.claim(&step.state),
             marks: marks::missing(spec, node),
-            order: self.order(step, call),
+            record: order.as_ref().and_then(|order| self.record(step, order)),
+            order,
+            insists: spec.always_reboots(),
             has_label: call == Call::Tools || self.keeps_label(written),
         };
         if let Some(patch) = claim::maintain(ctx.mode, node, written, wanted) {
@@ -342,7 +406,8 @@ impl<'s> Maintenance<'s, '_> {
         let Self { draft, spec, ctx, node, .. } = self;
         let may_uncordon =
             spec.then() == Some(Then::Uncordon) && state.maintenance.inherited_cordon.is_empty();
-        if !may_uncordon && self.awaits_claim() {
+        // The record comes back with the claim. Without it, nothing would watch the node.
+        if (!may_uncordon || state.has_restart_order()) && self.awaits_claim() {
             let message =
                 format!("{event}; waits until the Node object has its cordon and its annotations again");
             return Progress::Waiting(NodeStage::AwaitingRegistration, None, message);

@@ -1,16 +1,13 @@
 //! What happens to a node? It starts, is drained, is maintained, and is released.
 
 pub mod command_end;
-pub mod devices;
 pub mod drain;
 mod early_reboot;
 pub mod in_progress;
 pub mod job_requests;
 pub mod jobs;
-pub mod late_failure;
 pub mod maintenance;
 mod maintenance_stages;
-pub mod not_back;
 pub mod plan_end;
 pub mod preflight;
 pub mod rehearsal;

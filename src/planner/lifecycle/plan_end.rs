@@ -8,8 +8,8 @@ use super::transition::{self, Next, Requeue};
 use crate::api::{NodePhase, NodeReason, PlanPhase, StallReason, after};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
-use crate::planner::gates::checks;
 use crate::planner::gates::hold::{Ends, Hold, Scope};
+use crate::planner::gates::{checks, stops};
 use crate::planner::messages;
 
 /// Why a plan ends early.
@@ -23,6 +23,7 @@ struct EarlyEnd {
 pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     let reason = timed_out(draft, ctx).or_else(|| lost_node(draft)).or_else(|| too_many_failed(draft));
     let reason = reason.or_else(|| Some(EarlyEnd { message: checks::timed_out(draft, ctx)?, fails: None }));
+    let reason = reason.or_else(|| Some(EarlyEnd { message: stops::ends_run(draft, ctx)?, fails: None }));
     let Some(EarlyEnd { message, fails }) = reason else { return false };
     let draining: Vec<_> =
         draft.state.nodes.extract_if(.., |_, state| state.phase == NodePhase::Draining).collect();
@@ -59,6 +60,9 @@ fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let message = match state.reason.as_deref().and_then(NodeReason::parse) {
         Some(NodeReason::CanaryFailed) => messages::canary_ends_plan(name),
         Some(NodeReason::MaintenanceJobFailed) => messages::job_ends_plan(name),
+        Some(NodeReason::FailedAfterReturn) => {
+            format!("node {name} did not stay healthy, so the plan drains no more nodes")
+        }
         _ => format!("the maintenance of node {name} has timed out, so the plan drains no more nodes"),
     };
     Some(EarlyEnd { message, fails: None })
@@ -79,7 +83,9 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         return;
     }
     let has_pending = draft.pending_nodes().next().is_some();
-    let is_busy = draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty();
+    // Nodes may get their signal one by one. They join the run, so that they wait for its canary.
+    let awaits_canary = draft.plan.spec.is_standing() && draft.canary.is_some();
+    let is_busy = draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() || awaits_canary;
     let failed = draft.state.count(NodePhase::Failed);
     let completes_next = !has_pending && !is_busy && failed == 0 && draft.state.node_count() > 0;
     checks::record_wait(draft, ctx, completes_next);

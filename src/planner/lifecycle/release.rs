@@ -8,9 +8,11 @@ use super::jobs;
 use crate::api::{DrainPlanStatus, JobStep};
 use crate::cluster::Text;
 use crate::planner::context::Context;
-use crate::planner::cordon::release::{Ending, Release, Work};
+use crate::planner::cordon::ending::{Ending, Work};
+use crate::planner::cordon::release::Release;
 use crate::planner::draft::PlanDraft;
 use crate::planner::needs::standing;
+use crate::planner::node_record::format::stops_a_plan;
 use crate::planner::pods::surge;
 use crate::planner::request::Request;
 use crate::planner::state::marks;
@@ -49,7 +51,9 @@ pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let is_marked = |name: &Text| {
         let node = ctx.cluster.node(name).filter(|node| marks::ours(node).next().is_some());
         node.is_some_and(|node| {
-            !ctx.taken.holders.contains_key(name) && !ctx.plans.iter().any(|other| other.observes(node))
+            !ctx.taken.holders.contains_key(name)
+                && !ctx.plans.iter().any(|other| other.observes(node))
+                && !stops_a_plan(node)
         })
     };
     let holds = || {

@@ -28,6 +28,8 @@ pub struct Step {
     pub pods_awaiting_status: BTreeSet<Text>,
     /// The drained nodes to which its pods have moved.
     pub refilled: BTreeMap<Text, Refilled>,
+    /// Whether a closed gate, or a pod that another drain would remove, holds back the order of its maintenance.
+    pub is_gated: bool,
     pub warning: Option<(WarningReason, String)>,
 }
 

@@ -7,6 +7,7 @@ mod other_plans;
 mod outage;
 mod rehearsal;
 mod room;
+mod stops;
 mod surge;
 mod versions;
 
@@ -17,6 +18,7 @@ pub use other_plans::*;
 pub use outage::*;
 pub use rehearsal::*;
 pub use room::*;
+pub use stops::*;
 pub use surge::*;
 pub use versions::*;
 

@@ -105,17 +105,6 @@ pub fn no_signal_limit(limit: usize, selected: usize) -> String {
     )
 }
 
-/// A failed maintenance stalls a standing plan.
-pub fn maintenance_has_failed(nodes: &[Text]) -> String {
-    let first = nodes.first().map_or("", AsRef::as_ref);
-    format!(
-        "the maintenance of {} has failed, and might break the next node too, so correct the cause first. No run starts until the spec changes, or {} deleted or \
-         uncordoned by hand (kubectl uncordon {first})",
-        list(nodes),
-        plural(nodes.len(), "the node is", "these nodes are")
-    )
-}
-
 /// The maintenance has not ended the need of nodes.
 pub fn need_remains(nodes: &[Text]) -> String {
     format!(

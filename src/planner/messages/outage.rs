@@ -59,18 +59,6 @@ pub fn too_many_node_pods(nodes: usize) -> String {
     )
 }
 
-/// Nodes of the last run are not back, each with the reason.
-pub fn not_back(nodes: &[(String, String)]) -> String {
-    let Some((first, why)) = nodes.first() else { return String::new() };
-    let others: Vec<&String> = nodes.iter().skip(1).map(|(name, _)| name).collect();
-    let others =
-        if others.is_empty() { String::new() } else { format!(". Also not back: {}", list(&others)) };
-    format!(
-        "node {first} is not back from its maintenance: {why}{others}. No run starts until the node is back, deleted, or \
-         uncordoned by hand (kubectl uncordon {first})"
-    )
-}
-
 // --- budgets over DaemonSet pods ---
 
 /// Too few pods would be left without the node. `nodes` are down or will be.
@@ -179,7 +167,7 @@ pub fn canary_soaks(until: Timestamp) -> String {
 /// A canary has not passed at its deadline.
 pub fn canary_failed(timeout: &PlanDuration, node: &str, stays: bool, why: &str) -> String {
     format!(
-        "the canary has not stayed healthy for the whole of pace.canary.soak, although the plan waited {timeout} longer \
+        "the canary has not stayed healthy for the whole of pace.canary.soak, although the plan waited {timeout} for it \
          (timeouts.maintenance): {why}{}",
         stays_cordoned(node, stays)
     )

@@ -42,9 +42,6 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.requests.extend(patches);
     }
     let has_run = draft.state.started_at.is_some() && draft.state.finished.is_none();
-    if !survey.failed.is_empty() && !has_run {
-        draft.stall(StallReason::NodeNotBack, messages::maintenance_has_failed(&survey.failed));
-    }
     if survey.selected == 0
         && spec.is_standing()
         && spec.nodes.selector.is_some()
@@ -90,14 +87,7 @@ fn survey(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Arc<Survey> {
 pub fn warn(draft: &mut PlanDraft<'_>) {
     let remains = draft.needs.as_ref().filter(|needs| !needs.unhelped.is_empty());
     let remains = remains.map(|needs| messages::need_remains(&needs.unhelped));
-    let reason = WarningReason::NeedRemains;
-    draft
-        .state
-        .warnings
-        .retain(|old| old.reason != reason.as_str() || Some(&old.message) == remains.as_ref());
-    if let Some(message) = remains {
-        draft.state.warn(reason, message);
-    }
+    draft.state.set_warning(WarningReason::NeedRemains, remains);
     let selected = draft.needs.as_ref().filter(|_| draft.is_preflight()).map_or(0, |needs| needs.selected);
     let limit = draft.plan.spec.max_signalled(selected);
     if draft.plan.spec.nodes.watches_faults() && (1..=limit).contains(&selected) {

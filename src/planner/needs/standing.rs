@@ -142,7 +142,12 @@ pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 /// Leaves a record to the next decision if its node gets another patch. Each patch tests the resourceVersion, so one of two would fail.
-pub fn defer_records<'r>(drafts: &mut [PlanDraft<'_>], others: impl Iterator<Item = &'r Request>) {
+/// Returns those patches `of_no_plan` that can be sent now.
+pub fn defer_records<'r>(
+    drafts: &mut [PlanDraft<'_>],
+    mut of_no_plan: Vec<Request>,
+    others: impl Iterator<Item = &'r Request>,
+) -> Vec<Request> {
     let is_record =
         |request: &Request| matches!(request, Request::PatchNode { change: NodeChange::Record { .. }, .. });
     let node_of = |request: &Request| match request {
@@ -150,8 +155,8 @@ pub fn defer_records<'r>(drafts: &mut [PlanDraft<'_>], others: impl Iterator<Ite
         _ => None,
     };
     let of_plans = || drafts.iter().flat_map(|draft| &draft.requests);
-    if !of_plans().any(is_record) {
-        return;
+    if of_no_plan.is_empty() && !of_plans().any(is_record) {
+        return of_no_plan;
     }
     let mut patched: BTreeSet<Text> = others.filter_map(node_of).collect();
     patched.extend(of_plans().filter(|request| !is_record(request)).filter_map(node_of));
@@ -160,4 +165,7 @@ pub fn defer_records<'r>(drafts: &mut [PlanDraft<'_>], others: impl Iterator<Ite
             !is_record(request) || node_of(request).is_some_and(|node| patched.insert(node))
         });
     }
+    of_no_plan.retain(|request| node_of(request).is_some_and(|node| patched.insert(node)));
+    of_no_plan.truncate(MAX_RECORDS);
+    of_no_plan
 }

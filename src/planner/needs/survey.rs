@@ -29,8 +29,6 @@ pub struct Survey {
     /// The nodes that count for `nodes.maxSignalled`: those with a condition or a taint, and those that are kept out.
     pub faulty: Vec<Text>,
     pub kept_out: Vec<Text>,
-    /// The nodes whose failed maintenance stalls the plan.
-    pub failed: Vec<Text>,
     /// The nodes whose maintenance has not ended their need.
     pub unhelped: Vec<Text>,
     /// The records that have to be written, because a person has uncordoned a node, or its signal has cleared since.
@@ -128,7 +126,6 @@ impl Survey {
         self.kept_out.extend(is_kept_out.then(|| name.clone()));
         self.faulty
             .extend((node.has_fault || (is_kept_out && spec.nodes.watches_faults())).then(|| name.clone()));
-        self.failed.extend(judge.has_failed(node).then(|| name.clone()));
         if let Some(record) = judge.next_record(node) {
             self.records.push((name.clone(), record));
             self.is_momentary = true;

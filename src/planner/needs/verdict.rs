@@ -48,11 +48,9 @@ pub struct Verdict {
 }
 
 impl Judge<'_> {
-    /// Whether the maintenance of the node has failed, and nobody has reacted to that.
-    pub fn has_failed(&self, watched: &WatchedNode) -> bool {
-        let is_of_spec =
-            |record: &Record| record.result == Outcome::MaintenanceFailed && record.spec == self.digest;
-        is_kept(watched) && watched.record.as_ref().is_some_and(is_of_spec)
+    /// Whether the spec has changed since the maintenance of a node has failed.
+    fn is_corrected(&self, record: &Record) -> bool {
+        record.result == Outcome::MaintenanceFailed && record.spec != self.digest
     }
 
     /// Returns the record that follows from what a person or a detector has done, if that is another one.
@@ -81,9 +79,12 @@ impl Judge<'_> {
             (it.state != NeedState::Due, it.until.unwrap_or(Timestamp::MAX), !it.has_returned, it.since)
         });
         // After a correction of the spec, the node whose maintenance has failed is tried again. So is the drain of a sick node.
+        let corrected = record.filter(|record| self.is_corrected(record));
+        // The failed reboot has removed the label. The reboot component then declines, and the node is only checked.
+        let unlabelled = corrected.filter(|_| self.spec.reboots_if_required());
+        let first = first.or(unlabelled.map(|record| Verdict::new(NeedState::Due, None, record.at)));
         let is_retried = |record: &&Record| {
-            let is_corrected = record.result == Outcome::MaintenanceFailed && !self.has_failed(watched);
-            first.is_some() && (is_corrected || (record.undrained && watched.has_fault))
+            first.is_some() && (corrected.is_some() || (record.undrained && watched.has_fault))
         };
         if let Some(record) = record.filter(|_| is_kept(watched)).filter(|record| !is_retried(record)) {
             return Some(Verdict::new(NeedState::KeptOut, first.and_then(|it| it.signal), record.at));

@@ -9,7 +9,7 @@ use jiff::Timestamp;
 use crate::api::{DrainPlan, NodeSignal};
 use crate::cluster::{Cluster, Node, Text};
 use crate::planner::cordon::rules::Claimant;
-use crate::planner::state::record::{Outcome, Record, digest};
+use crate::planner::state::record::{Outcome, Record};
 use crate::planner::state::selection;
 
 /// A selected node with a signal, without the target version, or with a record that its next change may end.
@@ -62,11 +62,7 @@ impl Watched {
                 self.selected.remove(*name)
             };
             has_changed |= self.nodes.remove(*name).is_some();
-            let watched = match node {
-                Some(node) => WatchedNode::of(plan, node),
-                None => cluster.node(name).and_then(|node| WatchedNode::unselected(plan, node)),
-            };
-            if let Some(watched) = watched {
+            if let Some(watched) = node.and_then(|node| WatchedNode::of(plan, node)) {
                 self.nodes.insert((*name).clone(), watched);
                 has_changed = true;
             }
@@ -76,23 +72,6 @@ impl Watched {
 }
 
 impl WatchedNode {
-    /// A failed maintenance stops a standing plan even if the node has lost its labels.
-    fn unselected(plan: &DrainPlan, node: &Arc<Node>) -> Option<Self> {
-        if !plan.spec.is_standing() || !node.unschedulable {
-            return None;
-        }
-        let record = Record::on(node, plan.metadata.name.as_deref()?)?;
-        let stops_plan = record.result == Outcome::MaintenanceFailed && record.spec == digest(&plan.spec);
-        stops_plan.then(|| Self {
-            node: Arc::clone(node),
-            signals: Vec::new(),
-            has_fault: false,
-            has_cause: false,
-            is_skipped: false,
-            record: Some(record),
-        })
-    }
-
     fn of(plan: &DrainPlan, node: &Arc<Node>) -> Option<Self> {
         let when = &plan.spec.nodes.when;
         let shown = when

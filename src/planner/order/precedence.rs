@@ -1,6 +1,6 @@
 //! The order in which pending nodes start.
 //!
-//! In an upgrade the control plane comes first, and a canary is a node without broken pods. Sick nodes go before routine work. Nodes
+//! The retry of a node that stops the plan comes first. In an upgrade the control plane follows, and a canary is a node without broken pods. Sick nodes go before routine work. Nodes
 //! whose last drain has failed come late, the latest failure last, and so do nodes that were uncordoned to resolve a deadlock. Then the
 //! domain in progress counts. With a selector, nodes with the primary of a database follow the others, so that the database switches
 //! over once. Among nodes that are equal in all this, `pace.order` decides.
@@ -20,6 +20,7 @@ use crate::planner::state::selection::fault_on;
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 #[allow(clippy::struct_excessive_bools, reason = "each field is a rule of its own")]
 pub struct Class {
+    follows_retry: bool,
     follows_control_plane: bool,
     is_doubtful_canary: bool,
     is_routine: bool,
@@ -55,6 +56,7 @@ impl Precedence {
     pub fn class(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> Class {
         let spec = &draft.plan.spec;
         Class {
+            follows_retry: draft.stops.is_empty() || !ctx.found.failures.contains_key(node),
             follows_control_plane: !control_plane::goes_first(draft, ctx, node),
             is_doubtful_canary: self.chooses_canary && canary::is_doubtful(ctx, node),
             is_routine: spec.nodes.watches_faults()
@@ -75,6 +77,7 @@ impl Precedence {
             !draft.state.yielded.is_empty() || !self.failed.is_empty() || !self.primaries.is_empty();
         if self.domain.is_none()
             && !has_first
+            && draft.stops.is_empty()
             && !has_last
             && !self.chooses_canary
             && !draft.plan.spec.nodes.watches_faults()

@@ -1,37 +1,26 @@
-//! DaemonSet pods and static pods. They stay on a node during its maintenance, and the node is back only with them.
+//! The copy of a node's baseline in the status, and the return of the node. The status outlasts a Node that registers again.
 //!
-//! A pod is found again by its DaemonSet or by its static name, because it may have been created anew. For a moment after a reboot
-//! the pods still show their old status. So they count only with other containers than before. No clocks of machines are compared.
+//! For a moment after a reboot the pods still show their old status. So they count only with other containers than before. No clocks
+//! of machines are compared.
 
 use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
+use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{DrainPlanSpec, after};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
-use crate::planner::lifecycle::devices;
 use crate::planner::messages;
+use crate::planner::node_record::devices;
+use crate::planner::node_record::format::{Baseline, NodeRecord, SETTLING, Stable, State};
+use crate::planner::node_record::health::{self, Health};
 use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::seconds::next_second;
 
-/// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
-const SETTLING: SignedDuration = SignedDuration::from_secs(10);
+/// How many start-up taints of a node a status remembers.
+const MAX_TAINTS: usize = 10;
 /// How many bytes of a status the pods of the nodes in progress may take: about 200 nodes with 15 pods each.
 const MAX_BYTES: usize = 192 * 1024;
-
-/// Returns the key of a pod in the status, if the pod stays.
-fn key(pod: &Pod) -> Option<String> {
-    if pod.mirror {
-        return Some(format!("{}/pod/{}", pod.namespace, pod.name));
-    }
-    pod.daemon_set().map(|owner| daemon_set_key(&pod.namespace, &owner.name))
-}
-
-/// Returns the key of a DaemonSet's pods in the status.
-pub fn daemon_set_key(namespace: &str, name: &str) -> String {
-    format!("{namespace}/daemonset/{name}")
-}
 
 /// Returns a short text that changes when a container of the pod starts, or the pod is created anew.
 fn containers(pod: &Pod) -> String {
@@ -40,12 +29,47 @@ fn containers(pod: &Pod) -> String {
 }
 
 /// Returns the pods that a node must have again after its maintenance.
-pub fn record(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node) -> BTreeMap<String, String> {
+fn record(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node) -> BTreeMap<String, String> {
     if !spec.awaits_node_pods() {
         return BTreeMap::new();
     }
-    let ready = cluster.pods_on(&node.name).filter(|pod| pod.ready && !pod.terminating());
-    ready.filter_map(|pod| Some((key(pod)?, containers(pod)))).collect()
+    let ready = health::staying_pods(cluster, node).into_iter().filter(|(_, pod)| pod.ready);
+    ready.map(|(key, pod)| (key, containers(pod))).collect()
+}
+
+/// Stores what must work again after the maintenance: what works now, and what earlier work may have broken.
+pub fn store_baseline(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, state: &mut NodeState) {
+    let stored = &mut state.maintenance;
+    stored.node_pods = record(spec, cluster, node);
+    stored.devices = devices::record(spec, cluster, node);
+    stored.startup_taints = node.startup_taints().take(MAX_TAINTS).map(ToString::to_string).collect();
+    let earlier = match NodeRecord::on(node) {
+        Ok(Some(NodeRecord { failure: Some(failure), .. })) => failure.baseline,
+        Ok(Some(record)) if record.state != State::Ended => record.baseline,
+        _ => return,
+    };
+    stored.startup_taints.retain(|key| earlier.startup_taints.contains(key));
+    if !spec.awaits_node_pods() {
+        return;
+    }
+    let earlier = earlier.bounded();
+    for key in earlier.pods {
+        stored.node_pods.entry(messages::bounded(key, 512)).or_default();
+    }
+    for (name, amount) in earlier.devices.into_iter().take(devices::MAX_RESOURCES) {
+        let now = stored.devices.entry(messages::bounded(name, 320)).or_default();
+        *now = amount.max(*now);
+    }
+}
+
+/// Returns the baseline that a status has.
+pub fn baseline(state: &NodeState) -> Baseline {
+    Baseline {
+        pods: state.maintenance.node_pods.keys().cloned().collect(),
+        all_pods: false,
+        devices: state.maintenance.devices.clone(),
+        startup_taints: state.maintenance.startup_taints.clone(),
+    }
 }
 
 /// Returns about how many bytes these pods have as JSON.
@@ -89,82 +113,32 @@ pub fn check_stable(
     state: &mut NodeState,
     time: SignedDuration,
 ) -> Result<(), NotHealthy> {
-    let pods = match ready_pods(ctx, node, state) {
-        Ok(pods) => pods,
-        Err(why) => {
-            state.maintenance.well_since = None;
-            state.maintenance.checksum = None;
-            return Err(NotHealthy::NotReady(why));
-        }
-    };
-    if time.is_zero() {
-        return Ok(());
-    }
-    // The sum also shows restarts between two decisions, or while no controller ran.
-    let of = |pod: &&Pod| {
-        i64::from(pod.running.since) + i64::from(pod.running.ready_since) + i64::from(pod.restarts())
-    };
-    let checksum = Some(pods.iter().map(of).sum());
-    if std::mem::replace(&mut state.maintenance.checksum, checksum) != checksum {
+    let health = Health::of(ctx.cluster, node, &baseline(state));
+    let before = state.maintenance.well_since.as_ref().zip(state.maintenance.checksum);
+    let before = before.map(|(since, checksum)| Stable { since: since.0, checksum });
+    if let Some(why) = health.problem(ctx).or_else(|| outdated_pod(node, state, &health)) {
         state.maintenance.well_since = None;
+        state.maintenance.checksum = None;
+        return Err(NotHealthy::NotReady(why));
     }
-    let since = state.maintenance.well_since.get_or_insert_with(|| next_second(ctx.now)).0;
-    let until = after(since, time);
-    if ctx.now >= until {
+    let Some(stable) = health.stable(before, ctx.now).filter(|_| !time.is_zero()) else { return Ok(()) };
+    state.maintenance.well_since = Some(Time(stable.since));
+    state.maintenance.checksum = Some(stable.checksum);
+    let until = after(stable.since, time);
+    if !ctx.is_before(until) {
         return Ok(());
     }
-    ctx.wake(until);
-    let last = pods.into_iter().max_by_key(|pod| (pod.running.since, pod.restarts()));
+    let last = health.pods.into_values().flatten().max_by_key(|pod| (pod.running.since, pod.restarts()));
     Err(NotHealthy::Settling { until, last: last.map(messages::pod_with_restarts) })
 }
 
-/// Returns the recorded pods if the node and all of them are Ready and the node has its devices, or else a sentence about what is missing.
-fn ready_pods<'a>(ctx: &Context<'a>, node: &Node, state: &NodeState) -> Result<Vec<&'a Pod>, String> {
-    if !node.is_ready() {
-        return Err(messages::node_not_ready(&node.ready));
+/// Names a pod that still shows its status from before the reboot.
+fn outdated_pod(node: &Node, state: &NodeState, health: &Health<'_>) -> Option<String> {
+    if !state.has_rebooted(node) {
+        return None;
     }
-    let mut present: BTreeMap<String, Vec<&Pod>> = BTreeMap::new();
-    for pod in ctx.cluster.pods_on(&node.name).filter(|pod| !pod.terminating()) {
-        if let Some(key) = key(pod) {
-            present.entry(key).or_default().push(pod);
-        }
-    }
-    let has_rebooted = state.has_rebooted(node);
-    let (mut ready, mut lacking) = (Vec::new(), Vec::new());
-    for (key, before) in &state.maintenance.node_pods {
-        let pods = present.get(key).map_or(&[][..], Vec::as_slice);
-        // A DaemonSet that rolls out with maxSurge has two pods here.
-        match pods.iter().find(|pod| pod.ready && !(has_rebooted && containers(pod) == *before)) {
-            Some(pod) => ready.push(*pod),
-            None if is_wanted(ctx.cluster, node, key, !pods.is_empty()) => lacking.push((key, pods.first())),
-            None => {}
-        }
-    }
-    // A failing pod tells more than those that wait for it.
-    lacking.sort_by_key(|(_, pod)| !pod.is_some_and(|pod| pod.is_failing()));
-    let describe = |(key, pod): &(&String, Option<&&Pod>)| match pod {
-        Some(pod) if pod.ready => messages::pod_not_restarted(pod),
-        Some(pod) => ctx.explainer.not_ready(pod),
-        None => messages::pod_missing(key),
-    };
-    let devices = devices::missing(ctx.cluster, node, &state.maintenance.devices);
-    let lacking: Vec<String> =
-        lacking.iter().map(describe).chain(devices).chain(unusable(node, state)).collect();
-    if lacking.is_empty() { Ok(ready) } else { Err(messages::list(&lacking)) }
-}
-
-/// Says why a Ready node cannot take pods.
-fn unusable(node: &Node, state: &NodeState) -> Option<String> {
-    if node.lacks_network() {
-        return Some("the node has the condition NetworkUnavailable".to_owned());
-    }
-    let new =
-        node.startup_taints().find(|key| !state.maintenance.startup_taints.iter().any(|old| old == key))?;
-    Some(format!("the node has the taint {new}"))
-}
-
-/// Whether a node should still have a pod. Only a DaemonSet can say that it should not.
-fn is_wanted(cluster: &Cluster, node: &Node, key: &str, has_pod: bool) -> bool {
-    let Some((namespace, name)) = key.split_once("/daemonset/") else { return true };
-    cluster.daemon_set_named(namespace, name).is_some_and(|set| set.wants(node, has_pod))
+    state.maintenance.node_pods.iter().find_map(|(key, before)| {
+        let pod = health.pods.get(key)?.filter(|pod| containers(pod) == *before)?;
+        Some(messages::pod_not_restarted(pod))
+    })
 }

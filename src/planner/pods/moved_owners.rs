@@ -164,6 +164,13 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     });
 }
 
+/// Drops the owners that have recovered after the end of a run. A pod that they lose later is not the plan's doing.
+pub fn forget_recovered(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    if draft.is_between_runs() {
+        draft.state.moved.retain(|_, owner| awaited_pods(ctx, owner).is_some());
+    }
+}
+
 /// Lists the owners of the pods that must leave a node.
 pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Text) {
     let new = new_owners(draft, ctx, std::slice::from_ref(node));

@@ -313,6 +313,7 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
     let declined = expected.and_then(|course| course.declined.as_ref());
     // After the last node, no pending node says what the plan waits for.
     let last_check = draft.hooks.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
+    let last_canary = draft.canary.as_deref().filter(|_| draft.pending_nodes().next().is_none());
     let gives_up = checks::deadline(draft).filter(|_| checks::failing(draft).is_some());
     let gives_up =
         gives_up.map(|at| format!("the plan fails at {} (timeouts.checks)", messages::instant(at)));
@@ -323,6 +324,7 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
         summary::in_progress(status),
         summary::pending(draft),
         last_check.or(draft.hooks.last_job.clone()).unwrap_or_default(),
+        last_canary.map(|why| messages::awaiting_canary(&[], Some(why))).unwrap_or_default(),
         gives_up.unwrap_or_default(),
         summary::warnings(draft),
         no_end,

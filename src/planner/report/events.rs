@@ -86,12 +86,17 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     events.extend(new.warnings.iter().filter_map(|warning| of_warning(old, warning)));
     for (before, now) in [(of_stall(old), of_stall(new)), (of_idling(old), of_idling(new))] {
         if let Some(now) = now
-            && before.is_none_or(|before| before.reason != now.reason)
+            && before.is_none_or(|before| before.reason != now.reason || is_other_stop(&before, &now))
         {
             events.push(now);
         }
     }
     events
+}
+
+/// Whether other nodes stop the plan than before. Whoever has repaired the first one must hear of the next.
+fn is_other_stop(before: &PlanEvent, now: &PlanEvent) -> bool {
+    now.reason == StallReason::NodeNotBack.as_str() && before.note != now.note
 }
 
 fn on_plan(severity: Severity, reason: &'static str, action: &'static str, note: String) -> PlanEvent {
@@ -152,19 +157,22 @@ fn of_idling(status: &DrainPlanStatus) -> Option<PlanEvent> {
     Some(on_plan(Severity::Warning, NodeReason::parse(&waiting.reason)?.as_str(), "Wait", note))
 }
 
+/// Returns the reason of a node whose maintenance is unlikely to go on without a person.
+fn obstacle(node: &NodeStatus) -> Option<NodeReason> {
+    let reason = NodeReason::parse(node.reason.as_deref()?)?;
+    let is_obstacle = matches!(reason, NodeReason::PodsArrived | NodeReason::RebootDeclined);
+    if node.phase == NodePhase::Maintenance && is_obstacle { Some(reason) } else { None }
+}
+
 fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus, cause: Option<&str>) -> Vec<PlanEvent> {
     let begins_to_delete = |old: &NodeStatus| old.deleting_since.is_none() && new.deleting_since.is_some();
     if old.is_some_and(begins_to_delete) {
         let note = format!("node {}: {}", new.name, new.message.as_deref().unwrap_or_default());
         return on_plan_and_node(&new.name, &new.uid, (Severity::Warning, "DeletingPods", "Delete"), &note);
     }
-    let has_pods = |node: &NodeStatus| {
-        node.phase == NodePhase::Maintenance
-            && node.reason.as_deref() == Some(NodeReason::PodsArrived.as_str())
-    };
-    if has_pods(new) && !old.is_some_and(has_pods) {
+    if let Some(reason) = obstacle(new).filter(|reason| old.and_then(obstacle) != Some(*reason)) {
         let note = format!("node {}: {}", new.name, new.message.as_deref().unwrap_or_default());
-        return on_plan_and_node(&new.name, &new.uid, (Severity::Warning, "PodsArrived", "Wait"), &note);
+        return on_plan_and_node(&new.name, &new.uid, (Severity::Warning, reason.as_str(), "Wait"), &note);
     }
     let is_same = old.is_some_and(|old| {
         old.phase == new.phase && (new.phase != NodePhase::Pending || has_same_blockers(old, new))

@@ -181,7 +181,9 @@ fn candidate(
         }
         _ => return None,
     };
-    Some(Candidate { rank, notice: Notice { verb, sentence }, is_progress: false, problems })
+    // The same stall has a second event only if other nodes cause it.
+    let is_progress = plan.status.as_ref().and_then(DrainPlanStatus::stalled_reason) == Some(event.reason);
+    Some(Candidate { rank, notice: Notice { verb, sentence }, is_progress, problems })
 }
 
 /// Returns the end of a run. A repeating plan often finds no node that needs it.

@@ -278,13 +278,7 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.suspended_at = suspended_at(draft, &status, now);
     status.checks = check_results(draft);
     status.warnings.clone_from(&draft.state.warnings);
-    for node in &mut status.nodes {
-        if let Some(state) =
-            draft.state.nodes.get(node.name.as_str()).filter(|state| state.maintenance_failed())
-        {
-            node.maintenance = state.maintenance_status();
-        }
-    }
+    status.moved = moved_owners::sorted(&draft.state.moved);
     status.phase = Some(phase(draft));
     if status.blocked_on.as_deref().is_none_or(|cause| WarningReason::parse(cause).is_some()) {
         status.blocked_on = blocked_on(&status);
@@ -419,7 +413,7 @@ fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Opti
         NodePhase::Maintenance => draft.maintenance_deadline(state),
         _ if state.ended_by(NodeReason::MaintenanceTimedOut) => draft.maintenance_deadline(state),
         _ if state.ended_by(NodeReason::MaintenanceJobFailed) => draft.maintenance_deadline(state),
-        _ if state.ended_by(NodeReason::CanaryFailed) => state.finished_at,
+        _ if state.maintenance_failed() => state.finished_at,
         _ if state.deleting_since.is_some() => deletions::deadline(draft, state),
         _ => state.started_at.map(|since| draft.drain_deadline(&ctx.memory.watch_gaps, since, state)),
     }

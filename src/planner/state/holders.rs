@@ -12,11 +12,13 @@ use super::plan_state::{KnownPlan, NodeState};
 use crate::api::{NodePhase, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
+use crate::planner::cordon::ending::Ending;
 use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::Order;
-use crate::planner::cordon::release::{self, Ending, Release};
+use crate::planner::cordon::release::{self, Release};
 use crate::planner::decision::Decision;
 use crate::planner::input::{Plans, UnreadablePlan};
+use crate::planner::node_record::format::stops_a_plan;
 use crate::planner::request::Request;
 
 /// How long the release of a node may take, with retries.
@@ -113,7 +115,7 @@ fn count_order(ctx: &mut Context<'_>, plans: &[KnownPlan], node: &Node) {
 
 /// Returns the next patch of a node whose plan is gone. The claim of a plan holds the node until that patch has ended it.
 fn release_orphan(ctx: &mut Context<'_>, node: &Node, claim: Claim<'_>) -> Option<Request> {
-    let release = Release::of_orphan(node, claim, ctx.now);
+    let release = Release::of_orphan(ctx, node, claim);
     if matches!(release.ending, Ending::Outstanding | Ending::Failed) {
         let holder = Holder { uid: claim.uid.to_owned(), name: claim.plan.to_owned(), is_command: false };
         ctx.taken.holders.insert(node.name.clone(), holder);
@@ -131,8 +133,9 @@ fn clean_up(ctx: &mut Context<'_>, plans: &[KnownPlan], node: &Node) -> Option<R
     {
         return release_orphan(ctx, node, claim);
     }
-    let has_stale_marks =
-        node.annotations.contains_key(names::MARKS) && !plans.iter().any(|known| known.observes(node));
+    let has_stale_marks = node.annotations.contains_key(names::MARKS)
+        && !plans.iter().any(|known| known.observes(node))
+        && !stops_a_plan(node);
     if has_stale_marks || node_patch::has_drained_label(node) {
         return Some(node_patch::drop_stale_label(node));
     }

@@ -80,7 +80,13 @@ impl<'a> Patch<'a> {
 
     /// Removes all that a node has only while a plan works on it, except the claim and the marks in `kept`.
     pub fn remove_work(&mut self, kept: &[Mark]) {
-        self.remove(&[names::RELEASE, names::ORDER, names::REBOOTING, names::REBOOT_DELAYED]);
+        self.remove(&[
+            names::RELEASE,
+            names::ORDER,
+            names::REBOOTING,
+            names::REBOOT_DELAYED,
+            names::REBOOT_DECLINED,
+        ]);
         self.remove_label_and_marks(kept);
         self.remove_taints();
     }

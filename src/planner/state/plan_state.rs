@@ -7,6 +7,7 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
+use super::claims::Claim;
 use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
     MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus,
@@ -89,6 +90,13 @@ impl KnownPlan {
     /// Whether the plan only checks its nodes.
     pub fn is_preflight(&self) -> bool {
         self.plan.spec.preflight_only && self.state.started_at.is_none()
+    }
+
+    /// Returns the claim that the plan has had on a node of its status.
+    pub fn claim_for(&self, node: &NodeState) -> String {
+        let name = self.plan.metadata.name.as_deref().unwrap_or_default();
+        let uid = self.plan.metadata.uid.as_deref().unwrap_or_default();
+        Claim::value(name, uid, self.state.run, node.started_at.unwrap_or_default(), None)
     }
 
     /// Whether a node is a canary that the plan observes now.
@@ -275,6 +283,14 @@ impl PlanState {
         }
         if self.warnings.len() < MAX_WARNINGS && !self.warnings.contains(&warning) {
             self.warnings.push(warning);
+        }
+    }
+
+    /// Replaces or removes a warning that describes the present.
+    pub fn set_warning(&mut self, reason: WarningReason, message: Option<String>) {
+        self.warnings.retain(|old| old.reason != reason.as_str() || Some(&old.message) == message.as_ref());
+        if let Some(message) = message {
+            self.warn(reason, message);
         }
     }
 

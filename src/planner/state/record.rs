@@ -118,13 +118,19 @@ impl Record {
 
     /// Returns the patch that stores the record.
     pub fn write(self, node: &Node, plan: &str) -> Request {
+        let value = self.beside_others(node, plan);
+        let mut patch = Patch::of(node);
+        patch.annotate(names::LAST_RESULT, &value);
+        patch.into_request(NodeChange::Record { value })
+    }
+
+    /// Returns the annotation with this record, and with those of the other plans.
+    pub fn beside_others(self, node: &Node, plan: &str) -> String {
         let mut others: Vec<_> = all(node).into_iter().filter(|(other, _)| other != plan).collect();
         others.sort_by_key(|(_, record)| std::cmp::Reverse(record.at));
         others.truncate(MAX_PLANS - 1);
         let records: BTreeMap<_, _> = others.into_iter().chain([(plan.to_owned(), self)]).collect();
-        let (mut patch, value) = (Patch::of(node), serde_json::to_string(&records).unwrap_or_default());
-        patch.annotate(names::LAST_RESULT, &value);
-        patch.into_request(NodeChange::Record { value })
+        serde_json::to_string(&records).unwrap_or_default()
     }
 }
 

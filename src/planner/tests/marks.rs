@@ -37,6 +37,10 @@ fn only_our_marks_are_removed_in_every_ending() {
         assert_eq!(marks_of(&world, "a"), all);
         end(&mut world);
         world.after(600);
+        if matches!(number, 1 | 2) {
+            assert_eq!(marks_of(&world, "a"), all[..2], "a failed node keeps autoscalers away");
+            world.change("a", |node| node.unschedulable = false);
+        }
         assert_eq!(marks_of(&world, "a"), ["do-not-disrupt=true"], "ending {number}");
         assert!(!world.marks("a").contains_key(names::MARKS));
     }

@@ -2,6 +2,7 @@
 //!
 //! [`World`] is the obedient server: it takes every decision's status and requests at their word.
 
+mod bad_updates;
 mod canary;
 mod capacity;
 mod checks;
@@ -18,6 +19,7 @@ mod faster_order;
 mod fastest;
 mod gates;
 mod health;
+mod healthy_machines;
 mod history;
 mod idle;
 mod jobs;
@@ -252,7 +254,7 @@ impl World {
 
     /// Steps until nothing is done any more; pods that were evicted go at once and come back on `spare`, Ready.
     fn run(&mut self, spare: Option<&str>) {
-        for _ in 0..200 {
+        for _ in 0..300 {
             let before = self.plans.readable.clone();
             let done = self.step();
             self.replace_going(spare);
@@ -338,9 +340,10 @@ impl World {
         self.cluster.node(node).unwrap().unschedulable
     }
 
-    /// Returns the annotations of a node. The details of a cordon count only if their cordon is gone.
+    /// Returns the annotations of a node, without its record. The details of a cordon count only if their cordon is gone.
     fn marks(&self, node: &str) -> BTreeMap<Text, Text> {
         let mut marks = self.cluster.node(node).unwrap().annotations.clone();
+        marks.remove(names::MAINTENANCE);
         marks.retain(|key, _| **key != *names::CORDON_DETAILS || !self.cordoned(node));
         marks
     }

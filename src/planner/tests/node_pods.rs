@@ -52,7 +52,7 @@ fn a_crashing_pod_ends_the_plan_and_its_node_stays_cordoned() {
     world.assert_says("pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)");
     assert!(world.cordoned("a") && !world.cordoned("b"));
     assert_eq!(world.node_status("p", "a").deadline.as_ref().unwrap().0, world.now);
-    assert_eq!(world.marks("a").keys().collect::<Vec<_>>(), [&Text::from(names::LEFT_CORDONED)]);
+    assert_eq!(world.cordon_mark("a", names::LEFT_CORDONED), Some("p"));
 }
 
 #[test]
@@ -139,7 +139,7 @@ fn evicted_pods_without_a_node_get_it_early_and_it_keeps_its_slot() {
     world.cluster.apply_pod(pod("dns-1", "dns", Some("a")));
     world.after(60);
     assert_eq!((world.state("a").as_str(), world.in_progress()), ("Maintenance AwaitingNodePods", vec!["a"]));
-    world.after(600);
+    world.after(540);
     assert!(world.cordoned("a"), "a node that is not back is cordoned again");
 }
 

@@ -119,7 +119,7 @@ fn an_uncordon_ends_the_wait_of_a_deletion_but_not_the_order() {
     world.change("a", |node| node.unschedulable = false);
     assert!(!has_finalizer(&world) && !world.announced("a"));
     delete_by_force(&mut world);
-    world.apply("q", &reboots());
+    world.apply("q", &json!({"afterDrain": {"waitFor": "Upgrade"}}));
     assert!(!world.cordoned("a") && !world.cordoned("b"), "the order uses the only slot");
     let message = &world.status("q").conditions[0].message;
     assert!(
@@ -163,7 +163,7 @@ fn the_agent_waits_for_pods_that_have_arrived() {
 #[test]
 fn a_machine_that_needs_no_reboot_gets_one_only_on_request() {
     let mut world = ordered();
-    assert_eq!(agent_step(&world, false, "boot"), Step::Wait);
+    assert!(matches!(agent_step(&world, false, "boot"), Step::Decline(_)));
     world.edit_plan("p", |plan| {
         plan.spec.after_drain.as_mut().unwrap().reboot = Some(crate::api::Reboot::Always);
     });

@@ -218,7 +218,9 @@ fn a_retry_lifts_a_stop_only_on_a_healthy_node() {
     world.change("a", |node| node.ready = "True".into());
     world.apply("retry", &naming(json!({"afterDrain": {"waitFor": "Upgrade"}})));
     world.change("a", |node| node.kubelet_version = "v1.37.3".into());
-    assert!(!world.cordoned("a") && world.announced("b"));
+    assert!(!world.cordoned("a") && !world.cordoned("b"));
+    world.after(600);
+    assert!(world.announced("b"));
 }
 
 #[test]

@@ -70,10 +70,16 @@ fn assert_back(world: &World, node: &str) {
     assert!(!world.cordoned(node) && world.marks(node).is_empty() && !world.announced(node));
 }
 
-/// Cordoned, and nothing of ours on it but this annotation.
+/// Cordoned, and nothing of ours on it but this annotation. A failed node also keeps autoscalers away.
 fn assert_left(world: &World, node: &str, annotation: &str) {
     assert!(world.cordoned(node) && !world.announced(node));
-    assert_eq!(world.marks(node), BTreeMap::from([(annotation.into(), "p".into())]));
+    let mut marks = world.marks(node);
+    if annotation == names::LEFT_CORDONED {
+        marks.retain(|key, _| {
+            ![names::MARKS, names::DO_NOT_DISRUPT, names::SCALE_DOWN_DISABLED].contains(&&**key)
+        });
+    }
+    assert_eq!(marks, BTreeMap::from([(annotation.into(), "p".into())]));
 }
 
 fn delete_plan(world: &mut World) {

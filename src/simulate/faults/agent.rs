@@ -31,6 +31,13 @@ pub(super) fn require_reboot(world: &mut WorldState, name: &str) {
     }
 }
 
+/// Lets the sentinel of a machine say no.
+pub(super) fn require_no_reboot(world: &mut WorldState, name: &str) {
+    if let Some(reboot) = world.faults.reboots.get_mut(name) {
+        reboot.boot_id = Text::default();
+    }
+}
+
 /// Lets the agent of a node that has changed look again.
 pub fn wake_agent(world: &mut WorldState, node: &Text) {
     if let Some(reboot) = world.faults.reboots.get_mut(node).filter(|reboot| !reboot.is_awake) {
@@ -57,6 +64,9 @@ pub(super) fn look(world: &mut WorldState, name: &Text) {
             }
             Step::Record(record) => {
                 _ = node.annotations.insert(names::REBOOTING.into(), record.as_str().into());
+            }
+            Step::Decline(claim) => {
+                _ = node.annotations.insert(names::REBOOT_DECLINED.into(), claim.as_str().into());
             }
             Step::Wait | Step::Reboot => {}
         });

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use super::crash_loop::fail_pod;
+use super::crash_loop::{fail_pod, set_node_pods_broken};
 use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
@@ -99,6 +99,9 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::CreatePlan(plan) => create_plan(world, *plan),
         ScenarioStep::EditPlan(plan, edit) => edit_plan(world, &plan, edit),
         ScenarioStep::DeletePlan(plan) => delete_plan(world, &plan),
+        ScenarioStep::RollOut { workload, node, revision } => roll_out(world, &workload, &node, revision),
+        ScenarioStep::RequireNoReboot(node) => agent::require_no_reboot(world, &node),
+        ScenarioStep::SetNodePodsBroken(node, broken) => set_node_pods_broken(world, &node, broken),
         ScenarioStep::KubeletDies(node) => silence(world, &node),
         ScenarioStep::KubeletReturns(node) => revive(world, &node),
         ScenarioStep::Attach(node, volume, lasts) => attach(world, &node, &volume, lasts),
@@ -292,6 +295,17 @@ fn break_new_pods(world: &mut WorldState, workload: &str) {
     if let Some(owner) = world.owners.get_mut(workload) {
         Arc::make_mut(&mut owner.template).ready = Delay::Never;
         world.count_fault("new pods never become Ready");
+    }
+}
+
+fn roll_out(world: &mut WorldState, workload: &str, node: &str, revision: String) {
+    const REVISION: &str = "controller-revision-hash";
+    let Some(owner) = world.owners.get_mut(workload) else { return };
+    let labels = &mut Arc::make_mut(&mut owner.template).labels;
+    labels.retain(|(key, _)| key != REVISION);
+    labels.push((REVISION.to_owned(), revision));
+    for pod in world.pods_of(workload).iter().filter(|pod| pod.node.as_deref() == Some(node)) {
+        remove_pod(world, pod);
     }
 }
 

@@ -37,3 +37,15 @@ pub fn recover_pod(world: &mut WorldState, key: &PodKey, uid: &Text, lives: bool
         pod.ready |= lives;
     });
 }
+
+/// Breaks or repairs the pods that stay on a node. They do not restart meanwhile, so that the clock can jump.
+pub(super) fn set_node_pods_broken(world: &mut WorldState, node: &str, is_broken: bool) {
+    let pods: Vec<_> = world.store.cluster().pods_on(node).filter(|pod| pod.stays()).cloned().collect();
+    for pod in pods {
+        let Some(state) = world.pods.get_mut(&pod.uid).filter(|state| state.failing != is_broken) else {
+            continue;
+        };
+        state.failing = is_broken;
+        world.store.edit_pod(&pod.key(), |pod| pod.ready = !is_broken);
+    }
+}

@@ -38,6 +38,12 @@ pub enum ScenarioStep {
     DeleteUnreadyPods(String),
     /// New pods of a workload start, and never become Ready.
     BreakNewPods(String),
+    /// A DaemonSet replaces its pod on a node by one of this revision.
+    RollOut {
+        workload: String,
+        node: String,
+        revision: String,
+    },
     /// Evicts the n-th pod of a workload.
     EvictPod(String, usize),
     /// Creates a budget, or changes the spec of the budget with this name.
@@ -58,6 +64,10 @@ pub enum ScenarioStep {
     KubeletReturns(String),
     /// An update needs a reboot, and the machine has the reboot component.
     RequireReboot(String),
+    /// The machine needs no reboot any more, as after a reboot by hand. Its node may still have the label.
+    RequireNoReboot(String),
+    /// The DaemonSet pods and static pods of a node stop working (true), or work again.
+    SetNodePodsBroken(String, bool),
     /// The machine reboots: it is down for `away`, and Ready `well` later.
     Reboot {
         node: String,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use drainplan::api::{DrainPlan, NodePhase, OnNodeTimeout};
+use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, OnNodeTimeout};
 use drainplan::planner::{Claim, Decisions};
 use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
@@ -46,7 +46,11 @@ impl Deadlines {
                     let awaited = self.awaited.entry(*process).or_insert((now, decider.life(), deadline));
                     awaited.2 = awaited.2.min(deadline);
                 } else if deadline <= now && !(phase == NodePhase::Maintenance && lacks_claim) {
-                    hold(KEPT, !still(decisions, plan, node, phase), || {
+                    let is_ready =
+                        decider.reconciler().cluster().node(node).is_some_and(|node| node.is_ready());
+                    let is_excused =
+                        is_ready && is_extended(decisions, plan, node, now.duration_since(deadline));
+                    hold(KEPT, is_excused || !still(decisions, plan, node, phase), || {
                         format!(
                             "{node} of {:?} had to leave {phase:?} at {deadline}, and {now} is decided to go on",
                             plan.metadata.name
@@ -81,6 +85,18 @@ fn deadlines(plan: &DrainPlan) -> impl Iterator<Item = (&str, NodePhase, Timesta
         };
         Some((node.name.as_str(), node.phase, since.0.checked_add(timeout).ok()?))
     })
+}
+
+/// Whether a maintenance gets its time anew. Only a controller that was away may do that a second time.
+fn is_extended(decisions: &Decisions, plan: &DrainPlan, node: &str, late: SignedDuration) -> bool {
+    let decision = decisions.plans.iter().find(|decision| plan.metadata.uid.as_ref() == Some(&decision.uid));
+    let before = resumed_at(plan.status.as_ref(), node);
+    resumed_at(decision.and_then(|decision| decision.status.as_ref()), node) > before
+        && (before.is_none() || late > SignedDuration::from_secs(30))
+}
+
+fn resumed_at(status: Option<&DrainPlanStatus>, node: &str) -> Option<Timestamp> {
+    Some(status?.nodes.iter().find(|of| of.name == node)?.maintenance.as_ref()?.resumed_at.as_ref()?.0)
 }
 
 fn still(decisions: &Decisions, plan: &DrainPlan, node: &str, phase: NodePhase) -> bool {

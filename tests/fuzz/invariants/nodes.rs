@@ -272,7 +272,10 @@ impl Nodes {
 /// Whether the node has no claim and no related annotation.
 fn unmarked(node: &Node) -> bool {
     let marks = [names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT];
-    unclaimed(node) && marks.iter().all(|mark| !node.annotations.contains_key(*mark))
+    // A failed node keeps autoscalers away.
+    let has_failed =
+        node.annotations.get(names::MAINTENANCE).is_some_and(|record| record.contains("\"failure\""));
+    unclaimed(node) && (has_failed || marks.iter().all(|mark| !node.annotations.contains_key(*mark)))
 }
 
 /// Whether the node has no claim, and no label or taint of drainplan.
@@ -323,6 +326,12 @@ fn holder_of<'w>(world: &'w World, node: &Node) -> Option<&'w DrainPlan> {
 fn may_keep(plan: &DrainPlan, node: &Node) -> bool {
     let because = |record: &NodeStatus, reason: NodeReason| record.reason.as_deref() == Some(reason.as_str());
     let keeps = plan.spec.then() == Some(Then::KeepCordoned);
+    if plan.metadata.deletion_timestamp.is_some()
+        && plan.spec.nodes.watches_faults()
+        && node.conditions.iter().any(|it| &*it.status == "True")
+    {
+        return true;
+    }
     record(plan, node).is_none_or(|record| match record.phase {
         NodePhase::Done => keeps || because(record, NodeReason::SignalReturned),
         NodePhase::Failed if has_failed_maintenance(record) || because(record, NodeReason::PodsArrived) => {

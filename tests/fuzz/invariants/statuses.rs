@@ -198,14 +198,16 @@ fn still_ended(before: &DrainPlanStatus, after: &DrainPlanStatus, name: &str) ->
     let now = phases(after);
     for (node, phase) in phases(before) {
         let ended = matches!(phase, NodePhase::Done | NodePhase::Failed | NodePhase::Skipped);
-        // The exceptions: an evicted pod has moved to a node that was drained, a canary has not stayed well, or a Job has failed
+        // The exceptions: an evicted pod has moved to a node that was drained, a watched node has not stayed well, or a Job has failed
         // after the node was deleted.
         let has_pods = |of: &NodeStatus| {
             of.name == node && of.reason.as_deref() == Some("PodsArrived") && of.pods_left > 0
         };
-        let is_bad_canary = |of: &NodeStatus| of.name == node && of.reason.as_deref() == Some("CanaryFailed");
+        let has_broken = |of: &NodeStatus| {
+            of.name == node && matches!(of.reason.as_deref(), Some("CanaryFailed" | "FailedAfterReturn"))
+        };
         let fails_later =
-            phase == NodePhase::Done && after.nodes.iter().any(|of| has_pods(of) || is_bad_canary(of));
+            phase == NodePhase::Done && after.nodes.iter().any(|of| has_pods(of) || has_broken(of));
         let has_bad_job =
             |of: &NodeStatus| of.name == node && of.reason.as_deref() == Some("MaintenanceJobFailed");
         let fails_later = fails_later || after.nodes.iter().any(has_bad_job);

@@ -7,7 +7,7 @@ use crate::cluster::{Cluster, Devices, Node, Resources};
 use crate::planner::messages;
 
 /// How many resources of a node a status remembers.
-const MAX_RESOURCES: usize = 16;
+pub const MAX_RESOURCES: usize = 16;
 
 /// Returns the resources that a node must have again after its maintenance.
 pub fn record(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node) -> BTreeMap<String, i64> {
@@ -28,13 +28,17 @@ pub fn missing(
     before: &BTreeMap<String, i64>,
 ) -> impl Iterator<Item = String> {
     before.iter().filter_map(|(name, before)| {
-        // The name of an extended resource has a slash, and that of a driver has none.
-        if !name.contains('/') {
+        if is_driver(name) {
             return missing_of_driver(cluster.devices(), node, name, *before);
         }
         let now = node.allocatable.amount(name) / 1000;
         (now < *before).then(|| messages::devices_missing(name, now, *before))
     })
+}
+
+/// Whether a name is that of a driver. The name of an extended resource has a slash.
+pub fn is_driver(name: &str) -> bool {
+    !name.contains('/')
 }
 
 fn missing_of_driver(devices: &Devices, node: &Node, driver: &str, before: i64) -> Option<String> {

@@ -1,0 +1,261 @@
+//! Once a node shows a bad update, no further node starts. This file says which plans wait for which nodes.
+
+use jiff::SignedDuration;
+
+use super::canary;
+use super::hold::{Ends, Hold, Scope};
+use crate::api::{NodePhase, NodeReason, StallReason, WarningReason, after};
+use crate::cluster::{Node, Text};
+use crate::planner::context::{Context, Unhealthy};
+use crate::planner::draft::{PlanDraft, Stop};
+use crate::planner::lifecycle::transition::{self, Next};
+use crate::planner::messages;
+use crate::planner::node_record::format::{Failure, QUIET, Reach, WorkResult};
+use crate::planner::node_record::work::has_routine_work;
+use crate::planner::state::claims::Claim;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::record::{self, Outcome, Record};
+use crate::planner::state::selection::{fault_on, selects};
+
+/// A node that is unhealthy for less, as during the rollout of a DaemonSet, is not worth a warning.
+const SHORT: SignedDuration = SignedDuration::from_mins(1);
+
+/// Finds the nodes that a plan waits for, the failed ones first.
+pub fn find(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let mut older = Vec::new();
+    let mut tolerated = Vec::new();
+    for (name, failure) in &ctx.found.failures {
+        let Some(node) = ctx.cluster.node(name) else { continue };
+        match of_failure(draft, ctx, node, failure) {
+            Some(_) if is_answer_to(draft, failure.at) => older.push(name),
+            Some(stop) => draft.stops.push(stop),
+            None if failure.stops == Reach::NoPlan && failure.plan == draft.name() => tolerated.push(name),
+            None => {}
+        }
+    }
+    draft.stops.sort_by_key(|stop| !stop.needs_person);
+    let mut lasting = Vec::new();
+    for (name, unhealthy) in &ctx.found.unhealthy {
+        let Some(stop) = ctx.cluster.node(name).and_then(|node| of_watch(draft, ctx, node, unhealthy)) else {
+            continue;
+        };
+        if !ctx.is_before(after(unhealthy.since, SHORT)) {
+            lasting.push(name);
+        }
+        draft.stops.push(stop);
+    }
+    // A plan that takes the failed node itself has a warning about its cordon.
+    if draft.plan.spec.nodes.names.len() == 1 {
+        older.clear();
+    }
+    let unreadable: Vec<&Text> =
+        ctx.cache.records.unreadable.iter().filter(|name| is_selected(draft, ctx, name)).collect();
+    let passed_over =
+        messages::failures_passed_over(&older, true).or(messages::failures_passed_over(&tolerated, false));
+    draft.state.set_warning(WarningReason::FailurePassedOver, passed_over);
+    draft.state.set_warning(WarningReason::WatchedNodeUnhealthy, messages::watched_nodes_unhealthy(&lasting));
+    draft.state.set_warning(WarningReason::RecordUnreadable, messages::records_unreadable(&unreadable));
+}
+
+fn is_selected(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &str) -> bool {
+    ctx.cluster.node(name).is_some_and(|node| selects(&draft.plan.spec.nodes, node))
+}
+
+/// Whether a person has created the plan for one run, after something had happened.
+fn is_answer_to(draft: &PlanDraft<'_>, event: jiff::Timestamp) -> bool {
+    !draft.repeats()
+        && draft.plan.metadata.creation_timestamp.as_ref().is_some_and(|created| created.0 >= event)
+}
+
+/// Whether the routine work of a plan could do to other nodes what somebody has done to this one.
+fn is_concerned(draft: &PlanDraft<'_>, node: &Node, only_pods: bool) -> bool {
+    let spec = &draft.plan.spec;
+    let is_ignored = only_pods && node.is_ready() && spec.ignores_node_pods();
+    has_routine_work(spec) && selects(&spec.nodes, node) && !is_ignored
+}
+
+fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Failure) -> Option<Stop> {
+    let spec = &draft.plan.spec;
+    // The record has only the first failure of a node, and earlier releases have stored the spec with the last result.
+    let failed_spec = match Record::on(node, draft.name()) {
+        Some(last) if last.result == Outcome::MaintenanceFailed => Some(last.spec),
+        _ if failure.plan == draft.name() => Some(failure.spec.clone()),
+        _ => None,
+    };
+    let is_own = failed_spec.is_some();
+    let applies = match failure.stops {
+        Reach::NoPlan => false,
+        Reach::OwnPlan => is_own,
+        Reach::AllPlans => is_own || is_concerned(draft, node, failure.only_pods),
+    };
+    let may_recover = is_own && spec.repeats() && !spec.is_standing() && failure.recovers_after.is_some();
+    if !applies || (may_recover && failure.recovers_at().is_some_and(|at| !ctx.is_before(at))) {
+        return None;
+    }
+    let is_edited =
+        spec.repeats() && failed_spec.is_some_and(|old| !old.is_empty() && old != record::digest(spec));
+    let is_being_retried = is_edited && Claim::on(node).is_some_and(|claim| claim.uid == draft.uid());
+    let needs_person = !failure.retried && !is_being_retried;
+    let until = failure.healthy_since.map(|since| after(since, QUIET));
+    let message = if needs_person {
+        messages::stopped_by(&node.name, failure, is_own && spec.repeats(), may_recover)
+    } else {
+        messages::awaiting_retried(&node.name, until)
+    };
+    Some(Stop {
+        node: node.name.clone(),
+        hold: waiting(
+            if needs_person { Ends::ByChange } else { until.map_or(Ends::ByItself, Ends::At) },
+            message,
+        ),
+        needs_person,
+        spares_faults: failure.stops == Reach::AllPlans,
+        may_be_retried: is_edited || failure.retried,
+    })
+}
+
+fn of_watch(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, unhealthy: &Unhealthy) -> Option<Stop> {
+    let record = ctx.cache.records.all.get(&node.name)?;
+    // The maintenance may have removed the label by which its plan has selected the node.
+    let is_own = record.plan == draft.name() && has_routine_work(&draft.plan.spec);
+    if !is_own && !is_concerned(draft, node, unhealthy.only_pods) {
+        return None;
+    }
+    // A node stays unhealthy beyond its deadline if too many others have failed to cordon it too.
+    if ctx.now >= unhealthy.fails_at && is_answer_to(draft, unhealthy.since) {
+        return None;
+    }
+    let ends = Ends::by_itself_if(ctx.is_before(after(unhealthy.fails_at, QUIET)));
+    let message = messages::awaiting_watched(&node.name, &record.plan, &unhealthy.cause, unhealthy.fails_at);
+    Some(Stop {
+        node: node.name.clone(),
+        hold: waiting(ends, message),
+        needs_person: false,
+        spares_faults: true,
+        may_be_retried: false,
+    })
+}
+
+fn waiting(ends: Ends, message: String) -> Hold {
+    Hold {
+        is_upcoming: false,
+        delays_workers: false,
+        ..Hold::new(NodeReason::AwaitingEarlierNode, Scope::Plan, ends, message)
+    }
+}
+
+/// Returns the first stop that a node has to wait for.
+fn stop_of<'d>(draft: &'d PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<&'d Stop> {
+    if draft.stops.is_empty() {
+        return None;
+    }
+    let has_fault = fault_on(&draft.plan.spec, node).is_some();
+    // A node that has failed has the update already, so trying it again spreads nothing.
+    let has_failed = ctx.found.failures.contains_key(&node.name);
+    draft.stops.iter().find(|stop| {
+        let allows_retry = stop.may_be_retried || !stop.needs_person;
+        let is_spared = (has_fault && stop.spares_faults) || (has_failed && allows_retry);
+        !is_spared
+    })
+}
+
+/// Holds a node for one that has failed, or that is unhealthy during its watch.
+pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let stop = stop_of(draft, ctx, node)?;
+    let is_canary = draft.state.nodes.get(&stop.node).is_some_and(NodeState::is_observed);
+    if is_canary
+        && draft.is_pending(&node.name)
+        && let Some(hold) = canary::hold(draft, ctx, node)
+    {
+        return Some(hold);
+    }
+    Some(stop.hold.clone())
+}
+
+/// Holds a node whose record a maintenance would overwrite, although nobody knows what it says.
+pub fn unreadable(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    if !draft.plan.spec.has_maintenance() || !ctx.cache.records.unreadable.contains(&node.name) {
+        return None;
+    }
+    let message = messages::records_unreadable(&[&node.name])?;
+    Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
+}
+
+/// Says why none of these nodes can start before a person acts, if that is so.
+fn stops_all<'n>(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    names: impl Iterator<Item = &'n Text>,
+) -> Option<String> {
+    let first = draft.stops.first().filter(|stop| stop.needs_person)?;
+    let mut nodes = names.filter_map(|name| ctx.cluster.node(name));
+    if nodes.any(|node| stop_of(draft, ctx, node).is_none_or(|stop| !stop.needs_person)) {
+        return None;
+    }
+    let others: Vec<&Text> =
+        draft.stops.iter().skip(1).filter(|stop| stop.needs_person).map(|stop| &stop.node).collect();
+    Some(messages::with_more_failures(&first.hold.message, &others))
+}
+
+/// Stalls a plan without a run, unless that run could take a node.
+pub fn stall(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    if draft.state.started_at.is_some() && draft.state.finished.is_none() {
+        return;
+    }
+    let message = if let Some(needs) = &draft.needs {
+        stops_all(draft, ctx, needs.wanted.keys())
+    } else {
+        let failed = draft.stops.iter().map(|stop| &stop.node).filter(|name| is_selected(draft, ctx, name));
+        stops_all(
+            draft,
+            ctx,
+            failed.filter(|name| ctx.cluster.node(name).is_some_and(|node| node.is_ready())),
+        )
+    };
+    if let Some(message) = message {
+        draft.stall(StallReason::NodeNotBack, message);
+    }
+}
+
+/// Says why a run ends although nodes are left, if it does.
+pub fn ends_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
+    draft.stops.first()?;
+    let draining = draft.state.nodes.iter().filter(|(_, state)| state.phase == NodePhase::Draining);
+    let mut left = draft.pending_nodes().chain(draining.map(|(name, _)| name)).peekable();
+    left.peek()?;
+    stops_all(draft, ctx, left)
+}
+
+/// Shows in the status which nodes of this run have failed after they were done.
+pub fn list_late_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    for (name, failure) in &ctx.found.failures {
+        let Some(record) = ctx.cache.records.all.get(name) else { continue };
+        let is_of_run = Claim::parse(&record.claim)
+            .is_some_and(|claim| claim.uid == draft.uid() && claim.run.parse() == Ok(draft.state.run));
+        let Some(state) = draft.state.node(name).filter(|state| state.phase == NodePhase::Done) else {
+            continue;
+        };
+        if !is_of_run || failure.retried || failure.stops == Reach::NoPlan {
+            continue;
+        }
+        let timeout = draft.plan.spec.maintenance_timeout();
+        let next = if record.result == Some(WorkResult::RebootedLater) {
+            Next::Fail(NodeReason::MaintenanceJobFailed, messages::rebooted_after_job(name, true))
+        } else if record.result != Some(WorkResult::FailedLater) {
+            continue;
+        } else if state.is_observed() {
+            Next::Fail(
+                NodeReason::CanaryFailed,
+                messages::canary_failed(&timeout, name, true, &failure.cause),
+            )
+        } else {
+            Next::Fail(
+                NodeReason::FailedAfterReturn,
+                messages::failed_after_return(&timeout, name, &failure.cause),
+            )
+        };
+        let mut state = state.into_owned();
+        state.maintenance.left_cordoned = true;
+        transition::apply(&mut draft.state, name, state, next, ctx.now);
+    }
+}

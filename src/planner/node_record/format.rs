@@ -1,0 +1,341 @@
+//! The annotation [`names::MAINTENANCE`]. A kubelet can write it too, so no value is trusted to be small or printable.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::{SignedDuration, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use crate::api::{WaitFor, after, names, syntax};
+use crate::cluster::Node;
+use crate::planner::cordon::keepers::{self, Keeper};
+
+/// A longer annotation is not read. No record that the controller writes is so long.
+const MAX_BYTES: usize = 32 * 1024;
+/// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
+pub const SETTLING: SignedDuration = SignedDuration::from_secs(10);
+/// How long a pod that has crashed twice must stay up, and a node whose failure is to end. It is twice the kubelet's longest back-off.
+pub const QUIET: SignedDuration = SignedDuration::from_mins(10);
+
+/// The last maintenance of a node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct NodeRecord {
+    pub plan: String,
+    /// The claim under which the work was done. It is empty if the record is derived from the marks of an earlier release.
+    pub claim: String,
+    pub kind: Option<WaitFor>,
+    /// Whether it is a reboot, an upgrade or a Job that no fault of the node has asked for.
+    pub routine: bool,
+    /// The digest of the plan's spec.
+    pub spec: String,
+    /// The plan's `timeouts.maintenance`.
+    pub timeout: SignedDuration,
+    pub ordered_at: Timestamp,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub finished_at: Option<Timestamp>,
+    /// The earliest end of the watch. Work that interrupts a watch inherits it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub watched_until: Option<Timestamp>,
+    pub before: Versions,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after: Option<Versions>,
+    pub baseline: Baseline,
+    pub state: State,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub result: Option<WorkResult>,
+    /// The first failure that nothing has ended yet. It may be that of earlier work.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub failure: Option<Failure>,
+}
+
+/// How far a maintenance has come.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub enum State {
+    /// A tool or a Job may act at any time.
+    Ordered,
+    /// The node has shown that the work has begun.
+    Begun,
+    /// The claim has ended, and a problem of the node still counts as a result of the work.
+    Watched(Watch),
+    #[default]
+    Ended,
+}
+
+/// What the work has come to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WorkResult {
+    Succeeded,
+    /// The reboot component has declined the order.
+    NotNeeded,
+    /// The plan has given up the node, or is gone.
+    Unfinished,
+    Failed,
+    /// The node was back, and did not stay healthy.
+    FailedLater,
+    /// The machine has rebooted after its Job had ended, with pods on it.
+    RebootedLater,
+}
+
+/// The software of a node.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Versions {
+    pub kernel: String,
+    pub kubelet: String,
+}
+
+/// What worked on a node before its maintenance.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Baseline {
+    /// The keys of its DaemonSet pods and static pods.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub pods: BTreeSet<String>,
+    /// Whether its other such pods count too, because nothing says which of them worked.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub all_pods: bool,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub devices: BTreeMap<String, i64>,
+    /// The start-up taints that it had already.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub startup_taints: Vec<String>,
+}
+
+/// What the watch of a node has seen so far.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Watch {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unhealthy_since: Option<Timestamp>,
+    /// The sum of the earlier unhealthy times.
+    #[serde(skip_serializing_if = "SignedDuration::is_zero")]
+    pub unhealthy_before: SignedDuration,
+    /// Whether the node is unhealthy and was left cordoned. A person who uncordons it accepts it as it is.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub left_cordoned: bool,
+    /// The boot ID after a Job from which the plan has expected no reboot.
+    #[serde(rename = "bootID", skip_serializing_if = "Option::is_none")]
+    pub boot_id: Option<String>,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub pods: BTreeMap<String, WatchedPod>,
+}
+
+/// One pod of the baseline during the watch.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct WatchedPod {
+    /// The revision of its DaemonSet when the watch began.
+    pub revision: String,
+    /// Its restart count as last seen.
+    pub restarts: i32,
+    /// How many of these restarts count against the node.
+    pub crashes: i32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub crashed_at: Option<Timestamp>,
+}
+
+/// A maintenance that has failed.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Failure {
+    pub plan: String,
+    pub at: Timestamp,
+    pub cause: String,
+    pub stops: Reach,
+    /// The digest of the last spec of that plan that has failed on the node.
+    pub spec: String,
+    pub baseline: Baseline,
+    /// Whether only pods and devices were broken.
+    pub only_pods: bool,
+    /// Whether later work may have repaired the node. Its watch then decides, and not its cordon.
+    pub retried: bool,
+    /// Since when the node is healthy after that retry.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub healthy_since: Option<Timestamp>,
+    /// For so long the node must be healthy to have recovered by itself. After a failed Job only a person can tell.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovers_after: Option<SignedDuration>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stable: Option<Stable>,
+}
+
+/// Which plans a failure stops.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Reach {
+    /// So many nodes have passed the same work that the cause is probably another one.
+    NoPlan,
+    #[default]
+    OwnPlan,
+    /// The routine work of each plan that selects the node.
+    AllPlans,
+}
+
+/// Since when a node is healthy with the same containers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stable {
+    pub since: Timestamp,
+    pub checksum: i64,
+}
+
+/// The annotation is too long, or is no record.
+#[derive(Debug, Clone, Copy)]
+pub struct Unreadable;
+
+impl NodeRecord {
+    /// Reads the record of a node. An uncordon by a person has ended the failure, whether or not the annotation says so yet.
+    pub fn on(node: &Node) -> Result<Option<Self>, Unreadable> {
+        let stored = node.annotations.get(names::MAINTENANCE).map(|text| Self::parse(text)).transpose()?;
+        let Some(marked) = Failure::of_marks(node) else {
+            return Ok(stored.map(|mut record| {
+                record.failure.take_if(|failure| !failure.retried);
+                record
+            }));
+        };
+        if keepers::unfinished_by(node).is_some() {
+            return Ok(stored);
+        }
+        let mut record = stored.unwrap_or_else(|| Self { plan: marked.plan.clone(), ..Self::default() });
+        record.failure.get_or_insert(marked);
+        Ok(Some(record))
+    }
+
+    fn parse(text: &str) -> Result<Self, Unreadable> {
+        if text.len() > MAX_BYTES {
+            return Err(Unreadable);
+        }
+        let record: Self = serde_json::from_str(text).map_err(|_| Unreadable)?;
+        let has_names = syntax::is_subdomain(&record.plan)
+            && record.failure.as_ref().is_none_or(|failure| syntax::is_subdomain(&failure.plan));
+        if has_names { Ok(record) } else { Err(Unreadable) }
+    }
+
+    /// Whether the text of an annotation has a failure, which may have ended.
+    pub fn stores_failure(text: &str) -> bool {
+        text.contains("failure") && Self::parse(text).is_ok_and(|record| record.failure.is_some())
+    }
+
+    /// Returns the text of the annotation.
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Whether the claim of the work has not ended.
+    pub fn is_in_work(&self) -> bool {
+        matches!(self.state, State::Ordered | State::Begun)
+    }
+
+    /// Whether the node has a failure that stops a plan.
+    pub fn stops_a_plan(&self) -> bool {
+        self.failure.as_ref().is_some_and(|failure| failure.stops != Reach::NoPlan)
+    }
+
+    /// Returns the part of the claim that all nodes of a run share.
+    pub fn run(&self) -> &str {
+        self.claim.rsplit_once('/').map_or("", |(run, _)| run)
+    }
+
+    /// Returns which plans stop if this work has broken the node.
+    pub fn reach(&self) -> Reach {
+        if self.routine { Reach::AllPlans } else { Reach::OwnPlan }
+    }
+
+    /// Returns a failure of this work.
+    pub fn new_failure(&self, at: Timestamp, cause: String) -> Failure {
+        Failure {
+            plan: self.plan.clone(),
+            at,
+            cause,
+            stops: self.reach(),
+            spec: self.spec.clone(),
+            baseline: self.baseline.clone(),
+            recovers_after: Some(QUIET),
+            ..Failure::default()
+        }
+    }
+
+    /// Adds a failure. An earlier one keeps its plan, time, cause and baseline.
+    pub fn fail(&mut self, new: Failure) {
+        let Some(first) = &mut self.failure else {
+            self.failure = Some(new);
+            return;
+        };
+        first.stops = first.stops.max(new.stops);
+        first.only_pods &= new.only_pods;
+        first.retried = false;
+        first.healthy_since = None;
+        first.recovers_after = new.recovers_after;
+        first.stable = None;
+        if first.plan == new.plan {
+            first.spec = new.spec;
+        }
+    }
+}
+
+/// Whether the failure of a node stops a plan. An unreadable record of a node that was left cordoned may say so.
+pub fn stops_a_plan(node: &Node) -> bool {
+    match NodeRecord::on(node) {
+        Ok(record) => record.is_some_and(|record| record.stops_a_plan()),
+        Err(Unreadable) => keepers::is_left(node),
+    }
+}
+
+impl Failure {
+    /// Returns what the marks of a cordon alone say about a failure.
+    pub fn of_marks(node: &Node) -> Option<Self> {
+        keepers::of(node).into_iter().find_map(|keeper| match keeper {
+            Keeper::Failure { plan, since } => Some(Self {
+                plan: plan.to_owned(),
+                at: since,
+                cause: "the node was left cordoned".to_owned(),
+                baseline: Baseline::unknown(),
+                recovers_after: Some(SETTLING),
+                ..Self::default()
+            }),
+            _ => None,
+        })
+    }
+
+    /// Returns when the node has recovered by itself, if it stays healthy.
+    pub fn recovers_at(&self) -> Option<Timestamp> {
+        Some(after(self.stable?.since, self.recovers_after?))
+    }
+}
+
+impl Versions {
+    pub fn of(node: &Node) -> Self {
+        Self { kernel: short(&node.kernel_version), kubelet: short(&node.kubelet_version) }
+    }
+}
+
+/// Cuts a text that a kubelet reports.
+pub fn short(text: &str) -> String {
+    text.chars().take(100).collect()
+}
+
+impl Baseline {
+    /// How many bytes the pods of a baseline may take, with what their watch adds: about 50 pods.
+    const POD_BYTES: usize = 8 * 1024;
+    const BYTES_OF_WATCH: usize = 120;
+
+    /// Returns the baseline of a node about which nothing was recorded.
+    pub fn unknown() -> Self {
+        Self { all_pods: true, ..Self::default() }
+    }
+
+    /// Makes it fit into a record. If pods are left out, all pods of the node count.
+    pub fn bounded(mut self) -> Self {
+        let mut bytes = 0;
+        self.pods.retain(|key| {
+            bytes += key.len() + Self::BYTES_OF_WATCH;
+            bytes <= Self::POD_BYTES
+        });
+        self.all_pods |= bytes > Self::POD_BYTES;
+        self
+    }
+
+    /// Leaves only what counts with `awaitNodePods: false`.
+    pub fn ignore_pods(&mut self) {
+        self.pods.clear();
+        self.all_pods = false;
+        self.devices.clear();
+    }
+}

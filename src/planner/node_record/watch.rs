@@ -1,0 +1,142 @@
+//! The watch of a node that is back: what counts against it, and for how long.
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::format::{Baseline, NodeRecord, QUIET, Watch, WatchedPod};
+use super::health::{self, Health};
+use crate::api::after;
+use crate::cluster::{Cluster, Node, Pod};
+use crate::planner::context::{Context, Unhealthy};
+use crate::planner::messages;
+use crate::planner::state::claims::Claim;
+use crate::planner::state::plan_state::has_changed;
+use crate::planner::state::seconds::as_stored;
+
+/// How long a node is watched after a reboot or an upgrade.
+pub const AFTER_RESTART: SignedDuration = SignedDuration::from_hours(1);
+/// For so long after its uncordon, the reboot of a node counts as the work of its Job.
+pub const AFTER_JOB: SignedDuration = SignedDuration::from_mins(10);
+/// How long the pod of a new revision may take to work.
+const ROLLOUT: SignedDuration = SignedDuration::from_mins(10);
+
+/// What one look at a watched node finds.
+pub enum Finding {
+    /// Only a change of the node or of its pods can make it unhealthy.
+    Healthy,
+    /// It counts as healthy, but time or other objects can change that.
+    HealthyForNow,
+    Unhealthy(Unhealthy),
+    /// Its unhealthy times have added up to the timeout.
+    Overdue(Unhealthy),
+    RebootedAfterJob,
+}
+
+/// Begins a watch with the pods as they are now.
+pub fn begin(cluster: &Cluster, node: &Node, baseline: &Baseline) -> Watch {
+    let mut watch = Watch::default();
+    for (key, pod) in health::staying_pods(cluster, node) {
+        if baseline.pods.contains(&key) {
+            watch.pods.insert(key, first_sight(pod));
+        }
+    }
+    watch
+}
+
+fn first_sight(pod: &Pod) -> WatchedPod {
+    WatchedPod {
+        revision: health::revision(pod).to_owned(),
+        restarts: pod.restarts(),
+        ..WatchedPod::default()
+    }
+}
+
+/// Looks at a node, and adds to its watch what has happened.
+pub fn look(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Watch) -> Finding {
+    if has_rebooted_after_job(ctx, node, record, watch) {
+        return Finding::RebootedAfterJob;
+    }
+    if node.is_being_removed() && watch.unhealthy_since.is_none() {
+        return Finding::Healthy;
+    }
+    let mut health = Health::of(ctx.cluster, node, &record.baseline);
+    let crashes_before = crashes(watch);
+    let restless = look_at_pods(ctx, &record.baseline, watch, &mut health);
+    let now = as_stored(ctx.now).0;
+    let since = watch.unhealthy_since.take().unwrap_or(now);
+    let fails_at = after(since, record.timeout.saturating_sub(watch.unhealthy_before));
+
+    let Some(cause) = health.problem(ctx).or(restless) else {
+        // After the deadline nobody knows for how long the node has been healthy again.
+        if now < fails_at {
+            watch.unhealthy_before = watch.unhealthy_before.saturating_add(now.duration_since(since));
+        }
+        let has_all_pods = !record.baseline.all_pods && health.pods.len() == record.baseline.pods.len();
+        let has_slices = record.baseline.devices.keys().any(|name| super::devices::is_driver(name));
+        return if has_all_pods && !has_slices { Finding::Healthy } else { Finding::HealthyForNow };
+    };
+    watch.unhealthy_since = Some(since);
+    let unhealthy = Unhealthy { cause, only_pods: health.machine.is_none(), since, fails_at };
+    // A pod that only has to stay quiet gets the time for that.
+    let is_broken_now = !health.is_good() || crashes(watch) > crashes_before;
+    if ctx.is_before(fails_at) || !is_broken_now {
+        Finding::Unhealthy(unhealthy)
+    } else {
+        Finding::Overdue(unhealthy)
+    }
+}
+
+/// Returns how many restarts count against a node.
+pub fn crashes(watch: &Watch) -> i64 {
+    watch.pods.values().map(|pod| i64::from(pod.crashes)).sum()
+}
+
+fn has_rebooted_after_job(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Watch) -> bool {
+    if Claim::on(node).is_some() {
+        // Whoever has the node now may reboot it.
+        watch.boot_id = None;
+    }
+    has_changed(watch.boot_id.as_deref(), &node.boot_id)
+        && record.finished_at.is_some_and(|at| ctx.now < after(at, AFTER_JOB))
+}
+
+/// Counts the restarts, and takes the pods out of `health` whose problem is not the node's. Describes a pod that has to stay quiet.
+fn look_at_pods(
+    ctx: &Context<'_>,
+    baseline: &Baseline,
+    watch: &mut Watch,
+    health: &mut Health<'_>,
+) -> Option<String> {
+    let mut restless = None;
+    for key in &baseline.pods {
+        let Some(&Some(pod)) = health.pods.get(key) else { continue };
+        let seen = watch.pods.entry(key.clone()).or_insert_with(|| first_sight(pod));
+        let new_restarts = pod.restarts().saturating_sub(seen.restarts);
+        seen.restarts = pod.restarts();
+        if pod.ready && new_restarts <= 0 && quiet_until(ctx, seen).is_none() {
+            continue;
+        }
+        if is_rolled_out(ctx, seen, pod) || health::is_broken_elsewhere(ctx, pod) {
+            health.pods.remove(key);
+            continue;
+        }
+        if new_restarts > 0 {
+            seen.crashes = seen.crashes.saturating_add(new_restarts);
+            seen.crashed_at = Some(as_stored(ctx.now).0);
+        }
+        if let Some(until) = quiet_until(ctx, seen) {
+            restless = Some(messages::pod_must_stay_quiet(pod, seen.crashes, until));
+        }
+    }
+    restless
+}
+
+/// Returns until when a pod that has crashed twice must stay up, if that is still to come.
+fn quiet_until(ctx: &Context<'_>, seen: &WatchedPod) -> Option<Timestamp> {
+    let until = after(seen.crashed_at?, QUIET);
+    if seen.crashes >= 2 && ctx.is_before(until) { Some(until) } else { None }
+}
+
+/// Whether a new revision has just replaced the pod.
+fn is_rolled_out(ctx: &Context<'_>, seen: &WatchedPod, pod: &Pod) -> bool {
+    health::revision(pod) != seen.revision && pod.created.is_some_and(|at| ctx.is_before(after(at, ROLLOUT)))
+}

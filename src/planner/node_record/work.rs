@@ -1,0 +1,233 @@
+//! The record while a plan has the node. It changes together with the order and with the end of the claim, in the same patches.
+
+use jiff::SignedDuration;
+
+use super::format::{
+    Baseline, Failure, NodeRecord, QUIET, Reach, SETTLING, State, Versions, WorkResult, short,
+};
+use super::health::Health;
+use super::watch;
+use crate::api::{DrainPlanSpec, JobStep, NodeReason, WaitFor, after};
+use crate::cluster::Node;
+use crate::planner::context::Context;
+use crate::planner::cordon::order::{self, Order};
+use crate::planner::messages;
+use crate::planner::pods::daemon_pods;
+use crate::planner::state::claims::Claim;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::record::digest;
+use crate::planner::state::seconds::as_stored;
+use crate::planner::state::selection::fault_on;
+
+/// How many bytes of its cause a failure stores.
+pub const MAX_CAUSE: usize = 400;
+
+/// The work of a plan on a node.
+#[derive(Clone, Copy)]
+pub struct Work<'a> {
+    pub spec: &'a DrainPlanSpec,
+    pub state: &'a NodeState,
+    pub claim: &'a str,
+}
+
+/// Whether a plan reboots, upgrades or runs a maintenance Job on nodes that have no fault.
+pub fn has_routine_work(spec: &DrainPlanSpec) -> bool {
+    let when = &spec.nodes.when;
+    (spec.awaits_restart() || spec.job(JobStep::Maintenance).is_some())
+        && (when.is_empty() || when.iter().any(|signal| !signal.is_fault()))
+}
+
+impl Work<'_> {
+    /// Returns the record of this work. `stored` may be that of earlier work.
+    pub fn record(self, ctx: &Context<'_>, node: &Node, stored: Option<NodeRecord>) -> NodeRecord {
+        let mut record = match stored {
+            Some(record) if record.is_in_work() && record.claim == self.claim => record,
+            earlier => self.new_record(ctx, node, earlier),
+        };
+        record.timeout = self.spec.maintenance_timeout().value();
+        if self.spec.ignores_node_pods() {
+            record.baseline.ignore_pods();
+        }
+        if order::begun_in_boot(node).is_some() || !node.is_ready() || self.has_restarted(node) {
+            record.state = State::Begun;
+        }
+        record
+    }
+
+    fn has_restarted(self, node: &Node) -> bool {
+        self.state.has_rebooted(node) || self.state.was_upgraded(node)
+    }
+
+    fn new_record(self, ctx: &Context<'_>, node: &Node, earlier: Option<NodeRecord>) -> NodeRecord {
+        let Self { spec, state, claim } = self;
+        let mut before = if state.has_rebooted(node) { Versions::default() } else { Versions::of(node) };
+        if let Some(version) = &state.kubelet_version {
+            before.kubelet = short(version);
+        }
+        let mut record = NodeRecord {
+            plan: Claim::parse(claim).map_or("", |claim| claim.plan).to_owned(),
+            claim: claim.to_owned(),
+            kind: Some(state.maintenance.ordered.unwrap_or(spec.wait_for())),
+            routine: has_routine_work(spec) && fault_on(spec, node).is_none(),
+            spec: digest(spec),
+            ordered_at: as_stored(state.drained_at.unwrap_or(ctx.now)).0,
+            before,
+            baseline: daemon_pods::baseline(state).bounded(),
+            state: State::Ordered,
+            ..NodeRecord::default()
+        };
+        let Some(earlier) = earlier else { return record };
+        record.failure = earlier.failure.clone().map(|failure| Failure { healthy_since: None, ..failure });
+        if matches!(earlier.state, State::Watched(_)) && spec.expects_return() {
+            record.watched_until = earlier.watched_until;
+            record.routine |= earlier.routine;
+        }
+        // New work must not hide what the last work has done to the node, so it counts as a retry.
+        if let Some(unhealthy) = ctx.found.unhealthy.get(&node.name) {
+            let cause = messages::bounded(unhealthy.cause.clone(), MAX_CAUSE);
+            let failure = earlier.new_failure(unhealthy.since, cause);
+            let first = record.failure.get_or_insert(Failure {
+                retried: true,
+                only_pods: unhealthy.only_pods,
+                ..failure
+            });
+            first.stops = first.stops.max(earlier.reach());
+        }
+        record
+    }
+
+    /// Returns the record for the end of the claim. `is_left` says that the node stays cordoned because it is in doubt.
+    pub fn end(
+        self,
+        ctx: &Context<'_>,
+        node: &Node,
+        stored: Option<NodeRecord>,
+        is_left: bool,
+    ) -> NodeRecord {
+        let state = self.state;
+        let mut record = self.record(ctx, node, stored);
+        record.spec = digest(self.spec);
+        record.finished_at = Some(as_stored(state.finished_at.unwrap_or(ctx.now)).0);
+        if !state.was_done() && !state.maintenance_failed() {
+            abandon(ctx, node, &mut record);
+            return record;
+        }
+        record.after = Some(Versions::of(node));
+        if is_left {
+            self.fail(ctx, node, &mut record);
+        } else if state.maintenance_failed() {
+            record.result = Some(WorkResult::Failed);
+            watch_for(ctx, node, &mut record, SignedDuration::ZERO);
+        } else {
+            self.succeed(ctx, node, &mut record);
+        }
+        record
+    }
+
+    fn succeed(self, ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
+        let has_restarted = self.has_restarted(node) || has_restarted(node);
+        let is_declined = order::is_declined(node) && !has_restarted;
+        record.result = Some(if is_declined { WorkResult::NotNeeded } else { WorkResult::Succeeded });
+        let mut time = SignedDuration::ZERO;
+        if self.spec.expects_return() && self.state.is_observed() {
+            time = self.spec.canary().map_or(time, |canary| canary.soak().max(SETTLING));
+        }
+        if self.spec.may_miss_reboot() {
+            time = time.max(watch::AFTER_JOB);
+        }
+        if has_restarted && (self.spec.expects_return() || record.kind.is_some_and(WaitFor::restarts)) {
+            time = time.max(watch::AFTER_RESTART);
+        }
+        watch_for(ctx, node, record, time);
+        if let State::Watched(watch) = &mut record.state
+            && self.spec.may_miss_reboot()
+        {
+            watch.boot_id =
+                Some(short(self.state.maintenance.last_boot_id.as_deref().unwrap_or(&node.boot_id)));
+        }
+    }
+
+    fn fail(self, ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
+        let state = self.state;
+        let health = Health::of(ctx.cluster, node, &record.baseline);
+        let is_of_job = state.ended_by(NodeReason::MaintenanceJobFailed);
+        // A node that has timed out after its restart was never stable, although it may be between two crashes now.
+        let is_unstable = self.has_restarted(node) && state.has_restarted(self.spec, node) && !is_of_job;
+        // An order can reach the Node after the decision that has failed it.
+        let ordered = state.maintenance.ordered.or(Order::on(node).map(|order| order.kind));
+        let inherits_watch = record.watched_until.is_some();
+        let is_broken = (ordered.is_some() || inherits_watch) && (is_unstable || !health.is_good());
+        let cause = match health.problem(ctx) {
+            Some(problem) => problem,
+            None if is_of_job => "its Job failed".to_owned(),
+            None if is_unstable => "its pods did not stay Ready".to_owned(),
+            None => "the work was not done within timeouts.maintenance".to_owned(),
+        };
+        let at = record.finished_at.unwrap_or_default();
+        record.result = Some(WorkResult::Failed);
+        record.fail(Failure {
+            stops: if is_broken { record.reach() } else { Reach::OwnPlan },
+            only_pods: health.machine.is_none(),
+            recovers_after: if is_of_job { None } else { Some(daemon_pods::settling(node, state)) },
+            ..record.new_failure(at, messages::bounded(cause, MAX_CAUSE))
+        });
+        if (ordered.is_some_and(WaitFor::restarts) || inherits_watch) && !is_broken {
+            // The reboot may still come, and break the node.
+            watch_for(ctx, node, record, watch::AFTER_RESTART);
+        } else {
+            record.state = State::Ended;
+        }
+    }
+}
+
+/// Whether the reboot or the upgrade of the node's order has happened. A long status has only the name of a node that is done.
+fn has_restarted(node: &Node) -> bool {
+    Order::on(node).is_some_and(|order| order.kind.restarts() && order.is_carried_out(node))
+}
+
+/// Ends work whose result nobody has seen. The watch shows whether it has broken the node.
+pub fn abandon(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
+    record.result = Some(WorkResult::Unfinished);
+    record.finished_at = Some(as_stored(ctx.now).0);
+    let may_restart = record.kind.is_some_and(WaitFor::restarts);
+    watch_for(ctx, node, record, if may_restart { watch::AFTER_RESTART } else { SignedDuration::ZERO });
+}
+
+/// Records that a plan lifts the cordon of a failure. The failure itself ends when the node has stayed healthy.
+pub fn mark_retried(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node, record: &mut NodeRecord) {
+    let Some(failure) = &mut record.failure else { return };
+    failure.retried = true;
+    if !record.baseline.pods.is_superset(&failure.baseline.pods) {
+        record.baseline = failure.baseline.clone();
+    }
+    if spec.ignores_node_pods() {
+        record.baseline.ignore_pods();
+    }
+    record.timeout = spec.maintenance_timeout().value();
+    failure.healthy_since = Some(as_stored(ctx.now).0);
+    match &mut record.state {
+        State::Watched(watch) => watch.left_cordoned = false,
+        _ => watch_for(ctx, node, record, QUIET),
+    }
+}
+
+/// Ends the work. The node is watched for at least this time, and until a retried failure has ended.
+fn watch_for(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord, time: SignedDuration) {
+    let now = as_stored(ctx.now).0;
+    let until = after(now, time).max(record.watched_until.unwrap_or(now));
+    if until > now || record.failure.as_ref().is_some_and(|failure| failure.retried) {
+        record.watched_until = Some(until);
+        record.state = State::Watched(watch::begin(ctx.cluster, node, &record.baseline));
+    } else {
+        record.state = State::Ended;
+    }
+}
+
+/// Returns what must work on a node before a plan lifts the cordon of its failure.
+pub fn baseline_of_failure(record: Option<&NodeRecord>) -> Baseline {
+    match record {
+        Some(NodeRecord { failure: Some(failure), .. }) => failure.baseline.clone(),
+        Some(record) => record.baseline.clone(),
+        None => Baseline::unknown(),
+    }
+}

@@ -1,0 +1,307 @@
+//! Once a node shows a bad update, no further node starts.
+
+use super::machines::*;
+use super::*;
+use crate::api::IntOrPercent;
+use crate::cluster::Resources;
+
+/// Returns the plan of the README, with changes to its spec.
+pub fn weekly_spec(changes: &Value) -> Value {
+    let mut spec = json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]},
+        "pace": {"soak": "30s"}, "timeouts": {"maintenance": "20m"}, "afterDrain": {"waitFor": "Reboot"}});
+    json_patch::merge(&mut spec, changes);
+    spec
+}
+
+/// Returns three nodes with GPUs. The plan has ordered the reboot of `a`.
+pub fn weekly(changes: &Value) -> World {
+    let mut world = fleet(&["a", "b", "c"], "Reboot", &weekly_spec(changes));
+    world.report_gpus("a", 4);
+    world.require_reboot("a");
+    world
+}
+
+/// `a` is back, and its run has ended.
+pub fn watched() -> World {
+    let mut world = weekly(&json!({}));
+    world.maintain("a");
+    world.after(60);
+    assert!(!world.cordoned("a"));
+    world
+}
+
+/// `a` has failed without its GPUs, and `b` waits.
+fn without_gpus() -> World {
+    let mut world = weekly(&json!({}));
+    world.require_reboot("b");
+    world.report_gpus("a", 0);
+    world.maintain("a");
+    world.after(1190);
+    world.assert_stopped();
+    world
+}
+
+impl World {
+    pub fn require_reboot(&mut self, node: &str) {
+        self.add_label(node, names::REBOOT_REQUIRED, "true");
+        self.run(None);
+    }
+
+    fn report_gpus(&mut self, node: &str, amount: i64) {
+        self.change(node, |node| {
+            node.allocatable = Resources::new([("nvidia.com/gpu".into(), amount * 1000)]);
+        });
+    }
+
+    pub fn record_of(&self, node: &str) -> Value {
+        serde_json::from_str(&self.cluster.node(node).unwrap().annotations[names::MAINTENANCE]).unwrap()
+    }
+
+    fn edit_harmlessly(&mut self) {
+        self.edit_plan("p", |plan| {
+            plan.spec.max_failed_nodes = Some(IntOrPercent::Int(7));
+            plan.metadata.generation = Some(2);
+        });
+        self.run(None);
+    }
+
+    fn retry(&mut self) {
+        self.apply(
+            "retry",
+            &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"waitFor": "Reboot"}}),
+        );
+    }
+
+    #[track_caller]
+    fn assert_stopped(&self) {
+        assert_eq!(
+            self.status("p").stalled_reason(),
+            Some("NodeNotBack"),
+            "{}",
+            self.condition_message("Ready")
+        );
+        assert!(self.cordoned("a") && !self.cordoned("b"));
+    }
+}
+
+#[test]
+fn a_crash_after_the_uncordon_holds_the_next_node_and_then_ends_the_run() {
+    let mut world = weekly(&json!({}));
+    world.require_reboot("b");
+    world.maintain("a");
+    world.crash("agent-a");
+    world.after(1199);
+    assert!(!world.cordoned("a") && !world.cordoned("b"));
+    assert!(world.awaited_by("p").starts_with("AwaitingEarlierNode: node a is unhealthy"));
+    assert_eq!((world.warned(), &world.status("p").idle_since), (vec!["WatchedNodeUnhealthy"], &None));
+    world.after(1);
+    world.assert_stopped();
+    assert_eq!(world.state("a"), "Failed FailedAfterReturn");
+    assert!(world.marks("a").contains_key(names::DO_NOT_DISRUPT));
+    world.change("a", |node| node.unschedulable = false);
+    world.after(30);
+    assert!(world.announced("b") && !world.marks("a").contains_key(names::DO_NOT_DISRUPT));
+    assert_eq!(world.record_of("a")["failure"], Value::Null);
+}
+
+#[test]
+fn the_record_follows_the_work_and_has_the_versions() {
+    let mut world = weekly(&json!({}));
+    assert_eq!(world.record_of("a")["state"], "Ordered");
+    world.set_node("a", |node| node.kernel_version = "6.12.9".into());
+    world.reboot("a");
+    assert_eq!(world.record_of("a")["state"], "Begun");
+    world.restart("agent-a");
+    world.after(10);
+    world.after(3599);
+    assert!(world.record_of("a")["state"]["Watched"].is_object());
+    world.after(1);
+    let record = world.record_of("a");
+    assert_eq!(
+        [&record["state"], &record["result"], &record["before"]["kubelet"]],
+        ["Ended", "Succeeded", "v1.37.2"]
+    );
+    assert_eq!(record["after"], json!({"kernel": "6.12.9", "kubelet": "v1.38.0"}));
+}
+
+#[test]
+fn a_node_that_is_empty_gets_no_order_and_does_not_fail() {
+    let mut world = watched().service("web", &["b"], None);
+    world.add_label("b", names::REBOOT_REQUIRED, "true");
+    while world.evicted.is_empty() {
+        world.step();
+    }
+    world.crash("agent-a");
+    assert_eq!(world.state("b"), "Draining AwaitingEarlierNode");
+    world.after(60);
+    assert!(!world.cordoned("b") && world.phase("p") == PlanPhase::Running);
+}
+
+#[test]
+fn unhealthy_times_add_up_and_two_restarts_need_ten_quiet_minutes() {
+    let mut world = watched();
+    for _ in 0..2 {
+        world.crash("agent-a");
+        world.restart("agent-a");
+    }
+    world.require_reboot("b");
+    world.after(599);
+    assert!(!world.cordoned("b"));
+    world.after(1);
+    world.maintain("b");
+    world.crash("agent-a");
+    world.after(600);
+    world.assert_stopped();
+}
+
+#[test]
+fn a_node_that_gets_its_label_later_waits_for_the_canary() {
+    let mut world = weekly(&json!({"pace": {"canary": {"soak": "1h"}}}));
+    world.maintain("a");
+    world.after(600);
+    world.require_reboot("b");
+    assert!(world.awaited_by("p").starts_with("AwaitingCanary"));
+    world.crash("agent-a");
+    world.after(1200);
+    world.assert_stopped();
+    assert_eq!(world.state("a"), "Failed CanaryFailed");
+}
+
+#[test]
+fn an_edit_starts_no_other_node_while_a_machine_is_dead() {
+    let mut world = weekly(&json!({}));
+    world.require_reboot("b");
+    world.change("a", |node| node.ready = "Unknown".into());
+    world.after(1200);
+    world.edit_harmlessly();
+    world.after(7200);
+    world.assert_stopped();
+}
+
+#[test]
+fn an_edit_tries_the_failed_node_alone() {
+    let mut world = without_gpus();
+    world.edit_plan("p", |plan| {
+        plan.spec.pace.as_mut().unwrap().max_concurrent_nodes = Some(IntOrPercent::Int(3));
+    });
+    world.edit_harmlessly();
+    assert_eq!(world.in_progress(), ["a"]);
+    world.report_gpus("a", 4);
+    world.maintain("a");
+    world.after(599);
+    assert!(!world.cordoned("a") && !world.cordoned("b"));
+    world.after(1);
+    assert!(world.announced("b"));
+}
+
+#[test]
+fn a_retry_must_bring_back_what_the_failure_has_lost() {
+    let mut world = without_gpus();
+    world.retry();
+    world.maintain("a");
+    world.after(590);
+    world.assert_stopped();
+    assert!(world.node_status("retry", "a").message.as_ref().unwrap().contains("0 of 4 nvidia.com/gpu"));
+    assert_eq!(world.record_of("a")["failure"]["plan"], "p");
+}
+
+#[test]
+fn a_retry_that_breaks_within_ten_minutes_ends_no_stop() {
+    let mut world = without_gpus();
+    world.retry();
+    world.report_gpus("a", 4);
+    world.maintain("a");
+    world.after(500);
+    assert!(!world.cordoned("a") && world.marks("a").contains_key(names::DO_NOT_DISRUPT));
+    world.report_gpus("a", 0);
+    world.after(600);
+    world.assert_stopped();
+}
+
+#[test]
+fn a_broken_node_stops_only_routine_work_of_other_plans() {
+    let sick = json!({"nodes": {"when": [{"condition": "Hung", "for": "0s"}]}});
+    let rows = [
+        (json!({}), false),
+        (sick, true),
+        (json!({"afterDrain": {"awaitNodePods": false}}), true),
+        (json!({"nodes": {"selector": {"matchLabels": {"rack": "2"}}}}), true),
+        (json!({"repeat": "Once"}), true),
+    ];
+    for (changes, starts) in rows {
+        let mut world = without_gpus();
+        world.plans.readable.clear();
+        world.add_label("b", "rack", "2");
+        world.set_node("b", ownership::condition("Hung", "True"));
+        world.apply("other", &weekly_spec(&changes));
+        assert_eq!(world.announced("b"), starts, "{changes}");
+        assert_eq!(world.has_warning("other", "FailurePassedOver"), changes["repeat"] == "Once");
+    }
+}
+
+#[test]
+fn a_reboot_that_never_came_stops_only_its_own_plan() {
+    let mut world = weekly(&json!({}));
+    world.require_reboot("b");
+    world.after(1200);
+    world.assert_stopped();
+    world.apply("other", &weekly_spec(&json!({})));
+    assert!(world.announced("b"));
+}
+
+#[test]
+fn late_failures_do_not_cordon_a_whole_cluster() {
+    let mut world = fleet(&["a", "b", "c"], "Reboot", &json!({}));
+    world.run(None);
+    for node in ["a", "b", "c"] {
+        world.maintain(node);
+    }
+    for pod in ["agent-a", "agent-b", "agent-c"] {
+        world.crash(pod);
+    }
+    world.after(600);
+    assert_eq!(["a", "b", "c"].map(|node| world.cordoned(node)), [true, false, false]);
+}
+
+#[test]
+fn fifty_nodes_that_have_passed_allow_one_late_failure() {
+    for (passed, stops) in [(49, true), (50, false)] {
+        let mut world = watched();
+        let mut record = world.record_of("a");
+        record["state"] = json!("Ended");
+        for number in 0..passed {
+            let text = record.to_string().into();
+            world.set_node(&format!("n{number}"), |node| {
+                _ = node.annotations.insert(names::MAINTENANCE.into(), text);
+            });
+        }
+        world.crash("agent-a");
+        world.after(1200);
+        world.require_reboot("b");
+        assert!(world.cordoned("a"));
+        assert_eq!([world.announced("b"), world.has_warning("p", "FailurePassedOver")], [!stops; 2]);
+    }
+}
+
+#[test]
+fn a_failure_of_an_earlier_release_gets_its_baseline_from_the_status() {
+    let mut world = without_gpus();
+    let failure = world.record_of("a")["failure"].take();
+    world.change("a", |node| _ = node.annotations.remove(names::MAINTENANCE));
+    assert_eq!(world.record_of("a")["failure"], failure);
+}
+
+#[test]
+fn an_unreadable_record_keeps_its_node_safe() {
+    let long = format!("{}{}", watched().record_of("a"), " ".repeat(40_000));
+    for text in ["{", "[]", r#"{"state": "Newer"}"#, &long] {
+        let mut world = without_gpus();
+        world.report_gpus("a", 4);
+        world.change("a", |node| _ = node.annotations.insert(names::MAINTENANCE.into(), text.into()));
+        world.retry();
+        world.apply("drain", &json!({"nodes": {"selector": null, "names": ["a"]}}));
+        world.assert_stopped();
+        assert!(!world.announced("a") && world.has_warning("p", "RecordUnreadable"));
+        assert_eq!(&*world.cluster.node("a").unwrap().annotations[names::MAINTENANCE], text);
+    }
+}
