@@ -87,6 +87,8 @@ pub(super) fn is_blocked(plan: &DrainPlan) -> bool {
     (starts_nothing && reasons.any(needs_help))
         || (is_held && status.checks.iter().any(|check| check.result.is_bad()))
         || is_true(condition::STALLED)
+        || status.nodes.iter().any(|node| node.reason.as_deref() == Some(NodeReason::RebootDeclined.as_str()))
+        || (status.finished_at.is_none() && status.warnings.iter().any(PlanWarning::holds_plan))
         || status.warnings.iter().any(PlanWarning::foresees_failure)
         || (status.finished_at.is_none() && is_true(condition::DRAIN_BLOCKED))
 }

@@ -5,11 +5,12 @@ use std::collections::BTreeSet;
 use anyhow::{Context as _, bail, ensure};
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
-use kube::api::ListParams;
-use serde_json::json;
+use kube::api::{ListParams, ObjectMeta};
+use serde_json::{Value, json};
 
 use super::create;
 use super::flags::Retry;
+use crate::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE};
 use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase};
 use crate::cli::args::Global;
 use crate::cli::live::Live;
@@ -27,8 +28,11 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         bail!("plan {name} has not ended; `kubectl drainplan status {name}{flags}` says what it waits for")
     };
     let ended = status.ended_run().map(|run| run.phase).or(status.phase);
-    ensure!(ended != Some(PlanPhase::Completed), "plan {name} has completed, so there is nothing to retry");
     let (failed, unstarted) = nodes(&live, &plan, status).await?;
+    ensure!(
+        ended != Some(PlanPhase::Completed) || !failed.is_empty(),
+        "plan {name} has completed, so there is nothing to retry"
+    );
     let hint = format!("plan {name} did not start {}; --unstarted takes those too", count(&unstarted));
     let names = if arguments.unstarted { [failed, unstarted.clone()].concat() } else { failed };
     ensure!(!names.is_empty() || unstarted.is_empty(), "no node has failed, but {hint}");
@@ -57,7 +61,10 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         .unwrap_or_default();
     let new_name =
         arguments.name.clone().unwrap_or_else(|| next_name(name, status.run.filter(|_| plan.spec.repeats())));
-    let new = create::manifest(&new_name, &spec)?;
+    let mut new = create::manifest(&new_name, &spec)?;
+    if plan.reboots_if_required() {
+        json_patch::merge(&mut new, &json!({"metadata": {"annotations": {IF_REQUIRED: "true"}}}));
+    }
     let window = if spec.get("windows").is_some() {
         ", in the next window; --set windows=null starts at once"
     } else {
@@ -96,6 +103,13 @@ async fn nodes(
     let listed =
         status.nodes.iter().filter(|node| node.phase == NodePhase::Failed).map(|node| node.name.clone());
     let mut failed: Vec<String> = listed.chain(status.more_failed.iter().map(ToString::to_string)).collect();
+    // A node can fail after its run has ended.
+    for node in all.iter().filter(|node| has_failed_for(&node.metadata, plan)) {
+        let name = kube::ResourceExt::name_any(node);
+        if !failed.contains(&name) {
+            failed.push(name);
+        }
+    }
     failed.retain(|name| existing.contains(name));
     failed.sort_by_cached_key(|name| selected.iter().position(|other| other == name));
     let has_ended = |name: &String| {
@@ -114,7 +128,17 @@ async fn nodes(
     let unstarted = selected
         .into_iter()
         .filter(|name| has_pending && existing.contains(name) && !has_ended(name) && is_due(name));
-    Ok((failed, unstarted.collect()))
+    let unstarted = unstarted.filter(|name| !failed.contains(name)).collect();
+    Ok((failed, unstarted))
+}
+
+/// Whether a node was left cordoned for a failure of this plan, or this plan has retried that failure in vain.
+fn has_failed_for(node: &ObjectMeta, plan: &DrainPlan) -> bool {
+    let Some(annotations) = &node.annotations else { return false };
+    let Some(first) = annotations.get(LEFT_CORDONED) else { return false };
+    let record: Option<Value> = annotations.get(MAINTENANCE).and_then(|text| serde_json::from_str(text).ok());
+    let last = record.as_ref().and_then(|record| record.get("plan")?.as_str());
+    [Some(first.as_str()), last].contains(&plan.metadata.name.as_deref())
 }
 
 /// Returns the name of the new plan. The same command gives the same name, so it never creates two plans.
