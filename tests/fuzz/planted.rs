@@ -98,6 +98,12 @@ const SAID: &[(Planted, &str)] = &[
 const SLOW: &[(Planted, &str)] = &[
     (Planted::FailedGoFirst, "year: nodes that have failed starve the others"),
     (Planted::DeadNodeUnreported, "year: a dead node starves without a message"),
+    (Planted::NodeUnwatched, "year, stop: no node is watched after its reboot"),
+    (Planted::EditLiftsStop, "year, stop: any edit ends it"),
+    (Planted::OtherPlansGoOn, "year, stop: other plans go on"),
+    (Planted::RefusalIgnored, "year, stop: a declined reboot causes one"),
+    (Planted::LateControllerFails, "year, stop: a late controller causes one"),
+    (Planted::RemovalCounts, "year, stop: a spot node causes one"),
     (Planted::NewsRepeated, "year: each attempt repeats its messages"),
 ];
 

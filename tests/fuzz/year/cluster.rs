@@ -126,5 +126,8 @@ fn of_chart(chance: &mut Chance) -> DrainPlan {
     if chance.percent(30) {
         spec["pace"] = json!({"maxConcurrentNodes": 3, "order": "Fastest"});
     }
+    if chance.percent(20) {
+        spec["pace"]["canary"] = json!({"soak": "15m"});
+    }
     plan("drainplan-reboot", &spec)
 }

@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use drainplan::cluster::Text;
+use drainplan::planner::{Claim, NodeChange};
 use drainplan::simulate::{BudgetSetup, Delay, PlanEdit, ScenarioStep, TraceEvent, Work, World};
 use jiff::{SignedDuration, Timestamp};
 
 use super::cluster::{self, DATABASES, UPGRADES, WORKERS};
+use super::kernels::{Flaw, Kernels};
 use crate::chance::Chance;
 
 const DISK: &str = "ReadonlyFilesystem";
@@ -18,7 +20,19 @@ const MINUTE: SignedDuration = SignedDuration::from_mins(1);
 #[derive(Debug, Clone)]
 pub enum Happening {
     Step(ScenarioStep),
+    /// All machines install a kernel: at once, or one by one within an hour.
     PatchDay,
+    Patch(String),
+    BadKernel(Flaw),
+    /// A person replaces a bad kernel, also on the machines that have it.
+    CorrectKernel,
+    /// Git changes a field of each plan that corrects nothing.
+    HarmlessEdit,
+    /// The DaemonSet gets a new revision, node by node.
+    RollOut,
+    RollOutOn(String, u64),
+    /// The cloud takes back a spot machine, and deletes its Node much later.
+    Reclaim(String),
     /// Git gets the next version, which may break each machine.
     Version {
         is_bad: bool,
@@ -50,12 +64,17 @@ pub struct Year {
     pub unpatched: BTreeSet<String>,
     /// The nodes that the bad version has reached, while git has one.
     pub broken: Option<BTreeSet<String>>,
+    pub kernels: Kernels,
+    /// The nodes whose kubelet has died of a fault, until their repair.
+    pub dead: BTreeSet<String>,
     /// The workloads whose budgets block, and whether their teams know.
     pub blocked: BTreeMap<&'static str, bool>,
     /// When something has last happened that could be news. A restart of the controller is none.
     pub changed_at: Timestamp,
     /// The boot that each machine has last shut down.
     ended_boots: BTreeMap<Text, Text>,
+    /// The machines whose reboot the agent has asked for. Only these reboots boot a bad kernel.
+    rebooting: BTreeSet<String>,
     patch_version: u32,
     chance: Chance,
     agenda: BTreeMap<Timestamp, Vec<Happening>>,
@@ -72,9 +91,12 @@ impl Year {
             trace: std::env::var("TRACE").unwrap_or_default(),
             unpatched: BTreeSet::new(),
             broken: None,
+            kernels: Kernels::default(),
+            dead: BTreeSet::new(),
             blocked: BTreeMap::new(),
             changed_at: now,
             ended_boots: BTreeMap::new(),
+            rebooting: BTreeSet::new(),
             patch_version: 2,
             chance,
             agenda: BTreeMap::new(),
@@ -102,6 +124,10 @@ impl Year {
             (3, Happening::Block("db")),
             (3, Happening::Block("queue")),
             (8, Happening::Freeze),
+            (2, Happening::BadKernel(Flaw::NoBoot)),
+            (3, Happening::BadKernel(Flaw::LateCrash)),
+            (5, Happening::HarmlessEdit),
+            (20, Happening::RollOut),
             (50, Happening::Step(crash)),
         ];
         for (percent, happening) in percentages {
@@ -153,16 +179,32 @@ impl Year {
         }
         match happening {
             Happening::Step(step) => self.world.apply(step),
-            Happening::PatchDay => {
-                // A machine that is down installs nothing.
-                let nodes: Vec<_> = self.world.store().cluster().nodes().cloned().collect();
-                for node in
-                    nodes.iter().filter(|node| self.ended_boots.get(&node.name) != Some(&node.boot_id))
-                {
-                    self.unpatched.insert(node.name.to_string());
-                    self.world.apply(ScenarioStep::RequireReboot(node.name.to_string()));
+            Happening::PatchDay => self.patch_all(),
+            Happening::Patch(name) => self.patch(name),
+            Happening::BadKernel(flaw) => {
+                self.kernels.flaw.get_or_insert(flaw);
+                self.patch_all();
+            }
+            Happening::CorrectKernel => self.kernels.correct(&mut self.world),
+            Happening::HarmlessEdit => {
+                let timeout = PlanEdit::NodeTimeout(self.chance.number(15 * 60, 16 * 60));
+                for plan in self.plan_names() {
+                    self.world.apply(ScenarioStep::EditPlan(plan, timeout.clone()));
                 }
             }
+            Happening::RollOut => {
+                let revision = self.chance.number(0, 999_999);
+                for (minute, name) in (0..).zip(self.node_names()) {
+                    self.after(MINUTE * minute, Happening::RollOutOn(name, revision));
+                }
+            }
+            // The new pod would be as broken as the old one.
+            Happening::RollOutOn(node, _) if self.kernels.hit.contains_key(&node) => {}
+            Happening::RollOutOn(node, revision) => {
+                let workload = "system/network".to_owned();
+                self.world.apply(ScenarioStep::RollOut { workload, node, revision: revision.to_string() });
+            }
+            Happening::Reclaim(name) => self.reclaim(name),
             Happening::Version { is_bad } if self.broken.is_none() => self.publish(is_bad),
             Happening::CorrectVersion if self.broken.is_some() => self.publish(false),
             Happening::Fault(kind) => self.sicken(kind),
@@ -187,14 +229,81 @@ impl Year {
                 self.world.apply(set_blocking(workload, false));
             }
             Happening::Freeze => {
-                let plans: Vec<_> =
-                    self.world.store().plans().filter_map(|plan| plan.metadata.name.clone()).collect();
+                let plans = self.plan_names();
                 let plan = self.chance.pick(&plans).expect("a plan").clone();
                 self.world.apply(ScenarioStep::EditPlan(plan.clone(), PlanEdit::Suspend(true)));
                 self.after(DAY, Happening::Step(ScenarioStep::EditPlan(plan, PlanEdit::Suspend(false))));
             }
             Happening::Repair(name) => self.repair(name),
             Happening::Version { .. } | Happening::CorrectVersion | Happening::AskTeam(_) => {}
+        }
+    }
+
+    fn plan_names(&self) -> Vec<String> {
+        self.world.store().plans().filter_map(|plan| plan.metadata.name.clone()).collect()
+    }
+
+    fn node_names(&self) -> Vec<String> {
+        self.world.store().cluster().nodes().map(|node| node.name.to_string()).collect()
+    }
+
+    fn patch_all(&mut self) {
+        let latest = if self.chance.percent(50) { 0 } else { 60 };
+        for name in self.node_names() {
+            let minute = self.chance.int(0, latest);
+            self.after(MINUTE * minute, Happening::Patch(name));
+        }
+    }
+
+    /// A machine that is down installs nothing.
+    fn patch(&mut self, name: String) {
+        let node = self.world.store().cluster().node(&name);
+        if node.is_some_and(|node| self.ended_boots.get(&node.name) != Some(&node.boot_id)) {
+            self.unpatched.insert(name.clone());
+            self.world.apply(ScenarioStep::RequireReboot(name));
+        }
+    }
+
+    fn reclaim(&mut self, name: String) {
+        let is_in_service = self.world.store().cluster().node(&name).is_some_and(|node| !node.unschedulable);
+        if is_in_service && !self.kernels.hit.contains_key(&name) {
+            let notice = "cloud.google.com/impending-node-termination".to_owned();
+            self.world.apply(ScenarioStep::Taint(name.clone(), notice));
+            self.after(MINUTE, Happening::Step(ScenarioStep::KubeletDies(name.clone())));
+            self.after(MINUTE * 40, Happening::Step(ScenarioStep::DeleteNode(name)));
+        }
+    }
+
+    /// Lets things happen at the worst moment of a maintenance.
+    fn interfere(&mut self, fact: &TraceEvent) {
+        match fact {
+            TraceEvent::NodePatched { change: NodeChange::Claim { .. }, after, .. }
+                if self.chance.percent(2) =>
+            {
+                self.changed_at = self.world.now();
+                self.unpatched.remove(&*after.name);
+                self.world.apply(ScenarioStep::RequireNoReboot(after.name.to_string()));
+            }
+            TraceEvent::RebootAsked { node } => {
+                self.rebooting.insert(node.name.to_string());
+                let soon = MINUTE * self.chance.int(2, 50);
+                if self.kernels.flaw.is_some() {
+                    self.after(soon * 5, Happening::HarmlessEdit);
+                } else if self.chance.percent(1) {
+                    self.world.apply(ScenarioStep::Crash(0, Duration::from_mins(45)));
+                } else if self.chance.percent(2) {
+                    self.after(soon, Happening::RollOut);
+                } else if node.name.starts_with("scaled") && self.chance.percent(50) {
+                    self.after(soon, Happening::Reclaim(node.name.to_string()));
+                }
+            }
+            TraceEvent::StepApplied(ScenarioStep::Reboot { node, away, .. })
+                if self.rebooting.remove(node) =>
+            {
+                let delay = self.chance.millis(15_000, 240_000);
+                self.kernels.boot(&mut self.world, node, *away, delay);
+            }
+            _ => {}
         }
     }
 
@@ -210,6 +319,7 @@ impl Year {
         let node = format!("worker-{:02}", self.chance.number(0, WORKERS - 1));
         self.world.apply(ScenarioStep::SetCondition(node.clone(), kind.to_owned(), true));
         if self.chance.percent(15) {
+            self.dead.insert(node.clone());
             self.world.apply(ScenarioStep::KubeletDies(node));
         }
     }
@@ -228,6 +338,7 @@ impl Year {
     fn scale_down(&mut self, name: String) {
         let cluster = self.world.store().cluster();
         if cluster.node(&name).is_some_and(|node| node.unschedulable)
+            || self.kernels.hit.contains_key(&name)
             || cluster.pods_on(&name).any(|pod| !pod.stays())
         {
             return self.after(DAY * 3, Happening::ScaleDown(name));
@@ -238,7 +349,7 @@ impl Year {
     /// The person first looks whether the node still needs help.
     fn repair(&mut self, name: String) {
         let Some(node) = self.world.store().cluster().node(&name) else { return };
-        if drainplan::planner::Claim::on(node).is_some() {
+        if Claim::on(node).is_some() {
             return self.after(MINUTE * 37, Happening::Repair(name));
         }
         if !node.is_ready() {
@@ -248,6 +359,10 @@ impl Year {
                 well: Delay::millis(0),
             });
         }
+        self.dead.remove(&name);
+        if self.kernels.hit.contains_key(&name) {
+            self.kernels.correct(&mut self.world);
+        }
         for kind in [DISK, DEADLOCK] {
             self.world.apply(ScenarioStep::SetCondition(name.clone(), kind.to_owned(), false));
         }
@@ -256,6 +371,7 @@ impl Year {
 
     /// Notes what a reboot or an upgrade does to a machine. It ends most deadlocks.
     pub fn follow(&mut self, fact: &TraceEvent) {
+        self.interfere(fact);
         let TraceEvent::StepApplied(
             ScenarioStep::Reboot { node, well, .. } | ScenarioStep::Upgrade { node, well, .. },
         ) = fact

@@ -5,12 +5,13 @@ use std::fmt;
 
 use drainplan::api::{DrainPlan, NodePhase, names};
 use drainplan::cluster::{Node, Text};
-use drainplan::planner::{CordonedNode, Notice, selects};
+use drainplan::planner::{Claim, CordonedNode, Notice, selects};
 use drainplan::simulate::{ScenarioStep, TraceEvent};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
 use super::happenings::{DAY, Year};
+use super::kernels::Flaw;
 use crate::invariants::verdict::{Verdict, hold};
 
 const ORDERS: &str = "promise 1, only a cordoned and empty node reboots";
@@ -18,6 +19,7 @@ const KEPT_OUT: &str = "promise 2, a sick node stays out";
 const BAD_UPDATE: &str = "promise 3, a bad update stops at the first node";
 const TURN: &str = "promise 4, each node gets its turn or a message";
 const REASON: &str = "promise 5, each cordon has a reason";
+const HEALTHY: &str = "a healthy machine stalls no plan";
 const BOUNDED: &str = "status and annotations stay small";
 const NEWS: &str = "no news is sent twice";
 const SERVICE: &str = "two plans do not take a service to zero pods";
@@ -113,12 +115,22 @@ impl<'f> Judge<'f> {
         let bytes = after.annotations.iter().map(|(key, value)| key.len() + value.len()).sum();
         self.figures.annotation_bytes = self.figures.annotation_bytes.max(bytes);
         hold(BOUNDED, bytes < 4 << 10, change)?;
+        if !before.annotations.contains_key(names::ORDER) && after.annotations.contains_key(names::ORDER) {
+            no_bad_kernel_shows(year, after)?;
+        }
+        let name = &*after.name;
+        let is_damaged = year.kernels.hit.contains_key(name)
+            || year.kernels.well_at.get(name).is_some_and(|at| year.world.now() < *at)
+            || year.dead.contains(name)
+            || year.broken.iter().any(|broken| broken.contains(name));
+        hold(HEALTHY, is_damaged || has_failed(before) || !has_failed(after), change)?;
         if !before.unschedulable || after.unschedulable {
             return Ok(());
         }
         self.cordoned_since.remove(&after.name);
         hold(ORDERS, self.asked.get(&after.name) != Some(&after.boot_id), change)?;
         hold(BAD_UPDATE, !year.broken.iter().any(|broken| broken.contains(&*after.name)), change)?;
+        hold(BAD_UPDATE, !(has_failed(before) && year.kernels.hit.contains_key(name)), change)?;
         let keeper = before.annotations.get(names::KEPT_CORDONED).map(ToString::to_string);
         let repairer = CordonedNode::of(before)
             .filter(|_| before.annotations.contains_key(names::ORDER))
@@ -235,6 +247,32 @@ impl<'f> Judge<'f> {
             format!("{} has needed {} since {}: {status:?}", node.name, plan.name_any(), need.since)
         })
     }
+}
+
+/// Whether a node was left cordoned for a failure. A suspension leaves a node without a result.
+fn has_failed(node: &Node) -> bool {
+    node.annotations.contains_key(names::LEFT_CORDONED)
+        && !node.annotations.get(names::CORDON_DETAILS).is_some_and(|details| details.contains("unfinished"))
+}
+
+/// Checks the order for a node that does not have the bad kernel. A machine that is still in maintenance only uses its slot.
+fn no_bad_kernel_shows(year: &Year, node: &Node) -> Verdict {
+    let store = year.world.store();
+    let plan = store.plan(Claim::on(node).expect("a claim").plan).expect("a plan");
+    if plan.spec.nodes.watches_faults() || year.kernels.hit.contains_key(&*node.name) {
+        return Ok(());
+    }
+    // Kubernetes shows a dead machine as Ready for a while.
+    let lag = SignedDuration::from_secs(if year.kernels.flaw == Some(Flaw::NoBoot) { 60 } else { 2 });
+    let shown = year.kernels.hit.iter().filter(|(_, at)| **at + lag < year.world.now());
+    // A sick machine that breaks during its repair shows nothing about the kernel, and stops only the plan for that fault.
+    let mut shown = shown.filter_map(|(name, _)| store.cluster().node(name)).filter(|it| {
+        let failed = it.annotations.get(names::LEFT_CORDONED).and_then(|name| store.plan(name));
+        !failed.is_some_and(|plan| plan.spec.nodes.watches_faults())
+    });
+    let broken =
+        shown.find(|it| selects(&plan.spec.nodes, it) && (Claim::on(it).is_none() || has_failed(it)));
+    hold(BAD_UPDATE, broken.is_none(), || format!("{} gets an order after {broken:?}", node.name))
 }
 
 fn is_sick(plan: &DrainPlan, node: &Node) -> bool {

@@ -5,9 +5,10 @@
 mod cluster;
 mod happenings;
 mod judge;
+mod kernels;
 mod person;
 
-use drainplan::api::PlanPhase;
+use drainplan::api::{PlanPhase, names};
 use drainplan::planner::{events_between, notices};
 use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
@@ -67,7 +68,7 @@ fn follow(year: &mut Year, judge: &mut Judge<'_>, fact: &TraceEvent) -> Verdict 
     for notice in notices(before, status, &events_between(name, before.status.as_ref(), status)) {
         year.log(|| format!("{name} {}: {}", notice.verb, notice.sentence));
         judge.message(year, plan, &notice)?;
-        for action in person::reads(name, &notice) {
+        for action in person::reads(&notice) {
             // The cause is corrected before an uncordon lets the plan go on.
             let is_uncordon = matches!(action, Happening::Repair(_));
             year.after(DAY + SignedDuration::from_mins(is_uncordon.into()), action);
@@ -78,7 +79,10 @@ fn follow(year: &mut Year, judge: &mut Judge<'_>, fact: &TraceEvent) -> Verdict 
 
 /// Returns the next time at which a status says that its plan acts. The controller would decide every 30 s until then.
 fn next_announced(world: &World) -> Timestamp {
-    let mut next = world.now() + DAY;
+    let mut records =
+        world.store().cluster().nodes().filter_map(|node| node.annotations.get(names::MAINTENANCE));
+    let has_unhealthy = records.any(|record| record.contains("unhealthySince"));
+    let mut next = world.now() + if has_unhealthy { SignedDuration::from_mins(10) } else { DAY };
     for status in world.store().plans().filter_map(|plan| plan.status.as_ref()) {
         let needs = status.needs.iter().flat_map(|needs| &needs.nodes).map(|need| &need.until);
         let waits = status.waiting_for.iter().flat_map(|wait| [&wait.until, &wait.fails_at]);

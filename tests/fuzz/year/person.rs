@@ -2,13 +2,13 @@
 
 use drainplan::planner::Notice;
 
-use super::cluster::UPGRADES;
 use super::happenings::Happening;
 
 /// Returns what a message about a plan tells its reader to do.
-pub fn reads(plan: &str, Notice { sentence, .. }: &Notice) -> Vec<Happening> {
+pub fn reads(Notice { sentence, .. }: &Notice) -> Vec<Happening> {
     let mut actions = Vec::new();
-    if plan == UPGRADES && sentence.contains("might break the next node") {
+    if sentence.contains("might break the next node") {
+        actions.push(Happening::CorrectKernel);
         actions.push(Happening::CorrectVersion);
     }
     for workload in ["db", "queue"] {
