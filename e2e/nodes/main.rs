@@ -19,6 +19,7 @@ mod pods;
 mod reboots;
 mod requests;
 mod standing;
+mod watch;
 
 use std::path::{Path, PathBuf};
 use std::process::{Command, ExitCode, Stdio};
@@ -47,6 +48,7 @@ macro_rules! cases {
 /// The cases of `make test-nodes`, the longest first.
 const CASES: &[Case] = cases![
     reboots::a_slow_daemon_set_never_misses_two_pods,
+    watch::a_late_failure_stops_the_reboots_until_a_retry,
     jobs::a_failed_job_stops_the_plan_and_a_good_one_upgrades_kubelets,
     chart::the_plan_follows_its_values_with_helm_3,
     chart::the_plan_follows_its_values_with_helm_4,

@@ -207,7 +207,7 @@ async fn apply_sample(cluster: &Cluster) -> Result<PlanRun> {
 }
 
 /// Creates a DaemonSet that behaves differently after a reboot.
-async fn with_daemon_set(cluster: &Cluster, name: &str) -> Result<()> {
+pub async fn with_daemon_set(cluster: &Cluster, name: &str) -> Result<()> {
     cluster.sh("for node in n1 n2 n3; do testbed exec $node sh -c 'mkdir /run/boot; touch /run/boot/first-boot'; done").await?;
     cluster.create(name).await?;
     cluster

@@ -245,3 +245,21 @@ spec:
         readinessProbe: {tcpSocket: {port: 8080}, periodSeconds: 1, timeoutSeconds: 5}
         volumeMounts: [{name: run, mountPath: /host}]
       volumes: [{name: run, hostPath: {path: /run/boot, type: DirectoryOrCreate}}]
+---
+# Its pod is not Ready while its node has the file /run/boot/broken.
+apiVersion: apps/v1
+kind: DaemonSet
+metadata: {name: probed, namespace: kube-system, labels: {app: probed}}
+spec:
+  selector: {matchLabels: {app: probed}}
+  template:
+    metadata: {labels: {app: probed}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers:
+      - name: main
+        image: busybox:1.37
+        command: [sleep, inf]
+        readinessProbe: {exec: {command: [test, "!", -e, /boot/broken]}, periodSeconds: 2, timeoutSeconds: 20}
+        volumeMounts: [{name: boot, mountPath: /boot}]
+      volumes: [{name: boot, hostPath: {path: /run/boot, type: DirectoryOrCreate}}]
