@@ -195,6 +195,10 @@ reasons! {
         AwaitingCanary,
         /// In an upgrade the control-plane nodes go first.
         AwaitingControlPlane,
+        /// A control-plane node waits until the other ones have shown that they are alive.
+        AwaitingMembers,
+        /// The clocks of the controller and of the API server are minutes apart.
+        ClockSkew,
         /// A budget over DaemonSet pods would have too few Ready pods without this node.
         AwaitingDaemonSet,
         /// The condition, taint or label of the node has not held for as long as nodes.when asks.
@@ -291,7 +295,7 @@ impl NodeReason {
             | PodsArrived | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone
             | UncordonedByHand | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed
             | CanaryFailed | AwaitingSignal | SignalReturned | PlanEnded | AwaitingEarlierNode
-            | RebootDeclined | FailedAfterReturn => false,
+            | RebootDeclined | FailedAfterReturn | AwaitingMembers | ClockSkew => false,
         }
     }
 }

@@ -57,6 +57,8 @@ pub struct Node {
     pub boot_id: Text,
     pub kubelet_version: Text,
     pub kernel_version: Text,
+    /// Its IP addresses and host names, if it is a control-plane node.
+    pub addresses: Box<[Text]>,
     /// The attachable volumes that the kubelet has mounted, or is about to mount (`status.volumesInUse`).
     pub volumes_in_use: Box<[Text]>,
 }
@@ -110,6 +112,13 @@ impl Node {
     #[must_use]
     pub fn lacks_network(&self) -> bool {
         self.conditions.iter().any(|found| &*found.kind == "NetworkUnavailable" && &*found.status == "True")
+    }
+    /// Whether k3s or RKE2 reports that its etcd does not vote.
+    #[must_use]
+    pub fn lacks_etcd_vote(&self) -> bool {
+        // A node that has left etcd for good keeps the condition, but loses the role.
+        self.has_etcd_role()
+            && self.conditions.iter().any(|found| &*found.kind == "EtcdIsVoter" && &*found.status == "False")
     }
     /// Returns the keys of its start-up taints. Cilium and the CSI drivers of AWS name theirs `agent-not-ready`.
     pub fn startup_taints(&self) -> impl Iterator<Item = &str> {

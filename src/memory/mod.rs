@@ -6,6 +6,7 @@ mod anomalies;
 mod checks;
 mod evictions;
 mod expectations;
+mod heartbeats;
 mod jobs;
 mod permissions;
 mod watch_gaps;
@@ -18,6 +19,7 @@ pub use checks::{
 pub use checks::{CheckAnswer, CheckAnswers, CheckQuery, ObjectsQuery, Sample, Template};
 pub use evictions::{Evictions, InFlight, Refusal, Repeat, UnreportedEviction};
 pub use expectations::{ExpectedCourse, Saving, Terminations};
+pub use heartbeats::{Heartbeat, Heartbeats};
 pub use jobs::{JobView, JobViews};
 pub use permissions::{Permission, Permissions, Right};
 pub use watch_gaps::WatchGaps;
@@ -55,6 +57,10 @@ pub struct Memory {
     pub probes: CheckAnswers,
     /// What was last seen of the Jobs of plans.
     pub jobs: JobViews,
+    /// `None` where nothing reads them, as in a command or a simulation.
+    pub heartbeats: Option<Heartbeats>,
+    /// How far the machine's clock is ahead of the API server's, if they are minutes apart.
+    pub clock_skew: Option<SignedDuration>,
 }
 
 impl Memory {

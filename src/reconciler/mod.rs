@@ -35,7 +35,7 @@ use foldhash::{HashMap, HashSet};
 use kube::core::ObjectMeta;
 
 use crate::cluster::{self, Cluster, ObservedObject, OwnerRef, Text};
-use crate::memory::{ExpectedCourse, FirstSeen, Memory};
+use crate::memory::{ExpectedCourse, FirstSeen, Heartbeats, Memory};
 use crate::planner::{
     Cache, Decision, Decisions, Evict, NodeChange, Plans, Request, Settings, StatusWrite, decide,
     events_between, record_news,
@@ -153,6 +153,17 @@ impl Reconciler {
         expectations::keep_similar(&self.memory.expected, &mut courses, now.wall);
         self.memory.expected = courses;
         self.timer.soon(now.steady);
+    }
+
+    /// Takes in the signs of life of the control plane.
+    pub fn observe_heartbeats(&mut self, heartbeats: Heartbeats, now: Now) {
+        self.memory.heartbeats = Some(heartbeats);
+        self.timer.soon(now.steady);
+    }
+
+    /// Takes in how far the machine's clock is ahead of the API server's, for the next decision.
+    pub fn set_clock_skew(&mut self, skew: Option<jiff::SignedDuration>) {
+        self.memory.clock_skew = skew;
     }
 
     /// Takes in that the watch of a kind may miss changes. There are no decisions until it has caught up.

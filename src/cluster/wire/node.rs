@@ -56,6 +56,14 @@ struct Status {
     node_info: NodeInfo,
     #[serde(deserialize_with = "or_default")]
     volumes_in_use: Vec<Text>,
+    #[serde(deserialize_with = "or_default")]
+    addresses: Vec<Address>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default)]
+struct Address {
+    address: SmolStr,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -121,7 +129,7 @@ impl WireNode {
         let is_mark = |key: &str| [names::DO_NOT_DISRUPT, names::SCALE_DOWN_DISABLED].contains(&key);
         let ours = metadata.annotations.kept.iter().filter(|(key, _)| key.starts_with(OURS) || is_mark(key));
         let annotations = ours.map(|(key, value)| (interner.text(key), value.as_str().into())).collect();
-        Node {
+        let mut node = Node {
             name: interner.text(&metadata.name),
             uid: metadata.uid("Node"),
             resource_version: metadata.resource_version.as_str().into(),
@@ -141,7 +149,12 @@ impl WireNode {
             kubelet_version: interner.text(&status.node_info.kubelet_version),
             kernel_version: interner.text(&status.node_info.kernel_version),
             volumes_in_use: status.volumes_in_use.into(),
+            addresses: Box::default(),
+        };
+        if node.has_api_role() {
+            node.addresses = status.addresses.into_iter().map(|it| it.address.into()).collect();
         }
+        node
     }
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
+use super::members;
 use crate::api::{NodePhase, NodeReason, WaitFor, WarningReason};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::context::Context;
@@ -73,7 +74,7 @@ fn second_of_two(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Optio
 
 /// k3s and RKE2 give the nodes of etcd a role. kubeadm, kOps and OpenShift only run a static pod, such as `etcd-NODE`.
 fn runs_etcd(cluster: &Cluster, node: &Node) -> bool {
-    node.has_etcd_role() || static_pods(cluster, node).any(|pod| pod.name.starts_with("etcd-"))
+    node.has_etcd_role() || runs(cluster, node, "etcd")
 }
 
 /// Returns why a member is unavailable.
@@ -89,13 +90,45 @@ fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<St
     if !member.is_ready() {
         return Some("is not Ready".to_owned());
     }
+    if let Some(problem) = members::hidden_problem(ctx, member) {
+        return Some(problem.to_owned());
+    }
     if let Some(pod) = static_pods(ctx.cluster, member).find(|pod| !pod.ready) {
         return Some(format!("has a problem: {}", ctx.explainer.not_ready(pod)));
     }
     if keepers::is_left(member) {
         return Some(messages::member_left_cordoned(&member.name));
     }
-    // The Node of a new member is Ready before all its static pods exist.
+    incomplete_new_member(draft, ctx, member).or_else(|| missing_component(draft, ctx.cluster, member))
+}
+
+/// Names a static pod of etcd or of the API server that only this member lacks. Its manifest may have been moved away.
+fn missing_component(draft: &PlanDraft<'_>, cluster: &Cluster, member: &Node) -> Option<String> {
+    let peers: Vec<_> = cluster
+        .control_plane_nodes()
+        .filter(|other| other.name != member.name && is_alike(member, other) && is_alike(other, member))
+        .collect();
+    if peers.len() < 2 || draft.plan.spec.allows_control_plane_outage() {
+        return None;
+    }
+    for component in ["etcd", "kube-apiserver"] {
+        if !runs(cluster, member, component) && peers.iter().all(|peer| runs(cluster, peer, component)) {
+            return Some(format!(
+                "lacks the static pod of {component} that the others have (if that is intended, set pace.allowControlPlaneOutage)"
+            ));
+        }
+    }
+    None
+}
+
+/// Whether a node has a static pod such as `COMPONENT-NODE`.
+fn runs(cluster: &Cluster, node: &Node, component: &str) -> bool {
+    static_pods(cluster, node)
+        .any(|pod| pod.name.strip_prefix(component).is_some_and(|rest| rest.starts_with('-')))
+}
+
+/// The Node of a new member is Ready before all its static pods exist.
+fn incomplete_new_member(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<String> {
     let started = draft.state.started_at?;
     let is_new = |node: &Node| node.created.is_some_and(|created| created > started);
     let older = ctx.cluster.control_plane_nodes().filter(|other| !is_new(other) && is_alike(other, member));

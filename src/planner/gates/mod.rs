@@ -7,6 +7,7 @@ pub mod canary;
 pub mod capacity;
 pub mod check_queries;
 pub mod checks;
+mod clock;
 pub mod control_plane;
 pub mod daemon_budgets;
 pub mod domain;
@@ -14,6 +15,7 @@ mod earlier_jobs;
 pub mod health;
 pub mod hold;
 mod load_balancers;
+mod members;
 mod other_plans;
 pub mod predictions;
 pub mod replacements;
@@ -76,6 +78,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("Job placement", &[Preflight, Choice], EachNode(|c| unavailable::not_admitted(c.draft, c.node))),
     Gate("skipped version", &[Preflight, Choice], EachNode(|c| version_skew::skips_minor(c.draft, c.ctx, c.node))),
     Gate("blocked pods", &[Preflight, Choice], EachNode(|c| blocked_pods::hold(c.draft, c.ctx, c.node, &mut c.pods))),
+    Gate("clock", &[Queue, Start], EachNode(|c| clock::hold(c.ctx))),
     Gate("bad update", &[Queue, Start, Maintenance], EachNode(|c| stops::hold(c.draft, c.ctx, c.node))),
     Gate("control plane", &[Preflight, Queue, Start, Maintenance], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
     Gate("upgrade order", &[Queue, Start], EachNode(|c| control_plane::hold_worker(c.draft, c.ctx, c.node, c.round.member.as_ref()?))),
@@ -95,6 +98,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("stranded pods", &[Preflight], EachNode(|c| blocked_pods::without_room(c.draft, c.ctx, c.node, c.pods.as_mut()?))),
     Gate("Jobs", &[Start], Once(earlier_jobs::hold)),
     Gate("soak", &[Start], Once(soak::hold)),
+    Gate("members", &[Start, Maintenance], EachNode(|c| members::hold(c.draft, c.ctx, c.node))),
     Gate("shared checks", &[Start], Once(shared_checks::hold)),
     Gate("checks", &[Start], Once(checks::hold)),
     Gate("window", &[Queue, Start], EachNode(|c| window::hold(c.draft, c.ctx))),

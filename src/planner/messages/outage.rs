@@ -110,6 +110,26 @@ pub fn control_plane_at_risk(other: &str, problem: &str) -> String {
     format!("control-plane node {other} {problem}, and only one of them may be unavailable at a time")
 }
 
+/// Another member has just come back.
+pub fn member_just_back(other: &str, until: jiff::Timestamp) -> String {
+    format!("control-plane node {other} is just back, and must stay healthy until {}", instant(until))
+}
+
+/// Another member has shown no sign of life since this one is empty.
+pub fn awaiting_heartbeat(other: &str) -> String {
+    format!("control-plane node {other} must first renew its Lease, which shows that it is alive")
+}
+
+/// The controller's clock is ahead by this time, which may be negative.
+pub fn clock_skew(skew: jiff::SignedDuration) -> String {
+    let minutes = skew.as_secs().saturating_abs().saturating_add(30) / 60;
+    let direction = if skew.is_negative() { "behind" } else { "ahead of" };
+    format!(
+        "the controller's clock is {minutes} minutes {direction} the API server's, so no node starts; correct the time \
+         synchronization of their machines"
+    )
+}
+
 /// A member has left the control plane.
 pub fn members_missing(now: usize, before: usize) -> String {
     format!(

@@ -106,6 +106,9 @@ pub struct Baseline {
 pub struct Watch {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub unhealthy_since: Option<Timestamp>,
+    /// When its last unhealthy time has ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovered_at: Option<Timestamp>,
     /// The sum of the earlier unhealthy times.
     #[serde(skip_serializing_if = "SignedDuration::is_zero")]
     pub unhealthy_before: SignedDuration,

@@ -122,6 +122,9 @@ fn unusable(node: &Node, baseline: &Baseline) -> Option<String> {
     if node.lacks_network() {
         return Some("the node has the condition NetworkUnavailable".to_owned());
     }
+    if node.lacks_etcd_vote() {
+        return Some("the node has the condition EtcdIsVoter=False".to_owned());
+    }
     let new = node.startup_taints().find(|key| !baseline.startup_taints.iter().any(|old| old == key))?;
     Some(format!("the node has the taint {new}"))
 }

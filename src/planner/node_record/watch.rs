@@ -62,10 +62,14 @@ pub fn look(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Wat
     let crashes_before = crashes(watch);
     let restless = look_at_pods(ctx, &record.baseline, watch, &mut health);
     let now = as_stored(ctx.now).0;
+    let was_unhealthy = watch.unhealthy_since.is_some();
     let since = watch.unhealthy_since.take().unwrap_or(now);
     let fails_at = after(since, record.timeout.saturating_sub(watch.unhealthy_before));
 
     let Some(cause) = health.problem(ctx).or(restless) else {
+        if was_unhealthy {
+            watch.recovered_at = Some(now);
+        }
         // After the deadline nobody knows for how long the node has been healthy again.
         if now < fails_at {
             watch.unhealthy_before = watch.unhealthy_before.saturating_add(now.duration_since(since));

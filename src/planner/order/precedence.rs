@@ -2,12 +2,14 @@
 //!
 //! The retry of a node that stops the plan comes first. In an upgrade the control plane follows, and a canary is a node without broken pods. Sick nodes go before routine work. Nodes
 //! whose last drain has failed come late, the latest failure last, and so do nodes that were uncordoned to resolve a deadlock. Then the
-//! domain in progress counts. With a selector, nodes with the primary of a database follow the others, so that the database switches
+//! domain in progress counts. With a selector, a worker is rebooted before the first control-plane node.
+//! Nodes with the primary of a database follow the others, so that the database switches
 //! over once. Among nodes that are equal in all this, `pace.order` decides.
 
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
+use crate::api::WaitFor;
 use crate::budget;
 use crate::cluster::Text;
 use crate::planner::context::Context;
@@ -27,6 +29,7 @@ pub struct Class {
     failed_at: Option<Timestamp>,
     yielded: Option<usize>,
     is_in_other_domain: bool,
+    follows_first_worker: bool,
     has_primary: bool,
 }
 
@@ -35,6 +38,7 @@ pub struct Class {
 pub struct Precedence {
     domain: Option<(String, Text)>,
     chooses_canary: bool,
+    awaits_first_worker: bool,
     /// When the last drain of a pending node has failed.
     failed: HashMap<Text, Timestamp>,
     /// The pending nodes with the primary of a database.
@@ -47,6 +51,7 @@ impl Precedence {
         Self {
             domain: domain::current_domain(draft, ctx),
             chooses_canary: has_slot && canary::is_chosen_next(draft, ctx),
+            awaits_first_worker: awaits_first_worker(draft, ctx),
             failed: failed_before(draft, ctx),
             primaries: nodes_with_primaries(draft, ctx),
         }
@@ -64,6 +69,7 @@ impl Precedence {
             failed_at: self.failed.get(node).copied(),
             yielded: draft.state.yielded.iter().position(|yielded| *yielded.name == **node),
             is_in_other_domain: domain::is_in_other_domain(ctx, self.domain.as_ref(), node),
+            follows_first_worker: self.awaits_first_worker && ctx.cluster.is_control_plane(node),
             has_primary: self.primaries.contains(node),
         }
     }
@@ -80,6 +86,7 @@ impl Precedence {
             && draft.stops.is_empty()
             && !has_last
             && !self.chooses_canary
+            && !self.awaits_first_worker
             && !draft.plan.spec.nodes.watches_faults()
         {
             return None;
@@ -88,6 +95,19 @@ impl Precedence {
         nodes.sort_by_cached_key(|node| (self.class(draft, ctx, node), draft.selection.position(node)));
         Some(nodes.into_iter().cloned().collect())
     }
+}
+
+/// Whether no worker of this run has shown yet that the new kernel boots. After that, control-plane nodes get their usual turn.
+fn awaits_first_worker(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    let spec = &draft.plan.spec;
+    spec.nodes.selector.is_some()
+        && spec.wait_for() == WaitFor::Reboot
+        && ctx.cluster.control_plane_nodes().any(|member| draft.is_pending(&member.name))
+        && !draft
+            .state
+            .nodes
+            .iter()
+            .any(|(name, state)| state.was_done() && !ctx.cluster.is_control_plane(name))
 }
 
 fn nodes_with_primaries(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> HashSet<Text> {

@@ -4,7 +4,7 @@ use super::machines::*;
 use super::*;
 
 /// Gives nodes a role, and a static pod `etcd-NODE`.
-fn members(world: &mut World, nodes: &[&str], role: &str) {
+pub fn members(world: &mut World, nodes: &[&str], role: &str) {
     for node in nodes {
         world.add_label(node, &format!("node-role.kubernetes.io/{role}"), "");
         world.cluster.apply_pod(Pod {
@@ -19,7 +19,7 @@ fn all_at_once(nodes: &[&str], wait_for: &str) -> World {
     fleet(nodes, wait_for, &json!({"pace": {"maxConcurrentNodes": "100%"}}))
 }
 
-fn maintain_member(world: &mut World, node: &str) {
+pub fn maintain_member(world: &mut World, node: &str) {
     world.restart(&format!("etcd-{node}"));
     world.maintain(node);
 }
@@ -35,6 +35,8 @@ fn all_roles_go_one_at_a_time_and_with_their_static_pods() {
         world.crash("etcd-c");
         world.restart("etcd-a");
         world.after(10);
+        world.assert_says("a is just back");
+        world.after(60);
         assert_eq!(world.in_progress(), ["c"], "the broken member costs no quorum");
         world.assert_says("b: control-plane node c is held by a plan");
     }
@@ -155,7 +157,11 @@ fn one_of_two_etcd_members_needs_permission() {
         }
         world.run(None);
         assert!(world.in_progress().is_empty());
-        world.assert_says("etcd has only two members, on this node and on b");
+        world.assert_says(if has_static_pods {
+            "c lacks the static pod of etcd"
+        } else {
+            "etcd has only two members, on this node and on b"
+        });
         world.edit_plan("p", |plan| {
             plan.spec.pace.get_or_insert_default().allow_control_plane_outage = Some(true);
         });
@@ -194,7 +200,7 @@ fn a_mirror_pod_of_a_tenant_is_no_static_pod() {
     world.add_label("c", "node-role.kubernetes.io/control-plane", "");
     world.cluster.apply_pod(forged("c"));
     world.run(None);
-    world.assert_says("etcd has only two members");
+    world.assert_says("c lacks the static pod of etcd");
 }
 
 #[test]

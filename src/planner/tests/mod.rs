@@ -28,6 +28,7 @@ mod load_balancers;
 mod machines;
 mod maintenance;
 mod marks;
+mod members;
 mod messages;
 mod missing_names;
 mod moved_owners;
