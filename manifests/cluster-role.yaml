@@ -56,6 +56,14 @@ rules:
 - apiGroups: [resource.k8s.io]
   resources: [resourceslices, resourceclaims]
   verbs: [list, watch]
+# See that the other control-plane nodes are alive before one goes down. Without this, only their Nodes and static pods tell.
+- apiGroups: [coordination.k8s.io]
+  resources: [leases]
+  verbs: [get]
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  resourceNames: [kubernetes]
+  verbs: [get]
 # Read how many pods an owner of any other kind wants, as the disruption controller does.
 - apiGroups: ["*"]
   resources: ["*/scale"]

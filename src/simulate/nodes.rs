@@ -34,6 +34,7 @@ pub(super) fn add_node(world: &mut WorldState, setup: &NodeSetup) {
         boot_id: "boot-1".into(),
         kubelet_version: "v1.37.2".into(),
         kernel_version: Text::default(),
+        addresses: Box::default(),
         volumes_in_use: Box::default(),
         cordon: Cordon { foreign: setup.cordoned, ..Cordon::default() },
     };

@@ -24,7 +24,9 @@ use crate::controller::runtime::events::Publisher;
 use crate::controller::runtime::main_loop::MainLoop;
 use crate::controller::runtime::notifications::{Notifier, NotifyOptions};
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
+use crate::controller::transport::clock::Clock;
 use crate::controller::transport::connection::{Access, Pings};
+use crate::controller::transport::pulse::Pulse;
 use crate::controller::transport::rate_limit::RateLimit;
 use lease::{Elector, Identity};
 use serve::Server;
@@ -32,7 +34,7 @@ use serve::Server;
 use crate::api::{DrainPlan, IntOrPercent, names};
 use crate::cluster::PodKey;
 use crate::controller::process::error_text;
-use crate::controller::transport::watch;
+use crate::controller::transport::{heartbeats, watch};
 use crate::planner::Settings;
 
 /// After this time without a sign of life the main loop or a watch hangs. The loop runs at least every 30 s.
@@ -119,6 +121,16 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
     if options.own_pod.is_none() && !options.is_read_only {
         other_controller::refuse(&client, &options.lease_namespace, &options.lease_name).await?;
     }
+    let clock = Clock::default();
+    let mut pulse =
+        Pulse::new(client.clone(), &options.lease_namespace, &options.lease_name, Some(clock.clone()));
+    // The first decision needs the server's time.
+    pulse.beat().await;
+    tasks.spawn("the pulse of requests", pulse.run());
+    let pulse = Pulse::new(watch_client.clone(), &options.lease_namespace, &options.lease_name, None);
+    tasks.spawn("the pulse of watches", pulse.run());
+    let (members, reader) = heartbeats::start(client.clone(), clock.clone());
+    tasks.spawn("the reader of heartbeats", reader);
     let rate_limit = RateLimit::per_second(options.kube_api_qps);
     let (publisher, events) =
         Publisher::new(client.clone(), options.identity.signature(), rate_limit.clone(), metrics.clone());
@@ -150,20 +162,32 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
             metrics,
             health,
         )
+        .follow_control_plane(members, clock)
         .report_idle(report_idle)
         .review_budgets(options.budget_events)
         .explain_other_drains(options.explains_other_drains.then_some(notifier));
-
-    // The order of the shutdown: first the main loop ends, then the lease is released and the last events are sent. If a
-    // request has no response yet, the server may still carry it out. Then the lease is not released, but expires.
-    let (loop_ended, all_answered) = (CancellationToken::new(), CancellationToken::new());
-    let release_lease = all_answered.clone().cancelled_owned();
-    tasks.spawn(LEASE, async { Ok(elector.publishing(published).run(release_lease).await?) });
-    let stop_events = loop_ended.clone().cancelled_owned();
+    let stop_events = CancellationToken::new();
+    let loop_ended = stop_events.clone();
     tasks.spawn(EVENTS, async {
-        events.run(stop_events).await;
+        events.run(stop_events.cancelled_owned()).await;
         Ok(())
     });
+    run_to_end(tasks, main_loop, elector.publishing(published), loop_ended, shutdown).await
+}
+
+/// Runs the main loop and the election beside the other tasks, and ends them all.
+async fn run_to_end(
+    mut tasks: BackgroundTasks,
+    main_loop: MainLoop,
+    elector: Elector,
+    loop_ended: CancellationToken,
+    shutdown: CancellationToken,
+) -> anyhow::Result<()> {
+    // The order of the shutdown: first the main loop ends, then the lease is released and the last events are sent. If a
+    // request has no response yet, the server may still carry it out. Then the lease is not released, but expires.
+    let all_answered = CancellationToken::new();
+    let release_lease = all_answered.clone().cancelled_owned();
+    tasks.spawn(LEASE, async { Ok(elector.run(release_lease).await?) });
     let (stop_loop, is_answered) = (shutdown.clone().cancelled_owned(), all_answered.clone());
     tasks.spawn(MAIN_LOOP, async move {
         let _ended = loop_ended.drop_guard();

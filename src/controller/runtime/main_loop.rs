@@ -8,7 +8,6 @@ use std::time::Duration;
 
 use foldhash::HashSet;
 use futures::future::OptionFuture;
-use jiff::Timestamp;
 use tokio::sync::{mpsc, watch};
 use tokio::task::JoinSet;
 use tokio::time::Instant;
@@ -24,6 +23,8 @@ use super::request_log::{log_outcome, log_request};
 use crate::cluster::Cluster;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
+use crate::controller::transport::clock::Clock;
+use crate::controller::transport::heartbeats::{Link, Members};
 use crate::controller::transport::observation::Observation;
 use crate::planner::Settings;
 use crate::reconciler::{Now, Outcome, Reconciler};
@@ -52,6 +53,9 @@ pub struct MainLoop {
     /// Tells the watches whether no plan is in progress.
     is_idle: watch::Sender<bool>,
     started: Instant,
+    clock: Clock,
+    /// `None` in a command.
+    control_plane: Option<Link>,
 }
 
 impl MainLoop {
@@ -83,7 +87,17 @@ impl MainLoop {
             is_view_stale: false,
             is_idle: watch::Sender::new(false),
             started: Instant::now(),
+            clock: Clock::default(),
+            control_plane: None,
         }
+    }
+
+    /// Takes the heartbeats of the members and the API server's time into account.
+    pub(in crate::controller) fn follow_control_plane(mut self, link: Link, clock: Clock) -> Self {
+        self.control_plane = Some(link);
+        self.clock = clock;
+        self.observe_heartbeats();
+        self
     }
 
     /// Reports whether no plan is in progress.
@@ -153,6 +167,9 @@ impl MainLoop {
                 Some(()) = OptionFuture::from(self.node_conditions.as_mut().map(NodeConditions::changed)) => {
                     self.reconciler.decide_soon(self.now());
                 }
+                Some(Ok(())) = OptionFuture::from(self.control_plane.as_mut().map(|link| link.heartbeats.changed())) => {
+                    self.observe_heartbeats();
+                }
                 () = tokio::time::sleep_until(wake_at) => {}
             }
         };
@@ -198,7 +215,7 @@ impl MainLoop {
     }
 
     fn now(&self) -> Now {
-        Now { wall: Timestamp::now(), steady: self.started.elapsed() }
+        Now { wall: self.clock.now(), steady: self.started.elapsed() }
     }
 
     fn decide_at(&self) -> Instant {
@@ -211,6 +228,21 @@ impl MainLoop {
         observation.pass_to(&mut self.reconciler, &self.metrics, now);
         if let Some(kind) = listed {
             self.health.watch_listed(kind);
+        }
+    }
+
+    fn observe_heartbeats(&mut self) {
+        if let Some(link) = &self.control_plane {
+            self.reconciler.observe_heartbeats(link.heartbeats.borrow().clone(), self.now());
+        }
+    }
+
+    /// Tells the reader of heartbeats which members there are.
+    fn ask_for_heartbeats(&self) {
+        let Some(link) = self.control_plane.as_ref().filter(|_| !self.is_read_only) else { return };
+        let members = Members::of(self.reconciler.cluster(), self.reconciler.plans().any_in_progress());
+        if *link.members.borrow() != members {
+            link.members.send_replace(members);
         }
     }
 
@@ -229,6 +261,8 @@ impl MainLoop {
             plan.report_gone(self.reconciler.cluster());
         }
         self.is_idle.send_replace(self.reconciler.synced() && !self.reconciler.plans().any_in_progress());
+        self.ask_for_heartbeats();
+        self.reconciler.set_clock_skew(self.clock.skew());
         let started = Instant::now();
         let now = self.now();
         if let Some(outage) = self.health.take_outage() {
@@ -259,7 +293,7 @@ impl MainLoop {
     fn follow_up(&mut self) {
         if self.is_read_only {
             self.reporter.report_not_run(&self.reconciler);
-        } else {
+        } else if self.clock.skew().is_none() {
             self.forecaster.start_if_due(&self.reconciler);
         }
         if let Some(conditions) = &mut self.node_conditions {

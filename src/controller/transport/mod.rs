@@ -2,17 +2,20 @@
 //!
 //! [`connection`] creates the clients. [`watch`] turns the objects into [`observation`]s, and reads pods as [`protobuf`].
 //! A [`call`] has a timeout, and waits for the [`rate_limit`]. [`permissions`], [`scales`] and `intermediaries` read what
-//! those watches do not show.
+//! those watches do not show, and so does `heartbeats`. The `pulse` tests each connection, and sets the `clock`.
 
 pub(super) mod call;
+pub(super) mod clock;
 pub mod connection;
 pub(crate) mod devices;
 #[cfg(test)]
 pub(super) mod fake;
+pub(super) mod heartbeats;
 pub(crate) mod intermediaries;
 pub(super) mod observation;
 pub mod permissions;
 pub mod protobuf;
+pub(super) mod pulse;
 pub(super) mod rate_limit;
 pub mod scales;
 pub mod watch;

@@ -16,6 +16,7 @@ mod oidc;
 mod overrides;
 mod proxy;
 mod session;
+mod stalls;
 mod target;
 mod url_password;
 pub(crate) mod url_path;

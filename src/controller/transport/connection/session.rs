@@ -1,4 +1,4 @@
-//! Clients that read their credentials again when the API server rejects them.
+//! Clients that read their credentials again when the API server rejects them, and connect anew when it stalls.
 
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
@@ -6,6 +6,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use http::header::{AUTHORIZATION, USER_AGENT};
 use http::{HeaderValue, Request, Response, StatusCode};
+use http_body_util::{BodyStream, StreamBody};
 use kube::Client;
 use kube::client::Body;
 use tokio::task::spawn_blocking;
@@ -15,6 +16,7 @@ use tower::service_fn;
 use super::batched_reads::IsIdle;
 use super::client::{Pings, connect};
 use super::credentials::left_to_kube;
+use super::stalls::{STALLED, Stalls};
 use super::target::{Access, Target};
 use crate::controller::process::error_text::sentence;
 use crate::controller::process::metrics::Metrics;
@@ -72,15 +74,17 @@ impl Connector {
     async fn into_client(self, metrics: Option<Metrics>) -> anyhow::Result<Client> {
         let namespace = self.target.config.default_namespace.clone();
         let client = self.connect(self.target.clone()).await?;
-        let session = Session { client, created_at: Instant::now(), renewal_tried_at: None };
+        let session =
+            Session { client, stalls: Stalls::default(), created_at: Instant::now(), renewal_tried_at: None };
         let (session, connector) = (SharedSession(Arc::new(Mutex::new(session))), Arc::new(self));
         let service = service_fn(move |request: Request<Body>| {
             let (session, connector) = (session.clone(), Arc::clone(&connector));
             let metrics = metrics.clone();
             async move {
-                let (client, created_at) = session.client();
+                session.leave_stalled(&connector).await;
+                let (client, stalls, created_at) = session.client();
                 let (method, start) = (request.method().clone(), Instant::now());
-                let response = connector.send(&client, request).await;
+                let response = stalls.follow(request, |request| connector.send(&client, request)).await;
                 if let Some(metrics) = metrics {
                     let code = response.as_ref().ok().map(|response| response.status().as_u16());
                     metrics.api_request(&method, code, start.elapsed());
@@ -89,7 +93,7 @@ impl Connector {
                 if response.status() == StatusCode::UNAUTHORIZED && session.may_renew(created_at) {
                     session.renew(&connector).await;
                 }
-                Ok::<_, kube::Error>(response)
+                Ok::<_, kube::Error>(response.map(|body| StreamBody::new(stalls.cut(BodyStream::new(body)))))
             }
         });
         Ok(Client::new(service, namespace))
@@ -132,6 +136,7 @@ impl Connector {
 /// The client with the newest credentials.
 struct Session {
     client: Client,
+    stalls: Stalls,
     created_at: Instant,
     renewal_tried_at: Option<Instant>,
 }
@@ -144,8 +149,23 @@ impl SharedSession {
         act(&mut self.0.lock().unwrap_or_else(PoisonError::into_inner))
     }
 
-    fn client(&self) -> (Client, Instant) {
-        self.with(|session| (session.client.clone(), session.created_at))
+    fn client(&self) -> (Client, Stalls, Instant) {
+        self.with(|session| (session.client.clone(), session.stalls.clone(), session.created_at))
+    }
+
+    /// Replaces a client whose connection was given up. If that fails, the next request tries again.
+    async fn leave_stalled(&self, connector: &Connector) {
+        if !self.with(|session| session.stalls.is_given_up()) {
+            return;
+        }
+        let Ok(client) = connector.connect(connector.target.clone()).await else { return };
+        self.with(|session| {
+            if session.stalls.is_given_up() {
+                tracing::warn!("{STALLED}; connecting anew");
+                session.client = client;
+                session.stalls = Stalls::default();
+            }
+        });
     }
 
     /// Whether to read the credentials again: the rejected client is still the newest one, and the last attempt was at
