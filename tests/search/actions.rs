@@ -58,6 +58,8 @@ pub enum Disturbance {
     /// A person reboots the machine before a plan has it. The node keeps its label until the agent looks.
     RebootByHand,
     ControllerAway,
+    /// The third member dies before another one is empty.
+    MemberDies,
 }
 
 /// Returns what happens by itself.
@@ -84,7 +86,10 @@ pub fn natural(setup: &Setup, state: &State) -> Vec<Action> {
     if actions.is_empty() && state.controller_is_away {
         actions.push(Action::ControllerReturns);
     }
-    if actions.is_empty() && (has_claims(state) || has_doubtful_node(state)) && state.ticks < MAX_TICKS {
+    if actions.is_empty()
+        && (has_claims(state) || has_doubtful_node(state) || awaits_member(setup, state))
+        && state.ticks < MAX_TICKS
+    {
         actions.push(Action::Tick);
     }
     actions
@@ -117,6 +122,25 @@ pub fn immediate(state: &State) -> Option<Action> {
 fn work(plan: &DrainPlan) -> (&[NodeStatus], usize) {
     let Some(status) = &plan.status else { return (&[], 0) };
     (&status.nodes, status.jobs.iter().filter(|job| job.phase == JobPhase::Running).count())
+}
+
+fn has_empty_node(state: &State) -> bool {
+    let mut listed = statuses(state).flat_map(|status| &status.nodes);
+    listed.any(|node| node.phase == NodePhase::Maintenance)
+        || state.writes.values().any(|write| matches!(write, Write::Node(_, node) if has_drained_label(node)))
+}
+
+/// Whether a member that needs a reboot may be waiting for the first minute of another one.
+fn awaits_member(setup: &Setup, state: &State) -> bool {
+    let just_back = format!(r#""finishedAt":"{}""#, state.now());
+    let mut records = state.nodes.iter().filter_map(|node| node.annotations.get(names::MAINTENANCE));
+    setup.kind == Kind::ControlPlane
+        && state.machines.iter().any(|machine| machine.needs_reboot)
+        && records.any(|record| record.contains(&just_back))
+}
+
+fn statuses(state: &State) -> impl Iterator<Item = &drainplan::api::DrainPlanStatus> {
+    state.plans.iter().flatten().filter_map(|plan| plan.status.as_ref())
 }
 
 fn has_claims(state: &State) -> bool {
@@ -164,6 +188,10 @@ pub fn disturbances(setup: &Setup, state: &State) -> impl Iterator<Item = Action
         (RegisterAgain, machine.power == Power::Down && is_awaited && state.writes.is_empty()),
         (HarmlessEdit, first.is_some() && node.annotations.contains_key(names::LEFT_CORDONED)),
         (RebootByHand, setup.kind == Kind::StaticPod && machine.needs_reboot && Claim::on(node).is_none()),
+        (
+            MemberDies,
+            setup.kind == Kind::ControlPlane && !state.machines[2].is_dead && !has_empty_node(state),
+        ),
         (ControllerAway, setup.kind == Kind::StaticPod && has_claims(state) && !state.controller_is_away),
     ];
     all.into_iter()
@@ -204,7 +232,12 @@ pub fn apply(setup: &Setup, state: &mut State, action: Action) {
             promises::broken(state, index);
         }
         Action::ControllerReturns => (state.ticks, state.controller_is_away) = (state.ticks + 2, false),
-        Action::Tick => state.ticks += 1,
+        Action::Tick => {
+            state.ticks += 1;
+            if let Some(dead) = state.machines.iter().position(|machine| machine.is_dead) {
+                state.edit_node(dead, |node| node.ready = "Unknown".into());
+            }
+        }
         Action::Restart => state.writes.retain(|(actor, _), _| *actor != Actor::Controller),
         Action::Disturb(disturbance) => disturb(setup, state, disturbance),
     }
@@ -340,6 +373,7 @@ fn disturb(setup: &Setup, state: &mut State, disturbance: Disturbance) {
             let limit = IntOrPercent::Int(state.disturbances.into());
             state.edit_plan(0, |plan| plan.spec.max_failed_nodes = Some(limit));
         }
+        Disturbance::MemberDies => state.machines[2].is_dead = true,
         Disturbance::RebootByHand => boot(setup, state, 0),
         Disturbance::ControllerAway => {
             state.controller_is_away = true;

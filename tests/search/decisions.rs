@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex};
 
 use drainplan::api::{CheckResult, DrainPlan, DrainPlanStatus, NodePhase, names};
 use drainplan::cluster::{Cluster, Node, Pod, PodPhase, Running, Text};
-use drainplan::memory::{CheckAnswer, JobView, Memory, Permission};
+use drainplan::memory::{CheckAnswer, Heartbeat, JobView, Memory, Permission};
 use drainplan::planner::{Cache, Claim, Decisions, JobAction, Plans, Request, Settings, decide};
 use jiff::SignedDuration;
 use kube::ResourceExt as _;
@@ -35,10 +35,17 @@ impl Planner {
             if !runs {
                 continue;
             }
-            let pods: Vec<bool> = state.machines.iter().map(|machine| machine.has_pod).collect();
+            let machines: Vec<_> =
+                state.machines.iter().map(|machine| (machine.has_pod, machine.is_dead)).collect();
             let starting = nodes_being_written(state, actor);
-            let key =
-                digest(&(state.ticks, &state.nodes, &state.plans[own.clone()], &state.jobs, pods, &starting));
+            let key = digest(&(
+                state.ticks,
+                &state.nodes,
+                &state.plans[own.clone()],
+                &state.jobs,
+                machines,
+                &starting,
+            ));
             let known = self.decisions.lock().expect("a lock").get(&key).cloned();
             let writes = known.unwrap_or_else(|| {
                 let readable = state.plans[own].iter().flatten().map(|plan| Arc::clone(&plan.1)).collect();
@@ -135,6 +142,8 @@ fn ask(state: &State, actor: Actor, plans: &Plans) -> Decisions {
     let (now, mut cluster, mut memory) = (state.now(), Cluster::new(), Memory::default());
     for (node, machine) in state.nodes.iter().zip(&state.machines) {
         cluster.apply_node(Node::clone(node));
+        let renewed = if machine.is_dead { jiff::Timestamp::MIN } else { jiff::Timestamp::MAX };
+        memory.heartbeats.get_or_insert_default().leases.insert(node.name.clone(), Heartbeat::After(renewed));
         if machine.has_static_pod {
             cluster.apply_pod(static_pod(node));
         }

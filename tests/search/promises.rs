@@ -35,6 +35,7 @@ pub fn patched(setup: &Setup, state: &mut State, index: usize, after: &Node) {
         let mut others = (0..state.nodes.len()).filter(|other| *other != index);
         let is_alone = others.all(|other| {
             state.machines[other].power == Power::Up
+                && !state.machines[other].is_dead
                 && !(state.machines[other].needs_reboot && has_drained_label(&state.nodes[other]))
         });
         state.check(QUORUM, setup.kind != Kind::ControlPlane || is_alone || is_overruled(state));

@@ -103,6 +103,8 @@ pub struct Machine {
     /// The plan whose order the agent has last carried out.
     pub rebooted_by: String,
     pub has_static_pod: bool,
+    /// It has died by itself. Its Node stays Ready until time passes.
+    pub is_dead: bool,
     /// Its Node has registered again, and the controller has not written to it yet.
     pub has_lost_marks: bool,
     pub is_kept_by_person: bool,
