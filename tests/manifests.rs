@@ -64,7 +64,16 @@ fn permissions_are_exactly_the_used_ones() {
     ]);
     assert_eq!(with_verb(&rules, "list"), &watched | &intermediaries);
     assert_eq!(with_verb(&rules, "watch"), &watched | &intermediaries);
-    assert_eq!(with_verb(&rules, "get"), &watched | &set(&["*/*/scale", "/services"]));
+    assert_eq!(
+        with_verb(&rules, "get"),
+        &watched
+            | &set(&[
+                "*/*/scale",
+                "/services",
+                "coordination.k8s.io/leases",
+                "discovery.k8s.io/endpointslices"
+            ])
+    );
     let patched = set(&[
         "/nodes",
         "/nodes/status",
@@ -85,7 +94,13 @@ fn the_read_only_role_reads_the_same_and_writes_only_events() {
     let (full, read_only) = (rules("cluster-role.yaml"), rules("../overlays/read-only/cluster-role.yaml"));
     for verb in read_only.iter().flat_map(|rule| &rule.verbs) {
         let expected = match verb.as_str() {
-            "get" | "list" | "watch" => with_verb(&full, verb),
+            "get" | "list" | "watch" => {
+                // Only a controller that runs plans reads heartbeats.
+                &with_verb(&full, verb)
+                    - &["coordination.k8s.io/leases", "discovery.k8s.io/endpointslices"]
+                        .map(String::from)
+                        .into()
+            }
             "create" | "patch" => ["events.k8s.io/events".to_owned()].into(),
             _ => BTreeSet::new(),
         };
@@ -281,7 +296,7 @@ fn standing_samples_are_valid_and_have_their_templates() {
             assert!(samples.iter().any(|(other, object)| other == file && is_template(object)), "{file}");
         }
     }
-    assert_eq!(standing.len(), 4);
+    assert_eq!(standing.len(), 5);
 }
 
 /// Only the script of `upgrade-kubelet.yaml` runs in tests.

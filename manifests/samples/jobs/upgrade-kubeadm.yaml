@@ -1,0 +1,116 @@
+# This plan keeps a whole kubeadm cluster at one version: first the control plane, one node at a time, and then the workers. It is for
+# Debian and Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/maintenance.md#upgrade-a-kubeadm-cluster.
+#   kubectl apply -f manifests/samples/jobs/upgrade-kubeadm.yaml
+#   kubectl drainplan status upgrade-kubeadm
+# The plan starts at once, so first set kubeletVersion at the end of this file. For each later upgrade, change only that version.
+#
+# This file is tested with the real kubeadm, from 1.33.4 to 1.34.0. The test imitates apt-get, apt-mark and systemctl, and both images of
+# etcd have the same program.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: upgrade-kubeadm
+  namespace: drainplan-jobs
+  annotations:
+    drainplan.dev/on-node: "true"
+spec:
+  # This CronJob is only a template: the plan creates the Jobs, and the schedule is never used.
+  suspend: true
+  schedule: "@yearly"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          nodeSelector: {kubernetes.io/os: linux}
+          # nsenter needs hostPID to run the script as root on the machine itself.
+          hostPID: true
+          hostNetwork: true
+          containers:
+          - name: upgrade
+            image: busybox:1.37
+            securityContext:
+              privileged: true
+            env:
+            - {name: DEBIAN_FRONTEND, value: noninteractive}
+            command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
+            args:
+            - |
+              # The plan sets this variable to its kubeletVersion. The versions of the packages have no v.
+              version=${KUBELET_VERSION#v}
+              # Repeats a command for five minutes while another program, such as apt-daily, holds a lock of apt or dpkg. Any other
+              # error ends the Job at once. DPkg::Lock::Timeout would not wait for the locks of the lists and of the archives.
+              when_unlocked() {
+                  tries=60
+                  until { errors=$(LC_ALL=C "$@" 2>&1 >&3 3>&-); } 3>&1; do
+                      status=$?
+                      printf '%s\n' "$errors" >&2
+                      case $errors in
+                          *"Could not get lock"* | *"locked by another process"*) [ "$tries" -gt 0 ] || return "$status" ;;
+                          *) return "$status" ;;
+                      esac
+                      tries=$((tries - 1))
+                      sleep 5
+                  done
+                  [ -z "$errors" ] || printf '%s\n' "$errors" >&2
+              }
+              # Keeps configuration files that were changed.
+              apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
+              # Each minor version has a package repository of its own.
+              grep -rls pkgs.k8s.io /etc/apt/sources.list /etc/apt/sources.list.d |
+                  xargs -r sed -i -E "s,(pkgs.k8s.io/core:/stable:/v)[0-9.]+,\1${version%.*},"
+              apt_get --error-on=any update
+              # The hold keeps other updates from changing the version.
+              install_and_hold() {
+                  apt_get --allow-change-held-packages install "$1=$version-*"
+                  when_unlocked apt-mark hold "$1"
+              }
+              as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system "$@"; }
+              # This directory marks the node that has begun the upgrade, so that it also finishes the upgrade after a failure.
+              backup=/var/lib/drainplan/before-$version
+              if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then
+                  configuration=$(as_admin get configmap kubeadm-config --output 'jsonpath={.data.ClusterConfiguration}')
+                  present=$(printf '%s\n' "$configuration" | sed -n 's/^kubernetesVersion: v//p')
+                  if dpkg --compare-versions "${present:?}" lt "$version"; then install -d -m 0700 "$backup"; fi
+              fi
+              # The snapshot has all Secrets of the cluster. A second attempt keeps the first snapshot. An external etcd gets none.
+              if [ -e "$backup" ] && [ ! -e "$backup/etcd.db" ] && [ -e /etc/kubernetes/manifests/etcd.yaml ]; then
+                  keys=/etc/kubernetes/pki/etcd
+                  data=$(sed -n 's/^ *- --data-dir=//p' /etc/kubernetes/manifests/etcd.yaml)
+                  as_admin exec "etcd-$NODE_NAME" -- etcdctl --cacert $keys/ca.crt --cert $keys/healthcheck-client.crt \
+                      --key $keys/healthcheck-client.key snapshot save "$data/snapshot.db"
+                  mv "$data/snapshot.db" "$backup/etcd.part"
+                  mv "$backup/etcd.part" "$backup/etcd.db"
+              fi
+              install_and_hold kubeadm
+              if [ -e "$backup" ]; then kubeadm upgrade apply --yes "v$version"; else kubeadm upgrade node; fi
+              install_and_hold kubelet
+              install_and_hold kubectl
+              # Containers go on while the kubelet restarts, also this one.
+              systemctl daemon-reload
+              systemctl restart kubelet
+---
+apiVersion: drainplan.dev/v1alpha1
+kind: DrainPlan
+metadata:
+  name: upgrade-kubeadm
+spec:
+  nodes:
+    selector:
+      matchLabels:
+        kubernetes.io/os: linux
+  repeat: WhenNeeded
+  # One node may fail to drain. A second failed node ends the current run. A failed upgrade always stops the plan.
+  maxFailedNodes: 1
+  pods:
+    # Evict deletes the data in emptyDir volumes. docs/blocked-pods.md says how to protect a pod whose data matters.
+    emptyDir: Evict
+  timeouts:
+    node: 15m
+    maintenance: 30m
+  jobs:
+    maintenance: upgrade-kubeadm
+  afterDrain:
+    waitFor: Upgrade
+    kubeletVersion: v1.34.0
