@@ -1,4 +1,4 @@
-# Ten commands to remember: check, test, test-extended, test-nodes, test-databases, test-machine, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
+# The commands to remember: check, test, test-extended, test-nodes, test-databases, test-kubeadm, test-machine, test-neighbours, test-slow, bench, demo. `make steps` lists the single steps they consist of.
 SHELL := /bin/bash
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory --no-builtin-rules
@@ -25,7 +25,7 @@ SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed
 
 # ── Commands: a comment after ## is shown by `make help`
 
-.PHONY: help check test test-extended test-nodes test-databases test-machine test-neighbours test-slow bench demo
+.PHONY: help check test test-extended test-nodes test-databases test-kubeadm test-machine test-neighbours test-slow bench demo
 help:
 	@awk -F ':.* ## ' '/^[a-z0-9-]+:.* ## / {printf "  make %-15s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
@@ -44,6 +44,12 @@ test-nodes: ## Runs the image, the chart and the reboot component on real kubele
 
 test-databases: database-packages ## Reboots real nodes under CloudNativePG while a client writes; needs root. [ONLY=word CLUSTERS=3]
 	@$(STAGE) "cases with a real database" cargo test --locked --test nodes -- --databases $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+
+test-kubeadm: ## Reboots and upgrades a cluster of the real kubeadm, while members of etcd fail; needs root. [ONLY=word]
+	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
+	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
+	@$(STAGE) "cases with kubeadm" env KUBEADM=1 cargo test --locked --test nodes \
+		--config 'target."cfg(unix)".runner = ["e2e/nodes/testbed", "run", "--logs", "$(or $(CARGO_TARGET_DIR),target)/nodes/logs/kubeadm"]' -- --kubeadm $(ONLY)
 
 test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot component; needs root. [ONLY=word]
 	@$(STAGE) "QEMU and the guest" e2e/machine/testbed build

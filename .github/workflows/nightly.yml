@@ -71,6 +71,16 @@ jobs:
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-databases
 
+  kubeadm:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+    - uses: mamba-org/setup-micromamba@v2.0.5
+    - run: sudo --preserve-env env "PATH=$PATH" make test-kubeadm
+
   neighbours:
     runs-on: ubuntu-24.04
     timeout-minutes: 90

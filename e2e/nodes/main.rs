@@ -13,6 +13,7 @@ mod forecasts;
 mod installation;
 mod isolation;
 mod jobs;
+mod kubeadm;
 #[path = "../machine/cases.rs"]
 mod machine;
 mod pods;
@@ -31,6 +32,7 @@ use libtest_mimic::{Arguments, Conclusion, Trial};
 
 use cluster::Cluster;
 use databases::bench;
+use kubeadm::{controllers, members, routine};
 
 /// Clusters that run at the same time, unless --test-threads says otherwise. Each needs 1.5 GB of memory.
 const CLUSTERS: usize = 3;
@@ -90,6 +92,17 @@ const ON_MACHINE: &[Case] = cases![
     machine::the_update_job_succeeds_and_reboots,
 ];
 
+/// The cases of `make test-kubeadm`, in their order. The first ones need members that are not watched after a reboot.
+const ON_KUBEADM: &[Case] = cases![
+    controllers::a_wrong_clock_fails_no_node_and_starts_none,
+    controllers::the_controller_leaves_an_api_server_without_etcd,
+    members::etcd_is_dead_on_a_ready_node,
+    members::a_member_dies_while_a_reboot_waits_for_a_lock,
+    members::a_member_hangs_right_after_its_return,
+    routine::weekly_reboots_of_all_nodes,
+    routine::an_upgrade_stops_at_its_first_member_and_then_completes,
+];
+
 fn main() -> Result<ExitCode> {
     if let [_, inside, name] = &std::env::args().collect::<Vec<_>>()[..]
         && inside == INSIDE
@@ -101,6 +114,9 @@ fn main() -> Result<ExitCode> {
     match std::env::args().nth(1).as_deref() {
         Some("--machine") => {
             run_on_machine(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS)
+        }
+        Some("--kubeadm") => {
+            run_on_kubeadm(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS)
         }
         Some("--databases") => Ok(run_all(WITH_DATABASES, after_flag()).exit_code()),
         Some("--bench-database") => {
@@ -171,4 +187,23 @@ async fn run_on_machine(word: &str) -> Result<()> {
         println!("{name} has passed in {} s", began.elapsed().as_secs());
     }
     Ok(controller.kill()?)
+}
+
+/// Runs the cases with a word in their name, under `KUBEADM=1 e2e/nodes/testbed run`. The first failure ends them.
+#[tokio::main(flavor = "current_thread")]
+async fn run_on_kubeadm(word: &str) -> Result<()> {
+    ensure!(Path::new(cluster::STATE).join("n4").exists(), "there is no such cluster: run make test-kubeadm");
+    let cases: Vec<&Case> = ON_KUBEADM.iter().filter(|(name, _)| name.contains(word)).collect();
+    ensure!(!cases.is_empty(), "no case has {word} in its name");
+    let cluster = Cluster::connect(directory().join("packages")).await?;
+    kubeadm::set_up(&cluster).await?;
+    for (name, case) in cases {
+        let began = Instant::now();
+        if let Err(error) = kubeadm::judge(case(&cluster)).await {
+            cluster.save_state().await;
+            return Err(error.context(*name));
+        }
+        println!("{name} has passed in {} s", began.elapsed().as_secs());
+    }
+    Ok(())
 }

@@ -51,7 +51,7 @@ pub async fn during<T>(
         .await?;
     let mut ticks = tokio::time::interval(INTERVAL);
     let reachable = async {
-        while request(address.clone()).await.is_err() {
+        while get(address.clone(), "/hostname").await.is_err() {
             ticks.tick().await;
         }
     };
@@ -62,7 +62,7 @@ pub async fn during<T>(
     let result = loop {
         tokio::select! {
             result = &mut work => break result?,
-            _ = ticks.tick() => drop(requests.spawn(request(address.clone()))),
+            _ = ticks.tick() => drop(requests.spawn(get(address.clone(), "/hostname"))),
         }
     };
     let sent = requests.len();
@@ -72,11 +72,12 @@ pub async fn during<T>(
     ))
 }
 
-async fn request(address: String) -> Result<(), String> {
+/// Sends one request on a new connection.
+pub async fn get(address: String, path: &str) -> Result<(), String> {
     let sent = jiff::Timestamp::now();
     let get = async {
         let (mut stream, mut answer) = (TcpStream::connect(address).await?, String::new());
-        stream.write_all(b"GET /hostname HTTP/1.0\r\n\r\n").await?;
+        stream.write_all(format!("GET {path} HTTP/1.0\r\n\r\n").as_bytes()).await?;
         stream.read_to_string(&mut answer).await?;
         ensure!(answer.contains(" 200 OK"), "the answer is {answer:?}");
         Ok(())

@@ -31,15 +31,20 @@ node_boot() {
     node_network "$node"
     node_files "$node"
     node_programs
+    [[ ! $KUBEADM ]] || kubeadm_machine "$node"
     trap 'exit "$RESTART"' USR1
 
     start_runtime "$node"
     [[ -e $dir/boots ]] || ctr --namespace k8s.io images import "$PROGRAMS/../busybox.tar"
     cat /proc/sys/kernel/random/boot_id >>"$dir/boots"
-    launch "$node-kube-proxy" kube-proxy --config "$STATE/proxy.yaml"
+    [[ ! -s $STATE/admin.kubeconfig ]] || launch "$node-kube-proxy" kube-proxy --config "$STATE/proxy.yaml"
     while :; do
-        launch "$node-kubelet" /var/lib/installed/kubelet --config "$dir/kubelet.yaml" --kubeconfig "$STATE/$node.kubeconfig" \
-            --node-ip "$addresses" --node-labels pool=workers
+        if [[ $KUBEADM ]]; then
+            kubeadm_kubelet "$node"
+        else
+            launch "$node-kubelet" /var/lib/installed/kubelet --config "$dir/kubelet.yaml" --kubeconfig "$STATE/$node.kubeconfig" \
+                --node-ip "$addresses" --node-labels pool=workers
+        fi
         printf '%s\n' "$!" >/run/kubelet.pid
         wait "$!" || true
         # As systemd does, so that a kubelet that cannot start does not use up the machine.

@@ -45,11 +45,9 @@ credentials() {
     done
 }
 
-control_plane() (
-    cd "$STATE" || exit
-    credentials 2>>logs/openssl.log
+proxy_configuration() {
     # The numbers of conntrack belong to the whole machine. With 0 kube-proxy leaves them alone.
-    cat >proxy.yaml <<PROXY
+    cat >"$STATE/proxy.yaml" <<PROXY
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
 mode: nftables
@@ -57,6 +55,11 @@ clientConnection: {kubeconfig: $STATE/admin.kubeconfig}
 oomScoreAdj: 0
 conntrack: {maxPerCore: 0, min: 0, tcpEstablishedTimeout: 0s, tcpCloseWaitTimeout: 0s}
 PROXY
+}
+
+control_plane() (
+    cd "$STATE" || exit
+    credentials 2>>logs/openssl.log
     # As in hardened clusters, a namespace needs labels for privileged pods.
     cat >admission.yaml <<'ADMISSION'
 apiVersion: apiserver.config.k8s.io/v1
