@@ -21,6 +21,12 @@ impl DrainPlanSpec {
     /// The most nodes that a plan has in progress. Its status has no room for more.
     pub const MAX_CONCURRENT_NODES: usize = 200;
 
+    /// Returns the time zone of the first window, unless that is UTC.
+    #[must_use]
+    pub fn time_zone(&self) -> Option<jiff::tz::TimeZone> {
+        self.windows.first()?.zone()
+    }
+
     /// Returns how long draining a node may take.
     #[must_use]
     pub fn node_timeout(&self) -> PlanDuration {

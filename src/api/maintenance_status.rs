@@ -139,6 +139,25 @@ impl PlanWarning {
     /// Whether it says that the next run will not do its work, unless somebody changes something.
     #[must_use]
     pub fn foresees_failure(&self) -> bool {
-        self.is_of_rehearsal() && self.reason != WarningReason::RebootUnknown.as_str()
+        let reason = WarningReason::parse(&self.reason);
+        self.is_of_rehearsal()
+            && !matches!(reason, Some(WarningReason::RebootUnknown | WarningReason::UnknownTopologyKey))
     }
+}
+
+/// A node whose failed maintenance stops the plan until a person acts.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct StoppingNode {
+    /// Name of the node.
+    pub name: String,
+    /// The plan that has maintained the node.
+    pub plan: String,
+    /// When the node has failed.
+    pub failed_at: Time,
+    /// Why the node has failed.
+    pub cause: String,
+    /// What is wrong with the node now. The field is absent if the node is healthy again.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub problem: Option<String>,
 }

@@ -4,6 +4,7 @@
 
 mod after_drain;
 mod checks;
+pub mod condition;
 mod defaults;
 mod deprecated;
 mod duration;
@@ -42,7 +43,7 @@ pub use duration::{DurationOrZero, PlanDuration};
 pub use history::{LastRun, LongestWait, PlanPhase, ReportedProblem};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
-pub use maintenance_status::{CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning};
+pub use maintenance_status::{CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning, StoppingNode};
 pub use needs::{NeedState, Needs, NodeNeed};
 pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
@@ -53,13 +54,13 @@ pub use pods::{
     Unbudgeted, WhenBlocked,
 };
 pub use predictions::Predictions;
-pub use reasons::{Finding, NodeReason, Outlook, Reason, RemedyKind, StallReason, WarningReason};
+pub use reasons::{Finding, ImpactKind, NodeReason, Outlook, Reason, RemedyKind, StallReason, WarningReason};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenCordoned, WhenNone};
 pub use signals::NodeSignal;
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
     BudgetNumbers, BudgetStatus, DrainPlanStatus, MovedOwner, NodeStatus, PodCounts, ReturnedPod,
-    SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode, condition,
+    SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode,
 };
 pub use version::KubeletVersion;
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};

@@ -389,6 +389,22 @@ reasons! {
         FailurePassedOver,
         /// The record on a selected node is unreadable or too long.
         RecordUnreadable,
+        /// A check of a waiting plan finds no object, or may not read its objects.
+        CheckCannotPass,
+        /// No selected node has the label in `pace.topologyKey`.
+        UnknownTopologyKey,
+    }
+}
+
+reasons! {
+    /// What a run costs even if it succeeds.
+    ImpactKind {
+        /// A workload has no Ready pod for a while.
+        WorkloadDown,
+        /// A pod that runs to completion is evicted.
+        WorkLost,
+        /// Nodes reboot while a load balancer sends requests to them.
+        LoadBalancerTarget,
     }
 }
 
@@ -396,7 +412,15 @@ impl WarningReason {
     /// Whether the rehearsal of a waiting plan gives this warning.
     #[must_use]
     pub fn is_of_rehearsal(self) -> bool {
-        matches!(self, Self::NodesWouldBlock | Self::NoRebootAgent | Self::UnknownLabel | Self::RebootUnknown)
+        matches!(
+            self,
+            Self::NodesWouldBlock
+                | Self::NoRebootAgent
+                | Self::UnknownLabel
+                | Self::RebootUnknown
+                | Self::CheckCannotPass
+                | Self::UnknownTopologyKey
+        )
     }
 }
 

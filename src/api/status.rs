@@ -11,37 +11,8 @@ use super::predictions::Predictions;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, NeedState,
     Needs, NodeCounts, NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind,
-    ReportedProblem, WaitingFor, enum_values, lenient, shared,
+    ReportedProblem, StoppingNode, WaitingFor, condition, enum_values, lenient, shared,
 };
-
-/// Types of conditions.
-pub mod condition {
-    /// Whether the plan has completed.
-    pub const READY: &str = "Ready";
-    /// Present, and True, while the plan runs.
-    pub const RECONCILING: &str = "Reconciling";
-    /// Present, and True, when the plan cannot go on until a person changes something.
-    pub const STALLED: &str = "Stalled";
-    /// Whether a pod waits for something that time alone does not resolve; the message names the budgets.
-    pub const DRAIN_BLOCKED: &str = "DrainBlocked";
-    /// Whether a window is open. Present when the plan has windows or exclusions.
-    pub const WINDOW_OPEN: &str = "WindowOpen";
-    /// Whether no more nodes are unhealthy than `pace.maxUnhealthyNodes` allows. Present until the plan ends.
-    pub const NODES_HEALTHY: &str = "NodesHealthy";
-    /// Whether all checks pass now. Present when the plan has checks, until it ends.
-    pub const CHECKS_PASSED: &str = "ChecksPassed";
-    /// Whether no node is blocked. Present while `preflightOnly` is true.
-    pub const PREFLIGHT_PASSED: &str = "PreflightPassed";
-
-    /// The reason of `Stalled` while a node of the last run is not back from its maintenance.
-    pub const NODE_NOT_BACK: &str = "NodeNotBack";
-    /// The reason of `Ready` while no node needs a standing plan.
-    pub const NOTHING_NEEDED: &str = "NothingNeeded";
-    /// The reason of `Ready` while a standing plan may take none of the nodes that need it.
-    pub const NODES_HELD: &str = "NodesHeld";
-    /// The reason of `Ready` while a standing plan pauses after its last run.
-    pub const AWAITING_RETRY: &str = "AwaitingRetry";
-}
 
 /// What the controller has done, and what it waits for.
 #[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
@@ -94,7 +65,7 @@ pub struct DrainPlanStatus {
     pub progress: Option<String>,
     /// What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
     /// The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
-    /// the value begins with the check.
+    /// the value begins with the check. If a failed node stops the plan, the value names that node.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
     /// Why the next pending node does not start. The field is absent when no node is pending.
@@ -110,6 +81,16 @@ pub struct DrainPlanStatus {
     /// Up to 10 warnings about risks that the plan has taken. With preflightOnly, these are risks that the plan would take.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub warnings: Vec<PlanWarning>,
+    /// What the next run will cost even if it succeeds, with one entry for each kind. Only a plan that waits, or that has
+    /// preflightOnly, has this field.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub impact: Vec<PlanWarning>,
+    /// Up to 10 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of shop/db".
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub would_block: Vec<String>,
+    /// Up to 10 nodes whose failed maintenance stops the plan.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub stopped_by: Vec<StoppingNode>,
     /// The last result of each check.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,

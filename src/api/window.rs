@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use jiff::tz::TimeZoneDatabase;
+use jiff::tz::{TimeZone, TimeZoneDatabase};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::KubeSchema;
 use schemars::JsonSchema;
@@ -29,6 +29,14 @@ pub struct Window {
     #[x_kube(validation = Rule::new(is_time_zone())
         .message("must be an IANA time zone, such as Europe/Berlin or UTC"))]
     pub time_zone: Option<String>,
+}
+
+impl Window {
+    /// Returns the time zone, unless that is UTC.
+    pub(super) fn zone(&self) -> Option<TimeZone> {
+        let name = self.time_zone.as_deref().filter(|name| !name.eq_ignore_ascii_case("UTC"))?;
+        TimeZoneDatabase::bundled().get(name).ok()
+    }
 }
 
 /// Returns the CEL expression for "the programs know this time zone".

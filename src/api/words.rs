@@ -16,6 +16,15 @@ pub fn instant(at: Timestamp) -> String {
     at.strftime("%Y-%m-%dT%H:%M:%SZ").to_string()
 }
 
+/// Formats an instant for people whose windows have this time zone: `2026-12-05 23:00 CET`.
+#[cfg(feature = "client")]
+pub fn local_instant(at: Timestamp, zone: Option<&jiff::tz::TimeZone>) -> String {
+    match zone {
+        Some(zone) => at.to_zoned(zone.clone()).strftime("%Y-%m-%d %H:%M %Z").to_string(),
+        None => instant(at),
+    }
+}
+
 /// Formats a duration by its two largest units: `1m 12s`. A negative one is zero, because clocks differ.
 pub fn span(duration: SignedDuration) -> String {
     let seconds = duration.as_secs().max(0);

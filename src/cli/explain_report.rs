@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use super::verify::Verified;
-use crate::api::{Outlook, PodPolicy};
+use crate::api::{Outlook, PlanWarning, PodPolicy};
 use crate::cluster::{BudgetKey, Cluster, Pod, PodKey};
 use crate::explain::{Clock, Explainer, Judgement, Treatment};
 use crate::memory::Memory;
@@ -17,6 +17,9 @@ use crate::planner::{Claim, Settings};
 #[derive(Debug, Serialize)]
 pub(super) struct ExplainReport {
     pub(super) pods: Vec<PodReport>,
+    /// What the drain would cost. Only a dry run has it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) impact: Vec<PlanWarning>,
     /// How many pods can be evicted together. Some may share a budget.
     #[serde(skip)]
     pub(super) at_once: usize,
@@ -110,7 +113,7 @@ impl ExplainReport {
             }
         };
         let pods = pods.iter().map(describe).collect();
-        Self { pods, at_once: evictable.at_once(cluster, &explainer), plans }
+        Self { pods, impact: Vec::new(), at_once: evictable.at_once(cluster, &explainer), plans }
     }
 
     /// Whether a pod waits for more than time.

@@ -225,8 +225,10 @@ pub(super) fn first_answer(forecast: &Forecast, width: usize) -> String {
         .warnings
         .iter()
         .map(|warning| paragraph(&format!("Warning: {}.", visible_line(&warning.message)), width));
+    let impact = forecast.impact.iter().map(|impact| table::impact(impact, width));
     let nodes = Some(nodes.render()).filter(|table| !table.is_empty());
-    let texts = [paragraph(&headline(forecast), width)].into_iter().chain(warnings).chain(nodes);
+    let texts =
+        [paragraph(&headline(forecast), width)].into_iter().chain(warnings).chain(impact).chain(nodes);
     texts.collect::<Vec<_>>().join("\n")
 }
 

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use unicode_width::UnicodeWidthStr as _;
 
+use crate::api::PlanWarning;
 use crate::api::visible_line;
 use crate::api::words::MAX_NAMES;
 pub(super) use crate::api::words::instant;
@@ -181,6 +182,11 @@ pub(super) fn first(mut lines: Vec<String>, most: usize, whole: &str) -> Vec<Str
 /// Wraps a text like [`lines_of`], and ends its last line.
 pub(super) fn paragraph(text: &str, width: usize) -> String {
     lines_of(text, width).join("\n") + "\n"
+}
+
+/// Formats one kind of impact.
+pub(super) fn impact(impact: &PlanWarning, width: usize) -> String {
+    paragraph(&format!("Impact: {}.", impact.message), width)
 }
 
 /// Ends a line, and wraps it only if a narrow terminal would break it.

@@ -12,7 +12,7 @@ pub struct Intermediaries {
     pub webhooks: Vec<Webhook>,
     /// The names of HorizontalPodAutoscalers that scale down, by namespace and name of their Deployment.
     pub autoscalers: BTreeMap<(Text, Text), Text>,
-    pub load_balancers: Vec<LocalLoadBalancer>,
+    pub load_balancers: Vec<LoadBalancer>,
 }
 
 /// An admission webhook that sees new pods or evictions, and that pods of the cluster serve.
@@ -24,38 +24,42 @@ pub struct Webhook {
     pub servers: Selector,
 }
 
-/// A LoadBalancer Service with `externalTrafficPolicy: Local`. A node drops its requests as soon as the node has none of its pods.
+/// A Service whose load balancer sends requests to nodes.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct LocalLoadBalancer {
+pub struct LoadBalancer {
     pub namespace: Text,
     pub name: Text,
-    pub targets: Selector,
+    /// Its pods, with `externalTrafficPolicy: Local`. A node then drops the requests as soon as it has none of these pods.
+    /// Otherwise each node is a target, and passes the requests on.
+    pub local_targets: Option<Selector>,
 }
 
-impl LocalLoadBalancer {
+impl LoadBalancer {
     /// Returns `None` for any other Service.
     #[must_use]
     pub fn of(service: &Service) -> Option<Self> {
-        let spec = service.spec.as_ref()?;
-        if spec.type_.as_deref() != Some("LoadBalancer")
-            || spec.external_traffic_policy.as_deref() != Some("Local")
-        {
+        let spec = service.spec.as_ref().filter(|spec| spec.type_.as_deref() == Some("LoadBalancer"))?;
+        let local_targets = if spec.external_traffic_policy.as_deref() == Some("Local") {
+            Some(Selector::of_service(service)?)
+        } else if spec.allocate_load_balancer_node_ports == Some(false) {
             return None;
-        }
+        } else {
+            None
+        };
         Some(Self {
             namespace: service.metadata.namespace.as_deref().unwrap_or("default").into(),
             name: service.metadata.name.as_deref()?.into(),
-            targets: Selector::of_service(service)?,
+            local_targets,
         })
     }
 
-    /// Whether a pod gets requests from it.
+    /// Whether a pod makes its node a target.
     #[must_use]
     pub fn sends_to(&self, pod: &Pod) -> bool {
         pod.ready
             && !pod.terminating()
             && pod.namespace == self.namespace
-            && self.targets.matches(&pod.labels)
+            && self.local_targets.as_ref().is_some_and(|targets| targets.matches(&pod.labels))
     }
 }
 

@@ -47,7 +47,7 @@ pub use files::{
     Accept, FileError, Files, Manifest, Notes, manifests, only_plan, read_text, text_of, yaml_documents,
 };
 pub use index::{Cluster, News};
-pub use intermediaries::{Intermediaries, LocalLoadBalancer, Webhook};
+pub use intermediaries::{Intermediaries, LoadBalancer, Webhook};
 pub use kind::ObjectKind;
 pub(crate) use labels::value_of;
 pub use labels::{Labels, Operator, Requirement, SameAs, Selector, Text};

@@ -103,6 +103,15 @@ impl Cordon {
 }
 
 impl Node {
+    /// Returns the node as it will be after its maintenance.
+    #[must_use]
+    pub fn back_in_service(&self) -> Self {
+        let mut back = Self { unschedulable: false, ready: "True".into(), ..self.clone() };
+        // Kubernetes sets these for a cordon, and for a machine that is down.
+        back.taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
+        back
+    }
+
     /// Whether the condition Ready is True.
     #[must_use]
     pub fn is_ready(&self) -> bool {

@@ -93,6 +93,9 @@ fn answer(forecast: &Forecast) -> String {
     for warning in &forecast.warnings {
         let _ = writeln!(html, "<p class=\"bad\">Warning: {}.</p>", escape(&warning.message));
     }
+    for impact in &forecast.impact {
+        let _ = writeln!(html, "<p>Impact: {}.</p>", escape(&impact.message));
+    }
     html
 }
 

@@ -10,7 +10,7 @@ use super::gaps::{self, NotChecked};
 use super::question::Question;
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning, WarningReason};
 use crate::explain::NOT_FORESEEN;
-use crate::planner::Calendar;
+use crate::planner::{Calendar, impact_of, selects};
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -48,6 +48,9 @@ pub struct Forecast {
     pub no_room_for: Vec<NoRoom>,
     /// The risks that the plan takes in order to go on.
     pub warnings: Vec<PlanWarning>,
+    /// What the run costs even if it succeeds.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub impact: Vec<PlanWarning>,
     /// What the cluster has that may change the answer, and that the forecast cannot judge.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub not_checked: Vec<NotChecked>,
@@ -249,6 +252,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         ends_at,
         message: course.message,
         warnings,
+        impact: impact(plan, question, &nodes),
         not_checked,
         seconds: ends_at.zip(starts_at).map(|(end, start)| end.duration_since(start).as_secs()),
         fits_window: window.map(|_| closes_at.is_none_or(|closes| ends_at.is_some_and(|end| end <= closes))),
@@ -319,4 +323,22 @@ pub fn budget(cost: Cost) -> BudgetForecast {
         seconds: cost.seconds,
         faster_by: cost.faster_by.into_iter().map(|(change, seconds)| FasterBy { change, seconds }).collect(),
     }
+}
+
+/// Returns the impact of the nodes that are still to be drained. If no node needs the plan yet, any of them may.
+fn impact(plan: &DrainPlan, question: &Question, nodes: &[NodeForecast]) -> Vec<PlanWarning> {
+    let names: Vec<&str> = if nodes.is_empty() {
+        question
+            .cluster
+            .nodes()
+            .filter(|node| selects(&plan.spec.nodes, node))
+            .map(|node| &*node.name)
+            .collect()
+    } else {
+        let coming = nodes
+            .iter()
+            .filter(|node| node.ends_at.is_none_or(|end| end.as_second() >= question.now.as_second()));
+        coming.filter(|node| node.blocked || node.reason.is_none()).map(|node| node.name.as_str()).collect()
+    };
+    impact_of(&question.cluster, &plan.spec, names, &question.settings, question.now)
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
+use super::cache::known_rehearsal::Foreseen;
 use super::gates::health::NodeHealth;
 use super::gates::hold::{Hold, Scope};
 use super::messages;
@@ -66,6 +67,8 @@ pub struct PlanDraft<'a> {
     /// Why the plan ends early. It still waits for nodes in maintenance.
     pub ending: Option<String>,
     pub preflight: Preflight,
+    /// What a preflight or a rehearsal says about the next run.
+    pub foreseen: Foreseen,
     pub hooks: HookResults,
 }
 
@@ -170,6 +173,7 @@ impl<'a> PlanDraft<'a> {
             stalled: None,
             ending: None,
             preflight: Preflight::NotRun,
+            foreseen: Foreseen::default(),
             hooks: HookResults::default(),
         }
     }

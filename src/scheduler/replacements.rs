@@ -1,5 +1,7 @@
 //! Which pods of a node would find no other node.
 
+use std::sync::Arc;
+
 use foldhash::HashMap;
 
 use super::fit::Fit;
@@ -13,39 +15,73 @@ use crate::cluster::{Cluster, Node, Pod, Text};
 /// A pod is taken to find one where that is uncertain: it follows other pods, may come back, or needs what is not modelled.
 #[must_use]
 pub fn without_other_node<'p>(cluster: &Cluster, node: &Node, pods: &[&'p Pod]) -> Vec<&'p Pod> {
-    let is_certain = |pod: &&Pod| {
-        let is_known = pod.placement.as_ref().is_none_or(|of| of.near.is_empty() && of.unmodelled.is_none());
-        is_known && !uses_devices(cluster, pod) && pod.owner.is_some() && !pod.tolerates_cordon()
-    };
-    let mut moves: Moves = pods.iter().map(|pod| (pod.uid.clone(), None)).collect();
-    let mut loads: HashMap<&Text, Load> = HashMap::default();
-    let mut finds_node = |pod: &Pod| {
-        let mut fit = Fit::new(Scene { cluster, moves: &moves, drained: Some(&node.name) }, pod);
-        let load_of = |other: &Node| Load::of(cluster.pods_on(&other.name).map(AsRef::as_ref));
-        let free = cluster.nodes().find(|other| {
-            fit.misfit(other, loads.entry(&other.name).or_insert_with(|| load_of(other))).is_none()
-        });
-        let by_force = || {
-            cluster
-                .nodes()
-                .find_map(|other| Some((other, fit.preemption(other, loads.get(&other.name)?)?.victims)))
-        };
-        let Some((other, victims)) = free.map(|other| (other, Vec::new())).or_else(by_force) else {
-            return false;
-        };
-        let victims: Vec<_> = victims.into_iter().cloned().collect();
-        let load = loads.entry(&other.name).or_default();
+    let all: Vec<Arc<Node>> = cluster.nodes().cloned().collect();
+    without_node_among(cluster, node, pods, &all)
+}
+
+/// Answers like [`without_other_node`] if only the `candidates` can take pods.
+#[must_use]
+pub fn without_node_among<'p>(
+    cluster: &Cluster,
+    node: &Node,
+    pods: &[&'p Pod],
+    candidates: &[Arc<Node>],
+) -> Vec<&'p Pod> {
+    let moves = pods.iter().map(|pod| (pod.uid.clone(), None)).collect();
+    let mut search = Search { cluster, drained: &node.name, candidates, moves, loads: HashMap::default() };
+    let mut left = pods.to_vec();
+    left.retain(|pod| is_certain(cluster, pod) && !search.place(pod));
+    // The pods that have found a node may have evened out a spread.
+    left.retain(|pod| pod.placement.as_ref().is_none_or(|of| of.spread.is_empty()) || !search.place(pod));
+    left
+}
+
+fn is_certain(cluster: &Cluster, pod: &Pod) -> bool {
+    let is_known = pod.placement.as_ref().is_none_or(|of| of.near.is_empty() && of.unmodelled.is_none());
+    is_known && !uses_devices(cluster, pod) && pod.owner.is_some() && !pod.tolerates_cordon()
+}
+
+/// Where the pods of a node have gone so far.
+struct Search<'a> {
+    cluster: &'a Cluster,
+    drained: &'a Text,
+    candidates: &'a [Arc<Node>],
+    moves: Moves,
+    loads: HashMap<&'a Text, Load>,
+}
+
+impl<'a> Search<'a> {
+    /// Puts a pod on a node. Returns whether there is one.
+    fn place(&mut self, pod: &Pod) -> bool {
+        let Some((node, victims)) = self.find_node(pod) else { return false };
+        let load = self.loads.entry(node).or_default();
         load.count(pod, 1);
-        moves.insert(pod.uid.clone(), Some(other.name.clone()));
+        self.moves.insert(pod.uid.clone(), Some(node.clone()));
         for victim in victims {
             load.count(&victim, -1);
-            moves.insert(victim.uid.clone(), None);
+            self.moves.insert(victim.uid.clone(), None);
         }
         true
-    };
-    let mut left: Vec<&Pod> = pods.iter().copied().filter(is_certain).collect();
-    left.retain(|pod| !finds_node(pod));
-    // The pods that have found a node may have evened out a spread.
-    left.retain(|pod| pod.placement.as_ref().is_none_or(|of| of.spread.is_empty()) || !finds_node(pod));
-    left
+    }
+
+    /// Returns a node with room, or else one with the pods that would be preempted there.
+    fn find_node(&mut self, pod: &Pod) -> Option<(&'a Text, Vec<Arc<Pod>>)> {
+        let cluster = self.cluster;
+        let mut fit = Fit::new(Scene { cluster, moves: &self.moves, drained: Some(self.drained) }, pod);
+        for node in self.candidates {
+            let load = self
+                .loads
+                .entry(&node.name)
+                .or_insert_with(|| Load::of(cluster.pods_on(&node.name).map(AsRef::as_ref)));
+            if fit.misfit(node, load).is_none() {
+                return Some((&node.name, Vec::new()));
+            }
+        }
+        for node in self.candidates {
+            if let Some(preemption) = fit.preemption(node, self.loads.get(&node.name)?) {
+                return Some((&node.name, preemption.victims.into_iter().cloned().collect()));
+            }
+        }
+        None
+    }
 }

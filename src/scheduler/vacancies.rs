@@ -270,16 +270,13 @@ impl<'a> Vacancies<'a> {
     }
 
     fn expect_back(&mut self, node: &Node) {
-        let mut back = Node { unschedulable: false, ready: "True".into(), ..node.clone() };
-        // Kubernetes sets these for a cordon, and for a machine that is down.
-        back.taints.retain(|taint| !taint.key.starts_with("node.kubernetes.io/"));
         // A terminating pod is gone by then, and keeps no pod away by its anti-affinity.
         for pod in self.cluster.pods_on(&node.name).filter(|pod| pod.terminating()) {
             self.moves.entry(pod.uid.clone()).or_default();
         }
         let stays = |pod: &&Pod| !self.moves.contains_key(&pod.uid);
         let load = Load::of(self.cluster.pods_on(&node.name).map(AsRef::as_ref).filter(stays));
-        self.returning.push((back, load));
+        self.returning.push((node.back_in_service(), load));
     }
 
     fn fits_later(&self, pod: &Pod) -> bool {

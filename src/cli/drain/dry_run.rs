@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::flags::DryRun;
-use crate::api::{Outlook, PodPolicy};
+use crate::api::{DrainPlanSpec, Outlook, PodPolicy};
 use crate::cli::args::Format;
 use crate::cli::explain_report::ExplainReport;
 use crate::cli::live::Live;
@@ -13,16 +13,18 @@ use crate::cli::output::{Exit, Outcome};
 use crate::cli::{explain_table, table, verify};
 use crate::cluster::{Cluster, Pod};
 use crate::memory::{Memory, Right};
+use crate::planner::{Settings, impact_of};
 
 /// Judges the pods of the nodes. `is_complete` is false if other nodes lack a flag.
 pub async fn run(
     (format, how): (Format, DryRun),
     live: &Live,
     cluster: &Cluster,
-    nodes: &[String],
-    policy: &PodPolicy,
+    spec: &DrainPlanSpec,
     is_complete: bool,
 ) -> anyhow::Result<Outcome> {
+    let nodes = &spec.nodes.names;
+    let policy = &spec.pod_policy();
     let mut memory = Memory::default();
     let pods: Vec<_> = nodes.iter().flat_map(|node| cluster.pods_on(node)).cloned().collect();
     let verified = match how {
@@ -34,7 +36,9 @@ pub async fn run(
         DryRun::Server => verify::all(live, &pods, &mut memory).await?,
         DryRun::Client | DryRun::None => BTreeMap::new(),
     };
-    let report = ExplainReport::new(cluster, &memory, &pods, verified, Timestamp::now(), policy);
+    let mut report = ExplainReport::new(cluster, &memory, &pods, verified, Timestamp::now(), policy);
+    report.impact =
+        impact_of(cluster, spec, nodes.iter().map(String::as_str), &Settings::default(), Timestamp::now());
     let exit = if report.is_blocked() || !is_complete { Exit::Blocked } else { Exit::Success };
     let note = if how == DryRun::Server { "(server dry run)" } else { "(dry run)" };
     Outcome::of(format, &report, exit, || {
@@ -52,6 +56,7 @@ pub async fn run(
                 text.extend(["node/", node, " drained ", note, "\n"]);
             }
         }
+        text.extend(report.impact.iter().map(|impact| table::impact(impact, table::width())));
         text + "\n" + &explain_table::text(&report, false, table::width())
     })
 }

@@ -97,15 +97,15 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
         warn(&losses::broken_budgets(command.cluster(), &nodes, &policy, knows_budgets));
     }
     let at_once = nodes_at_once(arguments.concurrency.as_ref(), nodes.len());
+    plan.spec.nodes.names.clone_from(&nodes);
     if arguments.dry_run != DryRun::None {
         let how = (global.output, arguments.dry_run);
-        return dry_run::run(how, &live, command.cluster(), &nodes, &policy, refused.is_empty()).await;
+        return dry_run::run(how, &live, command.cluster(), &plan.spec, refused.is_empty()).await;
     }
     for loss in losses::sentences(command.cluster(), &nodes, &policy) {
         warn(&loss);
     }
     if arguments.uncordon {
-        plan.spec.nodes.names.clone_from(&nodes);
         for node in nodes
             .iter()
             .filter(|node| cordoned.contains(*node))

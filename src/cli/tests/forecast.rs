@@ -37,6 +37,7 @@ fn forecast() -> Forecast {
         waits: vec![wait(from + 1, until - 5)],
     };
     Forecast {
+        impact: Vec::new(),
         cordon_limit: None,
         advice_stopped_early: false,
         plan: "kernel".to_owned(),

@@ -27,7 +27,7 @@ use std::collections::BTreeMap;
 use serde_json::Value;
 
 use super::wire::DeviceObjects;
-use super::{Cluster, Intermediaries, LocalLoadBalancer, ObjectEvent, ObjectKind, Text, WireObject};
+use super::{Cluster, Intermediaries, LoadBalancer, ObjectEvent, ObjectKind, Text, WireObject};
 use crate::api::DrainPlan;
 use custom_resources::CustomResources;
 pub use documents::yaml_documents;
@@ -47,7 +47,7 @@ pub struct Files {
     cluster: Cluster,
     custom: CustomResources,
     devices: DeviceObjects,
-    load_balancers: Vec<LocalLoadBalancer>,
+    load_balancers: Vec<LoadBalancer>,
     notes: Notes,
     /// The file and the uid of each budget, by namespace and name.
     budgets: BTreeMap<(String, String), (String, Option<String>)>,
@@ -162,7 +162,7 @@ impl Files {
         } else if *api_version == DeviceObjects::API_VERSION && DeviceObjects::KINDS.contains(kind) {
             self.devices.apply(kind, &object.value()?);
         } else if (*api_version, *kind) == ("v1", "Service")
-            && let Some(balancer) = serde_json::from_str(json).ok().and_then(|it| LocalLoadBalancer::of(&it))
+            && let Some(balancer) = serde_json::from_str(json).ok().and_then(|it| LoadBalancer::of(&it))
         {
             self.load_balancers.push(balancer);
         } else if !self

@@ -6,16 +6,21 @@
 //! different budgets begin at different times.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 use std::time::Duration;
 
+use jiff::Timestamp;
+use kube::ResourceExt as _;
+
 use super::events::{RENEWAL, Series, hash};
-use crate::api::Finding;
+use crate::api::words::local_instant;
+use crate::api::{DrainPlan, Finding};
 use crate::budget::scales_of;
-use crate::cluster::{BudgetKey, Cluster, OwnerRef, Text};
+use crate::cluster::{BudgetKey, Cluster, OwnerRef, Pdb, Text};
 use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
 use crate::memory::Memory;
 use crate::other_drains::nodes_held_by;
-use crate::planner::{PlanEvent, Severity, Subject};
+use crate::planner::{Calendar, PlanEvent, Severity, Subject, selects};
 use crate::reconciler::Now;
 
 /// Time between two reviews of all budgets. A problem counts when two reviews in a row find it, because a rollout causes some
@@ -97,7 +102,7 @@ impl BudgetReview {
     }
 
     /// Checks the next budgets, if it is time.
-    pub fn step(&mut self, cluster: &Cluster, now: Now) -> Reviewed {
+    pub fn step(&mut self, cluster: &Cluster, plans: &[Arc<DrainPlan>], now: Now) -> Reviewed {
         if self.left.is_empty() {
             let pause = PAUSE.min(self.interval / 4);
             if self.started.is_some_and(|started| now.steady < started.steady + pause) {
@@ -126,10 +131,10 @@ impl BudgetReview {
                 }
             }
         }
-        Reviewed { scales, result: self.left.is_empty().then(|| self.complete(cluster, now)) }
+        Reviewed { scales, result: self.left.is_empty().then(|| self.complete(cluster, plans, now)) }
     }
 
-    fn complete(&mut self, cluster: &Cluster, now: Now) -> ReviewResult {
+    fn complete(&mut self, cluster: &Cluster, plans: &[Arc<DrainPlan>], now: Now) -> ReviewResult {
         let before = std::mem::replace(&mut self.last, std::mem::take(&mut self.found));
         let mut lasting: Vec<_> = self.last.iter().filter(|(id, _)| before.contains_key(id)).collect();
         let problems = lasting.iter().map(|(id, _)| (*id).clone()).collect();
@@ -150,9 +155,10 @@ impl BudgetReview {
         }
         // The events that would expire first are renewed first.
         due.sort_by_key(|(sent, ..)| sent.map(|sent| sent.at));
+        let windows = next_windows(plans, now.wall);
         let mut events = Vec::new();
         for (sent, period, budget, problem) in due.into_iter().take(MAX_EVENTS) {
-            let event = event(&budget.key(), problem);
+            let event = event(&budget.key(), problem, &next_drain(cluster, budget, &windows));
             let series = Series::next(&(&budget.uid, period, &event.note), sent.map(|sent| sent.series));
             self.sent.insert(budget.uid.clone(), Sent { at: now.steady, period, series });
             events.push(DueEvent { event, series });
@@ -168,14 +174,43 @@ impl BudgetReview {
     }
 }
 
-fn event(budget: &BudgetKey, problem: &BudgetProblem) -> PlanEvent {
+/// Returns when the next window of each plan opens, the earliest first.
+fn next_windows(plans: &[Arc<DrainPlan>], now: Timestamp) -> Vec<(Timestamp, &DrainPlan)> {
+    let mut windows = Vec::new();
+    for plan in plans {
+        let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
+        if has_ended || plan.spec.suspend || plan.spec.preflight_only || plan.spec.windows.is_empty() {
+            continue;
+        }
+        if let Some(opens) = Calendar::of(&plan.spec).ok().and_then(|calendar| calendar.around(now).1?.opens)
+        {
+            windows.push((opens, &**plan));
+        }
+    }
+    windows.sort_by_key(|(opens, _)| *opens);
+    windows
+}
+
+/// Returns a sentence about the first window of a plan that selects a node with a pod of the budget, or nothing.
+fn next_drain(cluster: &Cluster, budget: &Pdb, windows: &[(Timestamp, &DrainPlan)]) -> String {
+    for (opens, plan) in windows {
+        let mut nodes = cluster.pods_selected_by(budget).filter_map(|pod| cluster.node(pod.node.as_ref()?));
+        if nodes.any(|node| selects(&plan.spec.nodes, node)) {
+            let opens = local_instant(*opens, plan.spec.time_zone().as_ref());
+            return format!(" The next window of plan {} opens at {opens}.", plan.name_any());
+        }
+    }
+    String::new()
+}
+
+fn event(budget: &BudgetKey, problem: &BudgetProblem, next_drain: &str) -> PlanEvent {
     PlanEvent {
         subject: Subject::Budget { namespace: budget.namespace.to_string(), name: budget.name.to_string() },
         severity: Severity::Warning,
         reason: "WouldBlockDrain",
         action: "Review",
         note: format!(
-            "The next drain will wait for this budget. {} To correct it: {}",
+            "The next drain will wait for this budget.{next_drain} {} To correct it: {}",
             problem.message, problem.remedy
         ),
     }
@@ -232,11 +267,26 @@ mod tests {
     }
 
     #[test]
+    fn names_the_next_window_of_a_plan_for_the_nodes_of_the_budget() {
+        let mut cluster = cluster(0);
+        cluster.apply_node(crate::cluster::Node::from_json(r#"{"metadata": {"name": "n"}}"#).unwrap());
+        let plans = [("other", "0 22 * * FRI"), ("n", "0 22 * * SAT")].map(|(name, schedule)| {
+            let window = json!({"schedule": schedule, "duration": "8h", "timeZone": "Europe/Berlin"});
+            let plan = json!({"metadata": {"name": name}, "spec": {"nodes": {"names": [name]}, "windows": [window]}});
+            serde_json::from_value(plan).unwrap()
+        });
+        let mut review = BudgetReview::every(DAY).unwrap();
+        review.step(&cluster, &plans, at(Duration::ZERO));
+        let note = &review.step(&cluster, &plans, at(PAUSE)).result.unwrap().events[0].event.note;
+        assert!(note.contains("The next window of plan n opens at 2027-01-16 22:00 CET."), "{note}");
+    }
+
+    #[test]
     fn a_problem_counts_when_two_reviews_find_it() {
         let mut review = BudgetReview::every(DAY).unwrap();
         let (bad, good) = (cluster(0), cluster(1));
         let mut problems = |cluster: &Cluster, minutes: u64| {
-            let result = review.step(cluster, at(Duration::from_mins(minutes))).result;
+            let result = review.step(cluster, &[], at(Duration::from_mins(minutes))).result;
             result.map(|result| result.problems.into_iter().map(|(_, finding)| finding).collect::<Vec<_>>())
         };
         assert_eq!(problems(&bad, 0), Some(vec![]));
@@ -250,7 +300,7 @@ mod tests {
     fn counts_the_nodes_that_a_budget_holds_for_ever() {
         let mut review = BudgetReview::every(DAY).unwrap();
         let mut held = |cluster: &Cluster, minutes: u64| {
-            let result = review.step(cluster, at(Duration::from_mins(minutes))).result.unwrap();
+            let result = review.step(cluster, &[], at(Duration::from_mins(minutes))).result.unwrap();
             result
                 .held_nodes
                 .into_iter()
@@ -265,7 +315,7 @@ mod tests {
     /// Returns the events of a whole review.
     fn events_at(review: &mut BudgetReview, cluster: &Cluster, minute: u64) -> Vec<DueEvent> {
         let mut steps =
-            std::iter::repeat_with(|| review.step(cluster, at(Duration::from_mins(minute))).result);
+            std::iter::repeat_with(|| review.step(cluster, &[], at(Duration::from_mins(minute))).result);
         steps.by_ref().take(100).flatten().next().unwrap().events
     }
 
@@ -328,7 +378,7 @@ mod tests {
         }
         let mut review = BudgetReview::every(DAY).unwrap();
         let steps =
-            (0..10).take_while(|_| review.step(&cluster, at(Duration::ZERO)).result.is_none()).count();
+            (0..10).take_while(|_| review.step(&cluster, &[], at(Duration::ZERO)).result.is_none()).count();
         assert_eq!(steps, 2);
         assert!(!review.is_in_progress());
     }

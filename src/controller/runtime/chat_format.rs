@@ -34,8 +34,12 @@ impl ChatFormat {
 
     pub(super) fn payload(self, title: &str, sentence: &str) -> Value {
         let mut text: String = format!("{}\n{}", visible_line(title), visible_line(sentence));
-        if let Some((end, _)) = text.char_indices().nth(MAX_CHARACTERS) {
-            text.replace_range(end.., " …");
+        // The remedy is at the end, so a long text loses its middle.
+        if let Some((from, _)) = text.char_indices().nth(MAX_CHARACTERS / 2)
+            && let Some((to, _)) = text.char_indices().nth_back(MAX_CHARACTERS / 2)
+            && from < to
+        {
+            text.replace_range(from..to, " … ");
         }
         // Some receivers find mentions and addresses even in code. A space of no width breaks both.
         let text = text.replace('@', "@\u{200b}").replace("://", ":\u{200b}//").replace('`', "'");
@@ -92,6 +96,12 @@ mod tests {
             ChatFormat::Slack.payload("p", &"é".repeat(5000))["text"].as_str().unwrap().chars().count()
                 < 2000
         );
+    }
+
+    #[test]
+    fn a_long_message_keeps_its_remedy() {
+        let message = ChatFormat::Slack.payload("p", &format!("{} kubectl uncordon a", "é".repeat(5000)));
+        assert!(message["text"].as_str().unwrap().ends_with("kubectl uncordon a\n```"));
     }
 
     #[test]

@@ -76,7 +76,7 @@ impl Reporter {
     /// Checks some more budgets for problems that would block the next drain.
     pub fn step_budget_review(&mut self, reconciler: &mut Reconciler, now: Now) {
         let Some(review) = &mut self.budget_review else { return };
-        let reviewed = review.step(reconciler.cluster(), now);
+        let reviewed = review.step(reconciler.cluster(), &reconciler.plans().view().readable, now);
         if review.is_in_progress() {
             reconciler.decide_soon(now);
         }

@@ -22,7 +22,7 @@ use tokio_util::sync::CancellationToken;
 use super::call::{REQUEST_TIMEOUT, with_timeout};
 use super::connection::url_path::segment;
 use super::observation::Observation;
-use crate::cluster::{Intermediaries, LocalLoadBalancer, Selector, Text, Webhook};
+use crate::cluster::{Intermediaries, LoadBalancer, Selector, Text, Webhook};
 
 /// How often the webhooks are read without a change of their configurations, because their Services may have changed.
 const INTERVAL: Duration = Duration::from_mins(1);
@@ -42,7 +42,7 @@ pub async fn read(client: &Client) -> Intermediaries {
     Intermediaries {
         webhooks: webhooks.unwrap_or_default(),
         autoscalers: autoscalers.iter().flatten().filter_map(target).collect(),
-        load_balancers: services.iter().flatten().filter_map(LocalLoadBalancer::of).collect(),
+        load_balancers: services.iter().flatten().filter_map(LoadBalancer::of).collect(),
     }
 }
 
@@ -167,7 +167,7 @@ pub async fn watch(
     let mut scalers = events::<HorizontalPodAutoscaler>(&client);
     let mut autoscalers = Entries::new(target);
     let mut services = events::<Service>(&client);
-    let mut load_balancers = Entries::new(LocalLoadBalancer::of);
+    let mut load_balancers = Entries::new(LoadBalancer::of);
     let mut sent = Intermediaries::default();
     let mut reading = tokio::time::interval(INTERVAL);
     reading.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);

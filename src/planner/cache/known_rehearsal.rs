@@ -6,6 +6,7 @@ use jiff::Timestamp;
 
 use crate::api::PlanWarning;
 use crate::cluster::Text;
+use crate::planner::pods::impact::Impact;
 
 /// The rehearsal of one generation of a plan.
 #[derive(Debug, Default)]
@@ -17,8 +18,19 @@ pub struct KnownRehearsal {
     pub left: Vec<Text>,
     /// What would block each node that something would block.
     pub blocked: BTreeMap<Text, Vec<Obstacle>>,
+    /// The impact of the nodes that this pass has checked.
+    pub impact: Impact,
     /// The result of the last complete pass.
-    pub warnings: Option<Vec<PlanWarning>>,
+    pub result: Option<Foreseen>,
+}
+
+/// What a status says about the next run.
+#[derive(Debug, Clone, Default)]
+pub struct Foreseen {
+    pub warnings: Vec<PlanWarning>,
+    /// The causes of blocked nodes, the most frequent first.
+    pub causes: Vec<String>,
+    pub impact: Vec<PlanWarning>,
 }
 
 /// One thing that would keep a node from being drained.
@@ -28,4 +40,6 @@ pub struct Obstacle {
     pub cause: String,
     /// A sentence with an example and the remedy.
     pub advice: String,
+    /// Whether a drain in progress may be the cause, so that it is gone before the next run.
+    pub may_be_of_drain: bool,
 }

@@ -6,6 +6,7 @@ use crate::api::WarningReason;
 use crate::cluster::Text;
 use crate::planner::gates::hold::Hold;
 use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::pods::impact::Impact;
 
 /// A preflight over many nodes that is in progress.
 #[derive(Debug, Default)]
@@ -20,6 +21,7 @@ pub struct CheckedNode {
     pub hold: Hold,
     pub pods: Option<EvictablePods>,
     pub warnings: Vec<(WarningReason, String)>,
+    pub impact: Impact,
     /// Whether the API server has answered all questions about the pods.
     pub is_complete: bool,
 }

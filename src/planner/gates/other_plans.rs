@@ -7,7 +7,7 @@ use foldhash::HashMap;
 use kube::ResourceExt as _;
 
 use super::hold::{Ends, Hold, Scope};
-use super::replacements;
+use super::{replacements, slots};
 use crate::api::{MovedOwner, NodeReason};
 use crate::budget::scaled_owner;
 use crate::cluster::{Node, OwnerRef, Text};
@@ -98,7 +98,9 @@ impl OtherPlans {
             && own + self.in_progress.len() >= draft.slots()
         {
             let will_end = self.in_progress.iter().any(|(node, _)| ctx.will_be_released(node));
-            return Some(waiting(will_end, messages::slot_of_other_plan(plan, first, draft.slots())));
+            let message = messages::slot_of_other_plan(plan, first, draft.slots());
+            let nodes = self.in_progress.iter().map(|(node, _)| node);
+            return Some(waiting(will_end, slots::with_release(ctx, message, nodes)));
         }
         for other in ctx.others(draft.uid()) {
             if let Some(next) =

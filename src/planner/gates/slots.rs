@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{NodeReason, Then};
+use crate::api::{NodeReason, Then, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
@@ -123,7 +123,25 @@ pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -
 pub fn cordon_limit(ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let limit = ctx.max_cordoned();
     let is_full = ctx.taken.cordoned.len() >= limit && !ctx.taken.cordoned.contains(&node.name);
-    is_full.then(|| waiting(ctx, messages::too_many_cordoned(&ctx.taken.cordoned, limit)))
+    if !is_full {
+        return None;
+    }
+    let message = messages::too_many_cordoned(&ctx.taken.cordoned, limit);
+    Some(waiting(ctx, with_release(ctx, message, ctx.taken.cordoned.iter())))
+}
+
+/// Adds the remedy if one of the nodes that use the slots waits for a person.
+pub fn with_release<'n>(ctx: &Context<'_>, message: String, nodes: impl Iterator<Item = &'n Text>) -> String {
+    for name in nodes.filter(|name| ctx.taken.in_maintenance.contains(*name)) {
+        if let Some(holder) = ctx.taken.holders.get(name)
+            && ctx
+                .plan_named(&holder.name)
+                .is_some_and(|known| known.plan.spec.wait_for() == WaitFor::Release)
+        {
+            return messages::with_release(&message, &holder.name, name);
+        }
+    }
+    message
 }
 
 /// Holds a node while the status has no space for its DaemonSet pods and static pods.

@@ -13,7 +13,7 @@ pub mod preflight;
 pub mod rehearsal;
 pub mod release;
 pub mod repeated;
-mod set_up;
+pub mod set_up;
 pub mod start;
 pub mod step;
 pub mod transition;

@@ -16,6 +16,7 @@ use crate::planner::gates::round::Round;
 use crate::planner::gates::{self, capacity, control_plane};
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::pods::impact::Impact;
 
 /// Up to this many nodes are checked in every decision.
 const MAX_ALWAYS: usize = 50;
@@ -47,7 +48,9 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         nodes.iter().filter_map(|name| Some((name.clone(), check(draft, ctx, name)?))).collect()
     };
     draft.preflight = if draft.hooks.lacks_answers { Preflight::Incomplete } else { Preflight::Complete };
-    for (name, CheckedNode { hold, pods, warnings, is_complete }) in checked {
+    let mut total = Impact::default();
+    for (name, CheckedNode { hold, pods, warnings, impact, is_complete }) in checked {
+        total.add(impact);
         for (reason, warning) in warnings {
             draft.state.warn(reason, warning);
         }
@@ -57,6 +60,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.pods.extend(pods.map(|pods| (name.clone(), pods)));
         draft.pending.insert(name, hold);
     }
+    draft.foreseen.impact = total.lines();
     let can_start = |name: &&Text| draft.passes_preflight(name);
     if let Some(worker) = nodes.iter().filter(can_start).find(|name| !ctx.cluster.is_control_plane(name)) {
         control_plane::warn_of_skew(draft, ctx, worker);
@@ -132,7 +136,13 @@ pub(super) fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Op
         )
     });
     if let Some(hold) = up_to_date.or_else(cordoned) {
-        return Some(CheckedNode { hold, is_complete: true, warnings: Vec::new(), pods: None });
+        return Some(CheckedNode {
+            hold,
+            is_complete: true,
+            warnings: Vec::new(),
+            impact: Impact::default(),
+            pods: None,
+        });
     }
     let (hold, pods) = gates::ask(draft, ctx, &mut Round::default(), node, Moment::Preflight);
     for changes_at in pods.iter().flat_map(|pods| &pods.pods).filter_map(|judged| judged.judgement.changes_at)
@@ -151,6 +161,7 @@ pub(super) fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Op
         hold: hold.or_else(can_be_drained)?,
         is_complete: pods.as_ref().is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory)),
         warnings: warnings::of(draft, ctx, node, pods.as_ref()),
+        impact: Impact::of_node(ctx.cluster, &ctx.explainer, &draft.plan.spec, node),
         pods,
     })
 }

@@ -6,32 +6,38 @@ use std::sync::Arc;
 use jiff::SignedDuration;
 
 use super::{preflight, set_up};
-use crate::api::{DrainPlan, DrainPlanSpec, NodeReason, PlanWarning, StallReason, WarningReason, after};
+use crate::api::{
+    CheckResult, DrainPlan, DrainPlanSpec, DrainPlanStatus, NodeReason, PlanWarning, StallReason,
+    WarningReason, after,
+};
 use crate::cluster::Text;
-use crate::planner::cache::known_rehearsal::{KnownRehearsal, Obstacle};
+use crate::planner::cache::known_rehearsal::{Foreseen, KnownRehearsal, Obstacle};
+use crate::planner::cache::long_preflight::CheckedNode;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::gates::hold::Ends;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::JudgedPod;
+use crate::planner::pods::impact::workload_name;
 use crate::planner::state::plan_state::KnownPlan;
 
 /// So many nodes are checked at once, with this pause between them: 5,000 nodes in 17 minutes. A new spec has the short pause.
 const AT_ONCE: usize = 50;
 const PAUSE: SignedDuration = SignedDuration::from_secs(10);
 const SHORT_PAUSE: SignedDuration = SignedDuration::from_millis(1);
+/// How many causes a status lists.
+const MAX_CAUSES: usize = 10;
 
 /// Keeps the warnings of the rehearsal up to date.
 pub fn warn(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     if draft.is_preflight() {
         return;
     }
-    let written = draft.plan.status.iter().flat_map(|status| &status.warnings);
-    let written: Vec<PlanWarning> = written.filter(|warning| warning.is_of_rehearsal()).cloned().collect();
+    let written = draft.plan.status.as_ref().map(as_written).unwrap_or_default();
     draft.state.warnings.retain(|warning| !warning.is_of_rehearsal());
     let known = ctx.cache.rehearsals.remove(draft.uid());
     // A warning lasts through the runs of a repeating plan, so that it is no news after each of them.
-    let is_wanted = waits(draft) || (draft.repeats() && !written.is_empty());
+    let is_wanted = waits(draft) || (draft.repeats() && !written.warnings.is_empty());
     let is_invalid = matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
     if !is_wanted || is_invalid || !ctx.settings.rehearses {
         return;
@@ -40,14 +46,26 @@ pub fn warn(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let mut known = known
         .filter(|known| known.generation == generation)
         .unwrap_or_else(|| KnownRehearsal { generation, ..KnownRehearsal::default() });
-    if ctx.now >= known.due {
+    if ctx.now >= known.due && !draft.hooks.lacks_answers {
         check_next(draft, ctx, &mut known);
     }
     if !known.left.is_empty() {
         ctx.wake(known.due);
     }
-    draft.state.warnings.extend(known.warnings.clone().unwrap_or(written));
+    draft.foreseen = known.result.clone().unwrap_or(written);
+    draft.state.warnings.append(&mut draft.foreseen.warnings);
+    if !waits(draft) {
+        draft.foreseen.impact.clear();
+    }
     ctx.cache.rehearsals.insert(draft.uid().to_owned(), known);
+}
+
+fn as_written(status: &DrainPlanStatus) -> Foreseen {
+    Foreseen {
+        warnings: status.warnings.iter().filter(|warning| warning.is_of_rehearsal()).cloned().collect(),
+        causes: status.would_block.clone(),
+        impact: status.impact.clone(),
+    }
 }
 
 fn waits(draft: &PlanDraft<'_>) -> bool {
@@ -67,8 +85,8 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
     trial.hooks.templates.clone_from(&draft.hooks.templates);
     // A plan that runs once does not return to the nodes that it has finished.
     if !draft.repeats() {
-        (trial.state.nodes, trial.state.unlisted) =
-            (draft.state.nodes.clone(), Arc::clone(&draft.state.unlisted));
+        trial.state.nodes.clone_from(&draft.state.nodes);
+        trial.state.unlisted = Arc::clone(&draft.state.unlisted);
     }
     let joined_by = if draft.repeats() { None } else { draft.state.started_at };
     trial.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, joined_by);
@@ -77,80 +95,113 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
     if known.left.is_empty() {
         known.left = trial.pending_nodes().cloned().collect();
     }
-    // A drain takes room and pods away for a while. That is no obstacle of the next run.
-    let is_disturbed = !ctx.taken.holders.is_empty() && known.warnings.is_some();
     for name in known.left.split_off(known.left.len().saturating_sub(AT_ONCE)) {
-        if is_disturbed && (ctx.taken.holders.contains_key(&name) || !known.blocked.contains_key(&name)) {
-            continue;
-        }
-        let found = obstacles(&trial, ctx, &name);
-        if found.is_empty() {
-            known.blocked.remove(&name);
-        } else {
-            known.blocked.insert(name, found);
+        // A node that a plan holds keeps its last result.
+        if !ctx.taken.holders.contains_key(&name) {
+            check_node(&trial, ctx, known, name);
         }
     }
     if known.left.is_empty() {
         known.blocked.retain(|name, _| trial.is_pending(name));
         let nodes: Vec<Text> = trial.pending_nodes().cloned().collect();
-        let warnings =
-            summary(&known.blocked, nodes.len()).into_iter().chain(set_up::warnings(draft.plan, ctx, &nodes));
-        known.warnings = Some(
-            warnings.map(|(reason, message)| PlanWarning { reason: reason.to_string(), message }).collect(),
-        );
+        known.result = Some(sum_up(draft, ctx, known, &nodes));
     }
-    known.due = after(ctx.now, if known.warnings.is_some() { PAUSE } else { SHORT_PAUSE });
+    known.due = after(ctx.now, if known.result.is_none() { SHORT_PAUSE } else { PAUSE });
 }
 
-/// Returns what would keep a node from being drained, each cause once. A node that is not Ready has other reports.
-fn obstacles(trial: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Vec<Obstacle> {
-    if !ctx.cluster.node(name).is_some_and(|node| node.is_ready()) {
-        return Vec::new();
+/// Stores the obstacles and the impact of a node. A node that is not Ready has other reports.
+fn check_node(trial: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, name: Text) {
+    let before = known.blocked.remove(&name).unwrap_or_default();
+    if !ctx.cluster.node(&name).is_some_and(|node| node.is_ready()) {
+        return;
     }
-    let Some(checked) = preflight::check(trial, ctx, name) else { return Vec::new() };
-    let pods = checked.pods.iter().flat_map(|pods| &pods.pods).filter(|judged| {
-        judged.never_clears()
-            || judged.needs_repair()
-            || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline)
-    });
+    let Some(checked) = preflight::check(trial, ctx, &name) else { return };
+    let mut found = obstacles(ctx, &name, &checked);
+    found.retain(|new| !new.may_be_of_drain || before.iter().any(|old| old.cause == new.cause));
+    found.sort_by(|a, b| a.cause.cmp(&b.cause));
+    found.dedup_by(|a, b| a.cause == b.cause);
+    if !found.is_empty() {
+        known.blocked.insert(name, found);
+    }
+    known.impact.add(checked.impact);
+}
+
+/// Returns what would keep a node from being drained.
+fn obstacles(ctx: &Context<'_>, name: &Text, checked: &CheckedNode) -> Vec<Obstacle> {
+    let pods = checked.pods.iter().flat_map(|pods| &pods.pods);
     let mut found: Vec<Obstacle> = pods.filter_map(|judged| of_pod(ctx, judged)).collect();
-    let hold = checked.hold;
-    if hold.reason.fails_preflight()
-        && hold.ends > Ends::ByItself
-        && (found.is_empty() || hold.reason != NodeReason::Blocked)
-    {
+    let hold = &checked.hold;
+    let is_of_pods = hold.reason == NodeReason::Blocked;
+    if hold.reason.fails_preflight() && hold.ends > Ends::ByItself && (found.is_empty() || !is_of_pods) {
         found.push(Obstacle {
             cause: hold.reason.to_string(),
             advice: format!("node {name}: {}", hold.message),
+            may_be_of_drain: !is_of_pods && !ctx.taken.holders.is_empty(),
         });
     }
-    found.sort_by(|a, b| a.cause.cmp(&b.cause));
-    found.dedup_by(|a, b| a.cause == b.cause);
     found
 }
 
-/// Names the workload of the pod, so that a rollout changes no status.
-fn of_pod(ctx: &Context<'_>, JudgedPod { pod, judgement, .. }: &JudgedPod) -> Option<Obstacle> {
-    let wait = judgement.wait.as_ref()?;
+fn of_pod(ctx: &Context<'_>, judged: &JudgedPod) -> Option<Obstacle> {
+    let wait = judged.judgement.wait.as_ref()?;
+    let is_lasting =
+        judged.never_clears() || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline);
+    if !is_lasting && !judged.needs_repair() {
+        return None;
+    }
     let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
-    let (kind, name) =
-        ctx.cluster.workload_of(pod).map_or(("pod", &pod.name), |owner| (&*owner.kind, &owner.name));
     Some(Obstacle {
-        cause: messages::cause(wait.reason.as_str(), &pod.namespace, &budgets),
-        advice: messages::would_stay(&format!("{kind} {}/{name}", pod.namespace), wait),
+        cause: messages::cause(wait.reason.as_str(), &judged.pod.namespace, &budgets),
+        advice: messages::would_stay(&workload_name(ctx.cluster, &judged.pod), wait),
+        may_be_of_drain: !is_lasting && is_being_moved(ctx, judged),
     })
 }
 
-fn summary(blocked: &BTreeMap<Text, Vec<Obstacle>>, all: usize) -> Option<(WarningReason, String)> {
-    if blocked.is_empty() {
-        return None;
+/// Whether a drain in progress may have taken a pod from the same workload. Nobody knows what a command evicts.
+fn is_being_moved(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
+    let Some(owner) = &judged.judgement.owner else { return !ctx.taken.holders.is_empty() };
+    let mut running = ctx.plans.iter().filter(|known| known.state.finished.is_none());
+    ctx.taken.holders.values().any(|holder| holder.is_command)
+        || running.any(|known| known.state.moved.contains_key(&*owner.uid))
+}
+
+/// Returns the result of a pass over these nodes.
+fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, nodes: &[Text]) -> Foreseen {
+    let causes = by_cause(&known.blocked);
+    let mut warnings = Vec::new();
+    if !causes.is_empty() {
+        warnings.push((
+            WarningReason::NodesWouldBlock,
+            messages::would_be_blocked(known.blocked.len(), nodes.len(), &causes),
+        ));
     }
+    warnings.extend(set_up::warnings(draft.plan, ctx, nodes));
+    let mut checks = draft.hooks.checks.iter().map(|(check, _)| check);
+    if let Some(check) =
+        checks.find(|check| matches!(check.result, CheckResult::NoObjects | CheckResult::Forbidden))
+    {
+        warnings
+            .push((WarningReason::CheckCannotPass, messages::check_cannot_pass(&check.name, &check.message)));
+    }
+    Foreseen {
+        warnings: warnings
+            .into_iter()
+            .map(|(reason, message)| PlanWarning { reason: reason.to_string(), message })
+            .collect(),
+        causes: causes.iter().take(MAX_CAUSES).map(|(cause, _)| (*cause).to_owned()).collect(),
+        impact: std::mem::take(&mut known.impact).lines(),
+    }
+}
+
+/// Returns each cause with its number of nodes and one advice, the most frequent first.
+fn by_cause(blocked: &BTreeMap<Text, Vec<Obstacle>>) -> Vec<(&str, (usize, &str))> {
     let mut causes: BTreeMap<&str, (usize, &str)> = BTreeMap::new();
-    for Obstacle { cause, advice } in blocked.values().flatten() {
+    for Obstacle { cause, advice, .. } in blocked.values().flatten() {
         let (nodes, example) = causes.entry(cause).or_insert((0, advice));
-        (*nodes, *example) = (*nodes + 1, advice.as_str().min(example));
+        *nodes += 1;
+        *example = advice.as_str().min(example);
     }
     let mut causes = Vec::from_iter(causes);
     causes.sort_by_key(|(_, (nodes, _))| std::cmp::Reverse(*nodes));
-    Some((WarningReason::NodesWouldBlock, messages::would_be_blocked(blocked.len(), all, &causes)))
+    causes
 }

@@ -1,11 +1,12 @@
 //! Would anything label and reboot the nodes of a plan? If not, the plan would wait for ever, and look healthy.
 
-use jiff::SignedDuration;
+use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlan, DrainPlanSpec, JobStep, WaitFor, WarningReason, names};
-use crate::cluster::{Node, Text};
+use crate::cluster::{Cluster, Node, Text};
 use crate::planner::context::Context;
 use crate::planner::messages;
+use crate::planner::state::claims::Claim;
 
 /// The DaemonSet of the reboot component.
 const COMPONENT: &str = "drainplan-reboot";
@@ -14,13 +15,29 @@ const STARTING: SignedDuration = SignedDuration::from_mins(2);
 
 /// Returns the warnings about a plan with these nodes.
 pub fn warnings(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(WarningReason, String)> {
+    let mut warnings = of_reboots(plan, ctx, nodes);
+    if let Some(key) = plan.spec.topology_key()
+        && !nodes.is_empty()
+        && nodes.iter().filter_map(|name| ctx.cluster.node(name)).all(|node| node.labels.get(key).is_none())
+    {
+        warnings.push((WarningReason::UnknownTopologyKey, messages::unknown_topology_key(key)));
+    }
+    warnings
+}
+
+/// Whether a label is meant to be one of ours. Without a prefix, it may also be one that a tool of the user sets.
+fn is_mistyped(plan: &DrainPlan, cluster: &Cluster, key: &str) -> bool {
+    if names::REBOOT_REQUIRED.strip_prefix(names::PREFIX) == Some(key) {
+        return !has_rebooted_a_node(plan)
+            && cluster.nodes().any(|node| node.annotations.contains_key(names::REBOOT_AGENT))
+            && cluster.nodes().all(|node| node.labels.get(key).is_none());
+    }
+    key.starts_with("drainp") && key.contains('/') && ![names::REBOOT_REQUIRED, names::STATE].contains(&key)
+}
+
+fn of_reboots(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(WarningReason, String)> {
     let spec = &plan.spec;
-    let unknown = labels(spec).find(|key| {
-        key.starts_with("drainp")
-            && key.contains('/')
-            && ![names::REBOOT_REQUIRED, names::STATE].contains(key)
-    });
-    if let Some(key) = unknown {
+    if let Some(key) = labels(spec).find(|key| is_mistyped(plan, ctx.cluster, key)) {
         return vec![(WarningReason::UnknownLabel, messages::unknown_label(key))];
     }
     let is_on_label = labels(spec).any(|key| key == names::REBOOT_REQUIRED);
@@ -28,7 +45,8 @@ pub fn warnings(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(War
     let up = nodes.iter().filter_map(|name| ctx.cluster.node(name)).filter(|node| node.is_ready());
     let mut warnings = Vec::new();
     if is_on_label || (spec.always_reboots() && !has_job) {
-        let without: Vec<&Text> = up.filter(|node| !has_agent(ctx, node)).map(|node| &node.name).collect();
+        let without: Vec<&Text> =
+            up.filter(|node| !has_agent(ctx.cluster, node, ctx.now)).map(|node| &node.name).collect();
         if !without.is_empty() {
             warnings.push((WarningReason::NoRebootAgent, messages::no_reboot_agent(&without, nodes.len())));
         }
@@ -51,13 +69,14 @@ fn labels(spec: &DrainPlanSpec) -> impl Iterator<Item = &str> {
 }
 
 /// Whether the agent of a node works, or is starting. Its sign outlasts its pod, so it counts only while that pod is Ready.
-fn has_agent(ctx: &Context<'_>, node: &Node) -> bool {
+#[must_use]
+pub fn has_agent(cluster: &Cluster, node: &Node, now: Timestamp) -> bool {
     let sign = node.annotations.get(names::REBOOT_AGENT);
-    if sign.is_some_and(|pod| pod.is_empty() || ctx.taken.holders.contains_key(&node.name)) {
+    if sign.is_some_and(|pod| pod.is_empty() || Claim::on(node).is_some()) {
         return true;
     }
-    ctx.cluster.pods_on(&node.name).any(|pod| {
-        let is_new = pod.created.is_some_and(|at| ctx.now.duration_since(at) < STARTING);
+    cluster.pods_on(&node.name).any(|pod| {
+        let is_new = pod.created.is_some_and(|at| now.duration_since(at) < STARTING);
         let is_starting = is_new && pod.daemon_set().is_some_and(|owner| *owner.name == *COMPONENT);
         is_starting || (sign == Some(&pod.name) && (pod.ready || pod.terminating()))
     })

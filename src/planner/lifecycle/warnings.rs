@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use super::{versions, volumes};
-use crate::api::{DrainPlanSpec, IntOrPercent, PlanWarning, Then, WaitFor, WarningReason};
+use crate::api::{
+    DrainPlanSpec, IntOrPercent, NodePhase, PlanPhase, PlanWarning, Then, WaitFor, WarningReason,
+};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers::{self, Keeper};
@@ -48,7 +50,12 @@ pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());
     let of_last_run = last_run.and_then(|status| usize::try_from(status.node_counts.as_ref()?.total).ok());
     let selected = draft.needs.as_ref().map(|needs| needs.selected);
-    let mut warnings = of_spec(&draft.plan.spec, selected.or(of_last_run).unwrap_or(draft.total));
+    let selected = selected.or(of_last_run).unwrap_or(draft.total);
+    let mut warnings = of_spec(&draft.plan.spec, selected);
+    if draft.plan.spec.max_concurrent_nodes(selected).min(selected) > ctx.max_cordoned() {
+        warnings
+            .push((WarningReason::ConcurrencyLimited, messages::limited_by_controller(ctx.max_cordoned())));
+    }
     warnings.extend(of_templates(draft));
     draft.state.warnings.retain(|old| match WarningReason::parse(&old.reason) {
         Some(WarningReason::JobRunsElsewhere) if draft.hooks.template.is_some() => true,
@@ -65,11 +72,13 @@ pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     check_order(draft, ctx);
 }
 
-/// Says once in a run what the fastest order would save. The status keeps the hint, until the plan has that order.
+/// Says once in a run what the fastest order would save. The status keeps the hint, until the plan has that order or a failure.
 fn check_order(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let (uid, state) = (draft.uid(), &mut draft.state);
     let is_hint = |warning: &PlanWarning| warning.reason == WarningReason::FasterOrder.as_str();
-    if draft.plan.spec.is_fastest() {
+    let has_failure = state.count(NodePhase::Failed) > 0
+        || state.finished.is_some_and(|(_, phase)| phase == PlanPhase::Failed);
+    if draft.plan.spec.is_fastest() || has_failure {
         state.warnings.retain(|warning| !is_hint(warning));
     } else if let Some(saving) = ctx.memory.expected.get(uid).and_then(|course| course.fastest_saves)
         && saving.run == state.run

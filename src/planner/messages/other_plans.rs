@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use crate::api::names;
 use crate::api::words::{MAX_NAMES, count, list_first, plural};
 use crate::cluster::{OwnerRef, Text};
 
@@ -27,11 +28,28 @@ pub fn other_plan_evicts(plan: &str, node: &str, namespace: &str, owner: &OwnerR
 /// Another repeating plan uses a slot of this one.
 pub fn slot_of_other_plan(plan: &str, node: &str, slots: usize) -> String {
     format!(
-        "plan {plan} has node {node} in progress, which counts for pace.maxConcurrentNodes ({slots}) of this plan too"
+        "plan {plan} has node {node} in progress, which counts for pace.maxConcurrentNodes ({slots}) of this plan too. To go on \
+         meanwhile, raise that field"
     )
 }
 
 /// Another repeating plan gets the next free slot.
 pub fn turn_of_other_plan(plan: &str, node: &str) -> String {
     format!("it is the turn of plan {plan}, which drains node {node} next")
+}
+
+/// A plan may have more nodes in progress than all plans together.
+pub fn limited_by_controller(limit: usize) -> String {
+    format!(
+        "the controller allows only {} at once, which is less than pace.maxConcurrentNodes: raise maxCordonedNodes in the chart",
+        count(limit, "cordoned node")
+    )
+}
+
+/// Adds how to end a maintenance that only a person ends.
+pub fn with_release(message: &str, plan: &str, node: &str) -> String {
+    format!(
+        "{message}. When the work on {node} is done: kubectl annotate node {node} {}={plan}",
+        names::RELEASE
+    )
 }

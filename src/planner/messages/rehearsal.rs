@@ -1,7 +1,7 @@
 //! Sentences about what would fail if a waiting plan ran now.
 
 use crate::api::words::{count, list, plural, shorten};
-use crate::api::{Reason, names};
+use crate::api::{ImpactKind, Reason, names};
 use crate::cluster::Text;
 use crate::explain::Wait;
 
@@ -11,8 +11,11 @@ const MAX_ADVICE: usize = 600;
 
 /// Says what to change about a workload whose pod would stay on its node.
 pub fn would_stay(workload: &str, wait: &Wait) -> String {
-    let what =
-        if wait.reason == Reason::LocalData { ", whose emptyDir data an eviction deletes" } else { "" };
+    let what = match wait.reason {
+        Reason::LocalData => ", whose emptyDir data an eviction deletes",
+        Reason::Unmanaged => ", which no controller would replace",
+        _ => "",
+    };
     format!("{workload}{what}: {}", wait.remedy)
 }
 
@@ -21,13 +24,11 @@ pub fn would_be_blocked(blocked: usize, all: usize, causes: &[(&str, (usize, &st
     let mut sentences = vec![format!("{blocked} of {} would be blocked", count(all, "node"))];
     for (cause, (nodes, advice)) in causes.iter().take(MAX_CAUSES) {
         let advice = shorten(advice.trim_end_matches('.').to_owned(), MAX_ADVICE);
-        sentences.push(format!("{cause} blocks {}, for example with {advice}", count(*nodes, "node")));
+        sentences.push(format!("On {} the cause is {cause}. For {advice}", count(*nodes, "node")));
     }
-    if causes.len() > MAX_CAUSES {
-        sentences.push(format!(
-            "kubectl drainplan explain --all shows {}",
-            count(causes.len() - MAX_CAUSES, "more cause")
-        ));
+    let others: Vec<&str> = causes.iter().skip(MAX_CAUSES).map(|(cause, _)| *cause).collect();
+    if !others.is_empty() {
+        sentences.push(format!("kubectl drainplan explain --all also explains {}", list(&others)));
     }
     sentences.join(". ")
 }
@@ -65,4 +66,34 @@ pub fn reboot_unknown(nodes: usize, all: usize) -> String {
 /// A plan drains the nodes that need a reboot, and does nothing else.
 pub fn orders_no_reboot() -> String {
     "the plan drains the nodes that need a reboot, but orders none: set afterDrain.waitFor: Reboot".to_owned()
+}
+
+/// Says what a run costs these objects, and how to avoid that.
+pub fn impact(kind: ImpactKind, names: &[&String]) -> String {
+    let examples = list(names);
+    let workloads = count(names.len(), "workload");
+    match kind {
+        ImpactKind::WorkloadDown => format!(
+            "{workloads} will have no Ready pod for a while: {examples}. Run a second replica with a PDB, set pods.surge: Singletons \
+             in a plan, or add nodes"
+        ),
+        ImpactKind::WorkLost => format!(
+            "the running work of {workloads} will be lost: {examples}. To let such pods finish, give a plan a rule with the action \
+             AwaitCompletion in pods.rules"
+        ),
+        ImpactKind::LoadBalancerTarget => format!(
+            "nodes will reboot while they are targets of {}: {examples}. Set afterDrain.leaveLoadBalancers, such as 3m",
+            count(names.len(), "LoadBalancer Service")
+        ),
+    }
+}
+
+/// No node has the label that should group the nodes.
+pub fn unknown_topology_key(key: &str) -> String {
+    format!("no selected node has the label {key}, so all nodes count as one zone: correct pace.topologyKey")
+}
+
+/// A check cannot pass, whatever the state of its objects is.
+pub fn check_cannot_pass(name: &str, why: &str) -> String {
+    format!("check {name} would hold the first node: {why}")
 }

@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::evictable_pods::EvictablePods;
 use crate::api::{Outlook, after};
-use crate::cluster::{LocalLoadBalancer, Node, Pod};
+use crate::cluster::{LoadBalancer, Node, Pod};
 use crate::explain::Earlier;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -89,11 +89,11 @@ fn set_waits(ctx: &Context<'_>, pods: &mut EvictablePods, until: Timestamp) {
     }
 }
 
-fn balancers_of<'a>(ctx: &Context<'a>, pod: &Pod) -> impl Iterator<Item = &'a LocalLoadBalancer> {
+fn balancers_of<'a>(ctx: &Context<'a>, pod: &Pod) -> impl Iterator<Item = &'a LoadBalancer> {
     ctx.cluster.intermediaries().load_balancers.iter().filter(|balancer| balancer.sends_to(pod))
 }
 
-fn has_other_target(ctx: &Context<'_>, balancer: &LocalLoadBalancer, node: &Node) -> bool {
+fn has_other_target(ctx: &Context<'_>, balancer: &LoadBalancer, node: &Node) -> bool {
     let targets = ctx.cluster.pods_in(&balancer.namespace).filter(|pod| balancer.sends_to(pod));
     targets.filter_map(|pod| ctx.cluster.node(pod.node.as_ref()?)).any(|other| {
         other.name != node.name

@@ -5,17 +5,36 @@ use std::sync::Arc;
 use super::evictable_pods::EvictablePods;
 use super::{judge, moved_owners};
 use crate::api::{DrainPlanSpec, MovedOwner, Then, WaitFor};
-use crate::cluster::{Node, Pod};
+use crate::cluster::{Cluster, Node, Pod};
 use crate::explain::Treatment;
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::draft::PlanDraft;
+use crate::planner::state::claims::Claim;
 
 /// How many missing pods of one owner are counted.
 const MAX_STAND_INS: usize = 1000;
+const CORDON_TAINT: &str = "node.kubernetes.io/unschedulable";
 
 /// Whether the nodes of a plan take pods again.
 pub fn nodes_return(spec: &DrainPlanSpec) -> bool {
     spec.then() == Some(Then::Uncordon) && spec.wait_for() != WaitFor::Deletion
+}
+
+/// Returns all nodes as a later run will find them: without the cordons of the drains in progress.
+pub fn nodes_afterwards(cluster: &Cluster) -> Vec<Arc<Node>> {
+    let mut nodes = Vec::new();
+    for node in cluster.nodes() {
+        let is_borrowed = Claim::on(node).is_some() && !keepers::exist(node);
+        // Kubernetes removes the taint a moment after the uncordon.
+        let was_cordoned = !node.unschedulable && node.taints.iter().any(|taint| &*taint.key == CORDON_TAINT);
+        if is_borrowed || was_cordoned {
+            nodes.push(Arc::new(node.back_in_service()));
+        } else {
+            nodes.push(Arc::clone(node));
+        }
+    }
+    nodes
 }
 
 /// Returns the pods that have yet to be evicted, and that will be created again.

@@ -13,6 +13,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
+use super::moving_pods::nodes_afterwards;
 use crate::api::{OnNodeTimeout, Reason};
 use crate::budget;
 use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
@@ -21,10 +22,10 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
-use crate::scheduler::{is_tied_to, without_other_node};
+use crate::scheduler::{is_tied_to, without_node_among, without_other_node};
 
 /// In larger clusters the search for room would delay decisions. Only tied pods count there.
-const MAX_NODES: usize = 500;
+pub const MAX_NODES: usize = 500;
 /// How many budgets of a node go first.
 const MAX_BUDGETS: usize = 10;
 /// Labels of nodes in a group that an autoscaler usually grows.
@@ -117,19 +118,31 @@ pub fn is_searched(ctx: &Context<'_>) -> bool {
     ctx.cluster.node_count() <= MAX_NODES && ctx.cluster.knows_all_nodes()
 }
 
+/// Returns those pods that would find no other node. A preflight is about a later run, when the nodes of other drains are back.
+fn search_room<'p>(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &[&'p Pod]) -> Vec<&'p Pod> {
+    if !is_searched(ctx) {
+        Vec::new()
+    } else if draft.is_preflight() {
+        without_node_among(ctx.cluster, node, pods, &nodes_afterwards(ctx.cluster))
+    } else {
+        without_other_node(ctx.cluster, node, pods)
+    }
+}
+
 /// Returns the pods of a node that would find no other, if those of crowded budgets go first.
 fn without_room(
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
     pods: &EvictablePods,
     crowded: &[Crowded<'_>],
 ) -> Vec<Arc<Pod>> {
-    if crowded.is_empty() || !is_searched(ctx) {
+    if crowded.is_empty() {
         return Vec::new();
     }
     let mut leaving: Vec<&Pod> = pods.to_evict().map(|judged| &*judged.pod).collect();
     leaving.sort_by_cached_key(|pod| !crowded.iter().any(|of| of.has(pod)));
-    let left = without_other_node(ctx.cluster, node, &leaving);
+    let left = search_room(draft, ctx, node, &leaving);
     left.into_iter().filter_map(|pod| Some(Arc::clone(&pods.find(&pod.uid)?.pod))).collect()
 }
 
@@ -141,11 +154,9 @@ pub fn check(
     pods: &mut EvictablePods,
 ) -> Option<String> {
     let crowded = crowded(draft, ctx, node, pods);
-    let left = without_room(ctx, node, pods, &crowded);
-    let is_stranded = |judged: &&JudgedPod| {
-        is_searched(ctx) && !without_other_node(ctx.cluster, node, &[&judged.pod]).is_empty()
-    };
-    let mut first = pods.surged().find(is_stranded).map(|judged| messages::no_room_for_surge(&judged.pod));
+    let left = without_room(draft, ctx, node, pods, &crowded);
+    let surged = pods.surged().find(|judged| !search_room(draft, ctx, node, &[&judged.pod]).is_empty());
+    let mut first = surged.map(|judged| messages::no_room_for_surge(&judged.pod));
     for crowded in &crowded {
         let Some(stranded) = crowded.stranded(|pod| left.iter().any(|other| other.uid == pod.uid)) else {
             continue;
@@ -163,7 +174,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     let crowded = crowded(draft, ctx, node, pods);
     let is_other = |pod: &Pod| !crowded.iter().any(|of| of.has(pod));
     if pods.to_evict().any(|judged| is_other(&judged.pod))
-        && without_room(ctx, node, pods, &crowded).iter().any(|pod| is_other(pod))
+        && without_room(draft, ctx, node, pods, &crowded).iter().any(|pod| is_other(pod))
     {
         let name = |of: &Crowded<'_>| format!("{}/{}", of.budget.namespace, of.budget.name);
         state.awaiting_room = crowded.iter().take(MAX_BUDGETS).map(name).collect();

@@ -1,5 +1,6 @@
 //! What users read about a plan: status, conditions, events.
 
+mod blockers;
 pub mod changes;
 pub mod conditions;
 pub mod counts;

@@ -4,7 +4,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{
-    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
+    DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
     ReportedProblem, StallReason, WaitingPod, WarningReason,
 };
 use crate::planner::event::{PlanEvent, Severity, Subject};
@@ -21,6 +21,8 @@ const REMINDER: SignedDuration = SignedDuration::from_hours(6 * 24);
 /// The causes of a node that is not Ready, and of a run whose drains have failed.
 const DEAD: &str = "NotReady";
 const FAILED: &str = "Failed";
+/// The prefix of an entry of `status.wouldBlock`.
+const WOULD_BLOCK: &str = "NodesWouldBlock: ";
 
 /// What has happened to a plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -80,6 +82,12 @@ fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, 
     }
     if WarningReason::parse(&problem.cause).is_some_and(WarningReason::is_of_rehearsal) {
         return is_recent || status.warnings.iter().any(|warning| warning.reason == problem.cause);
+    }
+    if let Some(cause) = problem.cause.strip_prefix(WOULD_BLOCK) {
+        return is_recent || status.would_block.iter().any(|present| present == cause);
+    }
+    if ImpactKind::parse(&problem.cause).is_some() {
+        return true;
     }
     if !plan.spec.is_standing() {
         return status.finished_at.is_none()
@@ -146,14 +154,29 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
         return Vec::new();
     }
     let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
-    let foreseen =
-        status.warnings.iter().filter(|warning| warning.is_of_rehearsal()).map(|warning| Candidate {
-            rank: None,
-            notice: Notice { verb: "has a warning about its next run", sentence: warning.message.clone() },
-            is_progress: false,
-            problems: vec![(String::new(), warning.reason.clone())],
-        });
-    of_plan.filter_map(|event| candidate(plan, status, events, event)).chain(foreseen).collect()
+    of_plan.filter_map(|event| candidate(plan, status, events, event)).chain(about_next_run(status)).collect()
+}
+
+/// Returns what the rehearsal has found. Each further cause of blocked nodes is news.
+fn about_next_run(status: &DrainPlanStatus) -> Vec<Candidate> {
+    let mut candidates = Vec::new();
+    let warnings = status.warnings.iter().filter(|warning| warning.is_of_rehearsal());
+    for warning in warnings.chain(&status.impact) {
+        let mut problems = vec![(String::new(), warning.reason.clone())];
+        if warning.reason == WarningReason::NodesWouldBlock.as_str() {
+            problems.extend(
+                status.would_block.iter().map(|cause| (String::new(), format!("{WOULD_BLOCK}{cause}"))),
+            );
+        }
+        let verb = if warning.is_of_rehearsal() {
+            "has a warning about its next run"
+        } else {
+            "will have an impact"
+        };
+        let notice = Notice { verb, sentence: warning.message.clone() };
+        candidates.push(Candidate { rank: None, notice, is_progress: false, problems });
+    }
+    candidates
 }
 
 fn candidate(
@@ -197,8 +220,16 @@ fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<
         .filter(|node| node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str()));
     let unrepaired: Vec<&str> = unrepaired.filter_map(|node| node.message.as_deref()).collect();
     let verb = if event.reason == "Failed" {
-        sentence.extend(remedy(status));
-        if plan.spec.is_standing() && !reasons().any(NodeReason::is_failed_maintenance) {
+        let has_broken_node = reasons().any(NodeReason::is_failed_maintenance);
+        if has_broken_node && plan.spec.repeats() {
+            sentence.extend([
+                "; correct the cause, and then run: kubectl drainplan retry ",
+                plan.metadata.name.as_deref()?,
+            ]);
+        } else {
+            sentence.extend(remedy(status));
+        }
+        if plan.spec.is_standing() && !has_broken_node {
             problems = failures(status);
         }
         "has failed"

@@ -11,10 +11,10 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
-use super::{conditions, history, size_limit};
+use super::{blockers, conditions, history, size_limit};
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, Needs, NodePhase, NodeReason, NodeStage, NodeStatus,
-    PlanPhase, Reason, StallReason, WaitingFor, WaitingPod, WarningReason, condition, names,
+    PlanPhase, Reason, StallReason, WaitingFor, WaitingPod, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -48,7 +48,7 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
     } else if draft.preflight == Preflight::Reused {
         draft.plan.status.clone()
     } else if draft.is_between_runs() {
-        Some(between_runs(draft, ctx.now))
+        Some(between_runs(draft, ctx))
     } else {
         Some(of_run(draft, ctx))
     }
@@ -136,6 +136,9 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         waiting_for: waiting_for(draft),
         control_plane_members: draft.state.control_plane_members,
         warnings: draft.state.warnings.clone(),
+        impact: draft.foreseen.impact.clone(),
+        would_block: draft.foreseen.causes.clone(),
+        stopped_by: blockers::stopped_by(draft, ctx),
         checks: check_results(draft),
         checks_from: draft.state.checks_from.map(Time),
         awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),
@@ -170,7 +173,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.progress = Some(format!("{}/{}", node_counts.done, node_counts.total));
     let failing = status.checks.iter().find(|check| !is_checked && check.result != CheckResult::Passing);
     let failing = failing.map(|check| format!("check {}", check.name));
-    status.blocked_on = failing.or_else(|| blocked_on(&status));
+    status.blocked_on = failing.or_else(|| blockers::blocked_on(draft, ctx, &status));
     let rejoining = draft.plan.spec.leave_load_balancers().unwrap_or_default();
     size_limit::apply(&mut status, ctx.settings.listed_done, rejoining);
     status.pod_counts = Some(counts::pods(draft, &status.nodes));
@@ -257,21 +260,13 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
     Some(WaitingFor { reason: reason.to_owned(), message, until, fails_at })
 }
 
-/// Returns what blocks the waiting pods, or else what would block the next run.
-fn blocked_on(status: &DrainPlanStatus) -> Option<String> {
-    let foreseen = status
-        .warnings
-        .iter()
-        .find(|warning| warning.is_of_rehearsal() && status.phase != Some(PlanPhase::Running));
-    counts::blocked_on(&status.budgets, &status.nodes).or_else(|| Some(foreseen?.reason.clone()))
-}
-
 fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {
     draft.hooks.checks.iter().filter(|_| !draft.is_at_rest()).map(|(status, _)| status.clone()).collect()
 }
 
 /// Returns the status between two runs: that of the last run, with the start of the next one.
-fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
+fn between_runs(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
+    let now = ctx.now;
     let mut status = draft.plan.status.clone().unwrap_or_default();
     status.observed_generation = draft.plan.metadata.generation;
     status.missing_nodes = draft.state.missing.iter().cloned().collect();
@@ -280,9 +275,10 @@ fn between_runs(draft: &PlanDraft<'_>, now: Timestamp) -> DrainPlanStatus {
     status.warnings.clone_from(&draft.state.warnings);
     status.moved = moved_owners::sorted(&draft.state.moved);
     status.phase = Some(phase(draft));
-    if status.blocked_on.as_deref().is_none_or(|cause| WarningReason::parse(cause).is_some()) {
-        status.blocked_on = blocked_on(&status);
-    }
+    status.impact.clone_from(&draft.foreseen.impact);
+    status.would_block.clone_from(&draft.foreseen.causes);
+    status.stopped_by = blockers::stopped_by(draft, ctx);
+    status.blocked_on = blockers::blocked_on(draft, ctx, &status);
     status.finished_at = draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at));
     status.next_window = next_window(draft);
     status.needs = needs(draft);

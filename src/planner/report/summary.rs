@@ -79,8 +79,14 @@ pub fn in_progress(status: &DrainPlanStatus) -> String {
 
 /// Says which nodes have failed, and why.
 pub fn failed(status: &DrainPlanStatus) -> String {
-    let failed = status.nodes.iter().filter(|node| node.phase == NodePhase::Failed);
-    group(failed.map(|node| (node.name.as_str(), why_failed(node).into())), status.more_failed.len())
+    let mut failed: Vec<&NodeStatus> =
+        status.nodes.iter().filter(|node| node.phase == NodePhase::Failed).collect();
+    // A broken machine is worse than a drain that has not ended.
+    failed.sort_by_key(|node| node.drained_at.is_none());
+    group(
+        failed.into_iter().map(|node| (node.name.as_str(), why_failed(node).into())),
+        status.more_failed.len(),
+    )
 }
 
 fn why_failed(node: &NodeStatus) -> String {

@@ -2,7 +2,7 @@
 
 use super::machines::*;
 use super::*;
-use crate::cluster::{Intermediaries, LocalLoadBalancer};
+use crate::cluster::{Intermediaries, LoadBalancer};
 
 /// Returns a plan that reboots the nodes a and b, with pods behind a load balancer on these nodes. `timeouts.node` is one minute.
 fn ingress(nodes: &[&str], changes: &Value) -> World {
@@ -12,7 +12,7 @@ fn ingress(nodes: &[&str], changes: &Value) -> World {
         fleet(&["a", "b"], "Reboot", &spec).service("ingress", nodes, None).service("web", &["a"], None);
     let service = json!({"metadata": {"namespace": "shop", "name": "public"},
         "spec": {"type": "LoadBalancer", "externalTrafficPolicy": "Local", "selector": {"app": "ingress"}}});
-    let load_balancers = Vec::from_iter(LocalLoadBalancer::of(&serde_json::from_value(service).unwrap()));
+    let load_balancers = Vec::from_iter(LoadBalancer::of(&serde_json::from_value(service).unwrap()));
     world.cluster.set_intermediaries(Intermediaries { load_balancers, ..Intermediaries::default() });
     world
 }

@@ -22,6 +22,7 @@ mod health;
 mod healthy_machines;
 mod history;
 mod idle;
+mod impact;
 mod jobs;
 mod last_pods;
 mod load_balancers;

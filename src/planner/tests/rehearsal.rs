@@ -4,7 +4,7 @@ use super::machines::*;
 use super::*;
 
 /// Returns three nodes whose agents work, and the plan of the README with changes.
-fn weekly(changes: &Value) -> World {
+pub(super) fn weekly(changes: &Value) -> World {
     let mut spec = json!({"nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}, "repeat": "WhenNeeded",
         "windows": [{"schedule": "0 22 * * SAT", "duration": "8h"}]});
     json_patch::merge(&mut spec, changes);
@@ -46,8 +46,9 @@ fn blocked_nodes_are_told_once_and_until_they_are_free() {
         let mut world = blocked(&changes);
         let said = warning(&world);
         assert!(
-            said.starts_with("2 of 3 nodes would be blocked. BudgetNeverAllows of shop/db")
-                && said.contains("maxUnavailable: 1"),
+            said.starts_with(
+                "2 of 3 nodes would be blocked. On 2 nodes the cause is BudgetNeverAllows of shop/db"
+            ) && said.contains("maxUnavailable: 1"),
             "{said}"
         );
         assert_eq!(world.status("p").blocked_on.as_deref(), Some("NodesWouldBlock"));
@@ -100,6 +101,8 @@ fn plans_that_would_never_reboot_a_node_say_so() {
             json!({"nodes": {"when": [{"label": "drainplan.io/reboot-required"}]}}),
             "drainplan sets no label drainplan.io/",
         ),
+        (json!({"nodes": {"when": [{"label": "reboot-required"}]}}), "The nearest label is drainplan.dev/"),
+        (json!({"pace": {"topologyKey": "zoen"}}), "no selected node has the label zoen"),
         (json!({"nodes": {"when": null}, "repeat": "EachWindow"}), "nothing that would reboot 3 of 3 nodes"),
         (json!({"afterDrain": {"waitFor": "Nothing", "then": "Uncordon"}}), "orders none"),
     ] {
@@ -136,4 +139,78 @@ fn many_nodes_are_rehearsed_at_once_for_a_new_spec_and_slowly_afterwards() {
     assert_eq!(seconds_until(&mut world, "NoRebootAgent"), 0);
     let mut world = world.service("db", &["a"], Some(("maxUnavailable", 0)));
     assert_eq!(seconds_until(&mut world, "NodesWouldBlock"), 100);
+}
+
+#[test]
+fn another_blocking_budget_is_news() {
+    let mut world = blocked(&json!({})).service("queue", &["b", "c"], Some(("maxUnavailable", 0)));
+    world.after(10);
+    world.after(3600);
+    assert_eq!(world.chat.len(), 2, "{:#?}", world.chat);
+    assert!(world.chat[1].contains("shop/queue"));
+}
+
+#[test]
+fn a_new_blocker_is_seen_while_another_plan_holds_a_node() {
+    let away = json!({"nodes": {"names": ["c"]}, "afterDrain": {"waitFor": "Release"}});
+    let mut world = weekly(&json!({})).plan("repair", &away);
+    world.run(None);
+    assert!(world.claimed("c"));
+    let mut cache = Cache::default();
+    let mut causes = |world: &World| {
+        let decisions =
+            decide(&world.plans, &world.cluster, &world.memory, world.now, &world.settings, &mut cache);
+        decisions.plans.into_iter().find(|it| it.plan == "p").unwrap().status.unwrap().would_block
+    };
+    assert!(causes(&world).is_empty());
+    let mut world = world.service("db", &["a", "b"], Some(("maxUnavailable", 0)));
+    world.wait(10);
+    assert_eq!(causes(&world), ["BudgetNeverAllows of shop/db"]);
+}
+
+#[test]
+fn the_taint_of_a_lifted_cordon_takes_no_room_away() {
+    let mut world = weekly(&json!({})).service("web", &["a", "a", "a"], Some(("maxUnavailable", 1)));
+    for node in ["b", "c"] {
+        world.add_taint(node, "node.kubernetes.io/unschedulable");
+    }
+    world.after(10);
+    assert!(world.warned().is_empty(), "{}", warning(&world));
+}
+
+#[test]
+fn a_plan_says_that_the_controller_allows_fewer_nodes() {
+    let mut world = weekly(&json!({"pace": {"maxConcurrentNodes": 3}}));
+    world.settings.max_cordoned_nodes = crate::api::IntOrPercent::Int(1);
+    world.after(10);
+    assert!(warning(&world).starts_with("the controller allows only 1 cordoned node"));
+}
+
+#[test]
+fn a_budget_that_has_recovered_after_the_run_blocks_nothing() {
+    let mut world = blocked(&json!({"windows": null, "timeouts": {"idle": "1m"}}));
+    world.add_label("a", names::REBOOT_REQUIRED, "true");
+    world.run(None);
+    world.after(120);
+    assert!(world.status("p").run_has_ended());
+    assert_eq!(world.status("p").blocked_on.as_deref(), Some("shop/db"));
+    world.cluster.apply_budget(pdb("db", "maxUnavailable", 1));
+    world.report_budgets();
+    world.after(10);
+    assert_eq!(world.status("p").blocked_on, None);
+}
+
+#[test]
+fn a_stopped_plan_names_its_node_as_it_is_now() {
+    let mut world = weekly(&json!({"windows": null}));
+    world.add_label("a", names::REBOOT_REQUIRED, "true");
+    world.run(None);
+    world.set_node("a", |node| node.ready = "Unknown".into());
+    world.after(3601);
+    assert_eq!(world.status("p").blocked_on.as_deref(), Some("node a"));
+    assert!(world.status("p").stopped_by[0].problem.is_some());
+    assert!(world.chat.iter().any(|said| said.ends_with("kubectl drainplan retry p")), "{:#?}", world.chat);
+    world.set_node("a", |node| node.ready = "True".into());
+    world.after(10);
+    assert_eq!(world.status("p").stopped_by[0].problem, None);
 }

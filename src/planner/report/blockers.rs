@@ -1,0 +1,60 @@
+//! `status.blockedOn` and `status.stoppedBy`: what holds a plan now. The rest of a status may describe a run that has ended.
+
+use super::counts;
+use crate::api::{DrainPlanStatus, NodeStatus, Outlook, PlanPhase, StoppingNode, WaitingPod};
+use crate::cluster::PodKey;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::messages;
+use crate::planner::node_record::health::Health;
+use crate::planner::node_record::work::MAX_CAUSE;
+use crate::planner::state::seconds::as_stored;
+
+const MAX_STOPPING: usize = 10;
+
+/// Returns the failed nodes that the plan waits for. A plan that ends keeps its status for ever, so it lists none.
+pub fn stopped_by(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<StoppingNode> {
+    if !draft.continues() {
+        return Vec::new();
+    }
+    let stops = draft.stops.iter().filter(|stop| stop.needs_person);
+    stops.filter_map(|stop| stopping_node(ctx, &stop.node)).take(MAX_STOPPING).collect()
+}
+
+fn stopping_node(ctx: &Context<'_>, name: &str) -> Option<StoppingNode> {
+    let failure = ctx.found.failures.get(name)?;
+    let problem = Health::of(ctx.cluster, ctx.cluster.node(name)?, &failure.baseline).problem(ctx);
+    Some(StoppingNode {
+        name: name.to_owned(),
+        plan: messages::bounded(failure.plan.clone(), MAX_CAUSE),
+        failed_at: as_stored(failure.at),
+        cause: messages::bounded(failure.cause.clone(), MAX_CAUSE),
+        problem: problem.map(|problem| messages::bounded(problem, MAX_CAUSE)),
+    })
+}
+
+/// Returns the node that stops the plan, what blocks the waiting pods, or else what would block the next run.
+pub fn blocked_on(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) -> Option<String> {
+    if let Some(node) = status.stopped_by.first() {
+        return Some(format!("node {}", node.name));
+    }
+    let mut pods = status.nodes.iter().flat_map(NodeStatus::waiting);
+    let is_current = !draft.is_between_runs() || pods.any(|pod| is_still_held(draft, ctx, pod));
+    if is_current && let Some(cause) = counts::blocked_on(&status.budgets, &status.nodes) {
+        return Some(cause);
+    }
+    if status.phase == Some(PlanPhase::Running) {
+        return None;
+    }
+    Some(status.warnings.iter().find(|warning| warning.is_of_rehearsal())?.reason.clone())
+}
+
+fn is_still_held(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &WaitingPod) -> bool {
+    let key = PodKey { namespace: listed.namespace.as_str().into(), name: listed.pod.as_str().into() };
+    let Some(pod) = ctx.cluster.pod(&key) else { return false };
+    let judgement = ctx.explainer.judgement(pod, &draft.policy);
+    judgement
+        .wait
+        .as_ref()
+        .is_some_and(|wait| wait.reason.as_str() == listed.reason && wait.outlook != Outlook::WillClear)
+}

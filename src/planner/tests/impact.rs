@@ -1,0 +1,88 @@
+//! What a run will cost.
+
+use super::rehearsal::weekly;
+use super::*;
+use crate::cluster::{Intermediaries, LoadBalancer, RestartPolicy};
+
+/// Returns a cluster with one impact of each kind, and two workloads that are safe.
+fn shop(changes: &Value) -> World {
+    let mut world = weekly(changes)
+        .service("cart", &["a"], None)
+        .service("web", &["a", "b"], None)
+        .service("api", &["c", "c"], Some(("maxUnavailable", 1)))
+        .service("build", &["b"], None);
+    let runner =
+        OwnerRef { api_version: "ci.example.com/v1".into(), kind: "Runner".into(), ..owner("runner") };
+    world.set_pod("build-0", |pod| {
+        pod.restart_policy = RestartPolicy::Never;
+        pod.owner = Some(Arc::new(runner));
+    });
+    let public = LoadBalancer { namespace: "shop".into(), name: "public".into(), local_targets: None };
+    world
+        .cluster
+        .set_intermediaries(Intermediaries { load_balancers: vec![public], ..Intermediaries::default() });
+    world.after(10);
+    world
+}
+
+fn said(world: &World) -> Vec<&str> {
+    world.status("p").impact.iter().map(|impact| impact.message.as_str()).collect()
+}
+
+#[test]
+fn each_kind_has_one_line_and_is_no_failure() {
+    let world = shop(&json!({}));
+    let [down, lost, targets] = said(&world)[..] else { panic!("{:#?}", said(&world)) };
+    assert!(down.starts_with("1 workload") && down.contains("shop/cart (one replica)"), "{down}");
+    assert!(lost.contains("Runner shop/runner") && lost.contains("AwaitCompletion"), "{lost}");
+    assert!(targets.contains("shop/public") && targets.contains("leaveLoadBalancers"), "{targets}");
+    assert_eq!(world.status("p").conditions, weekly(&json!({})).status("p").conditions);
+    assert!(world.warned().is_empty());
+}
+
+#[test]
+fn rehearsal_preflight_and_commands_agree() {
+    let world = shop(&json!({}));
+    assert_eq!(said(&shop(&json!({"preflightOnly": true}))), said(&world));
+    let spec = &world.plans.readable[0].spec;
+    let of_command =
+        crate::planner::impact_of(&world.cluster, spec, ["a", "b", "c"], &world.settings, world.now);
+    assert_eq!(of_command, world.status("p").impact);
+}
+
+#[test]
+fn the_remedies_end_the_impact() {
+    let rule = json!({"podSelector": {"matchLabels": {"app": "build"}}, "action": "AwaitCompletion"});
+    let mut world = shop(&json!({"afterDrain": {"leaveLoadBalancers": "3m"}, "pods": {"rules": [rule]}}));
+    assert_eq!(said(&world).len(), 1);
+    world.cluster.apply_pod(pod("cart-1", "cart", Some("b")));
+    world.after(10);
+    assert_eq!(said(&world), [""; 0]);
+}
+
+#[test]
+fn the_chat_hears_of_each_kind_once() {
+    let mut world = shop(&json!({}));
+    for policy in [RestartPolicy::Always, RestartPolicy::Never] {
+        world.set_pod("build-0", |pod| pod.restart_policy = policy);
+        world.after(7200);
+    }
+    assert_eq!(world.chat.len(), 3, "{:#?}", world.chat);
+}
+
+#[test]
+fn a_service_goes_to_zero_without_another_node() {
+    let mut world = weekly(&json!({})).service("web", &["a", "a"], None);
+    world.after(10);
+    assert!(said(&world)[0].contains("shop/web (all replicas on one node)"));
+    for name in ["b", "c"] {
+        world.set_node(name, |node| node.unschedulable = true);
+    }
+    world.after(10);
+    assert!(said(&world)[0].contains("shop/web (no room on other nodes)"));
+
+    let retire = json!({"repeat": null, "nodes": {"when": null}, "afterDrain": {"waitFor": null, "then": "KeepCordoned"}});
+    let mut world = weekly(&retire).service("web", &["a", "b"], None);
+    world.after(10);
+    assert!(said(&world)[0].contains("shop/web (no room on other nodes)"));
+}
