@@ -2,10 +2,12 @@
 
 use std::collections::BTreeSet;
 
+use jiff::civil::Date;
 use jiff::tz::{TimeZone, TimeZoneDatabase};
+use jiff::{Timestamp, ToSpan as _};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use kube::KubeSchema;
-use schemars::JsonSchema;
+use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde::{Deserialize, Serialize};
 
 use super::PlanDuration;
@@ -52,16 +54,54 @@ fn is_time_zone() -> String {
 /// A period without maintenance, such as a freeze over the holidays.
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-#[x_kube(validation = Rule::new("self.start < self.end")
+#[x_kube(validation = Rule::new(format!("{START} < {END}"))
     .message("the end of an exclusion must be after its start"))]
 // The schema accepts later times, which this program cannot read.
-#[x_kube(validation = Rule::new("self.end < timestamp('9999-01-01T00:00:00Z') && self.start > timestamp('1000-01-01T00:00:00Z')")
+#[x_kube(validation = Rule::new(format!("{END} < timestamp('9999-01-01T00:00:00Z') && {START} > timestamp('1000-01-01T00:00:00Z')"))
     .message("an exclusion must be between the years 1000 and 9999"))]
 pub struct Exclusion {
-    /// When the exclusion begins, such as 2026-12-24T00:00:00Z.
+    /// The first day of the exclusion, such as 2026-12-24, or the time at which it begins, such as 2026-12-24T12:00:00Z. A day
+    /// is in the time zone of the first window, or else in UTC.
+    #[schemars(schema_with = "day_or_time")]
     pub start: Time,
-    /// When the exclusion ends. From exactly this time on, the plan may work again.
+    /// The last day of the exclusion, or the time from which the plan may work again.
+    #[schemars(schema_with = "day_or_time")]
     pub end: Time,
+}
+
+/// The two ends of an exclusion, in CEL.
+const START: &str = "timestamp(size(self.start) == 10 ? self.start + 'T00:00:00Z' : self.start)";
+const END: &str = "timestamp(size(self.end) == 10 ? self.end + 'T23:59:59Z' : self.end)";
+
+fn day_or_time(_: &mut SchemaGenerator) -> Schema {
+    json_schema!({"type": "string", "maxLength": 64, "anyOf": [{"format": "date-time"}, {"format": "date"}]})
+}
+
+/// An exclusion as it is written.
+#[derive(Deserialize)]
+pub(super) struct WrittenExclusion {
+    start: String,
+    end: String,
+}
+
+impl WrittenExclusion {
+    /// Turns its days into instants.
+    pub(super) fn read(&self, zone: &TimeZone) -> Result<Exclusion, String> {
+        match (instant(&self.start, 0, zone), instant(&self.end, 1, zone)) {
+            (Ok(start), Ok(end)) => Ok(Exclusion { start: Time(start), end: Time(end) }),
+            (Err(error), _) | (_, Err(error)) => Err(format!(
+                "exclusions need days such as 2026-12-24, or times such as 2026-12-24T12:00:00Z: {error}"
+            )),
+        }
+    }
+}
+
+/// Reads a time. For a day, it returns the midnight so many days later.
+fn instant(text: &str, days: i8, zone: &TimeZone) -> Result<Timestamp, jiff::Error> {
+    if text.len() != "2026-12-24".len() {
+        return text.parse();
+    }
+    Ok(text.parse::<Date>()?.checked_add(days.days())?.to_zoned(zone.clone())?.timestamp())
 }
 
 /// How often a plan runs.
@@ -86,4 +126,22 @@ pub enum OnWindowEnd {
     Uncordon,
     /// Continue until these nodes are done, and start no other node.
     Finish,
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use crate::api::DrainPlanSpec;
+
+    #[test]
+    fn days_are_whole_days_in_the_time_zone_of_the_window() {
+        let spec = json!({"nodes": {"names": ["a"]}, "exclusions": [{"start": "2027-03-27", "end": "2027-03-28"}],
+            "windows": [{"schedule": "0 22 * * SAT", "duration": "8h", "timeZone": "Europe/Berlin"}]});
+        let spec: DrainPlanSpec = serde_json::from_value(spec).unwrap();
+        assert_eq!(
+            json!(spec.exclusions),
+            json!([{"start": "2027-03-26T23:00:00Z", "end": "2027-03-28T22:00:00Z"}])
+        );
+    }
 }

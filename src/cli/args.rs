@@ -245,9 +245,12 @@ pub struct Status {
 /// Arguments of `windows`.
 #[derive(Debug, Args)]
 pub struct Windows {
-    /// Read the DrainPlan from this file. Use - for standard input.
-    #[arg(short = 'f', long = "file", value_name = "PLAN")]
-    pub file: PathBuf,
+    /// Name of the DrainPlan in the cluster.
+    #[arg(value_name = "PLAN", required_unless_present = "file", conflicts_with = "file")]
+    pub plan: Option<String>,
+    /// Read the DrainPlan from this file instead. Use - for standard input.
+    #[arg(short = 'f', long = "file", value_name = "FILE")]
+    pub file: Option<PathBuf>,
     /// List the windows from this time on, such as 2026-12-05T22:00:00Z [default: now].
     #[arg(long, value_name = "TIME")]
     pub at: Option<jiff::Timestamp>,
@@ -360,7 +363,7 @@ fn suggest(error: clap::Error) -> clap::Error {
         "new" | "apply" | "add" => "create PLAN",
         "rerun" | "again" | "restart" => "retry PLAN",
         "evict" | "empty" => "drain NODE",
-        "schedule" | "calendar" => "windows -f FILE",
+        "schedule" | "calendar" => "windows PLAN",
         "eta" | "estimate" | "predict" | "simulate" | "plan" | "when" => "forecast PLAN",
         "cordon" | "uncordon" => "",
         _ => return error,

@@ -80,11 +80,11 @@ pub(super) async fn words(written: &[String]) -> Outcome {
 async fn objects(command: &[&str], flags: &Connection) -> anyhow::Result<Vec<String>> {
     let limit = ListParams::default().limit(500);
     Ok(match command {
-        ["drain"] | ["explain", "node"] => {
+        ["drain" | "reboot"] | ["explain", "node"] => {
             let nodes: Api<Node> = Api::all(Live::connect_to(flags).await?.once());
             nodes.list_metadata(&limit).await?.items.iter().map(ResourceExt::name_any).collect()
         }
-        ["status" | "stop" | "resume" | "retry" | "forecast"] => {
+        ["status" | "stop" | "resume" | "retry" | "forecast" | "windows"] => {
             let plans: Api<DrainPlan> = Api::all(Live::connect_to(flags).await?.once());
             plans.list_metadata(&limit).await?.items.iter().map(ResourceExt::name_any).collect()
         }

@@ -172,11 +172,11 @@ Examples:
   kubectl drainplan resume kernel";
 
 pub const WINDOWS: &str = "\
-The command reads the plan from a file, and needs no cluster. Of the global options, only --output applies.
+With -f, the command needs no cluster.
 
 Examples:
-  # List the next five windows.
-  kubectl drainplan windows -f plan.yaml
+  # List the next five windows of the plan weekly-reboots.
+  kubectl drainplan windows weekly-reboots
 
   # List the first three windows of the year 2027.
   kubectl drainplan windows -f plan.yaml --at 2027-01-01T00:00:00Z --next 3";

@@ -69,7 +69,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
     let global = &cli.global;
     match &cli.command {
         Command::Crd => Ok(Outcome::success(serde_saphyr::to_string(&crate::api::crd())?)),
-        Command::Windows(arguments) => windows::run(global, arguments),
+        Command::Windows(arguments) => wait_for(windows::run(global, arguments)),
         Command::Drain(arguments) => wait_for(drain::run(global, arguments)),
         Command::Doctor(arguments) => wait_for(doctor::run(global, arguments)),
         Command::Forecast(arguments) => wait_for(forecast::run(global, arguments)),

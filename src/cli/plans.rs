@@ -53,6 +53,11 @@ impl Plan {
     }
 }
 
+/// Reads one plan.
+pub(super) async fn get(live: &Live, name: &str) -> anyhow::Result<DrainPlan> {
+    Api::all(live.once()).get(&segment(name)?).await.map_err(|error| missing(name, error))
+}
+
 /// Lists the plans.
 pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;

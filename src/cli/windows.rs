@@ -1,4 +1,4 @@
-//! `kubectl drainplan windows`: when the windows of a plan open and close. It needs no cluster.
+//! `kubectl drainplan windows`: when the windows of a plan open and close.
 
 use jiff::Timestamp;
 use jiff::tz::TimeZoneDatabase;
@@ -6,9 +6,10 @@ use kube::ResourceExt as _;
 use serde::Serialize;
 
 use super::args::{Global, Windows};
+use super::live::Live;
 use super::output::{Exit, Outcome};
-use super::source;
 use super::table::{self, Table, instant};
+use super::{plans, source};
 use crate::api::{DrainPlan, Window, visible_line};
 use crate::cluster::only_plan;
 use crate::planner::{Calendar, Open};
@@ -36,9 +37,13 @@ struct Upcoming {
     closes: Option<Timestamp>,
 }
 
-pub(super) fn run(global: &Global, windows: &Windows) -> anyhow::Result<Outcome> {
-    let (file, text) = source::read(&windows.file)?;
-    let plan = only_plan(&file, &text)?;
+pub(super) async fn run(global: &Global, windows: &Windows) -> anyhow::Result<Outcome> {
+    let plan = if let Some(path) = &windows.file {
+        let (file, text) = source::read(path)?;
+        only_plan(&file, &text)?
+    } else {
+        plans::get(&Live::connect(global).await?, windows.plan.as_deref().unwrap_or_default()).await?
+    };
     let at = windows.at.unwrap_or_else(Timestamp::now);
     let report = report(&plan, at, windows.next)?;
     let exit = if report.problems.is_empty() { Exit::Success } else { Exit::Error };

@@ -1,11 +1,13 @@
 //! Reading a spec in either spelling.
 
+use jiff::tz::TimeZone;
 use serde::de::Error;
 use serde::{Deserialize, Deserializer};
 
 use super::schema::{BOTH_AFTER_DRAIN, BOTH_TIMEOUTS};
+use crate::api::window::WrittenExclusion;
 use crate::api::{
-    AfterDrain, Check, DrainPlanSpec, Exclusion, IntOrPercent, Jobs, Nodes, OnNodeTimeout, OnWindowEnd, Pace,
+    AfterDrain, Check, DrainPlanSpec, IntOrPercent, Jobs, Nodes, OnNodeTimeout, OnWindowEnd, Pace,
     PlanDuration, PodPolicy, Repeat, Then, Timeouts, WaitFor, Window,
 };
 
@@ -23,7 +25,7 @@ struct WrittenSpec {
     #[serde(default)]
     windows: Vec<Window>,
     #[serde(default)]
-    exclusions: Vec<Exclusion>,
+    exclusions: Vec<WrittenExclusion>,
     on_window_end: Option<OnWindowEnd>,
     timeouts: Option<Timeouts>,
     on_node_timeout: Option<OnNodeTimeout>,
@@ -39,6 +41,9 @@ struct WrittenSpec {
 impl<'de> Deserialize<'de> for DrainPlanSpec {
     fn deserialize<D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         let written = WrittenSpec::deserialize(from)?;
+        let zone = written.windows.first().and_then(Window::zone).unwrap_or(TimeZone::UTC);
+        let exclusions: Result<_, _> =
+            written.exclusions.iter().map(|exclusion| exclusion.read(&zone)).collect();
         Ok(Self {
             nodes: written.nodes,
             suspend: written.suspend,
@@ -46,7 +51,7 @@ impl<'de> Deserialize<'de> for DrainPlanSpec {
             repeat: written.repeat,
             pace: written.pace,
             windows: written.windows,
-            exclusions: written.exclusions,
+            exclusions: exclusions.map_err(Error::custom)?,
             on_window_end: written.on_window_end,
             timeouts: written.timeouts,
             on_node_timeout: written.on_node_timeout,
