@@ -240,6 +240,9 @@ pub struct Status {
     /// In a terminal, the command shows a live view. Otherwise the command prints one line for each change.
     #[arg(short, long, requires = "plan")]
     pub watch: bool,
+    /// Show all details and the whole history of the plan, even if they do not fit on the screen.
+    #[arg(long, requires = "plan")]
+    pub all: bool,
 }
 
 /// Arguments of `windows`.

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use anyhow::Context as _;
 use jiff::Timestamp;
 use serde::Serialize;
 
@@ -11,8 +10,8 @@ use super::health::Health;
 use super::output::{Exit, Outcome, warn};
 use super::plans::Plan;
 use super::source::{DUMP, Source};
-use super::status;
 use super::table::{self, Table, paragraph};
+use super::{failure, status};
 use crate::api::words::{count, list, plural};
 use crate::api::{DrainPlan, Outlook, PlanPhase, shell_word};
 use crate::cluster::Cluster;
@@ -78,9 +77,14 @@ struct PodReport {
 
 pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
-    let cluster = source.read(&Scope::All).await.context(
-        "status reads all namespaces, whatever -n says (for one namespace: kubectl drainplan explain node NODE -n NAMESPACE)",
-    )?;
+    let cluster = match source.read(&Scope::All).await {
+        Err(error) if failure::is_forbidden(&error) => anyhow::bail!(
+            "status reads all namespaces, whatever -n says, and you may not do that. To see what holds the pods of one namespace, run: \
+             kubectl drainplan explain --all -n {}",
+            shell_word(global.namespace.as_deref().unwrap_or("NAMESPACE"))
+        ),
+        read => read?,
+    };
     if matches!(source, Source::Files { .. }) && cluster.budgets().next().is_none() {
         warn(&format!("the files have no budgets, so no pod counts as held; {DUMP}"));
     }
@@ -106,7 +110,11 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
     let is_blocked =
         report.is_blocked() || report.health.needs_attention() || running.iter().any(status::is_blocked);
     let exit = if is_blocked { Exit::Blocked } else { Exit::Success };
-    Outcome::of(global.output, &report, exit, || report.text(table::width()))
+    let context = match &source {
+        Source::Live(live) => table::fitted(&live.target().describe(), table::width()),
+        Source::Files { .. } => String::new(),
+    };
+    Outcome::of(global.output, &report, exit, || report.text(table::width()) + &context)
 }
 
 impl DrainsReport {
@@ -162,12 +170,20 @@ impl DrainsReport {
     }
 
     pub(super) fn text(&self, width: usize) -> String {
-        let mut parts: Vec<String> =
-            [self.health.text(width), self.nodes_text(width), self.waits_text(width), self.kept_text(width)]
-                .into_iter()
-                .flatten()
-                .collect();
-        if self.plans.is_empty() && self.nodes.is_empty() && self.kept_cordoned.is_empty() {
+        let mut parts: Vec<String> = [
+            self.health.text(width, &self.cluster_flags),
+            self.nodes_text(width),
+            self.waits_text(width),
+            self.kept_text(width),
+        ]
+        .into_iter()
+        .flatten()
+        .collect();
+        if self.plans.is_empty()
+            && self.nodes.is_empty()
+            && self.kept_cordoned.is_empty()
+            && !self.health.needs_attention()
+        {
             let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain. \
                            `kubectl drainplan doctor` finds the budgets that will block the next one.";
             parts.push(paragraph(nothing, width));
@@ -204,7 +220,9 @@ impl DrainsReport {
 
     fn kept_text(&self, width: usize) -> Option<String> {
         let mut table = Table::new(&["STAYS CORDONED", "REASON"], width);
-        for node in self.kept_cordoned.iter().take(MAX_NODES) {
+        let kept: Vec<_> =
+            self.kept_cordoned.iter().filter(|node| !self.health.is_stopped_by(&node.name)).collect();
+        for node in kept.iter().take(MAX_NODES) {
             table.row(vec![node.name.clone(), node.reason.to_owned()]);
             table.sentence(&node.message);
             table.remedy(&format!(
@@ -213,13 +231,10 @@ impl DrainsReport {
                 self.cluster_flags
             ));
         }
-        if self.kept_cordoned.len() > MAX_NODES {
-            table.sentence(&format!(
-                "and {} more; -o json lists all nodes",
-                self.kept_cordoned.len() - MAX_NODES
-            ));
+        if kept.len() > MAX_NODES {
+            table.sentence(&format!("and {} more; -o json lists all nodes", kept.len() - MAX_NODES));
         }
-        (!self.kept_cordoned.is_empty()).then(|| table.render())
+        (!kept.is_empty()).then(|| table.render())
     }
 
     fn waits_text(&self, width: usize) -> Option<String> {

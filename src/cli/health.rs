@@ -1,15 +1,17 @@
 //! Is all well with the controller and the plans? The first part of `kubectl drainplan status` without a name.
 
 use jiff::Timestamp;
+use jiff::tz::TimeZone;
 use kube::ResourceExt as _;
 use kube::core::DeserializeGuard;
 use serde::Serialize;
 
 use super::source::Source;
+use super::status::cause::{self, Cause};
 use super::table::{Table, instant, paragraph};
 use super::{controller_lease, status};
 use crate::api::words::{count, plural};
-use crate::api::{DrainPlan, Outlook, PlanPhase, condition};
+use crate::api::{DrainPlan, PlanPhase};
 
 /// How many plans the text shows, and how many lines of a message.
 const MAX_PLANS: usize = 20;
@@ -27,7 +29,7 @@ pub(super) struct Health {
     plans: Vec<PlanHealth>,
 }
 
-#[derive(Debug, Serialize)]
+#[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct PlanHealth {
     name: String,
@@ -36,7 +38,15 @@ struct PlanHealth {
     needs_attention: bool,
     next_window: Option<Timestamp>,
     expected_end: Option<Timestamp>,
+    /// The worst cause comes first.
     messages: Vec<String>,
+    /// What to run against that cause.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    remedy: Option<String>,
+    #[serde(skip)]
+    stopped_by: Vec<String>,
+    #[serde(skip)]
+    zone: Option<TimeZone>,
 }
 
 impl Health {
@@ -70,7 +80,9 @@ impl Health {
                 plan.messages.insert(0, "no controller runs this plan, so its status may be old".to_owned());
             }
         }
-        health.plans.sort_by_key(|plan| (!plan.needs_attention, !plan.needs_controller()));
+        health.plans.sort_by_key(|plan| {
+            (!plan.needs_attention, plan.stopped_by.is_empty(), !plan.needs_controller())
+        });
         health
     }
 
@@ -78,7 +90,12 @@ impl Health {
         self.plans.iter().any(|plan| plan.needs_attention)
     }
 
-    pub fn text(&self, width: usize) -> Option<String> {
+    /// Whether the cause of a plan names a node already.
+    pub fn is_stopped_by(&self, node: &str) -> bool {
+        self.plans.iter().flat_map(|plan| &plan.stopped_by).any(|name| name == node)
+    }
+
+    pub fn text(&self, width: usize, cluster_flags: &str) -> Option<String> {
         let bad = self.plans.iter().filter(|plan| plan.needs_attention).count();
         let verdict = (bad > 0).then(|| {
             format!(
@@ -101,14 +118,26 @@ impl Health {
         for plan in self.plans.iter().take(MAX_PLANS) {
             let [window, end] =
                 [plan.next_window, plan.expected_end].map(|at| at.map_or_else(|| "-".to_owned(), instant));
+            table.set_zone(plan.zone.clone());
             table.row(vec![
                 plan.name.clone(),
                 format!("{}{}", plan.state, if plan.needs_attention { " (!)" } else { "" }),
                 window,
                 end,
             ]);
-            for message in &plan.messages {
-                table.shortened("- ", message, MAX_LINES, &format!("kubectl drainplan status {}", plan.name));
+            // A plan that needs attention must stay on the screen.
+            let is_brief = plan.remedy.is_some() || (bad > 0 && !plan.needs_attention);
+            let count = if is_brief && self.controller_problem.is_none() { 1 } else { usize::MAX };
+            for message in plan.messages.iter().take(count) {
+                table.shortened(
+                    "- ",
+                    message,
+                    MAX_LINES,
+                    &format!("kubectl drainplan status {} --all", plan.name),
+                );
+            }
+            if let Some(remedy) = &plan.remedy {
+                table.command(format!("{remedy}{cluster_flags}"));
             }
         }
         if self.plans.len() > MAX_PLANS {
@@ -133,9 +162,8 @@ impl PlanHealth {
                     name,
                     state: "Unreadable".to_owned(),
                     needs_attention: true,
-                    next_window: None,
-                    expected_end: None,
                     messages: vec![message],
+                    ..Self::default()
                 });
             }
         };
@@ -145,6 +173,7 @@ impl PlanHealth {
             Some(phase) => format!("{phase:?}"),
             None => "New".to_owned(),
         };
+        let cause = Cause::of(plan);
         Some(Self {
             name: plan.name_any(),
             state,
@@ -152,7 +181,15 @@ impl PlanHealth {
             needs_attention: !status::has_ended(plan) && status::is_blocked(plan),
             next_window: status::next_window(plan),
             expected_end: plan.status.as_ref().and_then(|status| Some(status.expected_end.as_ref()?.0)),
-            messages: messages(plan),
+            messages: messages(plan, cause.as_ref()),
+            remedy: cause.and_then(|cause| cause.remedy),
+            stopped_by: plan
+                .status
+                .iter()
+                .flat_map(|status| &status.stopped_by)
+                .map(|node| node.name.clone())
+                .collect(),
+            zone: plan.spec.time_zone(),
         })
     }
 
@@ -162,16 +199,12 @@ impl PlanHealth {
 }
 
 /// Says what a plan does, why its next node waits, and what to change.
-fn messages(plan: &DrainPlan) -> Vec<String> {
-    let mut messages = Vec::new();
+fn messages(plan: &DrainPlan, cause: Option<&Cause<'_>>) -> Vec<String> {
+    let mut messages = Vec::from_iter(cause.map(|cause| cause.message.clone()));
     if plan.status.as_ref().and_then(|status| status.observed_generation) < plan.metadata.generation {
         messages.push("no controller has processed the present spec yet".to_owned());
     }
     let Some(status) = &plan.status else { return messages };
-    let ready = status.condition(condition::READY).map_or("", |ready| &ready.message);
-    for warning in status.warnings.iter().filter(|warning| !ready.contains(&warning.message)) {
-        messages.push(format!("warning: {}", warning.message));
-    }
     match status.phase {
         _ if plan.metadata.deletion_timestamp.is_some() => {}
         Some(PlanPhase::Suspended) => messages.push(format!(
@@ -185,24 +218,11 @@ fn messages(plan: &DrainPlan) -> Vec<String> {
         Some(PlanPhase::Checked) => {
             messages.push("the plan drains nothing until you remove spec.preflightOnly".to_owned());
         }
-        _ => messages.extend(
-            status
-                .waiting_for
-                .iter()
-                .filter(|next| !ready.contains(&next.message))
-                .map(|next| format!("next node: {}", next.message)),
-        ),
+        Some(PlanPhase::Running | PlanPhase::Failed) => {
+            messages.extend(status.node_counts.as_ref().map(ToString::to_string));
+        }
+        _ => {}
     }
-    if !ready.is_empty() {
-        messages.push(ready.to_owned());
-    }
-    messages.extend(status::idle_deadline(status));
-    let worst = status.nodes.iter().flat_map(|node| &node.waiting).rev().max_by_key(|pod| pod.outlook);
-    if let Some(pod) = worst
-        && pod.outlook != Outlook::WillClear
-        && !status.run_has_ended()
-    {
-        messages.push(format!("pod {}/{}: {}", pod.namespace, pod.pod, pod.message));
-    }
+    messages.extend(cause::sentences(plan, status, cause));
     messages
 }

@@ -92,6 +92,7 @@ Examples:
   kubectl drainplan explain pod web-0 -n shop";
 
 pub const STATUS: &str = "\
+The worst cause comes first, marked with !, and with what to do. Times are in the time zone of the plan's window.
 The options -n and -A do not apply, because a DrainPlan has no namespace.
 
 Examples:

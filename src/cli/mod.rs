@@ -18,7 +18,6 @@ mod forecast;
 mod go_flags;
 mod health;
 mod help;
-mod history;
 mod kustomize;
 mod lab;
 mod lists;
@@ -89,7 +88,9 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Complete { words } => wait_for(async { Ok(completion::words(words).await) }),
         Command::Budgets => wait_for(budgets::run(global)),
         Command::Explain(arguments) => wait_for(explain::run(global, arguments)),
-        Command::Status(Status { plan: Some(plan), watch }) => wait_for(watch::run(global, plan, *watch)),
+        Command::Status(arguments @ Status { plan: Some(plan), .. }) => {
+            wait_for(watch::run(global, plan, arguments))
+        }
         Command::Status(_) => wait_for(drains::run(global)),
     }
 }

@@ -1,13 +1,12 @@
 //! Tables with aligned columns, and sentences below the rows that they explain.
 
-use std::borrow::Cow;
-
+use jiff::tz::TimeZone;
 use unicode_width::UnicodeWidthStr as _;
 
 use crate::api::PlanWarning;
 use crate::api::visible_line;
-use crate::api::words::MAX_NAMES;
 pub(super) use crate::api::words::instant;
+use crate::api::words::{MAX_NAMES, local_instant};
 
 /// The most columns for sentences.
 const MAX_WIDTH: usize = 120;
@@ -37,6 +36,24 @@ pub(super) struct Table {
     header: Vec<&'static str>,
     lines: Vec<Line>,
     width: usize,
+    zone: Option<TimeZone>,
+}
+
+/// Returns a text with its instants in a time zone. A status and its messages have them in UTC.
+pub(super) fn with_local_times(text: &str, zone: Option<&TimeZone>) -> String {
+    const LENGTH: usize = "2026-12-05T22:00:00Z".len();
+    let mut local = String::new();
+    for part in text.split_inclusive('Z') {
+        if let Some((before, last)) = part.split_at_checked(part.len().saturating_sub(LENGTH))
+            && zone.is_some()
+            && let Ok(at) = last.parse()
+        {
+            local.extend([before, &local_instant(at, zone)]);
+        } else {
+            local.push_str(part);
+        }
+    }
+    local
 }
 
 enum Line {
@@ -59,26 +76,30 @@ enum Line {
 
 impl Table {
     pub(super) fn new(header: &[&'static str], width: usize) -> Self {
-        Self { header: header.to_vec(), lines: Vec::new(), width: width.max(MIN_WIDTH) }
+        Self { header: header.to_vec(), lines: Vec::new(), width: width.max(MIN_WIDTH), zone: None }
+    }
+    /// Shows the instants of the following lines in a time zone.
+    pub(super) fn set_zone(&mut self, zone: Option<TimeZone>) {
+        self.zone = zone;
+    }
+    fn local(&self, text: &str) -> String {
+        with_local_times(text, self.zone.as_ref())
     }
     pub(super) fn row(&mut self, cells: Vec<String>) {
-        let visible = |cell: String| match visible_line(&cell) {
-            Cow::Borrowed(_) => cell,
-            Cow::Owned(written_out) => written_out,
-        };
-        self.lines.push(Line::Row(cells.into_iter().map(visible).collect()));
+        let cells = cells.into_iter().map(|cell| self.local(&visible_line(&cell))).collect();
+        self.lines.push(Line::Row(cells));
     }
     /// Adds a sentence about the rows above it.
     pub(super) fn sentence(&mut self, text: &str) {
-        self.lines.push(Line::Sentence { mark: "  ", text: text.to_owned() });
+        self.lines.push(Line::Sentence { mark: "  ", text: self.local(text) });
     }
     /// Adds a sentence that says what to do.
     pub(super) fn remedy(&mut self, text: &str) {
-        self.lines.push(Line::Sentence { mark: "→ ", text: text.to_owned() });
+        self.lines.push(Line::Sentence { mark: "→ ", text: self.local(text) });
     }
     /// Adds a sentence of at most `most` lines; `whole` says where the full text is.
     pub(super) fn shortened(&mut self, mark: &'static str, text: &str, most: usize, whole: &str) {
-        self.lines.push(Line::Shortened { mark, text: text.to_owned(), most, whole: whole.to_owned() });
+        self.lines.push(Line::Shortened { mark, text: self.local(text), most, whole: whole.to_owned() });
     }
     /// Adds a command that says what to do. It stays in one line, so that it can be copied.
     pub(super) fn command(&mut self, text: String) {

@@ -10,17 +10,16 @@ use kube::runtime::WatchStreamExt as _;
 use kube::runtime::watcher::{self, Event, watcher};
 use kube::{Api, ResourceExt as _};
 
-use super::args::{Format, Global};
+use super::args::{Format, Global, Status};
 use super::failure::sentence;
 use super::live::Live;
 use super::output::{Outcome, say, warn};
-use super::status::has_ended;
+use super::status::{Layout, has_ended};
 use super::view::frame::{Subject, frame};
 use super::view::screen::Screen;
 use super::waits::Waits;
-use super::{controller_lease, status, table};
+use super::{controller_lease, plans, status, table};
 use crate::api::{DrainPlan, Reason, condition, visible};
-use crate::controller::transport::connection::url_path::segment;
 use crate::planner::{self, events_between};
 
 /// How often the times in the view are renewed, and the size of the window is read.
@@ -32,6 +31,7 @@ const LEASE_CHECK: Duration = Duration::from_secs(20);
 /// What was shown so far.
 struct Shown<'a> {
     global: &'a Global,
+    layout: Layout,
     screen: Option<Screen>,
     plan: Option<DrainPlan>,
     /// Why no controller seems to be running.
@@ -43,22 +43,22 @@ struct Shown<'a> {
 }
 
 /// Runs `status`, with or without `--watch`.
-pub(super) async fn run(global: &Global, name: &str, watch: bool) -> anyhow::Result<Outcome> {
+pub(super) async fn run(global: &Global, name: &str, arguments: &Status) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
-    let plans: Api<DrainPlan> = Api::all(live.once());
-    let plan = plans.get(&segment(name)?).await.map_err(|error| status::missing(name, error))?;
+    let plan = plans::get(&live, name).await?;
     // Only a controller can finish the deletion of a plan.
     let is_over = has_ended(&plan) && plan.metadata.deletion_timestamp.is_none();
     let problem = if is_over { None } else { controller_lease::problem(live.once()).await };
-    if watch {
-        follow(global, plans, &plan, problem).await
+    if arguments.watch {
+        follow(global, Api::all(live.once()), &plan, problem).await
     } else {
-        status::format(global, &plan, problem.as_deref())
+        let layout = Layout::new(global, live.target().describe(), arguments.all);
+        status::format(global, &plan, problem.as_deref(), &layout)
     }
 }
 
 /// Shows the plan at every change until it has ended or is deleted. `problem` says why no controller seems to be running.
-async fn follow(
+pub(super) async fn follow(
     global: &Global,
     plans: Api<DrainPlan>,
     first: &DrainPlan,
@@ -71,6 +71,7 @@ async fn follow(
     let screen = Screen::open(global.output);
     let mut shown = Shown {
         global,
+        layout: Layout::new(global, String::new(), true),
         screen,
         plan: None,
         no_controller: problem,
@@ -157,7 +158,7 @@ impl Shown<'_> {
         self.no_controller.take_if(|_| self.plan.is_some());
         self.interruption = None;
         if self.screen.is_none() && (self.plan.is_none() || !self.is_lines()) {
-            let outcome = status::format(self.global, &plan, self.problem())?;
+            let outcome = status::format(self.global, &plan, self.problem(), &self.layout)?;
             self.print_document(outcome.text())?;
             // The table has explained these.
             plan.status.iter().for_each(|status| drop(self.waits.explain_new(status, Timestamp::MAX, 0)));
@@ -236,7 +237,7 @@ impl Shown<'_> {
             print("\n")?;
         }
         let was_live = self.screen.take().is_some();
-        let outcome = status::format(self.global, plan, None)?;
+        let outcome = status::format(self.global, plan, None, &self.layout)?;
         self.print_document(outcome.text())?;
         // The first lines of a long status have left the window.
         let ready = plan.status.as_ref().and_then(|status| status.condition(condition::READY));

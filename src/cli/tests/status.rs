@@ -3,7 +3,18 @@
 use serde_json::{Value, json};
 
 use crate::api::DrainPlan;
-use crate::cli::status::table;
+use crate::cli::status::{Layout, text};
+
+fn table(plan: &DrainPlan, problem: Option<&str>, width: usize) -> String {
+    text(plan, problem, &Layout { width, ..Layout::default() })
+}
+
+fn on_small_screen(plan: &DrainPlan) -> String {
+    let layout = Layout { width: 80, height: Some(24), context: "context prod".into(), ..Layout::default() };
+    let text = text(plan, None, &layout);
+    assert!(text.lines().count() < 24 && text.lines().all(|line| line.chars().count() <= 80), "{text}");
+    text
+}
 
 fn plan(status: &Value) -> DrainPlan {
     serde_json::from_value(json!({
@@ -45,9 +56,9 @@ fn shows_a_running_plan() {
     );
     let expected = "\
 kernel is Running since 2026-12-05T22:00:00Z
+  ! shop/db-0 on c: BudgetNeverAllows is why. Change it
 ██████░░░░░░░░░░░░░░░░░░ 1/4 nodes done, 1 draining, 2 pending, 1 of these blocked; pods: 12
 evicted, 6 waiting, 1 terminating
-    1 of 4 nodes done
     The controller has not processed the last change of the spec yet.
 
 NODE   PHASE      REASON    PODS GONE                       DEADLINE               STAGE
@@ -56,7 +67,6 @@ c      Pending    Blocked   0/1                             -                   
 
 WAITING   REASON              BUDGET     OUTLOOK       SINCE
 1 pod     BudgetNeverAllows   shop/web   NeverClears   2026-12-05T22:01:00Z
-    shop/db-0 on c: BudgetNeverAllows is why. Change it
 5 pods    BudgetExhausted     shop/web   WillClear     2026-12-05T22:01:00Z
     shop/web-0 on b, shop/web-1 on b, shop/web-2 on b, 2 more: BudgetExhausted is why. Change it
     and 2 more pods
@@ -116,11 +126,12 @@ fn shortens_the_longest_status() {
     let status = json!({"observedGeneration": 2, "phase": "Running", "startedAt": "2026-12-05T22:00:00Z",
         "nodes": nodes.collect::<Vec<_>>()});
     let text = table(&plan(&status), None, 120);
-    assert!(text.lines().count() <= 110, "{} lines\n{text}", text.lines().count());
+    assert!(on_small_screen(&plan(&status)).contains("--all shows"));
+    assert!(text.lines().count() <= 120, "{} lines\n{text}", text.lines().count());
     let mut sentences = text.lines().filter(|line| line.starts_with("    "));
     assert!(sentences.all(|line| line.chars().count() <= 120), "{text}");
     assert!(text.contains("and 180 more"), "{text}");
-    assert!(text.contains("… (kubectl drainplan explain pod shop/web-0-1)"), "{text}");
+    assert!(text.contains("… (kubectl drainplan explain pod shop/web-0-5)"), "{text}");
     let outlooks: Vec<&str> = text
         .lines()
         .filter_map(|line| ["NeverClears", "MayClear", "WillClear"].into_iter().find(|of| line.contains(of)))
@@ -138,7 +149,7 @@ fn draws_no_progress_before_the_first_node_is_done() {
     }));
     let text = table(&status, Some("No controller seems to be running"), 100);
     assert!(text.contains(&format!("  {}  0/1 nodes done, 1 draining", "░".repeat(24))), "{text}");
-    assert!(text.contains("\n    No controller seems to be running\n"), "{text}");
+    assert!(text.contains("\n  ! No controller seems to be running\n"), "{text}");
 }
 
 #[test]
@@ -154,4 +165,38 @@ fn shows_each_warning_once() {
         );
         assert_eq!(text.matches("it opens too often").count(), 1, "{text}");
     }
+}
+
+#[test]
+fn a_dead_node_comes_first_and_once() {
+    let at = "2026-12-05T22:20:00Z";
+    let need = |number| {
+        let state = if number == 2 { "KeptOut" } else { "Due" };
+        json!({"name": format!("worker-{number}"), "state": state, "cause": "label drainplan.dev/reboot-required", "since": at})
+    };
+    let mut plan = plan(&json!({
+        "observedGeneration": 2, "phase": "Scheduled", "run": 1, "lastRun": {"run": 1, "finishedAt": at, "phase": "Failed"},
+        "stoppedBy": [{"name": "worker-2", "plan": "kernel", "failedAt": at, "cause": "old", "problem": "the node is not Ready"}],
+        "conditions": [{"type": "Stalled", "status": "True", "reason": "NodeNotBack", "message": "worker-2", "lastTransitionTime": at}],
+        "warnings": [{"reason": "FasterOrder", "message": "Fastest saves 1m 11s"}],
+        "needs": {"needed": 9, "keptOut": 1, "nodes": (0..10).map(need).collect::<Vec<_>>()},
+        "nodes": [
+            {"name": "worker-1", "phase": "Failed", "podsLeft": 1, "podsEvicted": 0, "waiting": [waiting("db-1", "BudgetUnhealthy", "MayClear")]},
+            {"name": "worker-2", "phase": "Failed", "podsLeft": 1, "podsEvicted": 0, "reason": "MaintenanceTimedOut"},
+        ],
+    }));
+    let window = json!({"schedule": "0 22 * * SAT", "duration": "8h", "timeZone": "Europe/Berlin"});
+    plan.spec.windows.push(serde_json::from_value(window).unwrap());
+    let text = on_small_screen(&plan);
+    let expected = "\
+kernel is Scheduled, and stalled, run 1
+  ! The plan has stopped, because the maintenance of node worker-2 failed at
+    2026-12-05 23:20 CET. Now the node is not Ready.
+  → Repair the node, then run: kubectl drainplan retry kernel
+";
+    assert!(text.starts_with(expected) && text.ends_with("context prod\n"), "{text}");
+    assert_eq!([text.matches("worker-2").count(), text.matches("kubectl").count()], [1, 1], "{text}");
+    assert!(!text.contains("Fastest") && !text.contains("db-1") && !text.contains("--all"), "{text}");
+    let all = table(&plan, None, 80);
+    assert!(all.contains("History: these pods") && !all.contains("Change it"), "{all}");
 }

@@ -2,9 +2,9 @@
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use super::table::{Table, instant};
-use crate::api::words::span;
-use crate::api::{DrainPlanStatus, LongestWait, NodeStatus, PlanPhase};
+use super::Page;
+use crate::api::words::{instant, span};
+use crate::api::{LongestWait, NodeStatus, PlanPhase};
 
 /// The most lines of a message.
 const MAX_LINES: usize = 5;
@@ -14,10 +14,11 @@ fn between(from: Option<&Time>, to: Option<&Time>) -> String {
 }
 
 /// Lists the nodes of a run that has ended, in the order of their start.
-pub(super) fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
+pub(super) fn nodes(page: &Page<'_>) -> Option<String> {
+    let status = page.status;
     let mut nodes: Vec<&NodeStatus> = status.nodes.iter().collect();
     nodes.sort_by_key(|node| (node.started_at.is_none(), &node.started_at, &node.name));
-    let mut table = Table::new(&["NODE", "PHASE", "TOOK", "DRAIN", "PODS", "LONGEST WAIT"], width);
+    let mut table = page.table(&["NODE", "PHASE", "TOOK", "DRAIN", "PODS", "LONGEST WAIT"]);
     for node in &nodes {
         let wait = |LongestWait { reason, budget, seconds }: &LongestWait| {
             let time = span(jiff::SignedDuration::from_secs(*seconds));
@@ -47,13 +48,15 @@ pub(super) fn nodes(status: &DrainPlanStatus, width: usize) -> Option<String> {
     if more > 0 {
         table.sentence(&format!("and {more} more nodes, of which the status keeps only the names"));
     }
-    (!nodes.is_empty()).then(|| table.render())
+    let title = status.ended_run().map(|last| format!("History: the nodes of run {}.\n", last.run));
+    (!nodes.is_empty()).then(|| title.unwrap_or_default() + &table.render())
 }
 
 /// Lists the last runs of a repeating plan.
-pub(super) fn runs(status: &DrainPlanStatus, width: usize) -> Option<String> {
+pub(super) fn runs(page: &Page<'_>) -> Option<String> {
+    let status = page.status;
     let runs = status.runs();
-    let mut table = Table::new(&["RUN", "RESULT", "STARTED", "TOOK", "NODES", "PODS"], width);
+    let mut table = page.table(&["RUN", "RESULT", "STARTED", "TOOK", "NODES", "PODS"]);
     for run in &runs {
         table.row(vec![
             run.run.to_string(),
@@ -68,5 +71,5 @@ pub(super) fn runs(status: &DrainPlanStatus, width: usize) -> Option<String> {
             table.shortened("  ", &run.message, 3, "-o yaml has more");
         }
     }
-    (!runs.is_empty()).then(|| table.render())
+    (!runs.is_empty()).then(|| format!("History: the last runs.\n{}", table.render()))
 }
