@@ -131,6 +131,7 @@ pub fn drainplan_keys(node: &Node) -> Vec<String> {
                 drainplan::api::names::LAST_RESULT,
                 drainplan::api::names::MAINTENANCE,
                 drainplan::api::names::REBOOT_AGENT,
+                drainplan::api::names::REBOOT_REQUIRED_SINCE,
             ]
             .contains(&key.as_str())
         })

@@ -67,6 +67,8 @@ pub const STATE: &str = "drainplan.dev/state";
 pub const DRAINED: &str = "drained";
 /// Label of nodes whose machine needs a reboot. The reboot agent sets it.
 pub const REBOOT_REQUIRED: &str = "drainplan.dev/reboot-required";
+/// Annotation in which the reboot agent stores when it has set that label.
+pub const REBOOT_REQUIRED_SINCE: &str = "drainplan.dev/reboot-required-since";
 /// Key of the taint on nodes that will be started next. Its effect is `PreferNoSchedule`.
 pub const PENDING_TAINT: &str = "drainplan.dev/pending";
 /// Key of a second such taint. The cordoned nodes of a plan have both while it moves pods that tolerate the cordon, so that the scheduler

@@ -11,6 +11,7 @@ use super::drain::flags::{Drain, node_limit};
 use super::go_flags::with_dashes;
 use super::help;
 use super::new_plan::flags::{Create, Retry, SpecFlags};
+use super::nodes::Nodes;
 use crate::api::IntOrPercent;
 
 /// Drain Kubernetes nodes, and see which PodDisruptionBudget (PDB) blocks which pod.
@@ -98,6 +99,9 @@ pub enum Command {
     /// Show the progress of all drains or of one DrainPlan, and what the pods wait for.
     #[command(after_help = help::STATUS)]
     Status(Status),
+    /// Show which nodes are patched, and why the others are not.
+    #[command(after_help = help::NODES)]
+    Nodes(Nodes),
     /// Predict when a DrainPlan will be done, and what would make the plan faster.
     #[command(after_help = help::FORECAST)]
     Forecast(Box<Forecast>),
@@ -338,6 +342,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         | Command::Resume { .. } => "plans are in a cluster: remove --from",
         Command::Completion { .. } | Command::Man { .. } => "the command reads no objects: remove --from",
         Command::Budgets
+        | Command::Nodes(_)
         | Command::Status(_)
         | Command::Explain(_)
         | Command::Doctor(_)
@@ -365,6 +370,7 @@ fn suggest(error: clap::Error) -> clap::Error {
         "pdb" | "pdbs" | "poddisruptionbudgets" => "budgets",
         "new" | "apply" | "add" => "create PLAN",
         "rerun" | "again" | "restart" => "retry PLAN",
+        "node" | "audit" | "report" | "patched" => "nodes",
         "evict" | "empty" => "drain NODE",
         "schedule" | "calendar" => "windows PLAN",
         "eta" | "estimate" | "predict" | "simulate" | "plan" | "when" => "forecast PLAN",

@@ -13,6 +13,9 @@ pub(super) fn listing(plural: &str, server: &str, error: kube::Error) -> anyhow:
         {
             format!("no permission to list {plural} in this namespace; ask for the permission")
         }
+        kube::Error::Api(status) if status.is_forbidden() && plural == "nodes" => {
+            "no permission to list nodes; ask for the permission".to_owned()
+        }
         kube::Error::Api(status) if status.is_forbidden() => {
             format!("no permission to list {plural}; select a namespace with -n, or ask for the permission")
         }

@@ -106,6 +106,21 @@ The exit status is 3 if a pod is blocked and waiting may not help, if a plan is 
 would fail, or if no controller runs it.
 With --watch, the exit status is also 3 if the plan is deleted before it has ended.";
 
+pub const NODES: &str = "\
+NEEDED says for how long a node has needed a reboot, an upgrade or a repair. NEXT is the window in which a plan
+takes the node, or what prevents that. The last maintenance is stored on each Node, so it outlives its plan.
+It is unknown if no plan has maintained the node yet.
+
+Examples:
+  # Show the kernel and the last maintenance of each worker.
+  kubectl drainplan nodes -l pool=workers
+
+  # Fail if a node has waited for its maintenance for two weeks.
+  kubectl drainplan nodes --overdue 14d
+
+  # Save the state of all nodes for an audit.
+  kubectl drainplan nodes -o json > nodes.json";
+
 pub const FORECAST: &str = "\
 The command changes nothing: it runs the plan on a simulated copy of the cluster. The forecast also names the
 PodDisruptionBudgets (PDBs) that cost the most time. The options -n and -A do not apply.

@@ -107,6 +107,19 @@ impl Live {
         Ok(cluster)
     }
 
+    /// Reads only the nodes.
+    pub(super) async fn read_nodes(&self) -> anyhow::Result<Cluster> {
+        let _spinner = Spinner::start("reading the nodes");
+        let mut cluster = Cluster::new();
+        let mut lists = Lists::new(self.client.clone(), &self.server, &Scope::All);
+        lists.read_cluster_scoped::<kinds::Node>();
+        lists.add_to(&mut cluster).await?;
+        for bad in cluster.bad_objects() {
+            warn(&format!("node {} is skipped: {}", bad.name, bad.why));
+        }
+        Ok(cluster)
+    }
+
     /// Adds the PersistentVolumes, which may tie pods to some nodes, and their attachments. Continues without them if they may not be listed.
     pub(super) async fn read_volumes(&self, cluster: &mut Cluster) -> anyhow::Result<()> {
         // The scope allows it to go on without permission.

@@ -23,6 +23,7 @@ mod lab;
 mod lists;
 mod live;
 mod new_plan;
+mod nodes;
 mod output;
 mod plans;
 mod source;
@@ -75,6 +76,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Lab(arguments) => wait_for(lab::run(global, arguments)),
         Command::Create(arguments) => wait_for(new_plan::create::run(global, arguments)),
         Command::Retry(arguments) => wait_for(new_plan::retry::run(global, arguments)),
+        Command::Nodes(arguments) => wait_for(nodes::run(global, arguments)),
         Command::List => wait_for(plans::list(global)),
         Command::Stop { plan } => wait_for(plans::suspend(global, plan, true)),
         Command::Resume { plan } => wait_for(plans::suspend(global, plan, false)),

@@ -80,12 +80,34 @@ pub(super) enum Source {
         plans: Vec<String>,
         /// What was skipped or is missing.
         warnings: Vec<String>,
+        /// The kinds of objects that no command needs.
+        other_kinds: Vec<String>,
     },
 }
 
 impl Source {
-    /// Connects to the cluster, or reads the files.
+    /// Connects to the cluster, or reads files that must have pods or budgets.
     pub(super) async fn open(global: &Global) -> anyhow::Result<Self> {
+        let mut source = Self::open_unchecked(global).await?;
+        if let Self::Files { cluster, warnings, other_kinds, .. } = &mut source {
+            if cluster.pods().next().is_none() && cluster.budgets().next().is_none() {
+                let only = if other_kinds.is_empty() {
+                    String::new()
+                } else {
+                    format!(", only {}", other_kinds.join(", "))
+                };
+                anyhow::bail!("the files have no pods and no budgets{only}; {DUMP}");
+            }
+            for missing in missing(cluster) {
+                warn(&format!("{missing}; {DUMP}"));
+                warnings.push(missing);
+            }
+        }
+        Ok(source)
+    }
+
+    /// Connects to the cluster, or reads files with any objects.
+    pub(super) async fn open_unchecked(global: &Global) -> anyhow::Result<Self> {
         if global.from.is_empty() {
             return Ok(Self::Live(Box::new(Live::connect(global).await?)));
         }
@@ -97,23 +119,16 @@ impl Source {
             files.add_text(&name, &text)?;
         }
         let (cluster, notes) = files.finish();
-        let mut warnings = skipped(&notes);
+        let warnings = skipped(&notes);
         for warning in &warnings {
             warn(warning);
         }
-        let others = notes.other_kinds;
-        if !others.is_empty() && cluster.pods().next().is_none() && cluster.budgets().next().is_none() {
-            let kinds: Vec<&str> = others.keys().map(String::as_str).collect();
-            anyhow::bail!("the files have no pods and no budgets, only {}; {DUMP}", kinds.join(", "));
-        }
-        if cluster.pods().next().is_none() && cluster.budgets().next().is_none() {
-            anyhow::bail!("the files have no pods and no budgets; {DUMP}");
-        }
-        for missing in missing(&cluster) {
-            warn(&format!("{missing}; {DUMP}"));
-            warnings.push(missing);
-        }
-        Ok(Self::Files { cluster: Box::new(cluster), plans: notes.plans, warnings })
+        Ok(Self::Files {
+            cluster: Box::new(cluster),
+            plans: notes.plans,
+            warnings,
+            other_kinds: notes.other_kinds.into_keys().collect(),
+        })
     }
 
     /// Returns the selected namespaces. The default is the context's namespace in a cluster, and everything in files.
@@ -148,6 +163,14 @@ impl Source {
             Err(kube::Error::Api(status)) if status.code == 404 => Ok(Some(Vec::new())),
             Err(kube::Error::Api(status)) if status.code == 403 => Ok(None),
             Err(error) => Err(anyhow::Error::new(error).context("cannot list the plans")),
+        }
+    }
+
+    /// Reads a cluster of which only the nodes are needed.
+    pub(super) async fn read_nodes(&self) -> anyhow::Result<Cluster> {
+        match self {
+            Self::Live(live) => live.read_nodes().await,
+            Self::Files { cluster, .. } => Ok(Cluster::clone(cluster)),
         }
     }
 

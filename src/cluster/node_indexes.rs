@@ -36,7 +36,13 @@ impl NodeIndexes {
     pub(super) fn update(&mut self, node: &Arc<Node>) {
         let is_marked = node.annotations.keys().any(|key| {
             key.starts_with(names::PREFIX)
-                && ![names::LAST_RESULT, names::MAINTENANCE, names::REBOOT_AGENT].contains(&&**key)
+                && ![
+                    names::LAST_RESULT,
+                    names::MAINTENANCE,
+                    names::REBOOT_AGENT,
+                    names::REBOOT_REQUIRED_SINCE,
+                ]
+                .contains(&&**key)
         }) || node.cordon.ours
             || node.labels.get(names::STATE).is_some()
             || node

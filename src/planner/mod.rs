@@ -44,6 +44,7 @@ pub use pods::impact::of_nodes as impact_of;
 pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};
 pub use report::news::{Notice, notices, record as record_news};
+pub use report::nodes::{Audit, Blocker as NodeBlocker, LastMaintenance, NodeReport, last_success};
 pub use request::{Evict, JobAction, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 pub use state::claims::Claim;
 pub use state::marks::Mark;

@@ -1,5 +1,5 @@
 # RBAC cannot limit a patch to one label of one node. So this policy does: an agent changes only the label
-# drainplan.dev/reboot-required and four annotations, and only on the node that its pod runs on.
+# drainplan.dev/reboot-required and five annotations, and only on the node that its pod runs on.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -25,7 +25,7 @@ spec:
   - name: record
     expression: "'drainplan.dev/rebooting'"
   - name: own
-    expression: "[variables.record, 'drainplan.dev/reboot-delayed', 'drainplan.dev/reboot-declined', 'drainplan.dev/reboot-agent']"
+    expression: "[variables.record, 'drainplan.dev/reboot-delayed', 'drainplan.dev/reboot-declined', 'drainplan.dev/reboot-agent', 'drainplan.dev/reboot-required-since']"
   - name: old
     expression: "has(oldObject.metadata.annotations) ? oldObject.metadata.annotations : {}"
   - name: new
@@ -41,7 +41,7 @@ spec:
       variables.old.all(name, name in variables.own || name in variables.new) &&
       variables.after.all(name, name == variables.key || (name in variables.before && variables.before[name] == variables.after[name])) &&
       variables.before.all(name, name == variables.key || name in variables.after)
-    message: the reboot agent may change only the label drainplan.dev/reboot-required and the annotations drainplan.dev/rebooting, reboot-delayed, reboot-declined and reboot-agent
+    message: the reboot agent may change only the label drainplan.dev/reboot-required and the annotations drainplan.dev/rebooting, reboot-delayed, reboot-declined, reboot-agent and reboot-required-since
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicyBinding

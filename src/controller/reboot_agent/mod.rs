@@ -20,9 +20,10 @@ use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
 
 use crate::api::names::{
-    DRAINED, FIELD_MANAGER, ORDER, REBOOT_AGENT, REBOOT_DECLINED, REBOOT_DELAYED, REBOOT_REQUIRED, REBOOTING,
-    STATE,
+    DRAINED, FIELD_MANAGER, ORDER, REBOOT_AGENT, REBOOT_DECLINED, REBOOT_DELAYED, REBOOT_REQUIRED,
+    REBOOT_REQUIRED_SINCE, REBOOTING, STATE,
 };
+use crate::api::words::instant;
 use crate::api::{DrainPlan, syntax};
 use crate::cluster;
 use crate::controller::process::error_text::sentence;
@@ -194,6 +195,7 @@ async fn step(
         }
     }
     sign(&nodes, &node).await?;
+    date_label(&nodes, &node, has_label).await;
     Ok(if has_drained_label(&node) || (Claim::on(&node).is_some() && node.annotations.contains_key(ORDER)) {
         State::Drained
     } else if has_label {
@@ -255,6 +257,20 @@ async fn sign(nodes: &Api<Node>, node: &cluster::Node) -> anyhow::Result<()> {
     signed.with_context(|| format!("cannot set the annotation {REBOOT_AGENT}"))
 }
 
+/// Stores since when the node has the label. The admission policy of an earlier release refuses that, which must stop no reboot.
+async fn date_label(nodes: &Api<Node>, node: &cluster::Node, has_label: bool) {
+    let is_new = has_label && node.labels.get(REBOOT_REQUIRED).is_none();
+    if !is_new && has_label == node.annotations.contains_key(REBOOT_REQUIRED_SINCE) {
+        return;
+    }
+    let since = if has_label { Some(instant(jiff::Timestamp::now())) } else { None };
+    if let Err(error) =
+        patch(nodes, &node.name, json!({"annotations": {REBOOT_REQUIRED_SINCE: since}}), false).await
+    {
+        tracing::warn!(%error, "cannot set the annotation {REBOOT_REQUIRED_SINCE}");
+    }
+}
+
 /// Sets or removes the label.
 async fn label(nodes: &Api<Node>, node: &str, wanted: bool, dry_run: bool) -> anyhow::Result<()> {
     let metadata = json!({"labels": {REBOOT_REQUIRED: wanted.then_some("true")}});
@@ -303,6 +319,7 @@ mod tests {
         let problem = std::fs::read_to_string(agent.directory.join(shared::PROBLEM)).unwrap();
         std::fs::remove_dir_all(&agent.directory).unwrap();
         assert!(problem.contains("another program removes the label"), "{problem}");
-        assert_eq!(api.take_log().iter().filter(|request| request.starts_with("PATCH")).count(), 3);
+        // Each label is followed by its time.
+        assert_eq!(api.take_log().iter().filter(|request| request.starts_with("PATCH")).count(), 2 * 3);
     }
 }

@@ -63,7 +63,9 @@ impl Reporter {
         self.update_plan_metrics(reconciler, decisions);
         self.report_unreadable_plans(reconciler);
         let change = Some(reconciler.cluster().last_node_change());
-        if std::mem::replace(&mut self.node_change, change) != change {
+        let before = std::mem::replace(&mut self.node_change, change);
+        if before != change {
+            self.metrics.update_successes(reconciler.cluster(), before);
             self.metrics.set_cordoned(CordonedNode::all(reconciler.cluster()));
         }
     }

@@ -3,8 +3,10 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::watched::WatchedNode;
-use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after};
+use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after, names};
+use crate::cluster::Node;
 use crate::planner::messages;
+use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::record::{Outcome, Record};
 use crate::planner::state::seconds::{as_stored, next_second};
@@ -126,7 +128,7 @@ impl Judge<'_> {
                 Some(listed.since.0)
             }
             _ if is_timed => None,
-            _ => self.unlisted_since,
+            _ => self.stored_since(&watched.node, entry, listed).or(self.unlisted_since),
         };
         let repaired_at = if is_fault { record.and_then(|record| record.back) } else { None };
         let since = known.unwrap_or(next_second(self.now).0);
@@ -149,6 +151,23 @@ impl Judge<'_> {
             Some(record) => self.after_last_result(verdict, record, is_fault),
             None => verdict,
         }
+    }
+
+    /// Returns the age of a need as the Node has it, so that neither a failure nor a new plan makes the need younger.
+    fn stored_since(
+        &self,
+        node: &Node,
+        signal: Option<&NodeSignal>,
+        listed: Option<&NodeNeed>,
+    ) -> Option<Timestamp> {
+        let mut since = None;
+        if signal.is_some_and(|signal| signal.label.as_deref() == Some(names::REBOOT_REQUIRED)) {
+            since = reboot_required_since(node);
+        }
+        if since.is_none() && listed.is_some_and(|listed| listed.state == NeedState::KeptOut) {
+            since = NodeRecord::on(node).ok()??.needed_since;
+        }
+        since.filter(|since| *since <= self.now).map(|since| as_stored(since).0)
     }
 
     /// Delays a need for what the plan has last done with the node.

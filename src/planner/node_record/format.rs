@@ -36,6 +36,12 @@ pub struct NodeRecord {
     /// The earliest end of the watch. Work that interrupts a watch inherits it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub watched_until: Option<Timestamp>,
+    /// Since when the node has needed this work, or earlier work that has failed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub needed_since: Option<Timestamp>,
+    /// The end of the last earlier work that has succeeded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub earlier_success: Option<Timestamp>,
     pub before: Versions,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub after: Option<Versions>,
@@ -226,6 +232,17 @@ impl NodeRecord {
         matches!(self.state, State::Ordered | State::Begun)
     }
 
+    /// Returns the end of the last work that has succeeded.
+    pub fn last_success(&self) -> Option<Timestamp> {
+        if self.result == Some(WorkResult::Succeeded) { self.finished_at } else { self.earlier_success }
+    }
+
+    /// Returns since when the node needs work that has failed, and that nobody has accepted.
+    pub fn unmet_need(&self) -> Option<Timestamp> {
+        self.failure.as_ref().filter(|failure| !failure.retried)?;
+        self.needed_since
+    }
+
     /// Whether the node has a failure that stops a plan.
     pub fn stops_a_plan(&self) -> bool {
         self.failure.as_ref().is_some_and(|failure| failure.stops != Reach::NoPlan)
@@ -271,6 +288,12 @@ impl NodeRecord {
             first.spec = new.spec;
         }
     }
+}
+
+/// Returns since when the reboot agent has asked for a reboot of its machine.
+pub fn reboot_required_since(node: &Node) -> Option<Timestamp> {
+    node.labels.get(names::REBOOT_REQUIRED)?;
+    node.annotations.get(names::REBOOT_REQUIRED_SINCE)?.parse().ok()
 }
 
 /// Whether the failure of a node stops a plan. An unreadable record of a node that was left cordoned may say so.

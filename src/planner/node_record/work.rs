@@ -3,7 +3,8 @@
 use jiff::SignedDuration;
 
 use super::format::{
-    Baseline, Failure, NodeRecord, QUIET, Reach, SETTLING, State, Versions, WorkResult, short,
+    Baseline, Failure, NodeRecord, QUIET, Reach, SETTLING, State, Versions, WorkResult,
+    reboot_required_since, short,
 };
 use super::health::Health;
 use super::watch;
@@ -76,7 +77,13 @@ impl Work<'_> {
             state: State::Ordered,
             ..NodeRecord::default()
         };
+        let listed = ctx
+            .plan_named(&record.plan)
+            .and_then(|known| known.plan.status.as_ref()?.needs.as_ref()?.node(&node.name));
+        record.needed_since = reboot_required_since(node).or(listed.map(|need| need.since.0));
         let Some(earlier) = earlier else { return record };
+        record.needed_since = earlier.unmet_need().or(record.needed_since);
+        record.earlier_success = earlier.last_success();
         record.failure = earlier.failure.clone().map(|failure| Failure { healthy_since: None, ..failure });
         if matches!(earlier.state, State::Watched(_)) && spec.expects_return() {
             record.watched_until = earlier.watched_until;

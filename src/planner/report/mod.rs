@@ -7,6 +7,7 @@ pub mod counts;
 pub mod events;
 mod history;
 pub mod news;
+pub mod nodes;
 pub mod size_limit;
 pub mod status;
 pub mod summary;

@@ -2,6 +2,7 @@
 //!
 //! [`World`] is the obedient server: it takes every decision's status and requests at their word.
 
+mod audit;
 mod bad_updates;
 mod canary;
 mod capacity;

@@ -27,7 +27,7 @@ use prometheus_client::metrics::info::Info;
 use prometheus_client::registry::{Registry, Unit};
 
 use crate::api::{DrainPlan, Finding};
-use crate::cluster::BudgetKey;
+use crate::cluster::{BudgetKey, Cluster};
 use crate::other_drains::Stuck;
 use crate::planner::{CordonedNode, Waits};
 use plans::PlanSeries;
@@ -218,6 +218,11 @@ impl Metrics {
     /// Replaces the nodes that drainplan has cordoned.
     pub fn set_cordoned(&self, nodes: Vec<CordonedNode>) {
         self.plans.set_cordoned(nodes);
+    }
+
+    /// Reads the last successful maintenance of the nodes that have changed after the change with this number, or of all nodes.
+    pub fn update_successes(&self, cluster: &Cluster, since: Option<u64>) {
+        self.plans.update_successes(cluster, since);
     }
 
     /// Counts nodes that the survey of other drains has looked at.

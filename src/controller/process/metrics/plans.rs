@@ -22,9 +22,9 @@ use crate::api::{
     DrainPlan, DrainPlanStatus, Finding, Needs, NodePhase, NodeStatus, Outlook, PlanPhase, Reason,
     StallReason, WaitingPod, condition, syntax,
 };
-use crate::cluster::BudgetKey;
+use crate::cluster::{BudgetKey, Cluster, Text};
 use crate::other_drains::{Blocker, Stuck};
-use crate::planner::{CordonedNode, Waits};
+use crate::planner::{CordonedNode, Waits, last_success};
 
 /// Maximum number of budgets that metrics name. A cluster may have any number of them.
 const MAX_BUDGETS: usize = 50;
@@ -49,6 +49,8 @@ pub struct PlanSeries {
     held_nodes: Arc<Mutex<Vec<(BudgetKey, usize)>>>,
     other_drains: Arc<Mutex<Vec<Stuck>>>,
     cordoned: Arc<Mutex<Vec<CordonedNode>>>,
+    /// The last successful maintenance of each node that has had one.
+    successes: Arc<Mutex<BTreeMap<Text, Timestamp>>>,
     is_leader: Arc<AtomicBool>,
 }
 
@@ -104,6 +106,40 @@ impl PlanSeries {
         *self.cordoned.lock().unwrap_or_else(PoisonError::into_inner) = nodes;
     }
 
+    /// Reads the records of nodes; see [`super::Metrics::update_successes`].
+    pub fn update_successes(&self, cluster: &Cluster, since: Option<u64>) {
+        let mut successes = self.successes.lock().unwrap_or_else(PoisonError::into_inner);
+        let names: Vec<&Text> =
+            if let Some(changed) = since.and_then(|since| cluster.nodes_changed_since(since)) {
+                changed.collect()
+            } else {
+                successes.clear();
+                cluster.nodes().map(|node| &node.name).collect()
+            };
+        for name in names {
+            match cluster.node(name).and_then(|node| last_success(node)) {
+                Some(at) => successes.insert(name.clone(), at),
+                None => successes.remove(name),
+            };
+        }
+    }
+
+    fn encode_successes(&self, encoder: &mut DescriptorEncoder<'_>) -> Result<(), fmt::Error> {
+        let help = "When the last successful maintenance of a node has ended. The plan may be deleted.";
+        let mut family = encoder.encode_descriptor(
+            "node_last_success_timestamp",
+            help,
+            Some(&Unit::Seconds),
+            MetricType::Gauge,
+        )?;
+        if self.is_leader.load(Ordering::Relaxed) {
+            for (node, at) in self.successes.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+                ConstGauge::new(at.as_second()).encode(family.encode_family(&[("node", &**node)])?)?;
+            }
+        }
+        Ok(())
+    }
+
     /// Forgets everything when this replica is no longer the leader.
     pub fn set_leader(&self, is_leader: bool) {
         self.is_leader.store(is_leader, Ordering::Relaxed);
@@ -128,6 +164,7 @@ impl PlanSeries {
         encode_phases(plans, encoder)?;
         encode_not_back(plans, encoder)?;
         encode_cordoned(cordoned, encoder)?;
+        self.encode_successes(encoder)?;
         encode_needs(plans, now, encoder)?;
         encode_nodes(plans, encoder)?;
         encode_waits(plans, others, encoder)?;

@@ -1,0 +1,308 @@
+//! Which nodes are patched, and why not the others? The past comes from the record on each Node, and the future from the plans.
+
+use jiff::{SignedDuration, Timestamp};
+use kube::ResourceExt as _;
+use serde::Serialize;
+
+use crate::api::{
+    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, StallReason, WaitFor,
+    condition, names, shell_word,
+};
+use crate::cluster::Node;
+use crate::planner::cordon::report::CordonedNode;
+use crate::planner::messages;
+use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
+use crate::planner::state::claims::Claim;
+use crate::planner::state::record;
+use crate::planner::state::selection::{is_up_to_date, matcher, shows};
+use crate::planner::windows::calendar::Calendar;
+
+/// The maintenance of one node. Scripts read its JSON, so its keys stay. An absent value is unknown.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct NodeReport {
+    pub name: String,
+    pub kernel_version: String,
+    pub kubelet_version: String,
+    pub last_maintenance: Option<LastMaintenance>,
+    pub last_success: Option<Timestamp>,
+    /// Whether the node needs a maintenance.
+    pub needed: Option<bool>,
+    pub needed_since: Option<Timestamp>,
+    /// The plan that would take the node next.
+    pub next_plan: Option<String>,
+    /// When that plan's window opens, unless it is open.
+    pub next_window: Option<Timestamp>,
+    pub blocker: Option<Blocker>,
+    #[serde(skip)]
+    created: Option<Timestamp>,
+}
+
+/// The last work on a node.
+#[derive(Debug, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LastMaintenance {
+    /// Its end, or its start while it goes on.
+    pub time: Timestamp,
+    pub plan: String,
+    pub wait_for: Option<WaitFor>,
+    pub result: String,
+    pub kernel_before: String,
+}
+
+/// Why a node does not get its maintenance.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Blocker {
+    pub reason: String,
+    pub message: String,
+}
+
+impl Blocker {
+    fn new(reason: &str, message: String) -> Self {
+        Self { reason: reason.to_owned(), message }
+    }
+}
+
+impl NodeReport {
+    /// Whether the node has needed a maintenance for so long. If that is unknown, its last success or its creation counts.
+    #[must_use]
+    pub fn is_overdue(&self, limit: SignedDuration, now: Timestamp) -> bool {
+        let since = self.needed_since.or(self.last_success).or(self.created);
+        self.needed != Some(false) && since.is_none_or(|since| now.duration_since(since) >= limit)
+    }
+}
+
+/// Returns the end of the last maintenance of a node that has succeeded.
+#[must_use]
+pub fn last_success(node: &Node) -> Option<Timestamp> {
+    NodeRecord::on(node).ok()??.last_success()
+}
+
+/// A plan that may still maintain nodes.
+struct ComingPlan<'a> {
+    plan: &'a DrainPlan,
+    selects: Box<dyn Fn(&Node) -> bool + 'a>,
+    /// When its window opens, unless it is open.
+    opens: Option<Timestamp>,
+}
+
+/// The plans of a cluster, prepared for questions about many nodes.
+pub struct Audit<'a> {
+    /// The plan that opens first comes first.
+    plans: Vec<ComingPlan<'a>>,
+    knows_plans: bool,
+}
+
+impl<'a> Audit<'a> {
+    /// `plans` is `None` if they could not be read.
+    #[must_use]
+    pub fn new(plans: Option<&'a [DrainPlan]>, now: Timestamp) -> Self {
+        let mut coming = Vec::new();
+        for plan in plans.into_iter().flatten() {
+            let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
+            if has_ended
+                || plan.spec.preflight_only
+                || !plan.spec.has_maintenance()
+                || plan.metadata.deletion_timestamp.is_some()
+            {
+                continue;
+            }
+            let is_between_windows =
+                !plan.spec.is_standing() && plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended);
+            let opens = match Calendar::of(&plan.spec).map(|calendar| calendar.around(now)) {
+                Ok((open, Some(next))) if open.is_none() || is_between_windows => next.opens,
+                _ => None,
+            };
+            coming.push(ComingPlan { plan, selects: Box::new(matcher(&plan.spec.nodes)), opens });
+        }
+        coming.sort_by_key(|it| (it.plan.spec.suspend, it.opens));
+        Self { plans: coming, knows_plans: plans.is_some() }
+    }
+
+    #[must_use]
+    pub fn report(&self, node: &Node) -> NodeReport {
+        let record = NodeRecord::on(node).ok().flatten();
+        let plans: Vec<&ComingPlan<'_>> = self.plans.iter().filter(|it| (it.selects)(node)).collect();
+        let next = plans.iter().find(|it| it.would_take(node));
+        let failure = record.as_ref().and_then(failure_of);
+        let needed = if failure.is_some()
+            || node.labels.get(names::REBOOT_REQUIRED).is_some()
+            || plans.iter().any(|it| it.is_needed_by(node))
+        {
+            Some(true)
+        } else if next.is_none()
+            && (node.annotations.contains_key(names::REBOOT_AGENT)
+                || plans.iter().any(|it| it.watches_updates()))
+        {
+            Some(false)
+        } else {
+            None
+        };
+        let stored = [record.as_ref().and_then(NodeRecord::unmet_need), reboot_required_since(node)];
+        let times = stored.into_iter().chain(plans.iter().map(|it| it.needed_since(node)));
+        let blocker = match next {
+            _ if NodeRecord::on(node).is_err() => messages::records_unreadable(&[&node.name])
+                .map(|message| Blocker::new("RecordUnreadable", message)),
+            _ if failure.is_some() && Claim::on(node).is_none() => failure,
+            Some(next) => next.blocker(node),
+            None if needed == Some(true) && self.knows_plans => Some(Blocker::new(
+                "NoPlan",
+                "no plan will take the node; kubectl drainplan reboot does that now".to_owned(),
+            )),
+            None => None,
+        };
+        NodeReport {
+            name: node.name.to_string(),
+            kernel_version: node.kernel_version.to_string(),
+            kubelet_version: node.kubelet_version.to_string(),
+            last_maintenance: record.as_ref().and_then(last_maintenance),
+            last_success: record.as_ref().and_then(NodeRecord::last_success),
+            needed,
+            needed_since: times.flatten().min().filter(|_| needed == Some(true)),
+            next_plan: next.map(|it| it.plan.name_any()),
+            next_window: next.and_then(|it| it.opens),
+            blocker,
+            created: node.created,
+        }
+    }
+}
+
+fn last_maintenance(record: &NodeRecord) -> Option<LastMaintenance> {
+    // The marks of an earlier release say only that something has failed.
+    if record.claim.is_empty() {
+        return None;
+    }
+    Some(LastMaintenance {
+        time: record.finished_at.unwrap_or(record.ordered_at),
+        plan: record.plan.clone(),
+        wait_for: record.kind,
+        result: record.result.map_or_else(|| "InProgress".to_owned(), |result| format!("{result:?}")),
+        kernel_before: record.before.kernel.clone(),
+    })
+}
+
+fn failure_of(record: &NodeRecord) -> Option<Blocker> {
+    let failure = record.failure.as_ref().filter(|failure| !failure.retried)?;
+    let message = format!(
+        "the maintenance failed ({}); repair the node, then uncordon it or run: kubectl drainplan retry {}",
+        failure.cause,
+        shell_word(&failure.plan)
+    );
+    Some(Blocker::new("NeedsRepair", message))
+}
+
+impl ComingPlan<'_> {
+    fn name(&self) -> &str {
+        self.plan.metadata.name.as_deref().unwrap_or_default()
+    }
+
+    /// Whether the plan tells nodes that lack an update from the others.
+    fn watches_updates(&self) -> bool {
+        let spec = &self.plan.spec;
+        // Without an agent, nothing sets our own label.
+        let mut labels = spec.nodes.when.iter().filter_map(|signal| signal.label.as_deref());
+        spec.target_version().is_some() || labels.any(|label| label != names::REBOOT_REQUIRED)
+    }
+
+    fn would_take(&self, node: &Node) -> bool {
+        let spec = &self.plan.spec;
+        if Claim::on(node).is_some_and(|claim| claim.plan == self.name()) {
+            return true;
+        }
+        let has_signal =
+            spec.nodes.when.is_empty() || spec.nodes.when.iter().any(|signal| shows(node, signal));
+        has_signal && !is_up_to_date(spec, node) && (spec.repeats() || !self.has_done(node))
+    }
+
+    fn has_done(&self, node: &Node) -> bool {
+        self.plan.status.as_ref().is_some_and(|status| status.more_done.contains(&node.name))
+            || self.listed(node).is_some_and(|listed| listed.phase == NodePhase::Done)
+    }
+
+    /// Whether something else than the calendar makes the plan take the node.
+    fn is_needed_by(&self, node: &Node) -> bool {
+        let spec = &self.plan.spec;
+        let has_cause = !spec.repeats() || !spec.nodes.when.is_empty() || spec.target_version().is_some();
+        self.would_take(node) && (has_cause || record::failed_drain(node, self.name()).is_some())
+    }
+
+    fn needed_since(&self, node: &Node) -> Option<Timestamp> {
+        if !self.is_needed_by(node) {
+            return None;
+        }
+        let Some(needs) = &self.plan.status.as_ref()?.needs else {
+            return self.plan.creation_timestamp().map(|at| at.0).filter(|_| !self.plan.spec.repeats());
+        };
+        Some(needs.node(&node.name).map(|need| &need.since).or(needs.unlisted_since.as_ref())?.0)
+    }
+
+    fn listed(&self, node: &Node) -> Option<&NodeStatus> {
+        self.plan.status.as_ref()?.nodes.iter().find(|listed| *listed.name == *node.name)
+    }
+
+    fn blocker(&self, node: &Node) -> Option<Blocker> {
+        let status = self.plan.status.as_ref()?;
+        self.blocker_of_plan(status).or_else(|| self.blocker_of_node(status, node))
+    }
+
+    fn blocker_of_plan(&self, status: &DrainPlanStatus) -> Option<Blocker> {
+        let name = self.name();
+        if let Some(failed) = status.stopped_by.first() {
+            return Some(Blocker::new(
+                "PlanStopped",
+                format!("plan {name} has stopped, because node {} has failed", failed.name),
+            ));
+        }
+        if self.plan.spec.suspend {
+            return Some(Blocker::new(
+                "Suspended",
+                format!("plan {name} is suspended: kubectl drainplan resume {name}"),
+            ));
+        }
+        let stalled = status.condition(condition::STALLED)?;
+        StallReason::parse(&stalled.reason).filter(|stall| *stall != StallReason::AllBlocked)?;
+        Some(Blocker::new(&stalled.reason, format!("plan {name}: {}", stalled.message)))
+    }
+
+    fn blocker_of_node(&self, status: &DrainPlanStatus, node: &Node) -> Option<Blocker> {
+        let listed = self.listed(node);
+        let worst = listed.into_iter().flat_map(NodeStatus::waiting).max_by_key(|pod| pod.outlook);
+        if let Some(pod) = worst.filter(|pod| pod.outlook != Outlook::WillClear) {
+            let cause = messages::cause_of(pod);
+            if !status.run_has_ended() || status.would_block.contains(&cause) {
+                return Some(Blocker::new(
+                    "Blocked",
+                    format!("{cause}: {}", pod.remedy.as_ref().unwrap_or(&pod.message)),
+                ));
+            }
+        }
+        if Claim::on(node).is_some() {
+            return None;
+        }
+        if let Some(need) = status.needs.as_ref().and_then(|needs| needs.node(&node.name))
+            && need.state > NeedState::Observed
+            && need.state != NeedState::KeptOut
+        {
+            return Some(Blocker::new(&format!("{:?}", need.state), messages::need_is_held(need)));
+        }
+        if let Some(cordoned) = CordonedNode::of(node).filter(|_| self.plan.spec.repeats()) {
+            return Some(Blocker::new(cordoned.reason, cordoned.message));
+        }
+        if let Some(at) = record::failed_drain(node, self.name()) {
+            let message = format!(
+                "the drain failed at {}: kubectl drainplan explain node {}",
+                messages::instant(at),
+                node.name
+            );
+            return Some(Blocker::new("DrainFailed", message));
+        }
+        if status.run_has_ended() || self.opens.is_some() {
+            return None;
+        }
+        if let Some(NodeStatus { reason: Some(reason), message: Some(message), .. }) = listed {
+            return Some(Blocker::new(reason, message.clone()));
+        }
+        let next = status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str())?;
+        Some(Blocker::new(&next.reason, next.message.clone()))
+    }
+}

@@ -1,0 +1,75 @@
+//! Which nodes are patched, and why not the others?
+
+use super::rehearsal::weekly;
+use super::*;
+use crate::planner::{Audit, NodeReport};
+
+const DAY: i64 = 24 * 3600;
+
+fn report(world: &World, node: &str) -> NodeReport {
+    let plans: Vec<DrainPlan> = world.plans.readable.iter().map(|plan| DrainPlan::clone(plan)).collect();
+    Audit::new(Some(&plans), world.now).report(world.cluster.node(node).unwrap())
+}
+
+fn needing(nodes: &[&str], changes: &Value) -> World {
+    let mut world = weekly(changes);
+    for node in nodes {
+        world.add_label(node, names::REBOOT_REQUIRED, "true");
+    }
+    world.run(None);
+    world
+}
+
+#[test]
+fn a_need_has_its_window_and_a_node_without_an_agent_is_unknown() {
+    let mut world = needing(&["a"], &json!({}));
+    world.set_node("c", |node| node.annotations.clear());
+    let nodes = ["a", "b", "c"].map(|node| report(&world, node));
+    assert_eq!(nodes.each_ref().map(|node| node.needed), [Some(true), Some(false), None]);
+    assert!(nodes[0].next_window > Some(world.now) && nodes[0].last_maintenance.is_none());
+    let limit = SignedDuration::from_secs(14 * DAY);
+    assert!(!nodes[0].is_overdue(limit, world.now));
+    assert_eq!(nodes.map(|node| node.is_overdue(limit, world.now + limit * 2)), [true, false, true]);
+}
+
+#[test]
+fn a_failure_keeps_the_age_of_the_need_and_the_last_success() {
+    let mut world = needing(&["a"], &json!({"windows": null}));
+    world.maintain("a");
+    let success = report(&world, "a").last_success;
+    assert!(success.is_some());
+    world.after(7 * DAY);
+    for node in ["a", "b"] {
+        world.add_label(node, names::REBOOT_REQUIRED, "true");
+    }
+    world.run(None);
+    let since = report(&world, "a").needed_since;
+    world.set_node("a", |node| node.ready = "Unknown".into());
+    world.after(DAY);
+    assert_eq!(report(&world, "b").blocker.unwrap().reason, "PlanStopped");
+
+    let plans = std::mem::take(&mut world.plans.readable);
+    let failed = report(&world, "a");
+    assert_eq!((failed.needed_since, failed.last_success), (since, success));
+    assert_eq!(failed.last_maintenance.unwrap().result, "Failed");
+    assert_eq!(failed.blocker.unwrap().reason, "NeedsRepair");
+    assert_eq!(report(&world, "b").blocker.unwrap().reason, "NoPlan");
+
+    world.plans.readable = plans;
+    world.set_node("a", |node| node.unschedulable = false);
+    world.after(10);
+    assert_eq!(report(&world, "a").needed_since, since);
+}
+
+#[test]
+fn a_new_plan_takes_the_age_of_a_need_from_the_agent() {
+    let mut world = weekly(&json!({}));
+    let since = world.now;
+    world.after(3600);
+    world.set_node("a", |node| {
+        node.annotations.insert(names::REBOOT_REQUIRED_SINCE.into(), since.to_string().into());
+    });
+    world.add_label("a", names::REBOOT_REQUIRED, "true");
+    world.run(None);
+    assert_eq!(world.status("p").needs.as_ref().unwrap().nodes[0].since.0, since);
+}
