@@ -11,6 +11,7 @@ use super::drain::flags::{Drain, node_limit};
 use super::go_flags::with_dashes;
 use super::help;
 use super::new_plan::flags::{Create, Retry, SpecFlags};
+use super::new_plan::reboot::Reboot;
 use super::nodes::Nodes;
 use crate::api::IntOrPercent;
 
@@ -87,6 +88,9 @@ pub enum Command {
     /// Drain nodes like `kubectl drain`, and show what each pod waits for.
     #[command(after_help = help::DRAIN)]
     Drain(Drain),
+    /// Drain and reboot nodes now, for example after a CVE.
+    #[command(after_help = help::REBOOT)]
+    Reboot(Box<Reboot>),
     /// Find the PodDisruptionBudgets that will block the next drain, and correct them with --fix.
     #[command(after_help = help::DOCTOR)]
     Doctor(Doctor),
@@ -321,12 +325,14 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
             .check()
             .map_err(|problem| clap::Error::raw(ErrorKind::ArgumentConflict, format!("{problem}\n")))?;
     }
-    if let Command::Create(create) = &cli.command {
-        let wrong = |problem: anyhow::Error| format!("{}\n", crate::api::visible_line(&problem.to_string()));
-        create
-            .spec
-            .to_spec(None)
-            .map_err(|problem| clap::Error::raw(ErrorKind::ValueValidation, wrong(problem)))?;
+    let wrong_spec = match &cli.command {
+        Command::Create(create) => create.spec.to_spec(None).err(),
+        Command::Reboot(reboot) => reboot.to_spec().err(),
+        _ => None,
+    };
+    if let Some(problem) = wrong_spec {
+        let problem = format!("{}\n", crate::api::visible_line(&problem.to_string()));
+        return Err(clap::Error::raw(ErrorKind::ValueValidation, problem));
     }
     let problem = match &cli.command {
         Command::Drain(_) => "drain needs a cluster: remove --from",
@@ -337,6 +343,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         Command::Crd => "crd reads no objects: remove --from",
         Command::List
         | Command::Create(_)
+        | Command::Reboot(_)
         | Command::Retry(_)
         | Command::Stop { .. }
         | Command::Resume { .. } => "plans are in a cluster: remove --from",
@@ -369,7 +376,8 @@ fn suggest(error: clap::Error) -> clap::Error {
         "why" | "blockers" => "explain node NODE",
         "pdb" | "pdbs" | "poddisruptionbudgets" => "budgets",
         "new" | "apply" | "add" => "create PLAN",
-        "rerun" | "again" | "restart" => "retry PLAN",
+        "rerun" | "again" => "retry PLAN",
+        "restart" | "patch" => "reboot NODE",
         "node" | "audit" | "report" | "patched" => "nodes",
         "evict" | "empty" => "drain NODE",
         "schedule" | "calendar" => "windows PLAN",

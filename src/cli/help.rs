@@ -1,7 +1,7 @@
 //! The ends of the `--help` texts: explanations, examples and exit statuses. clap does not wrap them.
 
 pub const PROGRAM: &str = "\
-The commands create, retry, list, stop and resume work on DrainPlans. A DrainPlan describes a drain that the
+The commands reboot, create, retry, list, stop and resume work on DrainPlans. A DrainPlan describes a drain that the
 drainplan controller performs. The other commands also work without the controller.
 
 Examples:
@@ -11,8 +11,14 @@ Examples:
   # Drain a node, and see what each pod waits for.
   kubectl drainplan drain worker-1 --ignore-daemonsets
 
-  # Find out why a drain or a node upgrade is stuck.
+  # Find out why a drain or a node upgrade is stuck, or why a plan has stopped.
   kubectl drainplan status
+
+  # Reboot the workers now. The command asks first.
+  kubectl drainplan reboot -l pool=workers
+
+  # See which nodes are patched, and why the others are not.
+  kubectl drainplan nodes
 
 Exit status:
   0  Nothing is blocked.
@@ -36,6 +42,23 @@ Examples:
   kubectl drainplan drain -l pool=old --ignore-daemonsets --concurrency 2
 
 The exit status is 3 if a node was not drained.";
+
+pub const REBOOT: &str = "\
+The command needs the controller and its reboot component. It shows the blockers, the impact and the expected end,
+and asks once. Then it creates a DrainPlan, and follows it. Ctrl-C leaves the plan running.
+The windows and exclusions of other plans do not apply. With -l, cordoned nodes are skipped.
+
+Examples:
+  # Reboot two nodes, one after the other.
+  kubectl drainplan reboot worker-1 worker-2 --delete-emptydir-data
+
+  # Reboot the workers that have installed a new kernel, two at a time.
+  kubectl drainplan reboot -l pool=workers --if-required --concurrency 2
+
+  # Only show what that would cost.
+  kubectl drainplan reboot -l pool=workers --dry-run
+
+The exit status is 3 if a node is blocked or has failed, and after Ctrl-C.";
 
 pub const DOCTOR: &str = "\
 The PodDisruptionBudget (PDB) with the worst problem is listed first. The command reads all namespaces unless

@@ -75,6 +75,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Forecast(arguments) => wait_for(forecast::run(global, arguments)),
         Command::Lab(arguments) => wait_for(lab::run(global, arguments)),
         Command::Create(arguments) => wait_for(new_plan::create::run(global, arguments)),
+        Command::Reboot(arguments) => wait_for(new_plan::reboot::run(global, arguments)),
         Command::Retry(arguments) => wait_for(new_plan::retry::run(global, arguments)),
         Command::Nodes(arguments) => wait_for(nodes::run(global, arguments)),
         Command::List => wait_for(plans::list(global)),

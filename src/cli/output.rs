@@ -1,6 +1,6 @@
 //! Prints the output of a command.
 
-use std::io::Write as _;
+use std::io::{IsTerminal as _, Write as _};
 use std::process::ExitCode;
 
 use anyhow::Context as _;
@@ -124,4 +124,13 @@ pub(super) fn start_log(verbosity: u32) {
     };
     let log = tracing_subscriber::fmt().log_internal_errors(false).with_env_filter(filter);
     log.with_writer(std::io::stderr).with_ansi(false).with_target(false).fmt_fields(VisibleFields).init();
+}
+
+/// Asks on the terminal whether to go on.
+pub(super) fn confirm(question: &str) -> anyhow::Result<bool> {
+    anyhow::ensure!(std::io::stdin().is_terminal(), "nobody can be asked: add --yes to make these changes");
+    write!(std::io::stderr(), "{} [y/N] ", visible_line(question))?;
+    let mut answer = String::new();
+    std::io::stdin().read_line(&mut answer).context("cannot read the answer")?;
+    Ok(matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"))
 }

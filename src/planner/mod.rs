@@ -52,7 +52,7 @@ pub use state::marks::Mark;
 pub use state::node_patch::has_drained_label as is_announced;
 pub use state::node_patch::{has_drained_label, has_pending_taint};
 pub use state::plan_state::PlanState;
-pub use state::selection::selects;
+pub use state::selection::{selects, shows};
 pub use windows::calendar::{Calendar, Open};
 
 use std::cell::RefCell;

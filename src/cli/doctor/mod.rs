@@ -10,7 +10,7 @@ pub(super) mod repairs;
 mod report;
 
 use std::collections::BTreeMap;
-use std::io::{IsTerminal as _, Write as _};
+use std::io::Write as _;
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -25,7 +25,7 @@ use tokio::time::Instant;
 use super::args::{Doctor, Global, Scope};
 use super::failure::{self, sentence};
 use super::live::Live;
-use super::output::{Outcome, warn};
+use super::output::{self, Outcome, warn};
 use crate::api::names::COMMAND_FIELD_MANAGER;
 use crate::api::{Finding, visible};
 use crate::budget::{self, Numbers};
@@ -160,11 +160,7 @@ fn confirm(
     if is_agreed {
         return Ok(true);
     }
-    ensure!(std::io::stdin().is_terminal(), "nobody can be asked: add --yes to make these changes");
-    say(&format!("change {}? [y/N] ", report::count(changes.len(), "budget")));
-    let mut answer = String::new();
-    std::io::stdin().read_line(&mut answer).context("cannot read the answer")?;
-    Ok(matches!(answer.trim().to_lowercase().as_str(), "y" | "yes"))
+    output::confirm(&format!("change {}?", report::count(changes.len(), "budget")))
 }
 
 /// Tells the user something before the report, which alone is on the standard output.

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use super::flags::Create;
 use crate::api::names::COMMAND_FIELD_MANAGER;
-use crate::api::{AfterDrain, DrainPlan, PodRule, Window};
+use crate::api::{AfterDrain, DrainPlan, PodRule, WaitFor, Window};
 use crate::cli::args::Global;
 use crate::cli::controller_lease;
 use crate::cli::drain::flags::DryRun;
@@ -79,7 +79,7 @@ pub fn selected(plan: &DrainPlan, all: &[&PartialObjectMeta<Node>]) -> anyhow::R
     Ok(all.iter().filter(|node| selector.matches(node.labels())).map(|node| node.name_any()).collect())
 }
 
-/// Warns of a selector or a name without a node. The plan waits for it.
+/// Warns of a selector or a name without a node. The plan waits for it, as it does for a reboot that nothing causes.
 async fn warn_of_typos(live: &Live, plan: &DrainPlan) {
     let Ok(all) = Api::<Node>::all(live.reader()).list_metadata(&ListParams::default()).await else { return };
     let names = selected(plan, &all.items.iter().collect::<Vec<_>>()).unwrap_or_default();
@@ -92,6 +92,17 @@ async fn warn_of_typos(live: &Live, plan: &DrainPlan) {
         warn(&format!(
             "there is no node {name}, so the plan does not start; kubectl get nodes lists the nodes"
         ));
+    }
+    let spec = &plan.spec;
+    let leaves_reboot_to_others = spec.wait_for() == WaitFor::Reboot
+        && !spec.always_reboots()
+        && !spec.reboots_if_required()
+        && spec.jobs.is_none();
+    if leaves_reboot_to_others {
+        warn(
+            "this plan only waits for reboots, and the reboot component skips machines that need none. To reboot nodes now, write \
+             kubectl drainplan reboot",
+        );
     }
 }
 
@@ -113,20 +124,7 @@ pub async fn send(
         warn(&warning);
     }
     if let Some(live) = live.filter(|_| dry_run != DryRun::Client) {
-        let params = PostParams {
-            dry_run: dry_run == DryRun::Server,
-            field_manager: Some(COMMAND_FIELD_MANAGER.into()),
-        };
-        match plans(live).create(&params, &serde_json::from_value(plan.clone())?).await {
-            Ok(_) => {}
-            Err(kube::Error::Api(status)) if status.code == 409 => {
-                anyhow::bail!("plan {name} exists already; {exists}")
-            }
-            Err(kube::Error::Api(status)) if status.code == 404 => {
-                return Err(missing(name, kube::Error::Api(status)));
-            }
-            Err(error) => return Err(error).with_context(|| format!("cannot create plan {name}")),
-        }
+        post(live, plan, dry_run, exists).await?;
         if dry_run == DryRun::None
             && let Some(problem) = controller_lease::problem(live.once()).await
         {
@@ -141,4 +139,19 @@ pub async fn send(
         DryRun::Client => format!("drainplan.drainplan.dev/{name} created (dry run)\n"),
         DryRun::Server => format!("drainplan.drainplan.dev/{name} created (server dry run)\n"),
     })
+}
+
+/// Sends a new plan to the API server, and returns it as stored.
+pub async fn post(live: &Live, plan: &Value, dry_run: DryRun, exists: &str) -> anyhow::Result<DrainPlan> {
+    let name = plan.pointer("/metadata/name").and_then(Value::as_str).unwrap_or_default();
+    let params =
+        PostParams { dry_run: dry_run == DryRun::Server, field_manager: Some(COMMAND_FIELD_MANAGER.into()) };
+    match plans(live).create(&params, &serde_json::from_value(plan.clone())?).await {
+        Ok(stored) => Ok(serde_json::from_value(json!(stored))?),
+        Err(kube::Error::Api(status)) if status.code == 409 => {
+            anyhow::bail!("plan {name} exists already; {exists}")
+        }
+        Err(kube::Error::Api(status)) if status.code == 404 => Err(missing(name, kube::Error::Api(status))),
+        Err(error) => Err(error).with_context(|| format!("cannot create plan {name}")),
+    }
 }

@@ -7,7 +7,7 @@ use clap::{Args, ValueEnum};
 use serde::Deserialize as _;
 use serde_json::{Value, json};
 
-use crate::api::{DrainPlanSpec, IntOrPercent, PlanDuration, RequirementOperator, syntax};
+use crate::api::{DrainPlanSpec, IntOrPercent, PlanDuration, RequirementOperator, names, syntax};
 use crate::cli::drain::flags::DryRun;
 use crate::cli::drain::pod_labels::PodLabels;
 
@@ -50,7 +50,7 @@ pub struct Retry {
 }
 
 /// The spec of a plan.
-#[derive(Debug, Args)]
+#[derive(Debug, Clone, Args)]
 #[command(next_help_heading = "The plan")]
 #[group(id = "spec")]
 #[allow(clippy::struct_excessive_bools, reason = "these are flags")]
@@ -80,6 +80,8 @@ pub struct SpecFlags {
     /// Wait for this maintenance on each drained node [default: Nothing].
     ///
     /// This flag does not cause a reboot or an upgrade. A Job, the reboot agent or your own tool has to do that.
+    ///
+    /// To reboot nodes now, use `kubectl drainplan reboot`.
     #[arg(long, value_enum, ignore_case = true, value_name = "WHAT")]
     wait_for: Option<WaitFor>,
     /// Wait until each kubelet is upgraded to this version, such as v1.35.2.
@@ -162,7 +164,7 @@ enum Order {
     Fastest,
 }
 
-fn plan_name(name: &str) -> Result<String, &'static str> {
+pub fn plan_name(name: &str) -> Result<String, &'static str> {
     const RULE: &str = "a name has lower-case letters, digits, dashes and dots, with a letter or digit at both ends, such as kernel-patch";
     syntax::is_subdomain(name).then(|| name.to_owned()).ok_or(RULE)
 }
@@ -206,6 +208,38 @@ impl SpecFlags {
     /// Whether the flags select nodes.
     pub fn has_nodes(&self) -> bool {
         self.selector.is_some() || !self.nodes.is_empty()
+    }
+
+    /// Returns the flags of a plan that reboots nodes once.
+    pub fn for_reboot(&self, nodes: &[String], if_required: bool) -> anyhow::Result<Self> {
+        let mut flags = self.clone();
+        for name in nodes.iter().flat_map(|names| names.split(',')) {
+            let name = name.strip_prefix("node/").unwrap_or(name).to_owned();
+            if !flags.nodes.contains(&name) {
+                flags.nodes.push(name);
+            }
+        }
+        flags.wait_for.get_or_insert(WaitFor::Reboot);
+        if if_required {
+            flags.when_label.push(names::REBOOT_REQUIRED.to_owned());
+        } else {
+            flags.set.insert(0, Assignment { path: "afterDrain.reboot".to_owned(), value: json!("Always") });
+        }
+        if flags.selector.is_some() {
+            flags.set.insert(0, Assignment { path: "nodes.whenCordoned".to_owned(), value: json!("Skip") });
+        }
+        let spec = DrainPlanSpec::deserialize(flags.to_spec(Some("Uncordon"))?)?;
+        ensure!(
+            !spec.preflight_only,
+            "to check a reboot without doing it, write --dry-run instead of --preflight"
+        );
+        ensure!(
+            spec.wait_for() == crate::api::WaitFor::Reboot
+                && spec.target_version().is_none()
+                && !spec.repeats(),
+            "reboot reboots nodes once; for any other plan, write kubectl drainplan create"
+        );
+        Ok(flags)
     }
 
     /// Returns the spec, with only the fields that the flags set or imply. `then` applies if they do not say what happens to an empty node.

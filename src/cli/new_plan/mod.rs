@@ -1,5 +1,7 @@
-//! `kubectl drainplan create` and `retry`: plans from [`flags`], or from a plan that has failed.
+//! `kubectl drainplan create`, `reboot` and `retry`: plans from [`flags`], or from a plan that has failed.
 
 pub(super) mod create;
 pub(super) mod flags;
+mod preview;
+pub(super) mod reboot;
 pub(super) mod retry;

@@ -40,6 +40,12 @@ impl<'a> Claimant<'a> {
         keepers::of(self.node).iter().all(|keeper| self.may_lift(keeper))
     }
 
+    /// Whether the plan leaves the node alone because of its cordon.
+    #[must_use]
+    pub fn skips(self) -> bool {
+        self.yields_to().is_some()
+    }
+
     /// Returns the keeper for whose sake the plan does not take an unclaimed node.
     pub(in crate::planner) fn yields_to(self) -> Option<Keeper<'a>> {
         if Claim::on(self.node).is_some() {

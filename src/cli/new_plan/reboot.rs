@@ -1,0 +1,145 @@
+//! `kubectl drainplan reboot`: shows what a reboot of nodes would do, asks once, and follows an ordinary plan.
+
+use anyhow::{Context as _, bail, ensure};
+use clap::Args;
+use jiff::Timestamp;
+use kube::{Api, ResourceExt as _};
+
+use super::create::{manifest, post};
+use super::flags::{SpecFlags, plan_name};
+use super::preview::Preview;
+use crate::api::DrainPlan;
+use crate::api::words::{count, list};
+use crate::cli::args::Global;
+use crate::cli::drain::flags::DryRun;
+use crate::cli::live::Live;
+use crate::cli::output::{Exit, Outcome, confirm, say, warn};
+use crate::cli::source::Source;
+use crate::cli::{controller_lease, forecast, table, watch};
+use crate::cluster::Cluster;
+use crate::forecast::{Assumptions, Question, new_plan};
+use crate::planner::{Claimant, has_reboot_agent, selects};
+
+const EXISTS: &str = "choose another --name";
+
+/// Arguments of `reboot`.
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("which").args(["names", "selector", "nodes"]).required(true))]
+#[command(mut_args(hide_other_work))]
+pub struct Reboot {
+    /// Names of the nodes, in the order of their reboots.
+    #[arg(value_name = "NODE")]
+    names: Vec<String>,
+    /// Reboot only the nodes whose machine asks for a reboot, for example after a kernel update.
+    #[arg(long)]
+    if_required: bool,
+    /// Show what would happen, and change nothing. Add -o yaml to get the plan.
+    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
+    dry_run: DryRun,
+    /// Do not ask for confirmation.
+    #[arg(short, long)]
+    yes: bool,
+    /// Name of the new DrainPlan [default: reboot-DATE-TIME].
+    #[arg(long, value_name = "NAME", value_parser = plan_name)]
+    name: Option<String>,
+    #[command(flatten)]
+    spec: SpecFlags,
+}
+
+/// Hides the flags of `create` that describe something else than one reboot.
+fn hide_other_work(flag: clap::Arg) -> clap::Arg {
+    let hidden = ["nodes", "wait_for", "kubelet_version", "repeat", "when_needed", "preflight"];
+    if hidden.contains(&flag.get_id().as_str()) { flag.hide(true) } else { flag }
+}
+
+impl Reboot {
+    /// Returns the spec of the plan.
+    pub fn to_spec(&self) -> anyhow::Result<serde_json::Value> {
+        self.spec.for_reboot(&self.names, self.if_required)?.to_spec(None)
+    }
+}
+
+pub async fn run(global: &Global, arguments: &Reboot) -> anyhow::Result<Outcome> {
+    let now = Timestamp::now();
+    let name = arguments.name.clone().unwrap_or_else(|| now.strftime("reboot-%Y%m%d-%H%M%S").to_string());
+    let manifest = manifest(&name, &arguments.to_spec()?)?;
+    let source = Source::open(global).await?;
+    let Source::Live(live) = &source else { bail!("reboot needs a cluster: remove --from") };
+    say(global.output, &live.context_line());
+    ensure_controller(live).await?;
+    if arguments.dry_run != DryRun::Client {
+        post(live, &manifest, DryRun::Server, EXISTS).await?;
+    }
+
+    let (cluster, mut plans) = forecast::load(&source).await?;
+    let plan = new_plan(serde_json::from_value(manifest.clone())?, now);
+    ensure_nodes(&cluster, &plan, now)?;
+    plans.retain(|other| other.name_any() != name);
+    plans.push(plan.clone());
+    let settings = source.settings().await.unwrap_or_default();
+    let question =
+        Question { cluster, plans, plan: name, now, settings, assumptions: Assumptions::default() };
+    let preview = Preview::of(&question, &plan);
+    say(global.output, &preview.text(table::width()));
+
+    if arguments.dry_run != DryRun::None || !preview.can_begin() {
+        let exit = if preview.is_blocked() { Exit::Blocked } else { Exit::Success };
+        return Outcome::of(global.output, &manifest, exit, || "Nothing was changed.\n".to_owned());
+    }
+    if !arguments.yes && !confirm(&format!("Drain and reboot {}?", count(preview.node_count(), "node")))? {
+        say(global.output, "Nothing was changed.\n");
+        return Ok(Outcome::success(String::new()));
+    }
+    let created = post(live, &manifest, DryRun::None, EXISTS).await?;
+    follow(global, live, &created).await
+}
+
+async fn ensure_controller(live: &Live) -> anyhow::Result<()> {
+    let Some(leases) = controller_lease::read(live.once()).await else {
+        warn(
+            "you may not list Leases, so it is not known whether the controller runs, and how many nodes it allows at once",
+        );
+        return Ok(());
+    };
+    match controller_lease::problem_of(&leases) {
+        Some(problem) => bail!("a reboot needs the controller. {problem}"),
+        None => Ok(()),
+    }
+}
+
+/// Fails unless the nodes exist, and something would reboot them.
+fn ensure_nodes(cluster: &Cluster, plan: &DrainPlan, now: Timestamp) -> anyhow::Result<()> {
+    let missing: Vec<&String> =
+        plan.spec.nodes.names.iter().filter(|name| cluster.node(name).is_none()).collect();
+    ensure!(missing.is_empty(), "there is no node {}; kubectl get nodes lists the nodes", list(&missing));
+    let mut selected: Vec<_> = cluster.nodes().filter(|node| selects(&plan.spec.nodes, node)).collect();
+    ensure!(!selected.is_empty(), "no node has these labels; kubectl get nodes --show-labels lists them");
+    selected.retain(|node| node.is_ready() && !Claimant { plan, node }.skips());
+    let lacking: Vec<_> =
+        selected.iter().filter(|node| !has_reboot_agent(cluster, node, now)).map(|node| &node.name).collect();
+    ensure!(
+        lacking.is_empty(),
+        "the reboot component does not work on {}, so nothing would reboot the machine. Install it (Helm: components.reboot=true), \
+         or check its pods: kubectl -n drainplan-reboot get pods -o wide",
+        list(&lacking)
+    );
+    Ok(())
+}
+
+/// Shows the plan until it has ended, or until Ctrl-C.
+async fn follow(global: &Global, live: &Live, plan: &DrainPlan) -> anyhow::Result<Outcome> {
+    let name = plan.name_any();
+    say(global.output, &format!("Plan {name} is created. Ctrl-C ends only this view.\n"));
+    tokio::select! {
+        biased;
+        signal = tokio::signal::ctrl_c() => signal.context("cannot listen for signals")?,
+        outcome = Box::pin(watch::follow(global, Api::all(live.once()), plan, None)) => return outcome,
+    }
+    let flags = global.connection.cluster_flags();
+    let text = format!(
+        "\nThe plan goes on.\n  To follow it: kubectl drainplan status {name} --watch{flags}\n  \
+         To stop it:   kubectl drainplan stop {name}{flags}\n"
+    );
+    say(global.output, &text);
+    Ok(Outcome::blocked())
+}
