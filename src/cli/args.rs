@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
 
+use super::clean_nodes::CleanNodes;
 use super::connection_flags::Connection;
 use super::drain::flags::{Drain, node_limit};
 use super::go_flags::with_dashes;
@@ -138,6 +139,9 @@ pub enum Command {
     /// Show when the maintenance windows of a DrainPlan open and close.
     #[command(after_help = help::WINDOWS)]
     Windows(Windows),
+    /// Remove all labels, annotations, taints and conditions of drainplan from the nodes.
+    #[command(after_help = help::CLEAN_NODES)]
+    CleanNodes(CleanNodes),
     /// Print the CustomResourceDefinition of DrainPlan.
     #[command(after_help = help::CRD)]
     Crd,
@@ -340,6 +344,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
             "status reads the plan from a cluster: remove --from"
         }
         Command::Windows(_) => "windows reads only the file of the plan: use -f FILE instead of --from",
+        Command::CleanNodes(_) => "clean-nodes needs a cluster: remove --from",
         Command::Crd => "crd reads no objects: remove --from",
         Command::List
         | Command::Create(_)

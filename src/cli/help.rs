@@ -220,6 +220,14 @@ Examples:
   # List the first three windows of the year 2027.
   kubectl drainplan windows -f plan.yaml --at 2027-01-01T00:00:00Z --next 3";
 
+pub const CLEAN_NODES: &str = "\
+Run this command after you have deleted all plans and uninstalled drainplan. It refuses to run earlier.
+It uncordons no node, because a cordoned machine may be broken or about to reboot.
+
+Examples:
+  # Remove what drainplan has left on the nodes. The command asks first.
+  kubectl drainplan clean-nodes";
+
 pub const CRD: &str = "\
 The output is always YAML. The global options do not apply.
 

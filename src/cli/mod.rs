@@ -2,6 +2,7 @@
 
 mod args;
 mod budgets;
+mod clean_nodes;
 mod completion;
 mod connection_flags;
 mod controller_lease;
@@ -78,6 +79,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Reboot(arguments) => wait_for(new_plan::reboot::run(global, arguments)),
         Command::Retry(arguments) => wait_for(new_plan::retry::run(global, arguments)),
         Command::Nodes(arguments) => wait_for(nodes::run(global, arguments)),
+        Command::CleanNodes(arguments) => wait_for(clean_nodes::run(global, arguments)),
         Command::List => wait_for(plans::list(global)),
         Command::Stop { plan } => wait_for(plans::suspend(global, plan, true)),
         Command::Resume { plan } => wait_for(plans::suspend(global, plan, false)),
