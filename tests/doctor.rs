@@ -89,16 +89,20 @@ fn knows_all_kinds_that_make_pods() {
     let rollout = |spec| workload("argoproj.io/v1alpha1", "Rollout", spec) + &two;
     for (text, code, said) in [
         (rollout("replicas: 2"), 3, "Rollout web (2 replicas)"),
-        (rollout("replicas: 3"), 0, "none of 1 budget blocks"),
+        (rollout("replicas: 3"), 0, "1 budget checked, and none"),
         (rollout(""), 3, "Rollout web (1 replica)"),
         (workload("example.com/v1", "Fleet", "") + &two, 0, "1 budget not checked"),
         (app(3) + by_reference, 3, "(2 replicas)"),
         (budget("minAvailable: {{ .Values.least }}"), 1, "line 6 has a template"),
         (deployment(3) + &one + &job("name: web", TEMPLATE), 3, "SyncFailed"),
         (deployment(3) + &one + &cron, 3, "SyncFailed"),
-        (app(3) + &job("generateName: migrate-", "template: {}"), 0, "none of 1 budget blocks"),
-        (workload("apps/v1", "DaemonSet", "") + &budget("maxUnavailable: 0"), 0, "none of 1 budget blocks"),
-        (keda("minReplicaCount: 3"), 0, "none of 1 budget blocks"),
+        (app(3) + &job("generateName: migrate-", "template: {}"), 0, "1 budget checked, and none"),
+        (
+            workload("apps/v1", "DaemonSet", "") + &budget("maxUnavailable: 0"),
+            0,
+            "1 budget checked, and none",
+        ),
+        (keda("minReplicaCount: 3"), 0, "1 budget checked, and none"),
         (keda(""), 3, "Deployment web (1 replica)"),
         (typed + &two, 3, "Deployment web (2 replicas)"),
         (
@@ -188,11 +192,11 @@ fn checks_environments_one_by_one() {
 #[test]
 fn needs_kubectl_only_for_a_kustomization_that_changes_something() {
     let with = |more: &str| Folder::new("kustomize", &[("app.yaml", &app(3)), ("kustomization.yaml", more)]);
-    with("resources: [app.yaml]\nimages: []\n").says(0, &["none of 1 budget"]);
+    with("resources: [app.yaml]\nimages: []\n").says(0, &["1 budget checked, and none"]);
     with("resources: [app.yaml]\nreplicas: [{name: web, count: 2}]\n")
         .says(1, &["cannot run kubectl", "kubectl kustomize . |"]);
-    with("resources: [example.invalid/base]\n")
-        .says(1, &["includes \"example.invalid/base\"", "fetches nothing"]);
+    with("resources: [example.invalid/base]\n").says(1, &["Not checked: 1 folder", "kubectl kustomize . |"]);
+    with("resources: [../lost]\n").says(1, &["includes \"../lost\"", "fetches nothing"]);
     with("resources: [.]\nnamespace: shop\n").says(1, &["includes itself"]);
 }
 
@@ -290,4 +294,17 @@ fn does_not_pass_what_flux_would_patch() {
     let folder = Folder::new("flux", &[("app.yaml", &app(3)), ("flux.yaml", flux)]);
     folder.says(0, &["Not checked: the paths, patches and charts of 1 object of Flux"]);
     assert_eq!(folder.doctor(&["--strict"]).0, 3);
+}
+
+#[test]
+fn charts_and_remote_bases_are_not_checked_and_no_errors() {
+    let files = [
+        ("app.yaml", &*app(3)),
+        ("chart/Chart.yaml", "name: shop\n"),
+        ("chart/templates/pdb.yaml", "{{ .Values.budget }}\n"),
+        ("remote/kustomization.yaml", "resources: ['https://example.invalid/base']\n"),
+        ("with-chart/kustomization.yaml", "helmCharts: [{name: shop}]\n"),
+    ];
+    Folder::new("unrendered", &files)
+        .says(0, &["Not checked: 3 folders", "helm template ./chart |", "1 budget checked"]);
 }

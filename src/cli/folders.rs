@@ -52,6 +52,12 @@ impl Walk<'_> {
         if self.around.iter().any(|around| around.starts_with(&real)) {
             return Ok(());
         }
+        if folder.join("Chart.yaml").exists() {
+            self.notes
+                .unrendered
+                .push(format!("helm template {}", shell_word(&folder.display().to_string())));
+            return Ok(());
+        }
         let listed = match self.listed(folder) {
             Ok(listed) => listed,
             Err(problem) => {
@@ -87,12 +93,6 @@ impl Walk<'_> {
     /// Returns the files of a folder that are read as they are, if it has a kustomization.
     fn listed(&mut self, folder: &Path) -> Result<Option<Vec<PathBuf>>, String> {
         let name = folder.display().to_string();
-        if folder.join("Chart.yaml").exists() {
-            return Err(format!(
-                "{name} is a Helm chart: helm template {} | kubectl drainplan doctor --from -",
-                shell_word(&name)
-            ));
-        }
         let Some(kustomization) = Kustomization::of(folder) else { return Ok(None) };
         if let Some(resources) = kustomization.plain_resources() {
             return Ok(Some(resources));

@@ -123,9 +123,37 @@ impl Kustomization {
     }
 }
 
+fn folder_of(file: &Path) -> &Path {
+    file.parent().filter(|parent| parent.is_dir()).unwrap_or(Path::new("."))
+}
+
+/// Returns the command that renders a kustomization, if that needs the network or Helm.
+pub(super) fn command_if_remote(file: &Path) -> Option<String> {
+    if !is_kustomization(file) {
+        return None;
+    }
+    let all = Kustomization::of(folder_of(file))?.with_bases();
+    let name = folder_of(file).display().to_string();
+    if all.iter().any(|base| base.field("helmCharts").is_some()) {
+        Some(format!("kubectl kustomize --enable-helm {}", shell_word(&name)))
+    } else if all
+        .iter()
+        .any(|base| base.resources().any(|path| is_address(path) && !base.folder.join(path).exists()))
+    {
+        Some(format!("kubectl kustomize {}", shell_word(&name)))
+    } else {
+        None
+    }
+}
+
+/// Whether a resource begins with a scheme or a host. Any other missing resource is a mistake.
+fn is_address(resource: &str) -> bool {
+    resource.split_once('/').is_some_and(|(first, _)| !first.starts_with('.') && first.contains([':', '.']))
+}
+
 /// Returns the objects of a kustomization as YAML.
 pub(super) fn render(file: &Path) -> anyhow::Result<String> {
-    let folder = file.parent().filter(|parent| parent.is_dir()).unwrap_or(Path::new("."));
+    let folder = folder_of(file);
     run_kubectl(folder).map_err(|why| {
         let name = folder.display().to_string();
         anyhow::anyhow!("cannot render {name}: {why:#}; correct that, or render it yourself: kubectl kustomize {} | kubectl drainplan doctor --from -", shell_word(&name))

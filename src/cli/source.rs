@@ -10,6 +10,7 @@ use super::args::{Global, Scope};
 use super::folders;
 use super::live::Live;
 use super::output::warn;
+use super::view::screen::Spinner;
 use super::{controller_lease, kustomize};
 use crate::api::DrainPlan;
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes};
@@ -61,7 +62,15 @@ pub(super) fn read(path: &Path) -> anyhow::Result<(String, String)> {
 /// Returns the objects of files and folders, and notes what cannot be read. Fails if a file that is named cannot be read.
 pub(super) fn manifests(paths: &[PathBuf], notes: &mut Notes) -> anyhow::Result<Vec<Manifest>> {
     let mut manifests = Vec::new();
-    for file in folders::files(paths, notes)? {
+    let spinner = Spinner::start("looking for manifests");
+    let files = folders::files(paths, notes)?;
+    let all = files.len();
+    for (number, file) in (1..).zip(files) {
+        spinner.say(&format!("reading file {number} of {all}"));
+        if let Some(command) = kustomize::command_if_remote(&file) {
+            notes.unrendered.push(command);
+            continue;
+        }
         match read(&file) {
             Ok((name, text)) => manifests.extend(cluster::manifests(&name, &text, Accept::Valid, notes)),
             Err(error) if paths.contains(&file) => return Err(error),
@@ -114,6 +123,10 @@ impl Source {
         let (mut files, mut of_folders) = (Files::default(), Notes::default());
         let paths = folders::files(&global.from, &mut of_folders)?;
         anyhow::ensure!(of_folders.skipped.is_empty(), "{}", skipped(&of_folders).join("; "));
+        if let Some(command) = of_folders.unrendered.first() {
+            anyhow::bail!("the files have a Helm chart: pipe the output of {command} into --from -");
+        }
+        let _spinner = Spinner::start("reading the files");
         for path in paths {
             let (name, text) = read(&path)?;
             files.add_text(&name, &text)?;

@@ -9,7 +9,6 @@ use super::faster::Cost;
 use super::gaps::{self, NotChecked};
 use super::question::Question;
 use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning, WarningReason};
-use crate::explain::NOT_FORESEEN;
 use crate::planner::{Calendar, impact_of, selects};
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
@@ -143,12 +142,13 @@ impl Assumed {
         );
         let maintenance = self
             .maintenance_seconds
-            .map(|seconds| format!(" The maintenance of a node is taken to last {}.", span(seconds)));
+            .map(|seconds| format!(" It counts {} for the maintenance of a node.", span(seconds)));
         let others = (!self.other_plans.is_empty()).then(|| {
             format!(" Other plans go on meanwhile, and may be in the way: {}.", self.other_plans.join(", "))
         });
         format!(
-            "A forecast cannot know {NOT_FORESEEN}. Pods are taken to start as fast as before, and to stop {termination}.{}{}",
+            "The forecast assumes that no webhook refuses a request, that new pods start as fast as the old ones, and that pods stop \
+             {termination}.{}{}",
             maintenance.unwrap_or_default(),
             others.unwrap_or_default()
         )

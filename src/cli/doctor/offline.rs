@@ -17,6 +17,7 @@ use crate::api::{Finding, Reason, shell_word};
 use crate::budget;
 use crate::cli::args::{Doctor, Global};
 use crate::cli::output::{Outcome, warn};
+use crate::cli::view::screen::Spinner;
 use crate::cli::{source, table};
 use crate::cluster::{BudgetKey, Cluster, Manifest, Notes, OwnerRef, Pdb};
 use crate::explain::BudgetProblem;
@@ -27,11 +28,23 @@ pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     let mut manifests = source::manifests(&global.from, &mut notes)?;
     let namespace = global.namespace.as_deref();
     manifests::set_namespace(&mut manifests, namespace.unwrap_or("default"));
+    let spinner = Spinner::start("checking the budgets");
     let report = check(&manifests, namespace, Timestamp::now(), &mut notes);
+    drop(spinner);
     for problem in source::skipped(&notes) {
         warn(&problem);
     }
     let mut report = report?;
+    if let Some(command) = notes.unrendered.first() {
+        let note = format!(
+            "Not checked: {} with a Helm chart or a remote base. Render each one, as in: {command} | kubectl drainplan doctor --from -",
+            super::report::count(notes.unrendered.len(), "folder")
+        );
+        ensure!(!manifests.is_empty(), "{note}");
+        report.notes.push(note);
+        report.unrendered = notes.unrendered;
+        report.is_incomplete = true;
+    }
     ensure!(!manifests.is_empty(), "there is no Kubernetes object to check in these files");
     report.unreadable = notes.skipped.len() + notes.more_skipped;
     if let Some(namespace) = namespace.filter(|_| report.budgets == 0) {

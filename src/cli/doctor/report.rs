@@ -14,7 +14,6 @@ use crate::cli::args::Format;
 use crate::cli::output::{Exit, Outcome};
 use crate::cli::table::{self, Table};
 use crate::cluster::BudgetKey;
-use crate::explain::NOT_FORESEEN;
 
 /// How many unchecked budgets the table names.
 const MAX_UNCHECKED: usize = 10;
@@ -38,6 +37,9 @@ pub struct DoctorReport {
     /// How the files were read.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
+    /// The command that renders each chart, and each kustomization with a remote base. These are not checked.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub unrendered: Vec<String>,
     /// How many budgets there are, and how many files and objects cannot be read.
     #[serde(skip)]
     pub budgets: usize,
@@ -196,7 +198,7 @@ impl DoctorReport {
         let passes =
             !self.has_findings() && self.blocked_now.is_empty() && self.budgets > self.not_checked.len();
         let unknown = passes.then(|| {
-            format!("Budgets do not show {NOT_FORESEEN}. `kubectl drainplan forecast` checks that replacements find room.")
+            "Only budgets were checked. `kubectl drainplan forecast` simulates a whole drain.".to_owned()
         });
         let texts = self.notes.iter().chain(&others).chain(&unknown);
         texts.map(|text| table::paragraph(&visible_line(text), width)).collect()
@@ -221,9 +223,10 @@ impl DoctorReport {
         let all = count(self.budgets, "budget");
         let result = match (blocking, self.budgets.saturating_sub(unchecked)) {
             (1.., _) => format!("{blocking} of {all} will block a drain"),
-            (0, _) if unchecked + self.unreadable == 0 => format!("none of {all} blocks a drain"),
-            (0, 0) => "no budget was checked".to_owned(),
-            (0, checked) => format!("none of {} blocks a drain", count(checked, "checked budget")),
+            (0, 0) if unchecked + self.unreadable + self.unrendered.len() > 0 => {
+                "no budget was checked".to_owned()
+            }
+            (0, checked) => format!("{} checked, and none blocks a drain", count(checked, "budget")),
         };
         let more = [
             (fixable > 0).then(|| {

@@ -64,6 +64,8 @@ pub struct Notes {
     pub more_skipped: usize,
     /// Whether the caller refuses a file with such objects, instead of skipping them.
     pub refuses: bool,
+    /// Folders that only their own tool can render, each as the command for that, such as `helm template shop`.
+    pub unrendered: Vec<String>,
     /// The DrainPlans, as JSON.
     pub plans: Vec<String>,
 }
