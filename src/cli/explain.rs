@@ -29,8 +29,9 @@ pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<
         verified = verify::all(live, &pods, &mut memory).await?;
     }
     // Plans only refine the answer.
-    let plans = source.plans().await.ok().flatten().unwrap_or_default();
-    let plans: Vec<DrainPlan> = plans.into_iter().filter_map(|plan| plan.0.ok()).collect();
+    let plans = source.plans().await.ok().flatten();
+    let knows_plans = plans.as_ref().is_some_and(|plans| plans.is_empty() || cluster.node_count() > 0);
+    let plans: Vec<DrainPlan> = plans.into_iter().flatten().filter_map(|plan| plan.0.ok()).collect();
     let settings =
         if plans.is_empty() { Settings::default() } else { source.settings().await.unwrap_or_default() };
     let policies: BTreeMap<_, _> = cluster
@@ -46,7 +47,7 @@ pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<
         &settings,
         |explainer, pod| match pod.node.as_ref().and_then(|node| policies.get(node)) {
             Some(policy) => explainer.judge(pod, policy),
-            None => without_plan(explainer, pod),
+            None => without_plan(explainer, pod, knows_plans),
         },
     );
     let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
@@ -67,7 +68,7 @@ fn plan_of<'p>(plans: &'p [DrainPlan], node: &Node) -> Option<&'p DrainPlan> {
 }
 
 /// Judges a pod for a drain with unknown flags. A budget blocks each of them, so it says more than an emptyDir.
-fn without_plan(explainer: &Explainer<'_>, pod: &Pod) -> Judgement {
+fn without_plan(explainer: &Explainer<'_>, pod: &Pod, knows_plans: bool) -> Judgement {
     let judgement = explainer.judge(pod, &PodPolicy::default());
     if !judgement
         .wait
@@ -92,6 +93,11 @@ fn without_plan(explainer: &Explainer<'_>, pod: &Pod) -> Judgement {
     if let Some(wait) = &mut judgement.wait {
         let field = if wait.reason == Reason::LocalData { "emptyDir" } else { "unmanaged" };
         wait.remedy = format!("{} (in a DrainPlan: spec.pods.{field}: Evict)", wait.remedy);
+        if !knows_plans {
+            wait.outlook = Outlook::MayClear;
+            wait.message +=
+                " The DrainPlans for its node could not be read, and one of them may evict this pod.";
+        }
     }
     judgement
 }

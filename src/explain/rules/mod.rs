@@ -151,9 +151,18 @@ fn unless_deleted_anyway(case: &Case<'_, '_>, found: Explanation) -> Explanation
     if found.outlook != Outlook::NeverClears {
         return found;
     }
-    let finishes = case.pod.restart_policy != RestartPolicy::Always;
-    let why = if finishes { Some("It may finish by itself.".to_owned()) } else { may_be_deleted(case) };
-    match why {
+    if case.pod.restart_policy != RestartPolicy::Always {
+        let text = format!(
+            "wait until the pod has finished, with a longer timeout if needed; otherwise {}",
+            found.remedy.text
+        );
+        return Explanation {
+            outlook: Outlook::MayClear,
+            message: format!("{} It may finish by itself.", found.message),
+            remedy: Remedy { text, ..found.remedy },
+        };
+    }
+    match may_be_deleted(case) {
         Some(why) => {
             Explanation { outlook: Outlook::MayClear, message: format!("{} {why}", found.message), ..found }
         }
