@@ -197,6 +197,19 @@ fn names_what_it_does_not_know() {
         (json!({"hostNetwork": true, "hostUsers": false}), Some(Unmodelled::NodeFeature)),
         (restarts("RestartAllContainers"), Some(Unmodelled::NodeFeature)),
         (restarts("Restart"), None),
+        (json!({"podNetwork": "Isolated"}), Some(Unmodelled::NodeFeature)),
+        (json!({"resources": {"limits": {"pids": "500"}}}), Some(Unmodelled::NodeFeature)),
+        (json!({"securityContext": {"seccompProfile": {"type": "OCI"}}}), Some(Unmodelled::NodeFeature)),
+        (json!({"securityContext": {"seccompProfile": {"type": "RuntimeDefault"}}}), None),
+        (container(json!({"hostCgroupNamespace": true})), Some(Unmodelled::NodeFeature)),
+        (
+            container(json!({"securityContext": {"cgroupOptions": {"mountMode": "ReadWrite"}}})),
+            Some(Unmodelled::NodeFeature),
+        ),
+        (
+            json!({"volumes": [{"name": "a", "projected": {"sources": [{"podCertificate": {"keyType": "MLDSA65"}}]}}]}),
+            Some(Unmodelled::NodeFeature),
+        ),
         (
             container(json!({"volumeMounts": [{"bindMountOptions": ["noexec"]}]})),
             Some(Unmodelled::NodeFeature),
@@ -236,5 +249,18 @@ fn a_label_or_an_annotation_makes_a_gang() {
             crate::cluster::placement_of(&pod.to_string()).unwrap().unmodelled,
             Some(Unmodelled::Group)
         );
+    }
+}
+
+#[test]
+fn a_pod_holds_its_old_requests_until_it_has_shrunk() {
+    use crate::cluster::{ObjectEvent, ObjectKind, WireObject};
+    let mut cluster = Cluster::new();
+    for (held, expected) in [("3", 3000), ("1", 1000)] {
+        let pod = json!({"metadata": {"namespace": "shop", "name": "web", "uid": "1", "generation": 2},
+            "spec": {"nodeName": "a", "containers": [{"resources": {"requests": {"cpu": "1"}}}]},
+            "status": {"containerStatuses": [{"state": {"running": {}}, "resources": {"requests": {"cpu": held}}}]}});
+        cluster.observe(ObjectEvent::Listed(WireObject::decode(ObjectKind::Pod, &pod.to_string())));
+        assert_eq!(named(&cluster, "web").placement.as_ref().unwrap().requests.amount("cpu"), expected);
     }
 }

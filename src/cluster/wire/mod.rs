@@ -16,6 +16,7 @@ pub mod go_duration;
 mod lifecycle;
 mod meta;
 mod node;
+mod node_features;
 mod object;
 mod pdb;
 mod placement;

@@ -16,6 +16,7 @@ use crate::cluster::{
 use super::go_duration;
 use super::lifecycle::{Probe, short_seconds};
 use super::meta::{Condition, GANGS, MIRROR, Meta, SAFE_TO_EVICT, SAFE_VOLUMES, condition, or_default, time};
+use super::node_features::{Projected, SecurityContext};
 use super::placement::{Affinity, Wanted, WireSpread, WireToleration};
 use super::resources::{Amounts, ContainerSpec, Required, host_ports, requests};
 
@@ -75,6 +76,10 @@ struct Spec {
     #[serde(deserialize_with = "or_default")]
     host_network: bool,
     host_users: Option<bool>,
+    #[serde(deserialize_with = "or_default")]
+    pod_network: SmolStr,
+    #[serde(deserialize_with = "or_default")]
+    security_context: SecurityContext,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -84,6 +89,8 @@ struct Volume {
     empty_dir: Option<IgnoredAny>,
     persistent_volume_claim: Option<ClaimSource>,
     ephemeral: Option<IgnoredAny>,
+    #[serde(deserialize_with = "or_default")]
+    projected: Projected,
     aws_elastic_block_store: Option<IgnoredAny>,
     azure_disk: Option<IgnoredAny>,
     cinder: Option<IgnoredAny>,
@@ -116,6 +123,10 @@ impl Spec {
             .iter()
             .any(|key| metadata.labels.contains_key(*key) || metadata.annotations.kept.contains_key(*key));
         let needs_feature = (self.host_network && self.host_users == Some(false))
+            || self.pod_network == "Isolated"
+            || self.resources.limits.pids.is_some()
+            || self.security_context.needs_node_feature()
+            || self.volumes.iter().any(|volume| volume.projected.needs_node_feature())
             || self.all_containers().any(ContainerSpec::needs_node_feature);
         let features = [
             (!self.scheduling_gates.is_empty(), Unmodelled::Gates),
@@ -167,6 +178,8 @@ struct Container {
     restart_count: i32,
     #[serde(deserialize_with = "or_default")]
     state: State,
+    #[serde(deserialize_with = "or_default")]
+    resources: Required,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -247,11 +260,16 @@ impl WirePod {
         };
         let pre_stop = spec.all_containers().map(|container| container.lifecycle.pre_stop()).max();
         let generation = metadata.generation;
-        let is_unchanged = |known: &&Pod| known.node.is_some() && known.generation == generation;
+        // After a change of the spec, the status says how far a resize has come.
+        let is_unchanged =
+            |known: &&Pod| known.node.is_some() && known.generation == generation && generation <= 1;
         let placement = if let Some(known) = known.filter(|_| uid.is_some()).filter(is_unchanged) {
             known.placement.clone()
         } else {
-            let requests = requests(&spec.containers, &spec.init_containers, &spec.resources, &spec.overhead);
+            let mut requests =
+                requests(&spec.containers, &spec.init_containers, &spec.resources, &spec.overhead);
+            let running = status.all_containers().filter(|container| container.state.running.is_some());
+            requests.hold(running.map(|container| &container.resources).filter(|_| generation > 1));
             let wanted = Wanted {
                 ports: host_ports(&spec.containers, &spec.init_containers, interner),
                 priority: spec.priority,

@@ -12,6 +12,7 @@ use crate::cluster::{HostPort, Resources, quantity};
 
 use super::lifecycle::{Lifecycle, Probe};
 use super::meta::or_default;
+use super::node_features::{Limits, SecurityContext};
 
 /// Amounts by the name of the resource.
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -55,6 +56,8 @@ impl<'de> Deserialize<'de> for Quantity {
 pub(super) struct Required {
     #[serde(deserialize_with = "or_default")]
     requests: Amounts,
+    #[serde(deserialize_with = "or_default")]
+    pub(super) limits: Limits,
 }
 
 /// A container in the spec of a pod.
@@ -75,6 +78,9 @@ pub(super) struct ContainerSpec {
     restart_policy_rules: Vec<RestartRule>,
     #[serde(deserialize_with = "or_default")]
     volume_mounts: Vec<Mount>,
+    #[serde(deserialize_with = "or_default")]
+    security_context: SecurityContext,
+    host_cgroup_namespace: Option<bool>,
 }
 
 #[derive(Debug, Clone, Default, Deserialize)]
@@ -96,6 +102,8 @@ impl ContainerSpec {
     pub(super) fn needs_node_feature(&self) -> bool {
         self.restart_policy_rules.iter().any(|rule| rule.action == "RestartAllContainers")
             || self.volume_mounts.iter().any(|mount| !mount.bind_mount_options.is_empty())
+            || self.security_context.needs_node_feature()
+            || self.host_cgroup_namespace.is_some()
     }
 }
 
@@ -129,6 +137,15 @@ pub(super) fn host_ports(
 impl Amounts {
     pub(super) fn read(self, interner: &mut Interner) -> Resources {
         Resources::new(self.0.into_iter().map(|(name, amount)| (interner.text(&name), amount.0)))
+    }
+
+    /// Raises the requests of a pod to what its running containers still hold while they are resized.
+    pub(super) fn hold<'a>(&mut self, running: impl Iterator<Item = &'a Required>) {
+        let mut held = Self::default();
+        for container in running {
+            held.add(&container.requests);
+        }
+        self.at_least(&held);
     }
 
     fn add(&mut self, other: &Self) {

@@ -57,6 +57,7 @@ const SPEC: &[Field] = &[
     field(7, "nodeSelector", Map(Text)),
     field(10, "nodeName", One(Text)),
     field(11, "hostNetwork", One(Bool)),
+    field(14, "securityContext", One(Message(&[field(10, "seccompProfile", One(Message(SECCOMP)))]))),
     field(
         18,
         "affinity",
@@ -113,8 +114,13 @@ const SPEC: &[Field] = &[
     field(37, "hostUsers", One(Bool)),
     field(38, "schedulingGates", List(Message(&[]))),
     field(39, "resourceClaims", List(Message(&[]))),
-    field(40, "resources", One(Message(RESOURCES))),
+    field(
+        40,
+        "resources",
+        One(Message(&[field(1, "limits", Map(Quantity)), field(2, "requests", Map(Quantity))])),
+    ),
     field(43, "schedulingGroup", One(Message(&[]))),
+    field(45, "podNetwork", One(Text)),
 ];
 
 const VOLUME_SOURCE: &[Field] = &[
@@ -128,6 +134,7 @@ const VOLUME_SOURCE: &[Field] = &[
     field(20, "vsphereVolume", One(Message(&[]))),
     field(22, "azureDisk", One(Message(&[]))),
     field(24, "portworxVolume", One(Message(&[]))),
+    field(26, "projected", One(Message(&[field(1, "sources", List(Message(PROJECTION)))]))),
     field(29, "ephemeral", One(Message(&[]))),
 ];
 
@@ -145,9 +152,22 @@ const CONTAINER: &[Field] = &[
     field(9, "volumeMounts", List(Message(&[field(8, "bindMountOptions", List(Text))]))),
     field(11, "readinessProbe", One(Message(PROBE))),
     field(12, "lifecycle", One(Message(&[field(2, "preStop", One(Message(HOOK)))]))),
+    field(
+        15,
+        "securityContext",
+        One(Message(&[
+            field(11, "seccompProfile", One(Message(SECCOMP))),
+            field(13, "cgroupOptions", One(Message(&[]))),
+        ])),
+    ),
     field(24, "restartPolicy", One(Text)),
     field(25, "restartPolicyRules", List(Message(&[field(1, "action", One(Text))]))),
+    field(26, "hostCgroupNamespace", One(Bool)),
 ];
+
+const SECCOMP: &[Field] = &[field(1, "type", One(Text))];
+
+const PROJECTION: &[Field] = &[field(6, "podCertificate", One(Message(&[field(2, "keyType", One(Text))])))];
 
 const PROBE: &[Field] =
     &[field(2, "initialDelaySeconds", One(Number)), field(4, "periodSeconds", One(Number))];
@@ -205,4 +225,5 @@ const CONTAINER_STATUS: &[Field] = &[
         ])),
     ),
     field(5, "restartCount", One(Number)),
+    field(11, "resources", One(Message(RESOURCES))),
 ];
