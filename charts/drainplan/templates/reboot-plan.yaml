@@ -17,7 +17,9 @@ delete a plan of an earlier chart, if that plan left the release.
 {{- end }}
 {{- if or (not $seesCluster) (include "drainplan.hasUnownedPlan" $) }}
 {{- $plan := include "drainplan.rebootPlan" $ | fromYaml }}
-{{- if and .Values.crds.enabled (not $hasResource) }}
+{{- /* Argo CD does not compare hooks, so output for git must have none. A plain `helm template` knows no kinds. */}}
+{{- $knowsKinds := .Capabilities.APIVersions.Has "apps/v1/Deployment" }}
+{{- if and .Values.crds.enabled $knowsKinds (not $hasResource) }}
 {{- $_ := set $plan.metadata.annotations "helm.sh/hook" "post-install,post-upgrade" }}
 {{- end }}
 ---

@@ -95,14 +95,25 @@ spec:
               esac
           }
 
+          # Whether updates create /var/run/reboot-required: with a hook of the kernel's package, on Flatcar, or on MicroOS.
+          creates_sentinel() {
+              on_machine 'grep -qs reboot-required /etc/kernel/postinst.d/* || grep -qs "^ID=.*flatcar" /etc/os-release ||
+                  grep -qs "^REBOOT_METHOD=.*kured" /etc/transactional-update.conf /etc/transactional-update.conf.d/*'
+          }
+
           # Tells the agent whether the machine needs a reboot. Prints what is wrong.
           look() {
               if [ ! -e /state/able ]; then
                   check_reboot | grep . && return
                   touch /state/able
               fi
-              if [ -z "$IS_REBOOT_REQUIRED" ] && ! on_machine 'grep -qs reboot-required /etc/kernel/postinst.d/*'; then
+              if [ -z "$IS_REBOOT_REQUIRED" ] && ! creates_sentinel; then
                   echo "no kernel update creates /var/run/reboot-required here; install unattended-upgrades, or set reboot.sentinelCommand"
+              fi
+              if [ "$REBOOT" = "systemctl reboot" ] && [ -e /proc/1/root/run/ostree/staged-deployment-locked ]; then
+                  echo "a plain reboot would discard the update that Zincati has staged; let rpm-ostree stage updates, or set reboot.rebootCommand"
+                  rm -f /shared/required
+                  return
               fi
               on_machine "${IS_REBOOT_REQUIRED:-test -e /var/run/reboot-required}"
               case $? in

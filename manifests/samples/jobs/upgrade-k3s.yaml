@@ -33,6 +33,14 @@ spec:
           # the version of the kubelet decides.
           hostPID: true
           hostNetwork: true
+          # Rancher keeps its own record of the version, so upgrade its clusters in Rancher.
+          initContainers:
+          - name: refuse-rancher
+            image: busybox:1.37
+            command: [sh, -c, 'if [ -e /host/etc/rancher/agent ]; then echo "Rancher manages this node: upgrade it there"; exit 1; fi']
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+            - {name: host, mountPath: /host, readOnly: true}
           containers:
           - name: upgrade
             # The image contains the new k3s, and does not read KUBELET_VERSION. Its tag is the version with - instead of +.
