@@ -79,6 +79,8 @@ forecast: 342
 forecast with volumes and a database: 452
 live view: 370
 create and retry: 372
+reboot and nodes: 460
+impact: 461
 
 # The model of Kubernetes
 budgets and the Eviction API: parity

@@ -58,6 +58,7 @@ mod terminal;
 mod together;
 mod twins;
 mod versions;
+mod week;
 mod windows;
 
 use anyhow::Result;
@@ -112,6 +113,7 @@ pub fn tests() -> Result<Vec<Test>> {
         spellings::cases(),
         standing::cases(),
         rehearsal::cases(),
+        week::cases(),
         storm::cases(),
         surge::cases(),
         care::cases(),

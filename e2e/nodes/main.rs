@@ -55,6 +55,7 @@ const CASES: &[Case] = cases![
     chart::the_plan_follows_its_values_with_helm_3,
     chart::the_plan_follows_its_values_with_helm_4,
     reboots::replaces_kured,
+    reboots::the_command_reboots_nodes_now,
     forecasts::forecasts_after_restarts_of_kubelets,
     installation::installs_drains_upgrades_and_removes,
     failures::survives_a_power_cut_of_the_leader,

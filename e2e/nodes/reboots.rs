@@ -269,3 +269,28 @@ pub async fn the_sample_reboots_each_node_once(cluster: &Cluster) -> Result<()> 
     cluster.nodes_are_clean().await?;
     ensure_reboots([1, 1, 1])
 }
+
+pub async fn the_command_reboots_nodes_now(cluster: &Cluster) -> Result<()> {
+    cluster.create("web").await?;
+    let sentinel = "--set reboot.sentinelCommand='test -e /run/reboot-required'";
+    cluster.install(&format!("{COMPONENT} --set reboot.rebootCommand={RESTART} {sentinel}")).await?;
+    cluster.rolled_out("web").await?;
+    let update = r"testbed exec n3 touch /run/reboot-required
+        kubectl wait node/n3 --for='jsonpath={.metadata.annotations.drainplan\.dev/reboot-required-since}' --timeout=3m";
+    cluster.sh(update).await?;
+    are_unready(cluster, &[]).await?;
+    println!("{}", cluster.sh("kubectl drainplan reboot n1 --yes && kubectl drainplan nodes").await?);
+    ensure_reboots([1, 0, 0])?;
+
+    let plan = PlanRun::watch(cluster.client.clone(), "required").await?;
+    let interrupt = "kubectl drainplan reboot -l pool=workers --if-required --yes --name required &
+        kubectl wait node/n3 --for='jsonpath={.spec.unschedulable}' --timeout=3m
+        kill -INT $!; wait $! || echo exit code $?";
+    let said = cluster.sh(interrupt).await?;
+    ensure!(said.contains("kubectl drainplan stop required") && said.contains("exit code 3"), "{said}");
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    cluster.nodes_are_clean().await?;
+    let said = cluster.sh("kubectl delete drainplans --all; kubectl drainplan nodes").await?;
+    ensure!(said.matches("Succeeded").count() == 2 && said.contains("0 of 3 nodes need"), "{said}");
+    ensure_reboots([1, 0, 1])
+}

@@ -111,9 +111,8 @@ Deployment train in ml   1      until another node fits
 
 pace.order: Fastest saves 23m. In the fastest order, more than 14 nodes at once gain nothing.
 
-A forecast cannot know whether admission allows the evictions, evicted pods end, and their replacements
-are created and become Ready. Pods are taken to start as fast as before, and to stop soon after their
-preStop hook. Write --termination 20s if your pods take that long.
+The forecast assumes that no webhook refuses a request, that new pods start as fast as the old ones, and
+that pods stop soon after their preStop hook. Write --termination 20s if your pods take that long.
 ";
     assert_eq!(text(&forecast(), 104), expected);
 }

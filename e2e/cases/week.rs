@@ -1,0 +1,157 @@
+//! The questions of a platform team: reboot now, what is patched, what will it cost, and how to leave.
+
+use anyhow::{Result, ensure};
+use drainplan::api::{PlanPhase, names};
+use harness::{CaseEnv, PlanRun, Template, nodes};
+use serde_json::{Value, json};
+
+use super::case::{Case, own};
+use super::new_plans::answers;
+use super::support::TIMEOUT;
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        own!(460, reboots_now_and_shows_what_is_patched),
+        own!(461, all_commands_report_the_same_impact),
+        own!(462, removal_leaves_nothing_on_the_nodes),
+    ]
+}
+
+async fn kubectl(env: &CaseEnv, line: &str) -> Result<String> {
+    env.installation.testbed.kubectl(&line.split(' ').collect::<Vec<_>>()).await
+}
+
+/// Returns a standing plan that an exclusion holds.
+fn frozen(nodes: &[&String]) -> Value {
+    json!({"nodes": {"names": nodes, "when": [{"label": names::REBOOT_REQUIRED}]}, "repeat": "WhenNeeded",
+        "windows": [{"schedule": "0 22 * * SAT", "duration": "8h", "timeZone": "Europe/Berlin"}],
+        "exclusions": [{"start": "2020-01-01", "end": "2059-12-31"}],
+        "pods": {"emptyDir": "Evict"}, "afterDrain": {"waitFor": "Reboot"}})
+}
+
+async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 10).await?;
+    env.namespace.deployment("cache", 1, &Template::new().empty_dir("data")).await?;
+    env.namespace.all_ready("cache", 1).await?;
+    let [b, c] = env.nodes(["b", "c"], 10).await?;
+    answers(&env, &format!("reboot {a} --yes"), 1, &["the reboot component does not work on"]).await?;
+    answers(&env, "reboot typo --yes", 1, &["there is no node typo"]).await?;
+    answers(&env, "nodes", 0, &["unknown", "For 3 nodes, no reboot component"]).await?;
+
+    kubectl(&env, &format!("annotate nodes --all {}=", names::REBOOT_AGENT)).await?;
+    kubectl(&env, "label nodes --all pool=workers").await?;
+    kubectl(&env, &format!("label node {b} {}=true", names::REBOOT_REQUIRED)).await?;
+    env.annotate_node(&b, names::REBOOT_REQUIRED_SINCE, Some("2020-02-01T00:00:00Z")).await?;
+    let weekly = env.plan("weekly", frozen(&[&a, &b, &c])).await?;
+    weekly.shows("a need", TIMEOUT, |status| status.needs.as_ref().is_some_and(|it| it.needed == 1)).await?;
+    let name = env.named("weekly");
+    answers(
+        &env,
+        &format!("status {name}"),
+        0,
+        &["An exclusion holds the plan", "until 2060-01-01 00:00 CET"],
+    )
+    .await?;
+    answers(&env, &format!("windows {name}"), 0, &["2060-01-03T21:00:00Z"]).await?;
+
+    answers(&env, &format!("drain {c}"), 0, &[]).await?;
+    answers(&env, &format!("reboot {c} --dry-run"), 0, &["will be uncordoned", "is in an exclusion until"])
+        .await?;
+    answers(&env, "reboot -l pool=workers --dry-run", 3, &["2 nodes", "Skipped for a cordon", "Blocked"])
+        .await?;
+    answers(&env, "reboot -l pool=workers --if-required --dry-run", 0, &[&format!("Reboot: {b}.")]).await?;
+    answers(&env, &format!("reboot {a} --yes"), 3, &["Add --delete-emptydir-data", "Nothing was changed"])
+        .await?;
+    let reboot = format!("reboot {a} --delete-emptydir-data --name now");
+    answers(&env, &reboot, 1, &["add --yes"]).await?;
+
+    let plan = PlanRun::watch(env.client(), "now").await?;
+    let machine = async {
+        env.node_in_maintenance(&a).await?;
+        nodes::tells(env.client(), &a, json!({"bootID": "another-boot", "kernelVersion": "6.12.9"})).await
+    };
+    let confirmed = format!("{reboot} --yes");
+    tokio::try_join!(
+        answers(&env, &confirmed, 0, &["one replica", "Expected end", "now is Completed"]),
+        machine
+    )?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await?;
+    kubectl(&env, "delete drainplan now").await?;
+
+    answers(&env, "nodes", 0, &[&format!("{a} 6.12.9 no - Succeeded"), "ago, now", "2060-01-03 22:00 CET"])
+        .await?;
+    answers(&env, "nodes --overdue 14d", 3, &[&b, "1 of 3 nodes is overdue"]).await?;
+    let dump = env.installation.testbed.dir().join("nodes.json");
+    std::fs::write(&dump, kubectl(&env, "get nodes,drainplans -o json").await?)?;
+    let from_file = answers(&env, &format!("nodes -o json --from {}", dump.display()), 0, &[]).await?;
+    ensure!(from_file == answers(&env, "nodes -o json", 0, &[]).await?, "the file gives {from_file}");
+    let series = format!("drainplan_node_last_success_timestamp_seconds{{node=\"{a}\"}}");
+    env.installation.controller.says("/metrics", &series, TIMEOUT).await?;
+
+    env.installation.kill_controller().await?;
+    kubectl(&env, "delete leases --namespace drainplan-system --all").await?;
+    answers(&env, &confirmed, 1, &["a reboot needs the controller"]).await?;
+    env.installation.controller.start().await
+}
+
+async fn all_commands_report_the_same_impact(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 10).await?;
+    env.namespace.deployment("cart", 1, &Template::new()).await?;
+    env.namespace.all_ready("cart", 1).await?;
+    env.nodes(["b"], 10).await?;
+    kubectl(&env, &format!("annotate nodes --all {}=", names::REBOOT_AGENT)).await?;
+    kubectl(&env, &format!("create service loadbalancer public --tcp=80 --namespace {}", env.name)).await?;
+
+    let plan = env.plan("weekly", frozen(&[&a])).await?;
+    plan.shows("two kinds of impact", TIMEOUT, |status| status.impact.len() == 2).await?;
+    let impact = plan.statuses().pop().unwrap_or_default().impact;
+    let lines = [impact[0].message.as_str(), &impact[1].message];
+    let name = env.named("weekly");
+    answers(&env, &format!("status {name}"), 0, &lines).await?;
+    answers(&env, &format!("forecast {name}"), 0, &lines).await?;
+    answers(&env, &format!("reboot {a} --dry-run"), 0, &lines).await?;
+    answers(&env, &format!("drain {a} --dry-run"), 0, &lines[..1]).await?;
+
+    let objects =
+        json!({"apiVersion": "apps/v1", "kind": "Deployment", "namespace": env.name, "name": "typo"});
+    plan.change(json!({"checks": [{"name": "shop", "objects": objects, "expression": "true"}]})).await?;
+    plan.shows("a warning", TIMEOUT, |status| !status.warnings.is_empty()).await?;
+    answers(&env, &format!("status {name}"), 3, &["check shop would hold the first node"]).await?;
+    plan.change(json!({"checks": null, "preflightOnly": true})).await?;
+    plan.shows("the preflight", TIMEOUT, |status| {
+        status.phase == Some(PlanPhase::Checked) && status.impact == impact
+    })
+    .await
+}
+
+async fn removal_leaves_nothing_on_the_nodes(env: CaseEnv) -> Result<()> {
+    let [a, b] = env.nodes(["a", "b"], 10).await?;
+    kubectl(&env, &format!("label nodes --all {}=true", names::REBOOT_REQUIRED)).await?;
+    env.annotate_node(&a, names::DO_NOT_DISRUPT, Some("true")).await?;
+    kubectl(&env, &format!("taint node {b} dedicated=db:NoSchedule")).await?;
+    env.plan("plan", json!({"nodes": {"names": [a, b]}, "afterDrain": {"waitFor": "Reboot"}})).await?;
+    env.node_in_maintenance(&a).await?;
+    kubectl(&env, &format!("wait node/{a} --for=condition=Drained")).await?;
+    answers(&env, "clean-nodes --yes", 1, &["delete them first"]).await?;
+
+    // Somebody removes everything at once, in the middle of a reboot.
+    env.installation.kill_controller().await?;
+    let name = env.named("plan");
+    kubectl(
+        &env,
+        &format!(r#"patch drainplan {name} --type=merge --patch={{"metadata":{{"finalizers":null}}}}"#),
+    )
+    .await?;
+    kubectl(&env, "delete drainplans --all").await?;
+    answers(&env, "clean-nodes --dry-run", 0, &[names::ORDER, names::SCALE_DOWN_DISABLED, "Drained"]).await?;
+    answers(&env, "clean-nodes --yes", 0, &[&format!("Still cordoned: {a}.")]).await?;
+    let left = kubectl(&env, "get nodes -o json").await?;
+    for gone in ["\"drainplan.dev/", "DrainPlan", names::SCALE_DOWN_DISABLED, names::NO_REMEDIATION] {
+        ensure!(!left.contains(gone), "{gone} is left in {left}");
+    }
+    ensure!(
+        left.contains(names::DO_NOT_DISRUPT) && left.contains("dedicated"),
+        "the marks of others are gone: {left}"
+    );
+    env.installation.controller.start().await
+}
