@@ -304,12 +304,20 @@ spec:
                   description: A period without maintenance, such as a freeze over the holidays.
                   properties:
                     end:
-                      description: When the exclusion ends. From exactly this time on, the plan may work again.
-                      format: date-time
+                      anyOf:
+                      - format: date-time
+                      - format: date
+                      description: The last day of the exclusion, or the time from which the plan may work again.
+                      maxLength: 64
                       type: string
                     start:
-                      description: When the exclusion begins, such as 2026-12-24T00:00:00Z.
-                      format: date-time
+                      anyOf:
+                      - format: date-time
+                      - format: date
+                      description: |-
+                        The first day of the exclusion, such as 2026-12-24, or the time at which it begins, such as 2026-12-24T12:00:00Z. A day
+                        is in the time zone of the first window, or else in UTC.
+                      maxLength: 64
                       type: string
                   required:
                   - end
@@ -317,11 +325,9 @@ spec:
                   type: object
                   x-kubernetes-validations:
                   - message: the end of an exclusion must be after its start
-                    rule: self.start < self.end
+                    rule: "timestamp(size(self.start) == 10 ? self.start + 'T00:00:00Z' : self.start) < timestamp(size(self.end) == 10 ? self.end + 'T23:59:59Z' : self.end)"
                   - message: an exclusion must be between the years 1000 and 9999
-                    rule: >-
-                      self.end < timestamp('9999-01-01T00:00:00Z') && self.start >
-                      timestamp('1000-01-01T00:00:00Z')
+                    rule: "timestamp(size(self.end) == 10 ? self.end + 'T23:59:59Z' : self.end) < timestamp('9999-01-01T00:00:00Z') && timestamp(size(self.start) == 10 ? self.start + 'T00:00:00Z' : self.start) > timestamp('1000-01-01T00:00:00Z')"
                 maxItems: 100
                 type: array
               handOff:
@@ -1397,7 +1403,7 @@ spec:
                 description: |-
                   What blocks the waiting pods. For example, shop/web +2 means the PodDisruptionBudget (PDB) shop/web and two other PDBs.
                   The value begins with a reason such as LocalData if that reason is more serious than the PDBs. If a check blocks the plan,
-                  the value begins with the check.
+                  the value begins with the check. If a failed node stops the plan, the value names that node.
                 type: string
               budgets:
                 description: >-
@@ -1706,6 +1712,24 @@ spec:
                 description: "Since when the plan has been idle: no node is in progress, and no node can start."
                 format: date-time
                 type: string
+              impact:
+                description: |-
+                  What the next run will cost even if it succeeds, with one entry for each kind. Only a plan that waits, or that has
+                  preflightOnly, has this field.
+                items:
+                  description: A risk that the plan takes in order to go on.
+                  properties:
+                    message:
+                      description: The risk, as a sentence.
+                      type: string
+                    reason:
+                      description: The kind of the risk, as one word. docs/reasons.md lists all of them.
+                      type: string
+                  required:
+                  - message
+                  - reason
+                  type: object
+                type: array
               jobAttempts:
                 description: "Internal: how many times the plan has started a node with Jobs, in all runs."
                 format: int32
@@ -2673,6 +2697,36 @@ spec:
                 description: When the plan started. From this time on, the plan was allowed to start nodes.
                 format: date-time
                 type: string
+              stoppedBy:
+                description: Up to 10 nodes whose failed maintenance stops the plan.
+                items:
+                  description: A node whose failed maintenance stops the plan until a person acts.
+                  properties:
+                    cause:
+                      description: Why the node has failed.
+                      type: string
+                    failedAt:
+                      description: When the node has failed.
+                      format: date-time
+                      type: string
+                    name:
+                      description: Name of the node.
+                      type: string
+                    plan:
+                      description: The plan that has maintained the node.
+                      type: string
+                    problem:
+                      description: >-
+                        What is wrong with the node now. The field is absent if the node is healthy
+                        again.
+                      type: string
+                  required:
+                  - cause
+                  - failedAt
+                  - name
+                  - plan
+                  type: object
+                type: array
               surges:
                 description: |-
                   Deployments that run an extra replica until one of their pods has moved (pods.surge). The list also has the Deployments
@@ -2832,6 +2886,13 @@ spec:
                   - message
                   - reason
                   type: object
+                type: array
+              wouldBlock:
+                description: >-
+                  Up to 10 causes of the warning NodesWouldBlock, such as "BudgetNeverAllows of
+                  shop/db".
+                items:
+                  type: string
                 type: array
               yielded:
                 description: "Internal: nodes that were uncordoned to resolve a deadlock with another node. They are started again after all others."

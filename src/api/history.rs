@@ -50,6 +50,9 @@ pub struct LastRun {
     /// Number of pods that the run has removed from their nodes.
     #[serde(default)]
     pub pods_evicted: i32,
+    /// Whether a node with a failed maintenance has stopped the plan at the end of the run.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub stopped: bool,
     /// How the run ended, as a sentence.
     #[serde(default)]
     pub message: String,

@@ -47,9 +47,8 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
         return wait(hold.reason.as_str(), hold.message, hold.ends.at());
     }
     // A failed maintenance stalls the plan until a person has reacted, and then needs no pause.
-    let has_pending = draft.state.last.as_ref().is_some_and(|last| last.node_counts.pending > 0);
     let was_cut_short = phase == PlanPhase::Failed
-        && has_pending
+        && draft.state.last.as_ref().is_some_and(|last| last.node_counts.pending > 0 && !last.stopped)
         && !draft.state.nodes.values().any(NodeState::maintenance_failed);
     let until = after(ended, RETRY);
     if (was_cut_short || draft.state.recorded_run != Some(draft.state.run)) && ctx.is_before(until) {

@@ -297,6 +297,7 @@ fn ended_run(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<LastRun>
         phase,
         node_counts: status.node_counts.clone().unwrap_or_default(),
         pods_evicted: status.pod_counts.as_ref().map_or(0, |counts| counts.evicted),
+        stopped: draft.stops.iter().any(|stop| stop.needs_person),
         message: conditions::result_message(draft, status, phase == PlanPhase::Completed),
     })
 }

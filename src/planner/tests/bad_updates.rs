@@ -105,6 +105,18 @@ fn a_crash_after_the_uncordon_holds_the_next_node_and_then_ends_the_run() {
 }
 
 #[test]
+fn a_run_that_a_node_of_an_earlier_run_has_ended_needs_no_pause() {
+    let mut world = watched();
+    world.crash("agent-a");
+    world.require_reboot("b");
+    world.after(1200);
+    world.assert_stopped();
+    world.change("a", |node| node.unschedulable = false);
+    world.after(30);
+    assert!(world.announced("b"), "{}", world.awaited_by("p"));
+}
+
+#[test]
 fn the_record_follows_the_work_and_has_the_versions() {
     let mut world = weekly(&json!({}));
     assert_eq!(world.record_of("a")["state"], "Ordered");
