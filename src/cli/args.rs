@@ -5,15 +5,14 @@ use std::path::PathBuf;
 
 use clap::error::{ContextKind, ContextValue, ErrorKind};
 use clap::{Args, CommandFactory as _, Parser, Subcommand, ValueEnum};
+use jiff::{SignedDuration, Span, SpanRelativeTo};
 
-use super::clean_nodes::CleanNodes;
 use super::connection_flags::Connection;
 use super::drain::flags::{Drain, node_limit};
+use super::drain::pod_labels::PodLabels;
 use super::go_flags::with_dashes;
 use super::help;
-use super::new_plan::flags::{Create, Retry, SpecFlags};
-use super::new_plan::reboot::Reboot;
-use super::nodes::Nodes;
+use super::new_plan::flags::{Create, Reboot, Retry, SpecFlags};
 use crate::api::IntOrPercent;
 
 /// Drain Kubernetes nodes, and see which PodDisruptionBudget (PDB) blocks which pod.
@@ -170,6 +169,35 @@ pub enum CompletionFor {
     Bash,
     Fish,
     Zsh,
+}
+
+/// Arguments of `clean-nodes`.
+#[derive(Debug, Args)]
+pub struct CleanNodes {
+    /// Show what would be removed, and change nothing.
+    #[arg(long)]
+    pub dry_run: bool,
+    /// Do not ask for confirmation.
+    #[arg(short, long)]
+    pub yes: bool,
+}
+
+/// Arguments of `nodes`.
+#[derive(Debug, Args)]
+pub struct Nodes {
+    /// Show only the nodes with these labels, such as pool=workers.
+    #[arg(short = 'l', long, value_name = "SELECTOR")]
+    pub selector: Option<PodLabels>,
+    /// Show only the nodes that have needed a maintenance for this long, such as 14d, and exit with 3 if there is one.
+    ///
+    /// Where the need or its age is unknown, the time since the last successful maintenance counts, or else the age of the Node.
+    #[arg(long, value_name = "DURATION", value_parser = age)]
+    pub overdue: Option<SignedDuration>,
+}
+
+fn age(text: &str) -> Result<SignedDuration, &'static str> {
+    let age = text.parse::<Span>().and_then(|span| span.to_duration(SpanRelativeTo::days_are_24_hours()));
+    age.ok().filter(|age| !age.is_negative()).ok_or("write a time such as 14d, 2w or 36h")
 }
 
 /// Arguments of `lab`.

@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, bail, ensure};
-use clap::Args;
 use k8s_openapi::api::core::v1::{Node, Pod, Taint};
 use kube::api::{ListParams, Patch, PatchParams};
 use kube::{Api, ResourceExt as _};
 use serde::Serialize;
 use serde_json::{Value, json};
 
-use super::args::Global;
+use super::args::{CleanNodes, Global};
 use super::failure;
 use super::output::{Exit, Outcome, confirm, say};
 use super::source::Source;
@@ -26,17 +25,6 @@ const MARKS: [&str; 4] =
     [names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT, names::NO_REMEDIATION, names::NO_LOAD_BALANCERS];
 /// How often a node is read again that somebody else has changed meanwhile.
 const ATTEMPTS: usize = 5;
-
-/// Arguments of `clean-nodes`.
-#[derive(Debug, Args)]
-pub struct CleanNodes {
-    /// Show what would be removed, and change nothing.
-    #[arg(long)]
-    dry_run: bool,
-    /// Do not ask for confirmation.
-    #[arg(short, long)]
-    yes: bool,
-}
 
 /// What a node has of drainplan. Scripts read its JSON, so its keys stay.
 #[derive(Serialize)]

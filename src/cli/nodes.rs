@@ -1,15 +1,13 @@
 //! `kubectl drainplan nodes`: which nodes are patched, and why the others are not.
 
 use anyhow::ensure;
-use clap::Args;
+use jiff::Timestamp;
 use jiff::tz::TimeZone;
-use jiff::{SignedDuration, Span, SpanRelativeTo, Timestamp};
 use kube::ResourceExt as _;
 use serde::Serialize;
 
-use super::args::Global;
+use super::args::{Global, Nodes};
 use super::controller_lease;
-use super::drain::pod_labels::PodLabels;
 use super::output::{Exit, Outcome, warn};
 use super::source::Source;
 use super::status::cause;
@@ -21,24 +19,6 @@ use crate::planner::{Audit, NodeBlocker, NodeReport};
 /// How many different blockers the text explains.
 const MAX_BLOCKERS: usize = 10;
 const UNKNOWN: &str = "unknown";
-
-/// Arguments of `nodes`.
-#[derive(Debug, Args)]
-pub struct Nodes {
-    /// Show only the nodes with these labels, such as pool=workers.
-    #[arg(short = 'l', long, value_name = "SELECTOR")]
-    selector: Option<PodLabels>,
-    /// Show only the nodes that have needed a maintenance for this long, such as 14d, and exit with 3 if there is one.
-    ///
-    /// Where the need or its age is unknown, the time since the last successful maintenance counts, or else the age of the Node.
-    #[arg(long, value_name = "DURATION", value_parser = age)]
-    overdue: Option<SignedDuration>,
-}
-
-fn age(text: &str) -> Result<SignedDuration, &'static str> {
-    let age = text.parse::<Span>().and_then(|span| span.to_duration(SpanRelativeTo::days_are_24_hours()));
-    age.ok().filter(|age| !age.is_negative()).ok_or("write a time such as 14d, 2w or 36h")
-}
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Serialize)]

@@ -27,6 +27,43 @@ pub struct Create {
     pub spec: SpecFlags,
 }
 
+/// Arguments of `reboot`.
+#[derive(Debug, Args)]
+#[command(group = clap::ArgGroup::new("which").args(["names", "selector", "nodes"]).required(true))]
+#[command(mut_args(hide_other_work))]
+pub struct Reboot {
+    /// Names of the nodes, in the order of their reboots.
+    #[arg(value_name = "NODE")]
+    pub names: Vec<String>,
+    /// Reboot only the nodes whose machine asks for a reboot, for example after a kernel update.
+    #[arg(long)]
+    pub if_required: bool,
+    /// Show what would happen, and change nothing. Add -o yaml to get the plan.
+    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
+    pub dry_run: DryRun,
+    /// Do not ask for confirmation.
+    #[arg(short, long)]
+    pub yes: bool,
+    /// Name of the new DrainPlan [default: reboot-DATE-TIME].
+    #[arg(long, value_name = "NAME", value_parser = plan_name)]
+    pub name: Option<String>,
+    #[command(flatten)]
+    pub spec: SpecFlags,
+}
+
+/// Hides the flags of `create` that describe something else than one reboot.
+fn hide_other_work(flag: clap::Arg) -> clap::Arg {
+    let hidden = ["nodes", "wait_for", "kubelet_version", "repeat", "when_needed", "preflight"];
+    if hidden.contains(&flag.get_id().as_str()) { flag.hide(true) } else { flag }
+}
+
+impl Reboot {
+    /// Returns the spec of the plan.
+    pub fn to_spec(&self) -> anyhow::Result<Value> {
+        self.spec.for_reboot(&self.names, self.if_required)?.to_spec(None)
+    }
+}
+
 /// Arguments of `retry`.
 #[derive(Debug, Args)]
 pub struct Retry {

@@ -1,12 +1,11 @@
 //! `kubectl drainplan reboot`: shows what a reboot of nodes would do, asks once, and follows an ordinary plan.
 
 use anyhow::{Context as _, bail, ensure};
-use clap::Args;
 use jiff::Timestamp;
 use kube::{Api, ResourceExt as _};
 
 use super::create::{manifest, post};
-use super::flags::{SpecFlags, plan_name};
+use super::flags::Reboot;
 use super::preview::Preview;
 use crate::api::DrainPlan;
 use crate::api::words::{count, list};
@@ -21,43 +20,6 @@ use crate::forecast::{Assumptions, Question, new_plan};
 use crate::planner::{Claimant, has_reboot_agent, selects};
 
 const EXISTS: &str = "choose another --name";
-
-/// Arguments of `reboot`.
-#[derive(Debug, Args)]
-#[command(group = clap::ArgGroup::new("which").args(["names", "selector", "nodes"]).required(true))]
-#[command(mut_args(hide_other_work))]
-pub struct Reboot {
-    /// Names of the nodes, in the order of their reboots.
-    #[arg(value_name = "NODE")]
-    names: Vec<String>,
-    /// Reboot only the nodes whose machine asks for a reboot, for example after a kernel update.
-    #[arg(long)]
-    if_required: bool,
-    /// Show what would happen, and change nothing. Add -o yaml to get the plan.
-    #[arg(long, value_enum, value_name = "HOW", num_args = 0..=1, require_equals = true, default_value = "none", default_missing_value = "client")]
-    dry_run: DryRun,
-    /// Do not ask for confirmation.
-    #[arg(short, long)]
-    yes: bool,
-    /// Name of the new DrainPlan [default: reboot-DATE-TIME].
-    #[arg(long, value_name = "NAME", value_parser = plan_name)]
-    name: Option<String>,
-    #[command(flatten)]
-    spec: SpecFlags,
-}
-
-/// Hides the flags of `create` that describe something else than one reboot.
-fn hide_other_work(flag: clap::Arg) -> clap::Arg {
-    let hidden = ["nodes", "wait_for", "kubelet_version", "repeat", "when_needed", "preflight"];
-    if hidden.contains(&flag.get_id().as_str()) { flag.hide(true) } else { flag }
-}
-
-impl Reboot {
-    /// Returns the spec of the plan.
-    pub fn to_spec(&self) -> anyhow::Result<serde_json::Value> {
-        self.spec.for_reboot(&self.names, self.if_required)?.to_spec(None)
-    }
-}
 
 pub async fn run(global: &Global, arguments: &Reboot) -> anyhow::Result<Outcome> {
     let now = Timestamp::now();

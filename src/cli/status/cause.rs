@@ -57,10 +57,10 @@ impl<'a> Cause<'a> {
             "The plan has stopped, because the maintenance of node {name}{by} failed at {}. ",
             instant(node.failed_at.0)
         );
-        message += &match &node.problem {
-            Some(problem) => format!("Now {problem}."),
-            None => format!("Then {cause}. Now the node is healthy."),
-        };
+        match &node.problem {
+            Some(problem) => message.extend(["Now ", problem, "."]),
+            None => message.extend(["At that time, ", cause, ". Now the node is healthy."]),
+        }
         if !others.is_empty() {
             let names: Vec<&String> = others.iter().map(|other| &other.name).collect();
             message.extend([" The plan also waits for ", &list(&names), "."]);

@@ -2,7 +2,7 @@
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use super::Page;
+use super::page::Page;
 use crate::api::words::{instant, span};
 use crate::api::{LongestWait, NodeStatus, PlanPhase};
 

@@ -2,6 +2,7 @@
 
 pub(super) mod cause;
 mod history;
+mod page;
 mod tables;
 mod waiting;
 
@@ -10,72 +11,22 @@ use serde::Serialize;
 
 use super::args::Global;
 use super::output::{Exit, Outcome};
-use super::table::{self, Table, instant};
+use super::table::{self, instant};
 use crate::api::{DrainPlan, DrainPlanStatus, NodeReason, PlanPhase, PlanWarning, condition};
 use crate::planner::Calendar;
 use cause::Cause;
+use page::{BAR_WIDTH, Page};
+pub(super) use page::{Layout, bar};
 pub(super) use waiting::WaitingGroup;
 
-/// The lines of the smallest terminal. A pipe counts as one.
-const MIN_HEIGHT: usize = 24;
 /// The most lines of the cause, unless all is shown.
 const MAX_CAUSE: usize = 10;
-/// The width of a progress bar.
-const BAR_WIDTH: usize = 24;
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]
 pub(super) struct StatusReport<'a> {
     plan: String,
     status: Option<&'a DrainPlanStatus>,
-}
-
-/// How the text of a status is shown.
-#[derive(Default)]
-pub(super) struct Layout {
-    pub width: usize,
-    /// The lines of the terminal, into which the text has to fit; `None` shows all.
-    pub height: Option<usize>,
-    /// The line that names the cluster.
-    pub context: String,
-    /// The flags that select the cluster, for commands to paste.
-    pub cluster_flags: String,
-}
-
-impl Layout {
-    pub fn new(global: &Global, context: String, shows_all: bool) -> Self {
-        let rows = console::Term::stdout().size_checked().map_or(0, |(rows, _)| usize::from(rows));
-        Self {
-            width: table::width(),
-            height: if shows_all { None } else { Some(rows.max(MIN_HEIGHT)) },
-            context,
-            cluster_flags: global.connection.cluster_flags(),
-        }
-    }
-}
-
-/// What all parts of the text share.
-struct Page<'a> {
-    plan: &'a DrainPlan,
-    status: &'a DrainPlanStatus,
-    cause: Option<Cause<'a>>,
-    layout: &'a Layout,
-}
-
-impl Page<'_> {
-    fn table(&self, header: &[&'static str]) -> Table {
-        let mut table = Table::new(header, self.layout.width);
-        table.set_zone(self.plan.spec.time_zone());
-        table
-    }
-
-    fn is_narrow(&self) -> bool {
-        self.layout.width < 100
-    }
-
-    fn is_stopped_by(&self, node: &str) -> bool {
-        self.status.stopped_by.iter().any(|stopping| stopping.name == node)
-    }
 }
 
 /// Returns the status of a plan in the format of the output.
@@ -286,17 +237,6 @@ fn overview(page: &Page<'_>) -> Option<String> {
     });
     let done = format!("  {bar}  {}/{} nodes done", counts.done, counts.total);
     Some(std::iter::once(done).chain(others).chain(pods).collect())
-}
-
-/// Draws a progress bar. It is full only when everything is done, and empty only when nothing is.
-pub(super) fn bar((done, total): (i32, i32), width: usize) -> String {
-    let (done, total) = (usize::try_from(done).unwrap_or(0), usize::try_from(total).unwrap_or(0));
-    let filled = match done {
-        0 => 0,
-        _ if done >= total => width,
-        _ => (done * width / total).max(1).min(width),
-    };
-    "█".repeat(filled) + &"░".repeat(width - filled)
 }
 
 #[cfg(test)]

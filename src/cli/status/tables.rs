@@ -1,7 +1,7 @@
 //! The tables about the present of a plan: nodes, needs, checks, Jobs and waiting pods.
 
+use super::page::{BAR_WIDTH, Page, bar};
 use super::waiting::WaitingGroup;
-use super::{Page, bar};
 use crate::api::words::span;
 use crate::api::{NeedState, NodePhase, NodeStatus};
 use crate::cli::table::{self, instant};
@@ -36,7 +36,7 @@ pub fn nodes(page: &Page<'_>) -> Option<String> {
             format!("{:?}", node.phase),
             node.reason.clone().unwrap_or_else(|| "-".to_owned()),
             if active && !page.is_narrow() {
-                format!("{} {pods}", bar((gone, total), super::BAR_WIDTH))
+                format!("{} {pods}", bar((gone, total), BAR_WIDTH))
             } else {
                 pods
             },

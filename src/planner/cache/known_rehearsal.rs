@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
+use super::known_impact::Impact;
 use crate::api::PlanWarning;
 use crate::cluster::Text;
-use crate::planner::pods::impact::Impact;
 
 /// The rehearsal of one generation of a plan.
 #[derive(Debug, Default)]

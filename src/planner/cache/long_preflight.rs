@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use super::known_impact::Impact;
 use crate::api::WarningReason;
 use crate::cluster::Text;
 use crate::planner::gates::hold::Hold;
 use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::pods::impact::Impact;
 
 /// A preflight over many nodes that is in progress.
 #[derive(Debug, Default)]

@@ -1,6 +1,7 @@
 //! What the next decision can reuse.
 
 pub mod known_capacity;
+pub mod known_impact;
 pub mod known_pods;
 pub mod known_records;
 pub mod known_rehearsal;

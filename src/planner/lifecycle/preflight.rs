@@ -8,6 +8,7 @@ use super::set_up;
 use super::{versions, warnings};
 use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
+use crate::planner::cache::known_impact::Impact;
 use crate::planner::cache::long_preflight::{CheckedNode, LongPreflight};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Preflight};
@@ -16,7 +17,7 @@ use crate::planner::gates::round::Round;
 use crate::planner::gates::{self, capacity, control_plane};
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::pods::impact::Impact;
+use crate::planner::pods::impact;
 
 /// Up to this many nodes are checked in every decision.
 const MAX_ALWAYS: usize = 50;
@@ -161,7 +162,7 @@ pub(super) fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Op
         hold: hold.or_else(can_be_drained)?,
         is_complete: pods.as_ref().is_none_or(|pods| pods.is_complete(ctx.cluster, ctx.memory)),
         warnings: warnings::of(draft, ctx, node, pods.as_ref()),
-        impact: Impact::of_node(ctx.cluster, &ctx.explainer, &draft.plan.spec, node),
+        impact: impact::of_node(ctx.cluster, &ctx.explainer, &draft.plan.spec, node),
         pods,
     })
 }

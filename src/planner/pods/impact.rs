@@ -1,6 +1,4 @@
-//! What a run costs even if it succeeds. Preflight, rehearsal, forecast and `drain --dry-run` all ask [`Impact::of_node`].
-
-use std::collections::{BTreeMap, BTreeSet};
+//! What a run costs even if it succeeds. Preflight, rehearsal, forecast and `drain --dry-run` all ask [`of_node`].
 
 use jiff::Timestamp;
 
@@ -10,15 +8,11 @@ use crate::api::{DrainPlanSpec, ImpactKind, Outlook, PlanWarning, PodPolicy, Rea
 use crate::cluster::{Cluster, Node, Pod, PodPhase, RestartPolicy};
 use crate::explain::{Clock, Explainer, Treatment};
 use crate::memory::Memory;
+use crate::planner::cache::known_impact::Impact;
 use crate::planner::input::Settings;
-use crate::planner::messages;
 use crate::planner::state::marks::NO_LOAD_BALANCERS;
 use crate::planner::state::selection::matcher;
 use crate::scheduler::{is_tied_to, without_node_among};
-
-/// The objects that suffer, by what happens to them.
-#[derive(Debug, Clone, Default)]
-pub struct Impact(BTreeMap<ImpactKind, BTreeSet<String>>);
 
 /// Returns one line for each kind of impact that the drain of these nodes would have.
 pub fn of_nodes<'n>(
@@ -34,66 +28,43 @@ pub fn of_nodes<'n>(
         .with_jobs_in(settings.jobs_namespace.as_deref());
     let mut impact = Impact::default();
     for node in nodes.into_iter().filter_map(|name| cluster.node(name)) {
-        impact.add(Impact::of_node(cluster, &explainer, spec, node));
+        impact.add(of_node(cluster, &explainer, spec, node));
     }
     impact.lines()
 }
 
-impl Impact {
-    /// Returns what the drain and the maintenance of one node would cost now.
-    pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpec, node: &Node) -> Self {
-        let drain = Drain { cluster, explainer, spec, policy: spec.pod_policy(), node };
-        let mut impact = Self::default();
-        for pod in cluster.pods_on(&node.name) {
-            if pod.stays() || pod.terminating() || pod.phase != PodPhase::Running {
-                continue;
-            }
-            if pod.restart_policy != RestartPolicy::Always {
-                if drain.evicts(pod) {
-                    impact.insert(ImpactKind::WorkLost, workload_name(cluster, pod));
-                }
-            } else if let Some(why) = drain.outage(pod) {
-                impact.insert(ImpactKind::WorkloadDown, format!("{} ({why})", workload_name(cluster, pod)));
-            }
+/// Returns what the drain and the maintenance of one node would cost now.
+pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpec, node: &Node) -> Impact {
+    let drain = Drain { cluster, explainer, spec, policy: spec.pod_policy(), node };
+    let mut impact = Impact::default();
+    for pod in cluster.pods_on(&node.name) {
+        if pod.stays() || pod.terminating() || pod.phase != PodPhase::Running {
+            continue;
         }
-        if spec.wait_for() == WaitFor::Reboot
-            && spec.leave_load_balancers().is_none()
-            && NO_LOAD_BALANCERS.on(node).is_none()
-        {
-            for balancer in &cluster.intermediaries().load_balancers {
-                if balancer.local_targets.is_none()
-                    || cluster.pods_on(&node.name).any(|pod| balancer.sends_to(pod))
-                {
-                    impact.insert(
-                        ImpactKind::LoadBalancerTarget,
-                        format!("{}/{}", balancer.namespace, balancer.name),
-                    );
-                }
+        if pod.restart_policy != RestartPolicy::Always {
+            if drain.evicts(pod) {
+                impact.insert(ImpactKind::WorkLost, workload_name(cluster, pod));
+            }
+        } else if let Some(why) = drain.outage(pod) {
+            impact.insert(ImpactKind::WorkloadDown, format!("{} ({why})", workload_name(cluster, pod)));
+        }
+    }
+    if spec.wait_for() == WaitFor::Reboot
+        && spec.leave_load_balancers().is_none()
+        && NO_LOAD_BALANCERS.on(node).is_none()
+    {
+        for balancer in &cluster.intermediaries().load_balancers {
+            if balancer.local_targets.is_none()
+                || cluster.pods_on(&node.name).any(|pod| balancer.sends_to(pod))
+            {
+                impact.insert(
+                    ImpactKind::LoadBalancerTarget,
+                    format!("{}/{}", balancer.namespace, balancer.name),
+                );
             }
         }
-        impact
     }
-
-    fn insert(&mut self, kind: ImpactKind, name: String) {
-        self.0.entry(kind).or_default().insert(name);
-    }
-
-    /// Adds the impact of another node.
-    pub fn add(&mut self, other: Self) {
-        for (kind, names) in other.0 {
-            self.0.entry(kind).or_default().extend(names);
-        }
-    }
-
-    /// Returns one line for each kind, with a count, examples and the remedy.
-    pub fn lines(&self) -> Vec<PlanWarning> {
-        let mut lines = Vec::new();
-        for (kind, names) in &self.0 {
-            let message = messages::impact(*kind, &Vec::from_iter(names));
-            lines.push(PlanWarning { reason: kind.to_string(), message: messages::bounded(message, 2048) });
-        }
-        lines
-    }
+    impact
 }
 
 /// Names the workload of a pod, so that a rollout changes no status.
