@@ -17,7 +17,7 @@ unpack_packages() {
 
 # find_program DIR NAME
 find_program() {
-    find "$1/root" -xtype f -perm -u+x -name "$2" -not -path '*/share/*' -print -quit | grep . || die "the packages have no program $2"
+    find "$1/root" -xtype f -perm -u+x -name "$2" -not -path '*/share/*' -not -path '*/init.d/*' -print -quit | grep . || die "the packages have no program $2"
 }
 
 # wrap_program DIR NAME [FLAG…]: writes DIR/bin/NAME, which starts an unpacked program with its libraries.

@@ -34,13 +34,15 @@ install_kubeadm() {
 
 # kubeadm_image DIR VERSION: writes DIR/VERSION.tar. It is one image with all programs, under each name that kubeadm asks for.
 kubeadm_image() {
-    local dir=$1 version=$2 work=$1/image bin program layer names
+    local dir=$1 version=$2 work=$1/image bin program libraries layer names
     bin=$(programs_dir)
     mkdir -p "$work/root"
     tar --extract --to-stdout --file "$bin/../busybox.tar" layer.tar | tar --extract --directory "$work/root"
     for program in "$dir/$version"/kube-{apiserver,controller-manager,scheduler} "$(find_program "$dir" etcdctl)"; do
         cp "$program" "$work/root/bin"
-        ldd "$work/root/bin/${program##*/}" | grep -o '/[^ ]*' | xargs cp --dereference --parents --target-directory "$work/root"
+        # A static program has no libraries.
+        libraries=$(ldd "$work/root/bin/${program##*/}" 2>&1 | grep -o '/[^ ]*') || continue
+        xargs cp --dereference --parents --target-directory "$work/root" <<<"$libraries"
     done
     cp "$bin/etcd" "$work/root/bin/newest-etcd"
     install /dev/stdin "$work/root/bin/etcd" <<'ETCD'
