@@ -354,7 +354,7 @@ fn fails_for_a_plan_that_the_api_server_refuses() {
         std::fs::write(&file, plan).unwrap();
         let cli = parse(&format!("kubectl-drainplan windows -f {}", file.display())).unwrap();
         let Command::Windows(arguments) = &cli.command else { panic!("another command") };
-        windows::run(&cli.global, arguments).unwrap().exit()
+        super::wait_for(windows::run(&cli.global, arguments)).unwrap().exit()
     };
     assert_eq!((exit("10m"), exit("1h")), (Exit::Error, Exit::Success));
     std::fs::remove_file(&file).unwrap();

@@ -58,8 +58,8 @@ fn a_refused_pod_that_may_finish_may_clear() {
         Outlook::MayClear,
         "This pod has no controller that would replace it, and the plan does not evict such pods \
          (spec.pods.unmanaged: Refuse). It may finish by itself.",
-        "delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in \
-         the plan",
+        "wait until the pod has finished, with a longer timeout if needed; otherwise delete the pod by hand, run it by a \
+         Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan",
     );
 }
 

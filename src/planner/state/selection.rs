@@ -258,6 +258,7 @@ pub fn find(signal: &NodeSignal, node: &Node) -> Result<Option<Timestamp>, Absen
 }
 
 /// Whether a node shows a signal.
+#[must_use]
 pub fn shows(node: &Node, signal: &NodeSignal) -> bool {
     find(signal, node).is_ok()
 }

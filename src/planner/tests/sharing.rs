@@ -58,7 +58,8 @@ fn repeating_plans_share_their_slots_and_take_turns() {
     world.apply("firmware", &routine(1));
     assert_eq!(
         world.held_by("firmware"),
-        "node b: plan reboots has node a in progress, which counts for pace.maxConcurrentNodes (1) of this plan too"
+        "node b: plan reboots has node a in progress, which counts for pace.maxConcurrentNodes (1) of this plan too. \
+         To go on meanwhile, raise that field"
     );
     for node in ["a", "b", "a"] {
         world.comes_back(node);

@@ -11,6 +11,17 @@ type Described = BTreeMap<String, (String, BTreeMap<String, BTreeSet<String>>)>;
 const FREE: [&str; 10] =
     ["version", "reason", "outlook", "method", "code", "plan", "node", "namespace", "budget", "finding"];
 
+fn maintained_cluster() -> crate::cluster::Cluster {
+    let record = serde_json::json!({"plan": "p", "claim": "", "routine": true, "spec": "", "timeout": "1h", "state": "Ended",
+        "orderedAt": "2026-12-05T22:00:00Z", "earlierSuccess": "2026-11-05T22:00:00Z",
+        "before": {"kernel": "", "kubelet": ""}, "baseline": {}});
+    let mut node = crate::cluster::Node { name: "a".into(), ..Default::default() };
+    node.annotations.insert(crate::api::names::MAINTENANCE.into(), record.to_string().into());
+    let mut cluster = crate::cluster::Cluster::default();
+    cluster.apply_node(node);
+    cluster
+}
+
 fn registered() -> Described {
     let metrics = Metrics::new();
     metrics.set_leader(true);
@@ -27,6 +38,7 @@ fn registered() -> Described {
         plan: "p".into(),
         message: String::new(),
     }]);
+    metrics.update_successes(&maintained_cluster(), None);
     metrics.api_request(&Method::OPTIONS, None, Duration::ZERO);
     let text = metrics.encode().unwrap();
     let mut types = BTreeMap::new();
