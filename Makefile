@@ -242,7 +242,7 @@ agreement: testbed # Compares doctor, preflight and forecast with the end of rea
 fidelity: testbed build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
 	@$(STAGE) "fidelity" cargo test --locked --test fidelity -- $(ONLY)
 
-.PHONY: database-packages bench-database
+.PHONY: database-packages bench-database bench-kured
 database-packages: # Builds all that test-databases and bench-database install. [PROGRAMS=directory]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "CloudNativePG and PostgreSQL" e2e/nodes/databases/build $(or $(CARGO_TARGET_DIR),target)/nodes/packages/databases
@@ -250,6 +250,10 @@ database-packages: # Builds all that test-databases and bench-database install. 
 
 bench-database: database-packages # Compares a database's time without writes under a plan and under kubectl drain; needs root. [CLUSTERS=2]
 	@$(STAGE) "time without writes" cargo test --locked --test nodes -- --bench-database $(if $(CLUSTERS),--test-threads $(CLUSTERS))
+
+bench-kured: database-packages # Compares reboots with kured's; needs root. [KURED=directory with the static program and its two manifests]
+	@install -D --target-directory $(or $(CARGO_TARGET_DIR),target)/nodes/packages/kured "$${KURED:?name its directory}"/kured{,-ds.yaml,-rbac.yaml}
+	@$(STAGE) "beside kured" cargo test --locked --test nodes -- --bench-kured $(if $(CLUSTERS),--test-threads $(CLUSTERS))
 
 .PHONY: bench-decisions bench-drain bench-fleet bench-scale bench-budgets demo-selfcheck evidence
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.

@@ -31,7 +31,7 @@ use futures::future::LocalBoxFuture;
 use libtest_mimic::{Arguments, Conclusion, Trial};
 
 use cluster::Cluster;
-use databases::bench;
+use databases::{bench, race};
 use kubeadm::{controllers, members, routine};
 
 /// Clusters that run at the same time, unless --test-threads says otherwise. Each needs 1.5 GB of memory.
@@ -84,6 +84,9 @@ const WITH_DATABASES: &[Case] = cases![
 /// The two sides of `make bench-database`.
 const BENCHMARK: &[Case] = cases![bench::reboots_by_plan, bench::reboots_by_kubectl];
 
+/// The two sides of `make bench-kured`.
+const RACE: &[Case] = cases![race::with_drainplan, race::with_kured];
+
 /// The cases of `make test-machine`, in their order. The last one removes the reboot component from the guest.
 const ON_MACHINE: &[Case] = cases![
     machine::weekly_reboots_evict_and_reboot,
@@ -120,6 +123,7 @@ fn main() -> Result<ExitCode> {
             run_on_kubeadm(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS)
         }
         Some("--databases") => Ok(run_all(WITH_DATABASES, after_flag()).exit_code()),
+        Some("--bench-kured") => Ok(run_all(RACE, after_flag()).exit_code()),
         Some("--bench-database") => {
             run_all(BENCHMARK, after_flag()).exit_if_failed();
             bench::compare(&directory().join("logs")).map(|()| ExitCode::SUCCESS)
@@ -164,7 +168,7 @@ fn on_new_cluster(name: &str) -> Result<()> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_inside(name: &str) -> Result<()> {
-    let mut cases = CASES.iter().chain(WITH_DATABASES).chain(BENCHMARK);
+    let mut cases = CASES.iter().chain(WITH_DATABASES).chain(BENCHMARK).chain(RACE);
     let (_, case) = cases.find(|(known, _)| *known == name).context("no such case")?;
     let cluster = Cluster::connect(directory().join("packages")).await?;
     let result = case(&cluster).await;

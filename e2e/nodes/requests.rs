@@ -35,7 +35,7 @@ impl Answers {
         Ok(())
     }
 
-    fn print(&self, during: &str) {
+    pub fn print(&self, during: &str) {
         println!("  {} of {} requests failed during {during}", self.failures.len(), self.sent);
     }
 }

@@ -100,6 +100,6 @@ async fn reboot(cluster: &Cluster, node: &str) -> Result<()> {
     cluster.sh(&format!("kubectl wait node/{node} --for=condition=Ready --timeout=4m")).await.map(drop)
 }
 
-fn boot_id(node: &Node) -> Option<String> {
+pub fn boot_id(node: &Node) -> Option<String> {
     Some(node.status.as_ref()?.node_info.as_ref()?.boot_id.clone())
 }

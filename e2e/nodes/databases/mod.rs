@@ -2,6 +2,7 @@
 
 pub mod bench;
 mod postgres;
+pub mod race;
 mod violations;
 mod volumes;
 mod weekly;

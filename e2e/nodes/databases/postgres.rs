@@ -47,14 +47,20 @@ pub struct Database<'c> {
     cluster: &'c Cluster,
     instances: usize,
     /// The address of the Service for writes.
-    address: String,
+    pub address: String,
     pods: Recorder<Pod>,
 }
 
 impl<'c> Database<'c> {
     /// Installs drainplan with its reboot component, the operator and a database. Returns when the database is healthy.
     pub async fn install(cluster: &'c Cluster, instances: usize, volumes: Volumes) -> Result<Self> {
-        tokio::try_join!(install_drainplan(cluster), install_operator(cluster), volumes.create(cluster))?;
+        install_drainplan(cluster).await?;
+        Self::install_alone(cluster, instances, volumes).await
+    }
+
+    /// Installs the operator and a database, but not drainplan.
+    pub async fn install_alone(cluster: &'c Cluster, instances: usize, volumes: Volumes) -> Result<Self> {
+        tokio::try_join!(install_operator(cluster), volumes.create(cluster))?;
         cluster.sh("e2e/nodes/databases/record start").await?;
         let address = create(cluster, instances).await?;
         // Replicas find their primary by the name of its Service.

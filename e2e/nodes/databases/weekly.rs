@@ -38,6 +38,19 @@ pub async fn need_reboots(cluster: &Cluster, nodes: &[&str]) -> Result<()> {
     cluster.sh(&script).await.map(drop)
 }
 
+/// Moves the last maintenance of a node a week back, because a standing plan takes no node twice in a day.
+pub async fn backdate(cluster: &Cluster, plan: &str, name: &str) -> Result<()> {
+    let node = Api::<Node>::all(cluster.client.clone()).get(name).await?;
+    let Some(text) = node.annotations().get(names::LAST_RESULT) else { return Ok(()) };
+    let mut records: Value = serde_json::from_str(text)?;
+    for field in ["at", "back"] {
+        let time: Timestamp = serde_json::from_value(records[plan][field].take())?;
+        records[plan][field] = json!(time - WEEK);
+    }
+    let annotate = format!("kubectl annotate node {name} --overwrite '{}={records}'", names::LAST_RESULT);
+    cluster.sh(&annotate).await.map(drop)
+}
+
 /// The plan in a cluster. It is suspended between its runs, so that a run finds all labels at once, as at the start of a window.
 pub struct WeeklyPlan<'c> {
     cluster: &'c Cluster,
@@ -56,24 +69,11 @@ impl<'c> WeeklyPlan<'c> {
         let generation = self.plan.change(json!({"suspend": true})).await?.metadata.generation;
         self.plan.shows("the suspension", TIMEOUT, |status| status.observed_generation >= generation).await?;
         for node in nodes {
-            self.backdate(node).await?;
+            backdate(self.cluster, NAME, node).await?;
         }
         need_reboots(self.cluster, nodes).await?;
         let due: Vec<_> = nodes.iter().map(|node| (*node, NeedState::Due)).collect();
         self.plan.lists_needs(&due, TIMEOUT).await.map(drop)
-    }
-
-    /// Moves the last maintenance of a node a week back, because a standing plan takes no node twice in a day.
-    async fn backdate(&self, name: &str) -> Result<()> {
-        let node = Api::<Node>::all(self.cluster.client.clone()).get(name).await?;
-        let Some(text) = node.annotations().get(names::LAST_RESULT) else { return Ok(()) };
-        let mut records: Value = serde_json::from_str(text)?;
-        for field in ["at", "back"] {
-            let time: Timestamp = serde_json::from_value(records[NAME][field].take())?;
-            records[NAME][field] = json!(time - WEEK);
-        }
-        let annotate = format!("kubectl annotate node {name} --overwrite '{}={records}'", names::LAST_RESULT);
-        self.cluster.sh(&annotate).await.map(drop)
     }
 
     /// Starts the run with this number, which must complete with these nodes done.
