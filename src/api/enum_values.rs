@@ -22,7 +22,8 @@ pub fn describe(schema: &mut Schema) {
 /// Returns the names of enum values, and a line of description for each; `None` for any other list of schemas.
 fn documented(values: &[Value]) -> Option<(Vec<&str>, Vec<String>)> {
     let documented = values.iter().map(|value| {
-        let (name, meaning) = (value["const"].as_str()?, value["description"].as_str()?);
+        let name = value["const"].as_str()?;
+        let meaning = value["description"].as_str()?;
         Some((name, format!(" - `{name}`: {}", meaning.replace('\n', " "))))
     });
     documented.collect()

@@ -122,8 +122,8 @@ impl fmt::Display for Needs {
         if self.kept_out > 0 {
             let kept = self.nodes.iter().filter(|node| node.state == NeedState::KeptOut);
             let names: Vec<&str> = kept.map(|node| node.name.as_str()).collect();
-            let (names, is) =
-                (list_first(&names, size(self.kept_out)), plural(size(self.kept_out), "is", "are"));
+            let names = list_first(&names, size(self.kept_out));
+            let is = plural(size(self.kept_out), "is", "are");
             write!(f, "; {names} {is} kept out until uncordoned or deleted")?;
         }
         Ok(())

@@ -119,7 +119,8 @@ fn is_about_a_role(cluster: &Cluster, budget: &Pdb, pod: &Pod) -> bool {
     let Some(owner) = &pod.owner else { return false };
     let unlike = |labels: &Labels| {
         let own = |(key, _): &(&Text, &Text)| OWN_LABELS.contains(&&***key);
-        let (mine, others) = (pod.labels.iter().filter(own), labels.iter().filter(|label| !own(label)));
+        let mine = pod.labels.iter().filter(own);
+        let others = labels.iter().filter(|label| !own(label));
         let alike = mine.chain(others).map(|(key, value)| (key.clone(), value.clone()));
         !budget.selects(&Labels::new(alike))
     };

@@ -69,12 +69,14 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
 
 /// Returns the report, and whether a finding blocks evictions.
 pub(super) fn report(cluster: &Cluster, scope: &Scope, now: Timestamp) -> (BudgetsReport, bool) {
-    let (thresholds, memory) = (Thresholds::default(), Memory::default());
+    let thresholds = Thresholds::default();
+    let memory = Memory::default();
     let clock = Clock::new(now);
     let mut budgets: Vec<&Pdb> =
         cluster.budgets().map(AsRef::as_ref).filter(|budget| scope.contains(&budget.namespace)).collect();
     budgets.sort_by(|a, b| (&a.namespace, &a.name).cmp(&(&b.namespace, &b.name)));
-    let (mut report, mut blocked) = (Vec::with_capacity(budgets.len()), false);
+    let mut report = Vec::with_capacity(budgets.len());
+    let mut blocked = false;
     for budgets in budgets.chunk_by(|a, b| a.namespace == b.namespace) {
         // An explainer keeps what it has found out about the namespace.
         let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
@@ -90,8 +92,8 @@ pub(super) fn report(cluster: &Cluster, scope: &Scope, now: Timestamp) -> (Budge
 fn describe(explainer: &Explainer<'_>, budget: &Pdb, found: Vec<BudgetProblem>) -> Budget {
     let state = explainer.budget_state(budget);
     let computed = &state.computed;
-    let (reported, numbers) =
-        (PdbNumbers::from(Numbers::reported(budget)), PdbNumbers::from(computed.numbers));
+    let reported = PdbNumbers::from(Numbers::reported(budget));
+    let numbers = PdbNumbers::from(computed.numbers);
     let failed = (budget.status.sync_failed.is_some(), computed.sync_error.is_some());
     Budget {
         namespace: budget.namespace.clone(),
@@ -137,7 +139,8 @@ pub(super) fn table(report: &BudgetsReport, scope: &Scope, width: usize) -> Stri
         Table::new(&["NAMESPACE", "NAME", "ALLOWED", "EXPECTED", "HEALTHY", "DESIRED", "FINDINGS"], width);
     let mut differs = None;
     for budget in &report.budgets {
-        let (reported, computed) = (budget.reported, budget.computed.numbers);
+        let reported = budget.reported;
+        let computed = budget.computed.numbers;
         let pairs = [
             (reported.disruptions_allowed, computed.disruptions_allowed),
             (reported.expected_pods, computed.expected_pods),

@@ -51,7 +51,8 @@ pub(super) fn problem_of(leases: &[Lease]) -> Option<String> {
 
 /// Returns the settings of the controller, with the defaults for those that it has not published; `None` if Leases may not be listed.
 pub(super) async fn settings(client: Client) -> Option<Settings> {
-    let (leases, mut settings) = (read(client).await?, Settings::default());
+    let leases = read(client).await?;
+    let mut settings = Settings::default();
     if let Some(limit) = flag(&leases, names::MAX_CORDONED_NODES).and_then(|limit| limit.parse().ok()) {
         settings.max_cordoned_nodes = limit;
     }

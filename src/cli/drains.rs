@@ -134,7 +134,9 @@ impl DrainsReport {
             })
         });
         let mut nodes: Vec<NodeReport> = ours.collect();
-        let (memory, thresholds, clock) = (Memory::default(), Thresholds::default(), Clock::new(now));
+        let memory = Memory::default();
+        let thresholds = Thresholds::default();
+        let clock = Clock::new(now);
         let explainer = Explainer::new(cluster, &memory, &clock, &thresholds).with_jobs_in(None);
         let mut stuck = BTreeMap::new();
         for marked in
@@ -245,7 +247,8 @@ impl DrainsReport {
                 Blocker::Budget(budget) => format!("{}/{}", budget.namespace, budget.name),
                 Blocker::Node(_) => "-".to_owned(),
             };
-            let (pod, wait) = (&first.pod, &first.wait);
+            let pod = &first.pod;
+            let wait = &first.wait;
             table.row(vec![
                 count(stuck.pods, "pod"),
                 wait.reason.to_string(),

@@ -38,8 +38,9 @@ pub(super) async fn check(live: &Live, manifests: &[Manifest]) -> anyhow::Result
         // The manifest of a workload may have only its number of replicas.
         let asked = if kind.group == "apps" { name.clone() } else { NAME.to_owned() };
         object.metadata.name = Some(asked.clone());
-        (object.metadata.managed_fields, object.metadata.uid, object.metadata.resource_version) =
-            (None, None, None);
+        object.metadata.managed_fields = None;
+        object.metadata.uid = None;
+        object.metadata.resource_version = None;
         let params = PatchParams {
             dry_run: true,
             force: true,

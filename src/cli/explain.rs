@@ -21,7 +21,8 @@ use crate::planner::{Claim, Settings, selects};
 pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
     let selection = Selection::of(global, arguments, &source)?;
-    let (cluster, mut memory) = (source.read(&selection.scope()).await?, Memory::default());
+    let cluster = source.read(&selection.scope()).await?;
+    let mut memory = Memory::default();
     let pods = selection.pods(&cluster)?;
     let mut verified = BTreeMap::new();
     if arguments.verify {

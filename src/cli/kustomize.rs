@@ -80,7 +80,9 @@ impl Kustomization {
 
     /// Returns itself, and all kustomizations that it includes.
     fn with_bases(self) -> Vec<Self> {
-        let (mut open, mut all, mut seen) = (vec![self], Vec::new(), BTreeSet::new());
+        let mut open = vec![self];
+        let mut all = Vec::new();
+        let mut seen = BTreeSet::new();
         while let Some(next) = open.pop() {
             if seen.insert(next.folder.canonicalize().ok()) {
                 open.extend(next.resources().filter_map(|path| Self::of(&next.folder.join(path))));
@@ -92,7 +94,8 @@ impl Kustomization {
 
     /// Returns the real paths of the files that go into it: resources, patches and other kustomizations.
     pub fn inputs(self) -> BTreeSet<PathBuf> {
-        let (own, mut inputs) = (self.file.canonicalize().ok(), Vec::new());
+        let own = self.file.canonicalize().ok();
+        let mut inputs = Vec::new();
         for Self { file, folder, fields } in self.with_bases() {
             let mut values: Vec<&Value> = fields.iter().flat_map(Map::values).collect();
             while let Some(value) = values.pop() {

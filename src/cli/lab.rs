@@ -49,7 +49,8 @@ const POLICY: &str = "frame-ancestors 'none'";
 pub(super) async fn run(global: &Global, arguments: &args::Lab) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
     let (cluster, plans) = load(&source).await?;
-    let (nodes, pods) = (cluster.node_count(), cluster.pod_count_of_all());
+    let nodes = cluster.node_count();
+    let pods = cluster.pod_count_of_all();
     let lab = Arc::new(Lab {
         live: matches!(source, Source::Live(_)).then_some(source),
         loaded: Mutex::new(Arc::new(Loaded { cluster, plans, warnings: Vec::new() })),

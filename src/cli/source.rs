@@ -120,7 +120,8 @@ impl Source {
         if global.from.is_empty() {
             return Ok(Self::Live(Box::new(Live::connect(global).await?)));
         }
-        let (mut files, mut of_folders) = (Files::default(), Notes::default());
+        let mut files = Files::default();
+        let mut of_folders = Notes::default();
         let paths = folders::files(&global.from, &mut of_folders)?;
         anyhow::ensure!(of_folders.skipped.is_empty(), "{}", skipped(&of_folders).join("; "));
         if let Some(command) = of_folders.unrendered.first() {

@@ -277,7 +277,8 @@ a-longer-namespace   x
 
     #[test]
     fn puts_cells_below_their_row_in_a_narrow_terminal() {
-        let (mut table, name) = (Table::new(&["NODE", "PHASE", "REASON", "STAGE"], 60), "n".repeat(45));
+        let mut table = Table::new(&["NODE", "PHASE", "REASON", "STAGE"], 60);
+        let name = "n".repeat(45);
         table.row(vec![name.clone(), "Draining".into(), "-".into(), "Evicting".into()]);
         assert_eq!(table.render(), format!("{:48}PHASE\n{name}   Draining\n    stage: Evicting\n", "NODE"));
     }
@@ -285,7 +286,8 @@ a-longer-namespace   x
     #[test]
     fn breaks_words_that_are_too_long() {
         let long = "x".repeat(80);
-        let (first, second) = ("x".repeat(55), "x".repeat(25));
+        let first = "x".repeat(55);
+        let second = "x".repeat(25);
         let lines = lines_of(&format!("a {long} b"), 56);
         assert_eq!(marked("→ ", &lines), format!("  → a\n    {first}\\\n    {second} b\n"));
         let name = "worker-0.example.com";

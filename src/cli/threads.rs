@@ -71,7 +71,8 @@ mod tests {
 
     #[test]
     fn works_on_all_threads_at_once_and_keeps_the_order() {
-        let (threads, together) = (Threads { count: 3, report: drop::<Progress> }, Barrier::new(3));
+        let threads = Threads { count: 3, report: drop::<Progress> };
+        let together = Barrier::new(3);
         let results = threads.map(&[1, 2, 3, 4, 5, 6], |number| {
             together.wait();
             (number * 10, thread::current().id())

@@ -58,7 +58,8 @@ pub(super) async fn all(
     for response in responses {
         let (pod, response) = response?;
         let Some(status) = response else {
-            let (reason, message) = (String::new(), String::new());
+            let reason = String::new();
+            let message = String::new();
             verified.insert(pod.key(), Verified { code: 201, reason, message });
             continue;
         };

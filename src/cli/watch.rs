@@ -87,7 +87,8 @@ pub(super) async fn follow(
         controller_lease::problem(client).await
     });
     let mut checks = std::pin::pin!(checks);
-    let (mut tick, mut exists) = (tokio::time::interval(TICK), true);
+    let mut tick = tokio::time::interval(TICK);
+    let mut exists = true;
     loop {
         let event = tokio::select! {
             event = events.next() => event.with_context(|| format!("the watch of plan {name} has ended"))?,
@@ -176,7 +177,8 @@ impl Shown<'_> {
         let status = plan.status.as_ref().unwrap_or(&none);
         let problem = self.problem().map(ToOwned::to_owned);
         if let Some(screen) = &mut self.screen {
-            let (name, cluster_flags) = (plan.name_any(), &self.global.connection.cluster_flags());
+            let name = plan.name_any();
+            let cluster_flags = &self.global.connection.cluster_flags();
             let unseen = status
                 .phase
                 .is_none()

@@ -202,7 +202,8 @@ impl Cluster {
             }
             Object::Pod(pod) => {
                 // Most objects are pods: one copy of their names is enough.
-                (namespace, name) = (pod.namespace.clone(), pod.name.clone());
+                namespace = pod.namespace.clone();
+                name = pod.name.clone();
                 let changed = known_pod.is_none_or(|known| known != pod);
                 if changed {
                     self.apply_pod(pod);

@@ -139,7 +139,8 @@ fn replace_pod(
     old: Option<&Pod>,
     new: Option<&Arc<Pod>>,
 ) {
-    let (old_entry, new_entry) = (old.and_then(entry_of), new.and_then(|new| entry_of(new)));
+    let old_entry = old.and_then(entry_of);
+    let new_entry = new.and_then(|new| entry_of(new));
     if let (Some(old), Some(entry)) = (old, old_entry.filter(|entry| Some(*entry) != new_entry)) {
         remove(index, entry, &old.key());
     }
@@ -284,7 +285,8 @@ mod tests {
     fn counts_the_pods_of_an_owner_as_they_change() {
         let mut cluster = Cluster::new();
         let pod = |name: &str, owner: &str, node: Option<&str>, ready| {
-            let (api_version, kind) = ("apps/v1".into(), "ReplicaSet".into());
+            let api_version = "apps/v1".into();
+            let kind = "ReplicaSet".into();
             let owner = Some(Arc::new(OwnerRef { api_version, kind, name: owner.into(), uid: owner.into() }));
             Pod { name: name.into(), owner, node: node.map(Text::from), ready, ..Pod::default() }
         };

@@ -76,7 +76,8 @@ impl Startup {
 /// Whether a pod became Ready because its kubelet restarted: more pods of the node became Ready late at that time than stayed Ready.
 /// `None` if no other pod shows it.
 fn kubelet_restarted(cluster: &Cluster, pod: &Pod, start: Start, took: u16) -> Option<bool> {
-    let (mut renewed, mut stayed) = (0_usize, 0_usize);
+    let mut renewed = 0_usize;
+    let mut stayed = 0_usize;
     for other in cluster.pods_on(pod.node.as_deref()?).filter(|other| other.uid != pod.uid) {
         let Some((its, it_took)) = other.start.zip(other.startup_seconds) else { continue };
         let earlier = i64::from(start.ready_at) - i64::from(its.ready_at);

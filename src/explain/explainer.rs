@@ -226,7 +226,8 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn budget_state(&self, budget: &Pdb) -> Arc<BudgetState> {
         let Snapshot { cluster, memory, clock, .. } = self.snapshot;
-        let (key, present) = (budget.key(), self.present(&budget.namespace));
+        let key = budget.key();
+        let present = self.present(&budget.namespace);
         if let Some((known, until)) = self.cache.borrow_mut().budgets().get(&key, present) {
             clock.changes_at(until);
             return known;
@@ -415,7 +416,8 @@ impl<'a> Explainer<'a> {
     }
 
     fn details(&self, budget: &'a Pdb) -> Rc<BudgetDetails<'a>> {
-        let (key, clock) = (budget.key(), self.snapshot.clock);
+        let key = budget.key();
+        let clock = self.snapshot.clock;
         if let Some((known, until)) = self.details.borrow().get(&key) {
             clock.changes_at(*until);
             return Rc::clone(known);

@@ -25,7 +25,8 @@ type Found = Option<(Finding, String, String)>;
 
 /// Returns the problems of a budget.
 pub fn problems(snapshot: &Snapshot<'_>, details: &BudgetDetails<'_>) -> Vec<BudgetProblem> {
-    let (cluster, budget) = (snapshot.cluster, details.budget);
+    let cluster = snapshot.cluster;
+    let budget = details.budget;
     let found = |finding, explanation: Option<Explanation>| {
         explanation.map(|Explanation { message, remedy, .. }| (finding, message, remedy.text))
     };

@@ -205,7 +205,9 @@ pub fn operator_timed_out(cluster: &Cluster, pod: &Pod, wait: &mut Wait) {
             "{} The operator did not react within spec.timeouts.operator, so the node was uncordoned.",
             wait.message
         ));
-        (wait.remedy, wait.remedy_kind, wait.offers_plan_edit) = (remedy, RemedyKind::Other, true);
+        wait.remedy = remedy;
+        wait.remedy_kind = RemedyKind::Other;
+        wait.offers_plan_edit = true;
     }
 }
 
@@ -237,7 +239,8 @@ pub fn controller_stays(cluster: &Cluster, pod: &Pod, outlook: Outlook) -> Wait 
 
 /// Pods of the same owner have come back to the node since it was cordoned, although they may run elsewhere.
 pub fn comes_back(cluster: &Cluster, pod: &Pod) -> Option<Wait> {
-    let (owner, node) = (pod.owner.as_ref()?, pod.node.as_ref()?);
+    let owner = pod.owner.as_ref()?;
+    let node = pod.node.as_ref()?;
     let owner = owners::top_name(cluster, owner);
     let (why, change) = if pod.tolerates_cordon() {
         ("they tolerate node.kubernetes.io/unschedulable", format!("remove that toleration from {owner}"))
@@ -255,7 +258,8 @@ pub fn comes_back(cluster: &Cluster, pod: &Pod) -> Option<Wait> {
 
 /// A budget has more pods without another node than it can `spare`. Pods that are `tied` to their node fit no new node either.
 pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
-    let (name, names) = (messages::budget(budget), messages::list(pods, |pod| pod.name.to_string()));
+    let name = messages::budget(budget);
+    let names = messages::list(pods, |pod| pod.name.to_string());
     let allow = format!("let budget {name} allow {} unavailable pods", pods.len());
     let (outlook, why, remedy) = if tied {
         let why = "can run only on this node, because of their volumes or their node selector";
@@ -276,7 +280,8 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
         messages::count(spare, "pod"),
         messages::count(pods.len(), "pod"),
     );
-    let (reason, budgets) = (Reason::ReplacementPending, vec![budget.name.clone()]);
+    let reason = Reason::ReplacementPending;
+    let budgets = vec![budget.name.clone()];
     Wait::new(reason, budgets, Explanation { outlook, message: messages::shorten(message), remedy })
 }
 

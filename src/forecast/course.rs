@@ -188,7 +188,8 @@ pub fn run_within(
     let ready = status.and_then(|status| status.condition(condition::READY));
     if ready.is_some_and(|ready| ready.reason == condition::NOTHING_NEEDED) {
         course.message = status.and_then(|status| Some(status.needs.as_ref()?.to_string()));
-        (course.started_at, course.ended_at) = (Some(question.now), Some(question.now));
+        course.started_at = Some(question.now);
+        course.ended_at = Some(question.now);
     }
     Ok(course)
 }

@@ -64,7 +64,8 @@ pub fn costs(course: &Course) -> Vec<Cost> {
 /// Returns how long at least one of some intervals lasts.
 fn seconds_of(mut times: Vec<(Timestamp, Timestamp)>) -> i64 {
     times.sort_unstable();
-    let (mut seconds, mut counted_until) = (0, Timestamp::MIN);
+    let mut seconds = 0;
+    let mut counted_until = Timestamp::MIN;
     for (from, until) in times {
         seconds += until.duration_since(from.max(counted_until)).as_secs().max(0);
         counted_until = counted_until.max(until);

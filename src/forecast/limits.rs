@@ -76,7 +76,8 @@ pub fn bound(cluster: &Cluster, plan: &DrainPlan, now: Timestamp) -> Result<Boun
             demand.keep_present_pods(&mut copy);
         }
     }
-    let (nodes, pods) = (count(cluster.node_count()), count(cluster.pod_count_of_all()) + added);
+    let nodes = count(cluster.node_count());
+    let pods = count(cluster.pod_count_of_all()) + added;
     Ok(Bounded { cluster: copy, max_steps: STEPS + STEPS_PER_NODE * nodes + STEPS_PER_POD * pods })
 }
 

@@ -43,7 +43,8 @@ pub fn advice(
     course: &Course,
     trials: &mut Trials<'_, impl Workers>,
 ) -> Advice {
-    let (mut advice, total) = (Advice::default(), course.nodes.len());
+    let mut advice = Advice::default();
+    let total = course.nodes.len();
     let Some((start, end)) = course.started_at.zip(course.ended_at).filter(|_| total > 1) else {
         return advice;
     };
@@ -66,9 +67,12 @@ pub fn advice(
     let is_ceiling = nodes == many && many < total;
     // The smallest number that is about as fast lies between `fewer` and `nodes`.
     let is_as_fast = |seconds: &i64| *seconds >= most - worth / 2;
-    let (mut fewer, mut seconds) = (limit, most);
+    let mut fewer = limit;
+    let mut seconds = most;
     if let Some(own) = saving(fastest).filter(is_as_fast) {
-        (fewer, nodes, seconds) = (0, fastest.most_nodes, own);
+        fewer = 0;
+        nodes = fastest.most_nodes;
+        seconds = own;
     }
     while nodes > fewer + 1 && !trials.has_stopped {
         let middle = fewer.midpoint(nodes);
@@ -117,7 +121,8 @@ fn many(limit: usize) -> usize {
 
 /// Returns the first numbers that a bisection may try, whichever way it goes: 8, 4, 12, 2 and so on between 0 and 16.
 fn next_middles(fewer: usize, more: usize, count: usize) -> Vec<Trial> {
-    let (mut ranges, mut middles) = (VecDeque::from([(fewer, more)]), Vec::new());
+    let mut ranges = VecDeque::from([(fewer, more)]);
+    let mut middles = Vec::new();
     while let Some((fewer, more)) = ranges.pop_front().filter(|_| middles.len() < count) {
         if more > fewer + 1 {
             let middle = fewer.midpoint(more);

@@ -70,7 +70,8 @@ impl<'a> Learner<'a> {
     /// Returns how long a pod of the workload takes from its binding until it is Ready. The slower half of the pods counts.
     fn startup(&self, workload: &str) -> Option<Duration> {
         let cluster = &self.question.cluster;
-        let (mut seen, mut least) = (Vec::new(), Vec::new());
+        let mut seen = Vec::new();
+        let mut least = Vec::new();
         for startup in cluster.pods_of(workload).filter_map(|pod| Startup::of(cluster, pod)) {
             match startup {
                 Startup::Seen(seconds) => seen.push(seconds),

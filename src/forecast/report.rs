@@ -235,7 +235,8 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
     };
     let other_plans = question.plans.iter().filter(is_other).map(ResourceExt::name_any).collect();
     let not_checked = gaps::of(&question.cluster, plan, &course);
-    let (starts_at, ends_at) = (course.started_at, course.ended_at);
+    let starts_at = course.started_at;
+    let ends_at = course.ended_at;
     let calendar = Calendar::of(&plan.spec).ok().filter(|calendar| !calendar.is_always_open());
     let window = calendar.and_then(|calendar| calendar.open_at(starts_at?));
     let closes_at = window.and_then(|window| window.closes);

@@ -137,7 +137,8 @@ impl<'a, W: Workers> Trials<'a, W> {
         if trials.is_empty() {
             return;
         }
-        let (question, plan) = (self.question, self.plan);
+        let question = self.question;
+        let plan = self.plan;
         self.workers.report(Progress::Advice(trials.iter().map(|trial| self.describe(trial)).collect()));
         let summaries = self.workers.map(&trials, |trial| simulate(question, plan, trial));
         self.results.extend(trials.into_iter().zip(summaries));

@@ -84,7 +84,8 @@ fn respond(
     if cluster.nodes().next().is_none() {
         return Err("There are no nodes to drain. The files need the nodes, pods, budgets and workloads of a cluster.".to_owned());
     }
-    let (mut cluster, mut plans) = (cluster.clone(), plans.clone());
+    let mut cluster = cluster.clone();
+    let mut plans = plans.clone();
     let has_ended =
         |plan: &&DrainPlan| plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
     let names = plans.iter().filter(|plan| !has_ended(plan)).map(ResourceExt::name_any).collect();

@@ -42,7 +42,8 @@ pub fn changes(before: &State, after: &State) -> Vec<Happening> {
             found.push(progress(format!("{} is {word}", after.name)));
         }
     }
-    let (known, present) = (places(before), places(after));
+    let known = places(before);
+    let present = places(after);
     for (pod, (node, state)) in &present {
         let was = known.get(pod);
         let before = was.map(|(_, state)| *state);

@@ -72,7 +72,8 @@ impl Recorder {
             happenings.extend(sentences::news(&self.status, &written));
             self.status = written;
         }
-        let (now, is_full) = (world.now(), self.steps.len() >= MAX_STEPS);
+        let now = world.now();
+        let is_full = self.steps.len() >= MAX_STEPS;
         let evicts = trace.iter().any(|event| matches!(event, TraceEvent::Evicted { code: 201, .. }));
         let may_join = self.has_evicted || !evicts;
         match self.steps.last_mut() {

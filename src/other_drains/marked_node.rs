@@ -42,7 +42,8 @@ impl<'a> MarkedNode<'a> {
     /// Judges the pods of a node, if it is marked.
     #[must_use]
     pub fn of(cluster: &'a Cluster, explainer: &Explainer<'_>, node: &'a Arc<Node>) -> Option<Self> {
-        let (sign, policy) = (DrainSign::on(node)?, policy());
+        let sign = DrainSign::on(node)?;
+        let policy = policy();
         let mut marked =
             Self { node, sign, has_evictable: false, has_pods: false, waiting: Vec::new(), judged: 0 };
         for pod in cluster.pods_on(&node.name).filter(|pod| !pod.finished_by_itself()) {
@@ -101,7 +102,8 @@ fn wait<'j>(pod: &Pod, judgement: &'j Judgement) -> Option<&'j Wait> {
 /// Returns how many nodes a budget keeps from ever being drained, whether they are marked or not.
 #[must_use]
 pub fn nodes_held_by(cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) -> usize {
-    let (mut held, policy) = (HashSet::default(), policy());
+    let mut held = HashSet::default();
+    let policy = policy();
     let is_for_ever = |wait: &Wait| wait.outlook == Outlook::NeverClears && wait.reason.is_about_budgets();
     for pod in cluster.pods_selected_by(budget) {
         let Some(node) = pod.node.as_ref().filter(|node| !held.contains(node)) else { continue };

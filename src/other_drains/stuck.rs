@@ -61,7 +61,8 @@ impl Blocker {
 impl HeldPod {
     /// Says what was seen on the node. It does not guess who drains it, or whether anybody still does.
     fn seen(&self) -> String {
-        let (node, sign) = (&self.node.name, &self.sign);
+        let node = &self.node.name;
+        let sign = &self.sign;
         match sign {
             DrainSign::DrainTaint(_) | DrainSign::Condition => {
                 format!("Node {node} is being drained, but not by drainplan ({sign})")
@@ -109,7 +110,8 @@ impl Stuck {
         }
         let place = self.first.partition_point(|held| held.wait.outlook >= wait.outlook);
         if place < MAX_PODS {
-            let (node, pod) = (Arc::clone(node), Arc::clone(pod));
+            let node = Arc::clone(node);
+            let pod = Arc::clone(pod);
             self.first.insert(place, HeldPod { node, sign: sign.clone(), pod, wait: wait.clone() });
             self.first.truncate(MAX_PODS);
         }
@@ -147,7 +149,8 @@ impl Stuck {
     pub fn events(&self) -> impl Iterator<Item = PlanEvent> {
         let on_budget = match (&self.blocker, self.first.first().zip(self.sentence())) {
             (Blocker::Budget(key), Some((first, note))) => {
-                let (namespace, name) = (key.namespace.to_string(), key.name.to_string());
+                let namespace = key.namespace.to_string();
+                let name = key.name.to_string();
                 Some(first.warning(Subject::Budget { namespace, name }, note))
             }
             _ => None,

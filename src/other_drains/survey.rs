@@ -88,9 +88,11 @@ impl Survey {
             self.started = Some(now.steady);
             self.left = cluster.nodes_with_drain_sign().rev().map(|node| node.name.clone()).collect();
         }
-        let (thresholds, clock) = (Thresholds::default(), Clock::new(now.wall));
+        let thresholds = Thresholds::default();
+        let clock = Clock::new(now.wall);
         let explainer = Explainer::new(cluster, &self.memory, &clock, &thresholds).with_jobs_in(None);
-        let (mut work, mut nodes) = (0, Vec::new());
+        let mut work = 0;
+        let mut nodes = Vec::new();
         while work < STEP
             && let Some(name) = self.left.pop()
         {
@@ -120,7 +122,8 @@ impl Survey {
         for Followed { stuck, since, has_progressed, .. } in self.last.blockers.values_mut() {
             // During an upgrade a budget may be exhausted for hours, while one of its pods after the other leaves.
             if *has_progressed && !stuck.is_lasting() {
-                (stuck.since, *since) = (now.wall, now.steady);
+                stuck.since = now.wall;
+                *since = now.steady;
             }
             if stuck.is_lasting() || *since + PATIENCE <= now.steady {
                 due.push(stuck.clone());

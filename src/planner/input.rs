@@ -52,7 +52,8 @@ impl UnreadablePlan {
     /// Returns the message for the owner of the plan.
     #[must_use]
     pub fn message(&self) -> String {
-        let (name, why) = (self.name(), &self.why);
+        let name = self.name();
+        let why = &self.why;
         if self.is_being_deleted() {
             return format!(
                 "this version of the controller cannot read plan {name} ({why}). The plan is being deleted, so its nodes \

@@ -97,7 +97,8 @@ mod tests {
             ("the node was dead", 9000, vec![Applied(deleted(9000, 0))], 30_000),
             ("the controller's clock is behind", 90, vec![Applied(deleted(120, 0))], 0),
         ] {
-            let (mut cluster, mut seen) = (Cluster::new(), Vec::new());
+            let mut cluster = Cluster::new();
+            let mut seen = Vec::new();
             for event in std::iter::once(Applied(deleted(130, 30))).chain(events) {
                 seen.extend(termination(&cluster, &event, Timestamp::from_second(now).unwrap()));
                 cluster.observe(event);

@@ -172,7 +172,8 @@ impl PlanStore {
         self.unreadable.retain(|_, plan| stays(&plan.uid().to_owned()));
         let known = self.versions();
         for plan in listed {
-            let (name, uid) = (plan.name(), plan.uid());
+            let name = plan.name();
+            let uid = plan.uid();
             if known.get(&uid) == asked.get(&uid) {
                 self.forget(&name);
             }

@@ -155,7 +155,8 @@ mod tests {
         let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
         let evict = Evict { spends: vec![budget.clone()], ..eviction() };
         for (code, counted) in [(0, 1), (500, 1), (503, 1), (504, 1), (429, 0), (403, 0)] {
-            let (mut memory, now) = (Memory::default(), Timestamp::UNIX_EPOCH);
+            let mut memory = Memory::default();
+            let now = Timestamp::UNIX_EPOCH;
             memory.evictions.sent(evict.in_flight());
             record(
                 &Cluster::new(),
@@ -175,7 +176,8 @@ mod tests {
     fn asks_a_webhook_again_as_often_as_kubectl_and_when_a_pod_is_ready() {
         let pod = PodKey { namespace: "shop".into(), name: "web-0".into() };
         let message = "admission webhook \"zones\" denied the request: 1 pod is not ready".to_owned();
-        let (status, now) = (Status { code: 429, message, ..Status::default() }, Timestamp::UNIX_EPOCH);
+        let status = Status { code: 429, message, ..Status::default() };
+        let now = Timestamp::UNIX_EPOCH;
         for (signals_operator, pauses) in
             [(false, [4..5, 4..5, 1..2]), (true, [300..360, 300..360, 300..360])]
         {
@@ -196,7 +198,8 @@ mod tests {
     /// A patch that no longer fits and a policy that denies it have the same code.
     #[test]
     fn remembers_why_a_node_is_not_cordoned() {
-        let (mut memory, node) = (Memory::default(), Text::from("a"));
+        let mut memory = Memory::default();
+        let node = Text::from("a");
         for (code, message, is_refused) in [
             (422, "ValidatingAdmissionPolicy 'x' with binding 'x' denied request: not now (422)", true),
             (422, "the server rejected our request due to an error in our request (422)", false),

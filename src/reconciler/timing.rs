@@ -80,7 +80,8 @@ impl DecisionTimer {
 
     /// A decision was made.
     pub fn done(&mut self, now: Duration, took: Duration) {
-        (self.last, self.took) = (now, took);
+        self.last = now;
+        self.took = took;
     }
 }
 

@@ -202,7 +202,8 @@ impl<'a> AttachLimits<'a> {
                 rivals.push(other_index);
             }
         }
-        let (nodes, margin) = (margins.iter().flatten().count(), margins.iter().flatten().sum());
+        let nodes = margins.iter().flatten().count();
+        let margin = margins.iter().flatten().sum();
         let driver = driver.clone();
         self.kinds.push(Kind { driver, volumes, margins, nodes, margin, rivals, moving: 0, first: None });
     }

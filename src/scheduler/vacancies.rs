@@ -223,7 +223,8 @@ impl<'a> Vacancies<'a> {
 
     /// Returns why a pod has found no node. It is one of the `arriving` ones.
     fn lack(&self, pod: &Pod, arriving: &[Arc<Pod>]) -> Lack {
-        let (fit, empty) = (self.fit(pod), Load::default());
+        let fit = self.fit(pod);
+        let empty = Load::default();
         let usable = self.open().map(|(_, open)| open).filter(|open| fit.misfit(open.node, &empty).is_none());
         let usable: Vec<&Open<'_>> = usable.collect();
         if usable.is_empty() {
@@ -247,7 +248,8 @@ impl<'a> Vacancies<'a> {
 
     /// Counts a resource on the nodes that a pod can use; `None` as soon as they can give up `enough` and still take the pod.
     fn room(&self, fit: &Fit<'_>, pod: &Pod, (name, size): (&Text, i128), enough: i128) -> Option<Room> {
-        let (mut room, empty) = (Room::for_pod(size), Load::default());
+        let mut room = Room::for_pod(size);
+        let empty = Load::default();
         let mut is_usable = vec![false; self.nodes.len()];
         for (index, open) in self.open().filter(|(_, open)| fit.misfit(open.node, &empty).is_none()) {
             *is_usable.get_mut(index)? = true;

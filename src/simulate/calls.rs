@@ -57,7 +57,9 @@ pub(super) fn begin(world: &mut WorldState, process: usize, request: Request) {
 /// Sends the next request of a call. A process that is not the leader any more does not send it.
 fn send_request(world: &mut WorldState, id: u64) {
     let Some(call) = world.calls.get(&id) else { return };
-    let (kind, stage, process) = (call.kind(), call.stage, call.process);
+    let kind = call.kind();
+    let stage = call.stage;
+    let process = call.process;
     // Every process reads scales. Other requests are for the leader.
     let left = match kind {
         CallKind::Scale => Some(CALL_LIMIT),
@@ -82,7 +84,8 @@ fn send_request(world: &mut WorldState, id: u64) {
 pub(super) fn arrive(world: &mut WorldState, id: u64) {
     let Some(call) = world.calls.get_mut(&id) else { return };
     call.in_transit = false;
-    let (process, life) = (call.process, call.life);
+    let process = call.process;
+    let life = call.life;
     world.count_step();
     #[cfg(feature = "faults")]
     let response = super::faults::disturb_response(world, id, process, serve);
@@ -98,7 +101,9 @@ pub(super) fn arrive(world: &mut WorldState, id: u64) {
 
 fn serve(world: &mut WorldState, id: u64) -> Response {
     let Some(call) = world.calls.get(&id) else { return Response::Pods(Vec::new()) };
-    let (process, stage, sent) = (call.process, call.stage, call.sent);
+    let process = call.process;
+    let stage = call.stage;
+    let sent = call.sent;
     if let Request::WriteStatus(write) = &call.request {
         // A forecast needs no rounded times, and converts nothing.
         let is_copy = world.origin == Origin::Copy;
@@ -229,7 +234,9 @@ pub(super) fn time_out(world: &mut WorldState, id: u64, stage: u32) {
         return;
     }
     call.abandoned = true;
-    let (process, life, request) = (call.process, call.life, call.request.clone());
+    let process = call.process;
+    let life = call.life;
+    let request = call.request.clone();
     if !call.in_transit {
         world.calls.remove(&id);
     }
@@ -381,7 +388,8 @@ pub(super) fn send_requests(world: &mut WorldState, process: usize) {
 /// Returns the object and version that a request changes or lists, such as `node a at version 7`.
 fn target(request: &Request) -> Option<String> {
     let plan = |plan: &ObjectMeta| {
-        let (name, version) = (plan.name.as_deref(), plan.resource_version.as_deref());
+        let name = plan.name.as_deref();
+        let version = plan.resource_version.as_deref();
         format!("plan {} at version {}", name.unwrap_or_default(), version.unwrap_or_default())
     };
     Some(match request {

@@ -78,7 +78,8 @@ pub(super) fn update_pod(world: &mut WorldState, pod: &Pod) {
         return;
     }
     let Some(state) = world.pods.get_mut(&pod.uid) else { return };
-    let (starts, ends) = (!state.begun, pod.terminating() && !state.ending);
+    let starts = !state.begun;
+    let ends = pod.terminating() && !state.ending;
     state.begun = true;
     state.ending |= ends;
     let template = Arc::clone(&state.template);
@@ -189,7 +190,8 @@ fn resume_pods(world: &mut WorldState, node: &Text) {
 }
 
 pub(super) fn silence(world: &mut WorldState, node: &str) {
-    let (now, wait) = (world.now, world.timing.unreachable);
+    let now = world.now;
+    let wait = world.timing.unreachable;
     let Some((node, kubelet)) = world.kubelets.get_key_value(node) else { return };
     if kubelet.silent_since.is_some() {
         return;

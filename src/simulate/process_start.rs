@@ -108,7 +108,8 @@ pub(super) fn start_process(world: &mut WorldState, process: usize) {
         ProcessPlace::InPod { pod, same } => (Some(pod), same),
         ProcessPlace::NoPodYet => return,
     };
-    let (now, settings) = (world.now, Settings { own_pod, ..world.settings.clone() });
+    let now = world.now;
+    let settings = Settings { own_pod, ..world.settings.clone() };
     let streams = world.random("watch").split(&process.to_string());
     let Some(started) = world.processes.get_mut(process) else { return };
     started.life += 1;

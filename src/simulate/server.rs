@@ -35,7 +35,8 @@ pub fn write_status(
     if plan.status.as_ref() == Some(&status) {
         return Ok(plan);
     }
-    let (metadata, spec) = (plan.metadata.clone(), plan.spec.clone());
+    let metadata = plan.metadata.clone();
+    let spec = plan.spec.clone();
     Ok(store.put_plan(DrainPlan { metadata, spec, status: Some(status) }))
 }
 

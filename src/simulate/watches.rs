@@ -32,7 +32,8 @@ pub(super) fn watch(world: &mut WorldState, process: usize, stream: Stream) -> O
 }
 
 pub(super) fn send(world: &mut WorldState, process: usize, stream: Stream, message: Message) {
-    let (now, span) = (world.now, world.timing.watch);
+    let now = world.now;
+    let span = world.timing.watch;
     let Some(life) = world.processes.get(process).map(|process| process.life) else { return };
     let Some(watch) = watch(world, process, stream) else { return };
     let delay = within(&mut watch.random, span);
@@ -62,7 +63,8 @@ pub(super) fn deliver(world: &mut WorldState, process: usize, life: u32, stream:
         }
     }
     if matches!(message, Message::CaughtUp) {
-        (watch.is_interrupted, watch.caught_up_at) = (false, Some(now));
+        watch.is_interrupted = false;
+        watch.caught_up_at = Some(now);
     }
     world.count_step();
     take_in(world, process, stream, message);

@@ -24,7 +24,8 @@ pub(super) fn add_workload(world: &mut WorldState, setup: WorkloadSetup) {
     let (reference, deployment) = create_owner(world, &setup);
     let has_no_controller = matches!(setup.kind, OwnerKind::Nobody | OwnerKind::Kubelet);
     let template = Arc::new(setup.template.clone());
-    let (replicas, operator) = (setup.replicas, setup.operator);
+    let replicas = setup.replicas;
+    let operator = setup.operator;
     let roles = operator.filter(|it| it.moves == MoveStrategy::Role).map(|_| Roles::of_workload(&setup.name));
     let owner = Owner {
         setup,
@@ -158,7 +159,8 @@ pub(super) fn sync_owner(world: &mut WorldState, key: &str) {
         return;
     }
     let Some(owner) = world.owners.get(key) else { return };
-    let (kind, replicas) = (owner.setup.kind, owner.setup.replicas);
+    let kind = owner.setup.kind;
+    let replicas = owner.setup.replicas;
     if !owner.instances.is_empty() {
         let missing = owner.instances.iter().filter(|pod| world.store.cluster().pod(&pod.key()).is_none());
         let names: Vec<Text> = missing.map(|pod| pod.name.clone()).collect();
@@ -205,7 +207,8 @@ fn keep_count(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i3
 /// Creates the pods of a StatefulSet. A name can be used again when the old pod is gone.
 fn keep_ordinals(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32, parallel: bool) {
     let Some(owner) = world.owners.get(key) else { return };
-    let (name, first) = (owner.setup.name.clone(), owner.first_ordinal);
+    let name = owner.setup.name.clone();
+    let first = owner.first_ordinal;
     let by_name: foldhash::HashMap<&str, &Arc<Pod>> = pods.iter().map(|pod| (&*pod.name, pod)).collect();
     for ordinal in first..first + replicas {
         let pod_name = format!("{name}-{ordinal}");

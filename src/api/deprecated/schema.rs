@@ -110,7 +110,8 @@ pub fn same_spec<S: JsonSchema>() -> String {
 fn comparisons(object: &Value, prefix: &str) -> Vec<String> {
     let fields = object.get("properties").and_then(Value::as_object).into_iter().flatten();
     let compare = |(name, field): (&String, &Value)| {
-        let (path, inside) = (format!("{prefix}{name}"), format!("{prefix}{name}."));
+        let path = format!("{prefix}{name}");
+        let inside = format!("{prefix}{name}.");
         if let Some(renamed) = RENAMED.iter().find(|renamed| renamed.new == path) {
             let is_boolean = field.get("type").is_some_and(|types| types.to_string().contains("boolean"));
             let [now, before] = ["self", "oldSelf"].map(|plan| renamed.value_in(plan, is_boolean));
@@ -120,7 +121,8 @@ fn comparisons(object: &Value, prefix: &str) -> Vec<String> {
         } else if RENAMED.iter().any(|renamed| renamed.old == path || renamed.old.starts_with(&inside)) {
             Vec::new()
         } else {
-            let (now, before) = (has("self", &path), has("oldSelf", &path));
+            let now = has("self", &path);
+            let before = has("oldSelf", &path);
             vec![format!("({now} ? {before} && self.spec.{path} == oldSelf.spec.{path} : !({before}))")]
         }
     };

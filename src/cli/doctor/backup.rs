@@ -45,7 +45,8 @@ pub fn write(changes: &BTreeMap<&BudgetKey, &Value>, budgets: &Budgets) -> anyho
 
 /// Takes back the changes of the budgets in a backup. A budget that somebody has changed since then stays as it is.
 pub async fn restore(live: &Live, file: &Path) -> anyhow::Result<Outcome> {
-    let ((name, text), mut notes) = (source::read(file)?, Notes::default());
+    let (name, text) = source::read(file)?;
+    let mut notes = Notes::default();
     // The API server may have stored a budget that it would refuse today.
     let manifests = manifests(&name, &text, Accept::All, &mut notes);
     ensure!(notes.skipped.is_empty(), "nothing was changed: {}", notes.skipped.join("; "));
@@ -60,7 +61,8 @@ pub async fn restore(live: &Live, file: &Path) -> anyhow::Result<Outcome> {
     let Some(kept) = kept.filter(|kept| !kept.is_empty()) else {
         bail!("{} is no backup: name the file that doctor --fix has written", file.display());
     };
-    let (mut text, mut is_complete) = (String::new(), true);
+    let mut text = String::new();
+    let mut is_complete = true;
     for (budget, change) in kept {
         let key = key(&budget);
         let name = format!("{}/{}", key.namespace, key.name);

@@ -21,7 +21,8 @@ pub struct Environment<'m> {
 /// Returns the environments. Each has the files with its name in their path, and those that have the name of none.
 pub fn split<'m>(manifests: &'m [Manifest], notes: &mut Notes) -> anyhow::Result<Vec<Environment<'m>>> {
     let mut open = vec![Environment { name: String::new(), manifests: without_repeats(manifests, notes) }];
-    let (mut done, mut objects) = (Vec::new(), 0);
+    let mut done = Vec::new();
+    let mut objects = 0;
     while let Some(environment) = open.pop() {
         let mut roots = roots(&environment.manifests);
         let mut by_name = by_name(&environment.manifests, &roots);
@@ -85,7 +86,8 @@ fn common_length(one: &Path, two: &Path) -> usize {
 
 /// Notes autoscalers whose workload is only in other environments. They decide about its replicas in one of those.
 fn note_lost_autoscalers(environments: &[Environment<'_>], notes: &mut Notes) {
-    let (mut all, mut is_found) = (BTreeSet::new(), BTreeMap::new());
+    let mut all = BTreeSet::new();
+    let mut is_found = BTreeMap::new();
     for Environment { manifests, .. } in environments {
         let workloads =
             manifests.iter().filter(|of| has_pods(&of.object)).map(|of| manifests::name(&of.object));
@@ -125,7 +127,9 @@ fn without_repeats<'m>(manifests: &'m [Manifest], notes: &mut Notes) -> Vec<&'m 
         let later = *seen.entry((identity, place)).or_insert(manifest);
         if uid.is_empty() && later.object != manifest.object {
             notes.skip(|| {
-                let (file, first, second) = (&manifest.file, manifest.document, later.document);
+                let file = &manifest.file;
+                let first = manifest.document;
+                let second = later.document;
                 format!("{file} defines {kind} {namespace}/{name} twice (documents {first} and {second}); only the last is checked")
             });
         }
@@ -147,7 +151,8 @@ fn roots(manifests: &[&Manifest]) -> BTreeMap<PathBuf, String> {
         let root = |path: &Path| path.components().take(common_length(file, other) + 1).collect::<PathBuf>();
         let last = |root: &Path| words(Path::new(root.file_name().unwrap_or_default()));
         for (own, sibling) in [(root(file), root(other)), (root(other), root(file))] {
-            let (mut different, same) = (last(&own), last(&sibling));
+            let mut different = last(&own);
+            let same = last(&sibling);
             different.retain(|word| !same.contains(word));
             let name = if different.is_empty() { own.display().to_string() } else { different.join("-") };
             roots.entry(own).or_insert(name);

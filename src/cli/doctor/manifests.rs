@@ -70,7 +70,8 @@ pub fn cluster(manifests: &[&Manifest], notes: &mut Notes) -> Cluster {
     let with_pods = owners(manifests);
     let scaled_to = least_replicas(manifests);
     let wanted = |object: &Value| {
-        let (maker, name) = (Maker::of(object)?, name(object));
+        let maker = Maker::of(object)?;
+        let name = name(object);
         Some((
             maker,
             maker.pods(object, scaled_to.get(&name).copied()).filter(|_| !with_pods.contains(&name))?,
@@ -78,7 +79,8 @@ pub fn cluster(manifests: &[&Manifest], notes: &mut Notes) -> Cluster {
     };
     let all: Vec<i64> = manifests.iter().filter_map(|manifest| Some(wanted(&manifest.object)?.1)).collect();
     let most = most_pods(&all);
-    let (mut files, mut scales) = (Files::default(), Vec::new());
+    let mut files = Files::default();
+    let mut scales = Vec::new();
     for Manifest { object, file, document } in manifests {
         let mut add = |object: &Value| files.add_object_of(file, *document, &object.to_string());
         match wanted(object) {
@@ -250,7 +252,8 @@ fn made_by(maker: Maker, workload: &Value, replicas: i64, most: i64) -> impl Ite
     if matches!(maker, Maker::Job | Maker::CronJob) {
         json_patch::merge(&mut labels, &json!({"batch.kubernetes.io/job-name": name, "job-name": name}));
     }
-    let (uid, owner) = (uid("Pod"), reference(between.as_ref().unwrap_or(&workload)));
+    let uid = uid("Pod");
+    let owner = reference(between.as_ref().unwrap_or(&workload));
     // Workloads of different kinds may have the same name.
     let prefix = if kind == "StatefulSet" { name } else { format!("{name}-{}", kind.to_lowercase()) };
     let pod = move |number| {

@@ -281,7 +281,8 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Assessment {
 
 fn by_status(budget: &Pdb) -> Assessment {
     let status = &budget.status;
-    let (expected, healthy) = (status.expected_pods, status.current_healthy);
+    let expected = status.expected_pods;
+    let healthy = status.current_healthy;
     // Somebody may have edited the spec in the file.
     let desired = budget::desired_of(budget, expected).unwrap_or(status.desired_healthy);
     let details = format!(

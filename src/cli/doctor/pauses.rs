@@ -76,7 +76,9 @@ pub fn remarks(cluster: &Cluster, services: &[Service]) -> Vec<Unpaused> {
                 services.iter().filter(|service| labels.iter().any(|labels| balances(service, labels)));
             let services: BTreeSet<String> = selecting.map(|service| service.name_any()).collect();
             if !services.is_empty() {
-                let (namespace, kind, name) = (namespace.clone(), kind.to_owned(), name.to_owned());
+                let namespace = namespace.clone();
+                let kind = kind.to_owned();
+                let name = name.to_owned();
                 remarks.push(Unpaused { namespace, kind, name, remark: "NoPreStopPause", services });
             }
         }

@@ -31,7 +31,8 @@ pub struct Statement {
 
 impl Statement {
     pub fn new(budget: &Pdb, reason: &'static str, message: String, remedy: impl Into<String>) -> Self {
-        let (namespace, name) = (budget.namespace.to_string(), budget.name.to_string());
+        let namespace = budget.namespace.to_string();
+        let name = budget.name.to_string();
         Self { namespace, name, reason, message, remedy: remedy.into(), file: None }
     }
 }
@@ -53,7 +54,9 @@ impl Present {
         found: &[Diagnosis],
         now: Timestamp,
     ) -> Self {
-        let (memory, thresholds, clock) = (Memory::default(), Thresholds::default(), Clock::new(now));
+        let memory = Memory::default();
+        let thresholds = Thresholds::default();
+        let clock = Clock::new(now);
         let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
         // Healthy pods may be blocked still when the unready ones can go.
         let mistaken = found.iter().filter(|of| of.problem.finding != Finding::BlocksUnhealthy);

@@ -47,7 +47,8 @@ pub fn diagnose(cluster: &Cluster, raw: &BTreeMap<BudgetKey, Value>, now: Timest
         patient.heal(key);
     }
     let patch = |key: &BudgetKey| {
-        let (before, after) = (raw.get(key)?.get("spec")?, patient.specs.get(key)?.get("spec")?);
+        let before = raw.get(key)?.get("spec")?;
+        let after = patient.specs.get(key)?.get("spec")?;
         let changed = FIELDS.iter().filter(|field| before.get(field) != after.get(field));
         let changes: serde_json::Map<String, Value> = changed
             .map(|field| ((*field).to_owned(), after.get(field).cloned().unwrap_or_default()))
@@ -125,7 +126,9 @@ struct Patient {
 impl Patient {
     /// Calls a function with the explanations of this copy.
     fn explain<T>(&self, read: impl FnOnce(&Explainer<'_>) -> T) -> T {
-        let (memory, thresholds, clock) = (Memory::default(), Thresholds::default(), Clock::new(self.now));
+        let memory = Memory::default();
+        let thresholds = Thresholds::default();
+        let clock = Clock::new(self.now);
         read(&Explainer::new(&self.cluster, &memory, &clock, &thresholds))
     }
 
@@ -193,7 +196,8 @@ impl Patient {
             i32::try_from(counted).unwrap_or(i32::MAX)
         };
         // Nothing replaces a pod without an owner, so the last of these must be able to leave too.
-        let (alive, unowned) = (count(|_| true), count(|pod| pod.owner.is_none()));
+        let alive = count(|_| true);
+        let unowned = count(|pod| pod.owner.is_none());
         let leaving = unowned + i32::from(unowned < alive);
         let healthy = self.explain(|explainer| explainer.budget_state(budget).best_case.healthy);
         let one_at_a_time = json!({"maxUnavailable": 1, "minAvailable": null});
@@ -229,7 +233,8 @@ impl Patient {
         let rank = |budget: &Arc<Pdb>| {
             let best_case = self.explain(|explainer| explainer.budget_state(budget).best_case.clone());
             let pods = budget::selected(&self.cluster, budget).count();
-            let (is_operators, allows) = (budget.operator.is_some(), !best_case.never_allows);
+            let is_operators = budget.operator.is_some();
+            let allows = !best_case.never_allows;
             (is_operators, allows, Reverse(pods), best_case.required, Reverse(budget.name.clone()))
         };
         let rivals = pods.iter().flat_map(|pod| self.cluster.budgets_of(pod));

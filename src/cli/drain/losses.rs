@@ -12,8 +12,9 @@ use crate::memory::Memory;
 
 /// Returns the pods that have to leave a node.
 pub fn leaving<'c>(cluster: &'c Cluster, node: &'c str, policy: &PodPolicy) -> Vec<&'c Pod> {
-    let (clock, memory, thresholds) =
-        (Clock::new(Timestamp::now()), Memory::default(), Thresholds::default());
+    let clock = Clock::new(Timestamp::now());
+    let memory = Memory::default();
+    let thresholds = Thresholds::default();
     let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
     let pods = cluster.pods_on(node).map(AsRef::as_ref);
     pods.filter(|pod| explainer.judge(pod, policy).treatment != Treatment::Ignore).collect()

@@ -19,11 +19,14 @@ pub fn find(
     arguments: &Drain,
     policy: &PodPolicy,
 ) -> BTreeMap<String, String> {
-    let (clock, memory, thresholds) =
-        (Clock::new(Timestamp::now()), Memory::default(), Thresholds::default());
+    let clock = Clock::new(Timestamp::now());
+    let memory = Memory::default();
+    let thresholds = Thresholds::default();
     let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
     let problem = |node: &String| {
-        let (mut of_daemon_sets, mut unmanaged, mut with_data) = (Vec::new(), Vec::new(), Vec::new());
+        let mut of_daemon_sets = Vec::new();
+        let mut unmanaged = Vec::new();
+        let mut with_data = Vec::new();
         let is_selected =
             |pod: &&Arc<Pod>| arguments.pod_selector.as_ref().is_none_or(|labels| labels.select(&pod.labels));
         for pod in cluster.pods_on(node).filter(|pod| !pod.finished() && !pod.mirror).filter(is_selected) {

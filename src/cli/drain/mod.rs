@@ -121,7 +121,8 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
         say(global.output, &format!("draining {} nodes, {at_once} at a time\n", nodes.len()));
     }
     let interrupt = on_interrupt().context("cannot listen for signals")?;
-    let (health, interrupted) = (command.health(), interrupt.clone());
+    let health = command.health();
+    let interrupted = interrupt.clone();
     let progress = Progress::new(table::width(), cordoned.clone(), &policy);
     let progress = progress.on(Screen::open(global.output), global.connection.cluster_flags());
     let drain = command.run(nodes.clone(), interrupt);

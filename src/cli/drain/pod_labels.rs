@@ -67,7 +67,8 @@ fn requirement(text: &str) -> Option<PodRequirement> {
     };
     let is_label =
         |text: &str| text.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_./".contains(letter));
-    let (key, values) = (key.trim(), values.into_iter().map(str::trim));
+    let key = key.trim();
+    let values = values.into_iter().map(str::trim);
     let requirement =
         PodRequirement { key: key.to_owned(), operator, values: values.map(str::to_owned).collect() };
     (!key.is_empty() && is_label(key) && requirement.values.iter().all(|value| is_label(value)))

@@ -189,7 +189,8 @@ pub fn last_error(error: Option<&str>) -> String {
 /// Returns the line about a node whose phase has changed.
 fn line(before: Option<&NodeStatus>, node: &NodeStatus) -> Option<String> {
     let phase = before.map(|before| before.phase);
-    let (name, message) = (&node.name, node.message.as_deref().unwrap_or_default());
+    let name = &node.name;
+    let message = node.message.as_deref().unwrap_or_default();
     if phase == Some(node.phase) {
         let has_new_reason =
             node.reason.is_some() && before.is_some_and(|before| before.reason != node.reason);

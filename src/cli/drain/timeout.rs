@@ -22,7 +22,8 @@ impl FromStr for Timeout {
         if let Ok(duration) = text.parse() {
             return Ok(Self(Some(duration)));
         }
-        let (hours, seconds) = (duration.as_secs() / 3600, duration.as_secs() % 3600);
+        let hours = duration.as_secs() / 3600;
+        let seconds = duration.as_secs() % 3600;
         let text = format!("{hours}h{seconds}s{}ms", duration.subsec_millis());
         text.parse().map(|duration| Self(Some(duration))).map_err(|_| "it is too long".to_owned())
     }

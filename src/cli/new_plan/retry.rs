@@ -19,7 +19,8 @@ use crate::cli::status::missing;
 use crate::controller::transport::connection::url_path::segment;
 
 pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> {
-    let (name, flags) = (&arguments.plan, global.connection.cluster_flags());
+    let name = &arguments.plan;
+    let flags = global.connection.cluster_flags();
     let live = Live::connect(global).await?;
     say(global.output, &live.context_line());
     let stored = create::plans(&live).get(&segment(name)?).await.map_err(|error| missing(name, error))?;

@@ -60,7 +60,8 @@ impl Page<'_> {
 
 /// Draws a progress bar. It is full only when everything is done, and empty only when nothing is.
 pub fn bar((done, total): (i32, i32), width: usize) -> String {
-    let (done, total) = (usize::try_from(done).unwrap_or(0), usize::try_from(total).unwrap_or(0));
+    let done = usize::try_from(done).unwrap_or(0);
+    let total = usize::try_from(total).unwrap_or(0);
     let filled = match done {
         0 => 0,
         _ if done >= total => width,

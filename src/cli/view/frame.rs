@@ -179,7 +179,8 @@ fn nodes(status: &DrainPlanStatus, now: Timestamp, width: usize) -> Vec<String> 
             [node.stage.as_deref().unwrap_or_default(), &doing].into_iter().filter(|part| !part.is_empty());
         let doing = doing.collect::<Vec<_>>().join(": ");
         let name = padded(&truncate_str(&visible_line(&node.name), name_width, "…"), name_width);
-        let (numbers, since) = (numbers(node), since.unwrap_or_default());
+        let numbers = numbers(node);
+        let since = since.unwrap_or_default();
         format!("{name}  {bar}  {numbers:>numbers_width$}  {since:<15}  {}", dim(&doing))
             .trim_end()
             .to_owned()
@@ -296,7 +297,8 @@ fn of_pods(
     let since = span(now.duration_since(group.since()?));
     let verdict = format!("· {} for {since} · {outlook}", group.count());
     let fits = cause.width() + 1 + verdict.width() <= width;
-    let (cause, verdict) = (paint(&colour(worst.outlook).bold(), &cause), dim(&verdict));
+    let cause = paint(&colour(worst.outlook).bold(), &cause);
+    let verdict = dim(&verdict);
     let head = if fits { vec![format!("{cause} {verdict}")] } else { vec![cause, format!("  {verdict}")] };
     if worst.outlook == Outlook::WillClear {
         return Some(Block { head, details: Vec::new(), remedy: Vec::new() });
@@ -407,7 +409,8 @@ BudgetExhausted shop/web · 1 pod for 40s · waiting helps";
             let mut pod = json!({"namespace": "shop", "pod": "web", "reason": row.reason(), "outlook": row.outlook(),
                 "message": format!("{} {}", row.message, row.remedy), "since": "2026-12-05T21:59:20Z"});
             if has_fields {
-                (pod["remedy"], pod["remedyKind"]) = (json!(row.remedy), json!(row.kind));
+                pod["remedy"] = json!(row.remedy);
+                pod["remedyKind"] = json!(row.kind);
             }
             let node =
                 json!({"name": "a", "phase": "Draining", "podsLeft": 1, "podsEvicted": 0, "waiting": [pod]});

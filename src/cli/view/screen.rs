@@ -107,7 +107,8 @@ pub struct Spinner {
 impl Spinner {
     /// Starts a spinner if the standard error is a terminal. It has a thread, because the work may block this one.
     pub fn start(what: &'static str) -> Self {
-        let (term, what) = (Term::buffered_stderr(), Arc::new(Mutex::new(what.to_owned())));
+        let term = Term::buffered_stderr();
+        let what = Arc::new(Mutex::new(what.to_owned()));
         if !can_redraw(&term) {
             return Self { what, thread: None };
         }

@@ -9,7 +9,8 @@ const INSTANT: usize = 20;
 
 /// Replaces the instants in a message: "since INSTANT" becomes "for 40s".
 pub fn relative(message: &str, now: Timestamp) -> String {
-    let (mut text, mut rest) = (String::new(), message);
+    let mut text = String::new();
+    let mut rest = message;
     while let Some(next) = rest.chars().next() {
         let instant = rest
             .get(..INSTANT)

@@ -65,7 +65,8 @@ fn field_at(json: &str, offset: usize) -> Vec<String> {
         Key(Option<&'j str>),
         Index(usize),
     }
-    let (mut steps, mut text) = (Vec::new(), "");
+    let mut steps = Vec::new();
+    let mut text = "";
     let mut bytes = json.bytes().enumerate().take(offset);
     while let Some((at, byte)) = bytes.next() {
         match (byte, steps.last_mut()) {

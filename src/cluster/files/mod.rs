@@ -112,7 +112,8 @@ impl Files {
         for document in Documents::of(file, text) {
             let document = document?;
             if !is_object(&document.json) {
-                let (file, problem) = (file.to_owned(), NO_OBJECT.to_owned());
+                let file = file.to_owned();
+                let problem = NO_OBJECT.to_owned();
                 return Err(FileError::Syntax { file, document: document.number, problem });
             }
             self.add_document(file, &document);

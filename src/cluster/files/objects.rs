@@ -115,7 +115,8 @@ fn take_apart(found: &Object<'_>, visit: Visit<'_>) {
     };
     let api_version = if kind.is_empty() { "" } else { object.api_version };
     for (index, item) in items.iter().enumerate() {
-        let (items, json) = (&[found.items, &[index]].concat(), item.get().into());
+        let items = &[found.items, &[index]].concat();
+        let json = item.get().into();
         take_apart(
             &Object { items, api_version, kind, json, metadata: Metadata::default(), ..object },
             visit,
@@ -147,7 +148,8 @@ impl Object<'_> {
         let name = prefix.clone() + &place.collect::<Vec<_>>().join("-");
         if let Ok(mut object) = serde_json::from_str::<Value>(&self.json) {
             json_patch::merge(&mut object, &json!({"metadata": {"name": name}}));
-            (self.json, self.metadata.name) = (object.to_string().into(), Some(name));
+            self.json = object.to_string().into();
+            self.metadata.name = Some(name);
         }
     }
 

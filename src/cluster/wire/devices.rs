@@ -112,7 +112,8 @@ impl DeviceObjects {
 
     /// A kind stays common while the other nodes that have it reboot.
     fn find_common_kinds(&mut self) {
-        let (mut first_node, mut common) = (HashMap::default(), BTreeSet::new());
+        let mut first_node = HashMap::default();
+        let mut common = BTreeSet::new();
         for slice in self.current() {
             for (_, kind) in &slice.devices {
                 if *first_node.entry(kind).or_insert(&slice.node) != &slice.node

@@ -135,8 +135,8 @@ impl WirePdb {
             WireAmount::Int(number) => Amount::Int(number),
             WireAmount::Text(text) => Amount::Text(interner.text(&text)),
         };
-        let (min_available, max_unavailable) =
-            (spec.min_available.map(&mut amount), spec.max_unavailable.map(&mut amount));
+        let min_available = spec.min_available.map(&mut amount);
+        let max_unavailable = spec.max_unavailable.map(&mut amount);
         Pdb {
             namespace: interner.text(&metadata.namespace),
             name: metadata.name.as_str().into(),

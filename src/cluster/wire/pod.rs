@@ -335,7 +335,8 @@ fn seconds(grace: i64) -> u32 {
 
 /// Returns how many seconds the pod took to be Ready, and what shows whether that is true. `None` if it is not Ready.
 fn start(spec: &Spec, status: &Status) -> Option<(u16, Start)> {
-    let (ready, scheduled) = (status.true_since("Ready")?, status.true_since("PodScheduled")?);
+    let ready = status.true_since("Ready")?;
+    let scheduled = status.true_since("PodScheduled")?;
     let started = status.started();
     let has_restarted = status.all_containers().any(|container| container.restart_count > 0);
     let from = started.filter(|started| has_restarted && *started <= ready).unwrap_or(scheduled);
@@ -357,7 +358,8 @@ fn protection(metadata: &Meta, since: Option<Timestamp>, interner: &mut Interner
         }
         _ => return None,
     };
-    let (annotation, value) = (interner.text(annotation), interner.text(value));
+    let annotation = interner.text(annotation);
+    let value = interner.text(value);
     Some(Box::new(Protection { annotation, value, lasts, since }))
 }
 

@@ -176,7 +176,8 @@ pub(super) fn requests(
         sum.add(&container.resources.requests);
     }
     // An init container runs beside the sidecars that were started before it.
-    let (mut sidecars, mut peak) = (Amounts::default(), Amounts::default());
+    let mut sidecars = Amounts::default();
+    let mut peak = Amounts::default();
     for container in init {
         let mut beside = sidecars.clone();
         beside.add(&container.resources.requests);

@@ -123,7 +123,9 @@ impl Command {
             "no permission to list pods in all namespaces, which every drain needs"
         );
         if is_forbidden(ObjectKind::Node) {
-            let (client, observe, nodes) = (self.client.clone(), self.observe.clone(), nodes.to_vec());
+            let client = self.client.clone();
+            let observe = self.observe.clone();
+            let nodes = nodes.to_vec();
             read_all::<kinds::Node>(&Api::all(client.clone()), &nodes, &observe).await;
             self.tasks.spawn("the reader of nodes", async move {
                 while !observe.is_closed() {

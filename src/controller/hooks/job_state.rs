@@ -57,7 +57,8 @@ pub fn has_run(job: &Job) -> bool {
 /// Only for the lost one it also counts a restart, or keeps a last state (`kubelet_pods.go: convertToAPIContainerStatuses`).
 pub fn has_started(pod: &Pod) -> bool {
     let has_started = |container: &ContainerStatus| {
-        let (state, last) = (container.state.as_ref(), container.last_state.as_ref());
+        let state = container.state.as_ref();
+        let last = container.last_state.as_ref();
         let since = state.and_then(|state| state.terminated.as_ref()?.started_at.as_ref());
         state.is_some_and(|state| state.running.is_some())
             || since.is_some_and(|since| since.0.as_second() > 0)

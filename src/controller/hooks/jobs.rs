@@ -24,7 +24,9 @@ const NO_NAMESPACE: &str =
 /// Finds out whether a Job can be made from a template. The API server checks the Job, and stores nothing.
 pub async fn try_template(client: &Client, namespace: Option<&str>, name: &str) -> CheckAnswer {
     let Some(namespace) = namespace else { return CheckAnswer::new(CheckResult::Invalid, NO_NAMESPACE) };
-    let (plan, node, step) = ("dry-run", "dry-run", JobStep::Maintenance);
+    let plan = "dry-run";
+    let node = "dry-run";
+    let step = JobStep::Maintenance;
     let purpose = Purpose { name: "drainplan-dry-run", plan, node, step, kubelet_version: None };
     match create(client, namespace, name, &purpose, true).await {
         Ok((_, template)) => CheckAnswer {

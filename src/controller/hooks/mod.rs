@@ -64,7 +64,8 @@ impl Hooks {
                 "set either --prometheus-token-file, or both --prometheus-username-file and --prometheus-password-file"
             ),
         };
-        let (ca_file, tenant) = (options.prometheus_ca_file.as_deref(), options.prometheus_tenant.as_deref());
+        let ca_file = options.prometheus_ca_file.as_deref();
+        let tenant = options.prometheus_tenant.as_deref();
         let prometheus = options.prometheus_url.map(|url| Prometheus::new(&url, ca_file, login, tenant));
         let prometheus = prometheus.transpose().context("cannot use the flags for Prometheus")?.map(Arc::new);
         Ok(Self { prometheus, jobs_namespace: options.jobs_namespace.map(Into::into) })

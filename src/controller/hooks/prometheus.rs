@@ -330,7 +330,8 @@ mod tests {
     #[tokio::test]
     async fn sends_the_tenant_and_the_present_credentials() {
         let (url, mut requests) = serve(format!("{{{EMPTY}}}")).await;
-        let (username, password) = (File::new("user", "ops\n"), File::new("password", "a:b \r\n"));
+        let username = File::new("user", "ops\n");
+        let password = File::new("password", "a:b \r\n");
         let prometheus = Prometheus::new(&url, None, Some(basic(&username, &password)), Some("a|b")).unwrap();
         for expected in ["ops:a:b ", "ops:renewed"] {
             assert_eq!(prometheus.check("up").await.result, CheckResult::Passing);
@@ -351,8 +352,9 @@ mod tests {
     #[tokio::test]
     async fn refuses_wrong_settings_without_quoting_them() {
         let (url, _requests) = serve(String::new()).await;
-        let (good, colon, empty) =
-            (File::new("good", "a"), File::new("colon", "a:hunter2"), File::new("empty", "\n"));
+        let good = File::new("good", "a");
+        let colon = File::new("colon", "a:hunter2");
+        let empty = File::new("empty", "\n");
         for (url, login, tenant, part) in [
             (format!("{url}?key=hunter2&time=0"), None, None, "must not have the parameter time"),
             (format!("{url}/?query=up"), None, None, "must not have the parameter query"),

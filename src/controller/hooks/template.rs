@@ -97,8 +97,10 @@ pub fn job(template: CronJob, purpose: &Purpose<'_>) -> Result<Job, String> {
             "is not suspended, so Kubernetes runs it without a plan: set spec.suspend: true".to_owned()
         );
     }
-    let (metadata, spec) = (template.job_template.metadata, template.job_template.spec);
-    let (metadata, mut spec) = (metadata.unwrap_or_default(), spec.unwrap_or_default());
+    let metadata = template.job_template.metadata;
+    let spec = template.job_template.spec;
+    let metadata = metadata.unwrap_or_default();
+    let mut spec = spec.unwrap_or_default();
     let label = |labels: &mut Option<BTreeMap<String, String>>| {
         labels.get_or_insert_default().insert(names::JOB.to_owned(), purpose.step.label().to_owned());
     };

@@ -188,7 +188,8 @@ async fn run_to_end(
     let all_answered = CancellationToken::new();
     let release_lease = all_answered.clone().cancelled_owned();
     tasks.spawn(LEASE, async { Ok(elector.run(release_lease).await?) });
-    let (stop_loop, is_answered) = (shutdown.clone().cancelled_owned(), all_answered.clone());
+    let stop_loop = shutdown.clone().cancelled_owned();
+    let is_answered = all_answered.clone();
     tasks.spawn(MAIN_LOOP, async move {
         let _ended = loop_ended.drop_guard();
         if main_loop.run(stop_loop).await? {

@@ -14,7 +14,8 @@ use crate::memory::Permission;
 /// so no tenant can stop it with one.
 pub async fn refuse(client: &Client, namespace: &str, name: &str) -> anyhow::Result<()> {
     for lease in with_timeout(REQUEST_TIMEOUT, leases(client)).await.unwrap_or_default() {
-        let (its_namespace, its_name) = (lease.namespace().unwrap_or_default(), lease.name_any());
+        let its_namespace = lease.namespace().unwrap_or_default();
+        let its_name = lease.name_any();
         anyhow::ensure!(
             (its_namespace == namespace && its_name == name) || !runs_plans(&lease),
             "another controller runs plans with the Lease {its_namespace}/{its_name}; stop that controller, or become its standby with \

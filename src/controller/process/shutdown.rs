@@ -162,7 +162,8 @@ mod tests {
 
     #[tokio::test]
     async fn a_task_may_end_only_after_the_shutdown_has_begun() {
-        let (mut tasks, shutdown) = (BackgroundTasks::default(), CancellationToken::new());
+        let mut tasks = BackgroundTasks::default();
+        let shutdown = CancellationToken::new();
         tasks.spawn("the server", async { Ok(()) });
         assert_eq!(
             tasks.run_until(&shutdown).await.unwrap_err().to_string(),

@@ -216,10 +216,8 @@ impl ApiWorker {
         // A merge patch replaces the whole list. The resourceVersion makes the server refuse it if the plan has changed.
         let patch = json!({"metadata": {"resourceVersion": plan.resource_version, "finalizers": finalizers}});
         let plans: Api<DeserializeGuard<DrainPlan>> = Api::all(self.client.clone());
-        let (name, params) = (
-            plan.name.clone().unwrap_or_default(),
-            PatchParams { field_manager: Some(FIELD_MANAGER.into()), ..Default::default() },
-        );
+        let name = plan.name.clone().unwrap_or_default();
+        let params = PatchParams { field_manager: Some(FIELD_MANAGER.into()), ..Default::default() };
         let result = self.send(plans.patch(&name, &params, &Patch::Merge(&patch))).await;
         let result = match result {
             Err(error) if error.code() == Some(404) => Ok(None),
@@ -444,7 +442,8 @@ mod tests {
         for (stored, expected) in [("Running", 0), ("Completed", 1)] {
             let api = FakeApi::default();
             api.restore("/apis/drainplan.dev/v1alpha1/drainplans/p", plan(stored));
-            let (subject, severity) = (Subject::Plan, Severity::Normal);
+            let subject = Subject::Plan;
+            let severity = Severity::Normal;
             let write = StatusWrite {
                 plan: Arc::new(serde_json::from_value(plan("Running")).unwrap()),
                 status: serde_json::from_value(json!({"phase": "Completed"})).unwrap(),
@@ -467,7 +466,8 @@ mod tests {
     async fn the_rate_limit_applies_to_requests_and_not_to_the_lease() {
         let api = FakeApi::default();
         let metrics = Metrics::new();
-        let (identity, health) = (Identity::of_host("a"), Health::new(Duration::from_mins(1), []));
+        let identity = Identity::of_host("a");
+        let health = Health::new(Duration::from_mins(1), []);
         let (elector, leadership) =
             Elector::new(api.client().0, "system", "lease", identity, health, metrics.clone());
         let lease = elector.release_handle();

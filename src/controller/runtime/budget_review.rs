@@ -111,7 +111,9 @@ impl BudgetReview {
             self.started = Some(now);
             self.left = cluster.budgets().map(|budget| budget.key()).collect();
         }
-        let (memory, thresholds, clock) = (Memory::default(), Thresholds::default(), Clock::new(now.wall));
+        let memory = Memory::default();
+        let thresholds = Thresholds::default();
+        let clock = Clock::new(now.wall);
         let explainer = Explainer::new(cluster, &memory, &clock, &thresholds);
         let mut scales = Vec::new();
         for key in self.left.split_off(self.left.len().saturating_sub(STEP)) {
@@ -143,11 +145,13 @@ impl BudgetReview {
         let held = std::mem::take(&mut self.held_nodes);
         let held_by = |key: &BudgetKey| Some((key.clone(), *held.get(key).filter(|nodes| **nodes > 0)?));
         let held_nodes = lasting.iter().filter_map(|((key, _), _)| held_by(key)).collect();
-        let (sent_before, renewal) = (std::mem::take(&mut self.sent), RENEWAL.min(self.interval / 2));
+        let sent_before = std::mem::take(&mut self.sent);
+        let renewal = RENEWAL.min(self.interval / 2);
         let mut due = Vec::new();
         for ((key, _), problem) in lasting {
             let Some(budget) = cluster.budget(key) else { continue };
-            let (sent, period) = (sent_before.get(&budget.uid).copied(), self.period(key, now));
+            let sent = sent_before.get(&budget.uid).copied();
+            let period = self.period(key, now);
             self.sent.extend(sent.map(|sent| (budget.uid.clone(), sent)));
             if sent.is_none_or(|sent| sent.period != period || sent.at + renewal <= now.steady) {
                 due.push((sent, period, budget, problem));
@@ -284,7 +288,8 @@ mod tests {
     #[test]
     fn a_problem_counts_when_two_reviews_find_it() {
         let mut review = BudgetReview::every(DAY).unwrap();
-        let (bad, good) = (cluster(0), cluster(1));
+        let bad = cluster(0);
+        let good = cluster(1);
         let mut problems = |cluster: &Cluster, minutes: u64| {
             let result = review.step(cluster, &[], at(Duration::from_mins(minutes))).result;
             result.map(|result| result.problems.into_iter().map(|(_, finding)| finding).collect::<Vec<_>>())
@@ -359,7 +364,8 @@ mod tests {
                 cluster.observe(ObjectEvent::Listed(WireObject::decode(kind, &object.to_string())));
             }
         }
-        let (mut review, mut written) = (BudgetReview::every(DAY).unwrap(), BTreeMap::new());
+        let mut review = BudgetReview::every(DAY).unwrap();
+        let mut written = BTreeMap::new();
         for minute in (0..=90).step_by(5) {
             let events = events_at(&mut review, &cluster, minute);
             assert!(events.len() <= MAX_EVENTS, "{}", events.len());

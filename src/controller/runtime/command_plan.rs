@@ -124,7 +124,8 @@ impl CommandPlan {
 
     /// Reports an accepted eviction.
     pub fn evicted(&self, eviction: &Evict) {
-        let (pod, node) = (eviction.pod.clone(), eviction.node.to_string());
+        let pod = eviction.pod.clone();
+        let node = eviction.node.to_string();
         self.leaving.lock().unwrap_or_else(PoisonError::into_inner).push((pod.clone(), eviction.uid.clone()));
         let _ = self.news.send(DrainEvent::Evicted { pod, node });
     }

@@ -191,7 +191,8 @@ impl Sender {
             Err(error) if matches!(error.code(), Some(403 | 404)) => error,
             other => return other,
         };
-        (event.metadata.name, event.metadata.generate_name) = (Some(name), None);
+        event.metadata.name = Some(name);
+        event.metadata.generate_name = None;
         let created = self.call(api.create(&PostParams::default(), &event)).await;
         created.map_err(|error| if error.code() == Some(409) { refusal } else { error })
     }
@@ -241,8 +242,10 @@ fn generate_name(name: &str) -> String {
 }
 
 fn log_line((regarding, event): &Queued) -> String {
-    let (kind, name) = (regarding.kind.as_deref(), regarding.name.as_deref());
-    let (kind, name) = (kind.unwrap_or("object"), name.unwrap_or("without a name"));
+    let kind = regarding.kind.as_deref();
+    let name = regarding.name.as_deref();
+    let kind = kind.unwrap_or("object");
+    let name = name.unwrap_or("without a name");
     format!("{} of {kind} {name}: {}", event.reason, event.note)
 }
 
@@ -260,7 +263,9 @@ mod tests {
             uid: Some("u1".to_owned()),
             ..ObjectReference::default()
         };
-        let (reason, action, note) = ("TimedOut", "Uncordon", note.to_owned());
+        let reason = "TimedOut";
+        let action = "Uncordon";
+        let note = note.to_owned();
         (regarding, PlanEvent { subject: Subject::Plan, severity: Severity::Warning, reason, action, note })
     }
 
@@ -280,7 +285,8 @@ mod tests {
 
     #[tokio::test]
     async fn events_on_cluster_scoped_objects_are_in_namespace_default() {
-        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let api = FakeApi::default();
+        let metrics = Metrics::new();
         let (publisher, worker) = publisher(api.client().0, &metrics);
         publish(&publisher, "node-a was uncordoned after 15 min: shop/web allows 0 disruptions");
         publish(&publisher, "node-a was uncordoned after 15 min: shop/db allows 0 disruptions");
@@ -331,7 +337,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn counts_a_failure_and_sends_the_next_event() {
         for fault in [Mode::Refusing(403), Mode::Silent] {
-            let (api, metrics) = (FakeApi::default(), Metrics::new());
+            let api = FakeApi::default();
+            let metrics = Metrics::new();
             let (client, connection) = api.client();
             let (publisher, worker) = publisher(client, &metrics);
             connection.set(fault);
@@ -350,7 +357,8 @@ mod tests {
 
     #[tokio::test]
     async fn drops_events_when_the_queue_is_full() {
-        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let api = FakeApi::default();
+        let metrics = Metrics::new();
         let (publisher, worker) = publisher(api.client().0, &metrics);
         (0..QUEUE + 3).for_each(|_| publish(&publisher, "again"));
         assert_eq!(counted(&metrics, "dropped"), Some(3));
@@ -361,7 +369,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn sends_queued_events_at_shutdown() {
-        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let api = FakeApi::default();
+        let metrics = Metrics::new();
         let (publisher, worker) = publisher(api.client().0, &metrics);
         publish(&publisher, "last words");
         worker.run(std::future::ready(())).await;
@@ -372,7 +381,8 @@ mod tests {
 
     #[tokio::test(start_paused = true)]
     async fn a_silent_server_does_not_delay_the_shutdown() {
-        let (api, metrics) = (FakeApi::default(), Metrics::new());
+        let api = FakeApi::default();
+        let metrics = Metrics::new();
         let (client, connection) = api.client();
         connection.set(Mode::Silent);
         let (publisher, worker) = publisher(client, &metrics);

@@ -172,7 +172,8 @@ fn simulate_each(
 
 /// Simulates a plan, unless that takes longer than `limit`. With `compares`, the fastest order gets the rest of that time.
 fn course_within(question: &Question, limit: Duration, compares: bool) -> Option<ExpectedCourse> {
-    let (until, mut is_late) = (Instant::now() + limit, false);
+    let until = Instant::now() + limit;
+    let mut is_late = false;
     let go_on = || if Instant::now() < until { ControlFlow::Continue(()) } else { ControlFlow::Break(()) };
     let fastest: Watch<'_> = &mut |_, _| go_on();
     let own: Watch<'_> = &mut |_, _| {

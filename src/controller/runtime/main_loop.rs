@@ -224,7 +224,8 @@ impl MainLoop {
 
     /// Passes one observation to the reconciler.
     fn observe(&mut self, observation: Observation) {
-        let (now, listed) = (self.now(), observation.completed_list());
+        let now = self.now();
+        let listed = observation.completed_list();
         observation.pass_to(&mut self.reconciler, &self.metrics, now);
         if let Some(kind) = listed {
             self.health.watch_listed(kind);
@@ -341,11 +342,13 @@ mod tests {
     async fn a_panic_in_a_request_ends_the_loop() {
         let (client, connection) = FakeApi::default().client();
         connection.set(Mode::Panicking);
-        let (metrics, health) = (Metrics::new(), Health::new(Duration::from_mins(1), []));
+        let metrics = Metrics::new();
+        let health = Health::new(Duration::from_mins(1), []);
         let (_leadership, leadership) = watch::channel(Leadership::for_a_minute("a"));
         let (elector, _) =
             Elector::new(client.clone(), "ns", "a", Identity::of_host("a"), health.clone(), metrics.clone());
-        let (lease, rate_limit) = (elector.release_handle(), RateLimit::default());
+        let lease = elector.release_handle();
+        let rate_limit = RateLimit::default();
         let (publisher, _worker) = Publisher::new(client.clone(), "a", rate_limit.clone(), metrics.clone());
         let worker = ApiWorker::new(client, leadership.clone(), lease, rate_limit, metrics.clone());
         let (observe, observations) = mpsc::channel(100);

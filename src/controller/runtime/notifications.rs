@@ -184,7 +184,8 @@ mod tests {
                 .map(|notice| notice.verb)
                 .collect::<Vec<_>>()
         };
-        let (running, end) = (status("Running", json!({})), json!({"finishedAt": "2026-12-05T23:00:00Z"}));
+        let running = status("Running", json!({}));
+        let end = json!({"finishedAt": "2026-12-05T23:00:00Z"});
         assert_eq!(verbs(None, &running), ["has started"]);
         assert_eq!(verbs(Some(&running), &status("Running", json!({"run": 2}))), ["has started"]);
         assert!(verbs(Some(&running), &running).is_empty());

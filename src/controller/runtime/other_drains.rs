@@ -114,7 +114,8 @@ mod tests {
 
     /// Lets rounds pass. Returns the kinds of the objects of each round's events, and the titles of the messages.
     fn run(fleet: &mut Fleet, told: &mut Told, minutes: u64) -> (Vec<Vec<String>>, Vec<String>) {
-        let (mut events, mut messages) = (Vec::new(), Vec::new());
+        let mut events = Vec::new();
+        let mut messages = Vec::new();
         for _ in 0..6 * minutes {
             fleet.after(10);
             let due = told.due_events(&fleet.cluster, &fleet.stuck, fleet.now);
@@ -127,7 +128,8 @@ mod tests {
 
     #[test]
     fn a_node_that_stays_stuck_has_one_message_and_events_that_never_expire() {
-        let (mut fleet, mut told) = (Fleet::default(), Told::default());
+        let mut fleet = Fleet::default();
+        let mut told = Told::default();
         fleet.node("a", &taint("karpenter.sh/disrupted")).held("db", "a");
         let (events, messages) = run(&mut fleet, &mut told, 24 * 60);
         assert_eq!(events, vec![["PodDisruptionBudget", "Node", "Pod"]; 24 * 3]);
@@ -145,7 +147,8 @@ mod tests {
 
     #[test]
     fn many_budgets_take_turns_and_share_messages() {
-        let (mut fleet, mut told) = (Fleet::default(), Told::default());
+        let mut fleet = Fleet::default();
+        let mut told = Told::default();
         fleet.node("a", &taint("karpenter.sh/disrupted"));
         for number in 10..40 {
             fleet.held(&format!("app{number}"), "a");

@@ -80,7 +80,8 @@ pub fn reference_to(cluster: &Cluster, subject: &Subject) -> Option<ObjectRefere
 pub fn publish_not_run(publisher: &Publisher, plan: &DrainPlan) {
     let note = "This plan does not run, because the controller is read-only (--read-only). Install drainplan without readOnly to run \
                 plans.";
-    let (subject, severity) = (Subject::Plan, Severity::Warning);
+    let subject = Subject::Plan;
+    let severity = Severity::Warning;
     let event = PlanEvent { subject, severity, reason: "ReadOnly", action: "Wait", note: note.to_owned() };
     publisher.publish(plan.object_ref(&()), event);
 }

@@ -122,7 +122,9 @@ pub async fn watch(
         |published| Observation::Devices(Devices { published, is_outdated: true, ..Devices::default() });
     let watching = async {
         let _ = sender.send(outdated(None)).await;
-        let (mut has_failed, mut has_watched, mut refusals) = (false, false, 0_u64);
+        let mut has_failed = false;
+        let mut has_watched = false;
+        let mut refusals = 0_u64;
         loop {
             match connect(&client, &sender, &were_read).await {
                 Ok(mut watch) => {

@@ -51,10 +51,12 @@ impl Connection {
 impl FakeApi {
     /// Returns a client and its connection.
     pub fn client(&self) -> (Client, Connection) {
-        let (api, connection) = (self.clone(), Connection::default());
+        let api = self.clone();
+        let connection = Connection::default();
         let mode = connection.clone();
         let service = service_fn(move |request: Request<Body>| {
-            let (api, mode) = (api.clone(), *mode.0.lock().unwrap());
+            let api = api.clone();
+            let mode = *mode.0.lock().unwrap();
             async move {
                 let (parts, body) = request.into_parts();
                 let body = body.collect_bytes().await?;

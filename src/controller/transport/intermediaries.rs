@@ -171,7 +171,8 @@ pub async fn watch(
     let mut sent = Intermediaries::default();
     let mut reading = tokio::time::interval(INTERVAL);
     reading.set_missed_tick_behavior(tokio::time::MissedTickBehavior::Delay);
-    let (mut known_webhooks, mut has_failed) = (Vec::new(), false);
+    let mut known_webhooks = Vec::new();
+    let mut has_failed = false;
     let mut webhooks_tried = false;
     loop {
         tokio::select! {

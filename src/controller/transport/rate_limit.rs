@@ -30,7 +30,8 @@ impl RateLimit {
     #[must_use]
     pub fn per_second(requests: u32) -> Self {
         let Some(per_request) = Duration::from_secs(1).checked_div(requests) else { return Self::default() };
-        let (burst, now) = (per_request * requests * 2, Instant::now());
+        let burst = per_request * requests * 2;
+        let now = Instant::now();
         let used_until = Mutex::new(now.checked_sub(burst).unwrap_or(now));
         Self { bucket: Some(Arc::new(Bucket { per_request, burst, used_until })) }
     }
@@ -106,7 +107,8 @@ mod tests {
     #[tokio::test(start_paused = true)]
     async fn a_request_that_would_wait_too_long_gives_up_and_uses_nothing() {
         tokio::time::advance(Duration::from_mins(1)).await;
-        let (rate_limit, start) = (RateLimit::per_second(1), Instant::now());
+        let rate_limit = RateLimit::per_second(1);
+        let start = Instant::now();
         assert!(rate_limit.wait(2, TIMEOUT).await && start.elapsed().is_zero());
         assert!(!rate_limit.wait(4, TIMEOUT).await);
         assert_eq!(start.elapsed(), TIMEOUT, "without a wait the caller would retry at once");

@@ -188,7 +188,8 @@ impl<'a> UnhealthyPods<'a> {
 /// Returns an anomaly when the controller has not seen the budget's spec, or reports other numbers than computed. A budget
 /// that cannot be computed is not stale.
 fn stale(budget: &Pdb, state: &BudgetState) -> Option<Arc<Anomaly>> {
-    let (computed, reported) = (&state.computed, Numbers::reported(budget));
+    let computed = &state.computed;
+    let reported = Numbers::reported(budget);
     let can_be_computed = computed.sync_error.is_none()
         && computed.unread_scales.is_empty()
         && budget.status.sync_failed.is_none();

@@ -101,7 +101,8 @@ fn unusual_end(snapshot: &Snapshot<'_>, pod: &Pod) -> Option<String> {
 
 /// The remedy for several terminating pods: for each the same as in its own wait.
 pub fn remedy(snapshot: &Snapshot<'_>, pods: &[&Pod]) -> String {
-    let (mut silent, mut others) = (BTreeSet::new(), BTreeSet::new());
+    let mut silent = BTreeSet::new();
+    let mut others = BTreeSet::new();
     for pod in pods {
         match delay(snapshot, pod) {
             Some(Delay::SilentKubelet(node)) => {
@@ -173,7 +174,8 @@ mod tests {
 
     /// Returns how a pod ends at the time when it should be gone, and whether that needs more than time.
     fn end(cluster: &Cluster, pod: &Pod) -> (Option<String>, bool) {
-        let (memory, thresholds) = (Memory::default(), Thresholds::default());
+        let memory = Memory::default();
+        let thresholds = Thresholds::default();
         let clock = Clock::new(Timestamp::UNIX_EPOCH);
         let snapshot = Snapshot {
             cluster,

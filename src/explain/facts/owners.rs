@@ -44,7 +44,8 @@ impl Owner<'_> {
         };
         match cluster.workload(&self.uid).filter(leaves_out) {
             Some(workload) => {
-                let (own, wants) = (self.name(), count(workload.replicas, "replica"));
+                let own = self.name();
+                let wants = count(workload.replicas, "replica");
                 format!("{own} ({wants}, of which the budget selects {selected})")
             }
             None => self.with_replicas(),
@@ -128,7 +129,8 @@ pub fn controller_of(cluster: &Cluster, uid: &Text, name: &str) -> String {
 
 /// Returns the owners of a budget's pods by kind and name, and the pods without an owner.
 pub fn of_budget<'a>(cluster: &'a Cluster, budget: &'a Pdb) -> (Vec<Owner<'a>>, Vec<&'a Pod>) {
-    let (mut owners, mut unowned) = (Vec::<Owner<'a>>::new(), Vec::new());
+    let mut owners = Vec::<Owner<'a>>::new();
+    let mut unowned = Vec::new();
     for pod in budget::selected(cluster, budget) {
         let Some(reference) = pod.owner.as_deref() else {
             unowned.push(&**pod);
@@ -173,7 +175,8 @@ pub fn top_name(cluster: &Cluster, owner: &OwnerRef) -> String {
 
 /// `ReplicaSet web-7d of Deployment web`.
 pub fn with_parent(cluster: &Cluster, owner: &OwnerRef) -> String {
-    let (own, top) = (format!("{} {}", owner.kind, owner.name), top_name(cluster, owner));
+    let own = format!("{} {}", owner.kind, owner.name);
+    let top = top_name(cluster, owner);
     if own == top { own } else { format!("{own} of {top}") }
 }
 

@@ -9,7 +9,8 @@ use crate::explain::messages;
 
 /// `Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2.`
 pub fn sentence(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
-    let (budget, computed) = (details.budget, &details.state.computed);
+    let budget = details.budget;
+    let computed = &details.state.computed;
     let name = name(details);
     let numbers = &computed.numbers;
     let counted = format!(

@@ -51,7 +51,8 @@ pub fn budget_unhealthy(case: &Case<'_, '_>) -> Option<Explanation> {
 /// The budget allows no eviction now, and recovers with time.
 pub fn budget_exhausted(case: &Case<'_, '_>) -> Option<Explanation> {
     let details = case.budget_by_numbers()?;
-    let (cause, clock) = (case.verdict.cause, case.snapshot.clock);
+    let cause = case.verdict.cause;
+    let clock = case.snapshot.clock;
     // Most waiting pods have this reason, so its sentences are written once for all pods of the budget.
     let mut known = details.exhausted.borrow_mut();
     known.take_if(|(known_cause, ..)| *known_cause != cause);

@@ -172,7 +172,8 @@ fn unless_deleted_anyway(case: &Case<'_, '_>, found: Explanation) -> Explanation
 
 /// Why the pod's owner may delete it: the owner wants fewer pods than it has.
 fn may_be_deleted(case: &Case<'_, '_>) -> Option<String> {
-    let (cluster, pod) = (case.snapshot.cluster, case.pod);
+    let cluster = case.snapshot.cluster;
+    let pod = case.pod;
     let owner = pod.owner.as_ref()?;
     let surplus = owners::surplus(cluster, &pod.namespace, owner)?;
     let kept = cluster.workload(&owner.uid).is_some_and(|set| stateful_sets::keeps(set, pod));

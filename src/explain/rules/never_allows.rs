@@ -111,7 +111,8 @@ pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
 
 /// Returns why a budget can never allow an eviction.
 pub fn never_allows(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Explanation> {
-    let (budget, best_case) = (details.budget, &details.state.best_case);
+    let budget = details.budget;
+    let best_case = &details.state.best_case;
     let never = |message, remedy: String| {
         Some(Explanation { outlook: Outlook::NeverClears, message, remedy: Remedy::edit_budget(remedy) })
     };

@@ -45,7 +45,9 @@ struct Awaited<'c> {
 
 fn awaited<'c>(case: &'c Case<'_, '_>) -> Option<Awaited<'c>> {
     let wait = case.policy.one_at_a_time()?.value();
-    let (cluster, pod, evictions) = (case.snapshot.cluster, case.pod, &case.snapshot.memory.evictions);
+    let cluster = case.snapshot.cluster;
+    let pod = case.pod;
+    let evictions = &case.snapshot.memory.evictions;
     if case.treatment != Treatment::Evict
         || case.verdict.cause != Cause::NoBudget
         || evictions.is_in_flight(&pod.uid)

@@ -156,7 +156,8 @@ fn capitalized(text: &str) -> String {
 /// Whether time does not make the budget allow an eviction. A budget that nobody owns and that cannot be computed is a
 /// mistake of people, so this says no, unless a rule tells of an operator.
 fn never_allows(details: &BudgetDetails<'_>, has_rule: bool) -> bool {
-    let (budget, state) = (details.budget, &details.state);
+    let budget = details.budget;
+    let state = &details.state;
     let not_computed = budget.status.sync_failed.is_some() || state.computed.sync_error.is_some();
     let unknown = !state.best_case.unread_scales.is_empty() && !details.allows_after_replacements();
     if budget.operator.is_some() || has_rule {

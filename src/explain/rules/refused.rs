@@ -20,7 +20,8 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
 
 /// The controller has no permission to evict the pod, or the server has just answered 403 and has not been asked why.
 fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
-    let (memory, pod) = (case.snapshot.memory, case.pod);
+    let memory = case.snapshot.memory;
+    let pod = case.pod;
     // An eviction without an answer may be lost, and cannot be sent again without the permission.
     let is_leaving = memory.evictions.is_deleted(&pod.uid)
         || (memory.evictions.is_in_flight(&pod.uid) && !memory.permissions.denied(&pod.namespace));

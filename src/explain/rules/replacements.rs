@@ -17,7 +17,8 @@ use crate::explain::messages;
 /// The pod's owner wants fewer pods than it has, and deletes some of them.
 pub fn owner_scaling_down(case: &Case<'_, '_>) -> Option<Explanation> {
     let details = case.budget()?;
-    let (at, cluster) = (&case.snapshot, case.snapshot.cluster);
+    let at = &case.snapshot;
+    let cluster = case.snapshot.cluster;
     let owner = case.pod.owner.as_ref()?;
     let surplus = details.surplus.iter().find(|of| of.owner == owner.uid)?;
     let message = format!("{} {}", budget_numbers::sentence(case, details), surplus.of(cluster, owner));

@@ -15,8 +15,11 @@ pub const SKIP: &str = "if the pod belongs to its node, write a rule with action
 ///
 /// A custom controller may make another pod than this one, so the plan tries. A command tries too, as `kubectl drain` does.
 pub fn returns_to_node(case: &Case<'_, '_>) -> Option<Explanation> {
-    let (cluster, pod) = (case.snapshot.cluster, case.pod);
-    let (owner, node, placement) = (pod.owner.as_ref()?, pod.node.as_ref()?, pod.placement.as_ref()?);
+    let cluster = case.snapshot.cluster;
+    let pod = case.pod;
+    let owner = pod.owner.as_ref()?;
+    let node = pod.node.as_ref()?;
+    let placement = pod.placement.as_ref()?;
     let may_return = placement.tolerates_cordon()
         && cluster.knows_all_nodes()
         && !owner.is_custom()

@@ -12,7 +12,9 @@ use crate::explain::messages;
 /// The budget allows an eviction by its own numbers, and none if it counted the owners without pods.
 pub fn budget_shrunk(case: &Case<'_, '_>) -> Option<Explanation> {
     let details = case.budget_by_numbers().filter(|_| case.verdict.cause == Cause::Allowed)?;
-    let (cluster, budget, state) = (case.snapshot.cluster, details.budget, &details.state);
+    let cluster = case.snapshot.cluster;
+    let budget = details.budget;
+    let state = &details.state;
     let corrected = state.corrected.as_ref()?;
     let own_allowance =
         || budget::evictions_allowed(cluster, &case.snapshot.memory.evictions, budget, &state.computed, None);

@@ -19,7 +19,8 @@ const FASTER_THAN_AUTOSCALER: u32 = 5;
 pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
     let why = blocker(case)?;
     let deployment = deployment(case.snapshot.cluster, case.pod).ok()?;
-    let (name, replicas) = (&deployment.name, deployment.lasting_replicas());
+    let name = &deployment.name;
+    let replicas = deployment.lasting_replicas();
     let starting = new_pods(case.snapshot.cluster, case.pod, deployment);
     let slow = starting.iter().copied().find(|pod| unready::is_slow_to_create(&case.snapshot, pod));
     let starting = if starting.is_empty() {
@@ -120,13 +121,15 @@ fn blocker(case: &Case<'_, '_>) -> Option<String> {
         ));
     }
     let details = case.budget()?;
-    let (cluster, budget) = (case.snapshot.cluster, details.budget);
+    let cluster = case.snapshot.cluster;
+    let budget = details.budget;
     // An operator that owns the budget or the pod moves the pod itself.
     if budget::operator(cluster, budget, pod).is_some() || case.action == PodAction::AwaitOperator {
         return None;
     }
     never_allows(cluster, details)?;
-    let (name, field) = (messages::budget(budget), messages::field(budget));
+    let name = messages::budget(budget);
+    let field = messages::field(budget);
     Some(format!("Budget {name} ({field}) can never allow an eviction"))
 }
 

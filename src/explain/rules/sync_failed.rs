@@ -32,8 +32,10 @@ pub fn budget_sync_failed(case: &Case<'_, '_>) -> Option<Explanation> {
 
 /// Returns why a budget cannot be computed, by the controller's report or by our own arithmetic.
 pub fn cannot_be_computed(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Explanation> {
-    let (budget, state) = (details.budget, &details.state);
-    let (reported, computed) = (&budget.status.sync_failed, &state.computed.sync_error);
+    let budget = details.budget;
+    let state = &details.state;
+    let reported = &budget.status.sync_failed;
+    let computed = &state.computed.sync_error;
     let why: &str = reported.as_deref().or(computed.as_deref())?;
     let budget_name = messages::budget(budget);
     let head = format!(

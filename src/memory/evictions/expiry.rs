@@ -54,7 +54,8 @@ mod tests {
     /// A webhook that never answers holds up each attempt for 10 s.
     #[test]
     fn a_refusal_stays_known_while_the_next_attempt_is_in_flight() {
-        let (mut evictions, start) = (Evictions::default(), Timestamp::UNIX_EPOCH);
+        let mut evictions = Evictions::default();
+        let start = Timestamp::UNIX_EPOCH;
         let refusal = Refusal {
             uid: "a".into(),
             at: start,
@@ -70,7 +71,8 @@ mod tests {
         };
         evictions.refused(refusal);
         let pod = PodKey { namespace: "shop".into(), name: "web".into() };
-        let (uid, node) = ("a".into(), "n".into());
+        let uid = "a".into();
+        let node = "n".into();
         evictions.sent(InFlight { uid, pod, node, owner: None, budgets: vec![], accepted: None });
         let later = start + SignedDuration::from_secs(11);
         evictions.expire(later);

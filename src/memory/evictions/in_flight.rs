@@ -89,7 +89,8 @@ impl Evictions {
             refusal.repeat == Repeat::WhenPodIsReady && self.sent.get(&refusal.uid) == Some(namespace)
         };
         for refusal in self.refusals.values_mut().filter(is_affected) {
-            (refusal.retry_at, refusal.times) = (refusal.retry_at.min(refusal.at + MIN_PAUSE), 0);
+            refusal.retry_at = refusal.retry_at.min(refusal.at + MIN_PAUSE);
+            refusal.times = 0;
         }
     }
     /// Records that the watch shows a pod as terminating or gone.

@@ -75,7 +75,8 @@ pub struct Wanted {
 /// Returns the next patch of a node in maintenance. `written` is the node's state in the status that is written.
 pub fn maintain(mode: Mode, node: &Node, written: &NodeState, wanted: Wanted) -> Option<Request> {
     let Wanted { claim, marks, order, record, has_label, insists } = wanted;
-    let (course, is_claimed) = (&written.maintenance, Claim::on(node).is_some());
+    let course = &written.maintenance;
+    let is_claimed = Claim::on(node).is_some();
     let is_new = !is_claimed && course.registered_again && !course.uncordoned_early;
     let mut patch = Patch::of(node);
     if !is_claimed {

@@ -166,7 +166,8 @@ fn is_only_one_of_owner(judged: &JudgedPod, policy: &PodPolicy, moving: &mut Has
 /// Whether nothing holds the pod, and the API server would accept the eviction as far as the reported state of its budgets goes. A pod
 /// that its operator moves needs no such budget.
 fn can_be_evicted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
-    let (pod, judgement) = (&judged.pod, &judged.judgement);
+    let pod = &judged.pod;
+    let judgement = &judged.judgement;
     // The operator of such a pod has to see the request, whatever the budget says.
     let by_operator = judged.is_moved_by_operator();
     // Budgets, permissions and refusals are checked below. Only these waits have no other check.

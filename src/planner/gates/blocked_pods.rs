@@ -58,7 +58,9 @@ fn blocked(ctx: &Context<'_>, message: String) -> Hold {
 
 /// Returns why a node that starts now would miss its deadline. It can start later, when the protection ends soon enough.
 fn protected(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) -> Option<String> {
-    let (mut first, mut count, timeout) = (None, 0, draft.plan.spec.node_timeout());
+    let mut first = None;
+    let mut count = 0;
+    let timeout = draft.plan.spec.node_timeout();
     for judged in &mut pods.pods {
         let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason == Reason::Protected);
         let Some((wait, until)) = wait.zip(judged.pod.protected_until()) else { continue };

@@ -123,7 +123,8 @@ impl<'a> Capacity<'a> {
         } else {
             predictions::expect_no_room(draft, ctx, pods.iter());
         }
-        (self.has_taken, self.refusal) = (true, None);
+        self.has_taken = true;
+        self.refusal = None;
         self.answers.clear();
     }
 
@@ -179,8 +180,8 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let pods_of = |node: &Node| would_leave(draft, ctx, node);
     let lacking = |nodes: &[&Node]| {
         let (first, others) = nodes.split_first().filter(|(_, others)| !others.is_empty())?;
-        let (loads, away) =
-            (&mut ctx.cache.known_capacity.borrow_mut().loads, BTreeSet::from([first.name.clone()]));
+        let loads = &mut ctx.cache.known_capacity.borrow_mut().loads;
+        let away = BTreeSet::from([first.name.clone()]);
         let mut vacancies = Vacancies::new(ctx.cluster, loads, &away, &[first], &pods_of(first));
         others.iter().zip(2..).find_map(|(node, together)| {
             let pods = pods_of(node);

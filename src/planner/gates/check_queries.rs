@@ -170,7 +170,8 @@ fn query_of(check: &Check) -> Option<CheckQuery> {
 fn as_text(selector: &PodSelector) -> String {
     let labels = selector.match_labels.iter().map(|(key, value)| format!("{key}={value}"));
     let requirements = selector.match_expressions.iter().map(|requirement| {
-        let (key, values) = (&requirement.key, requirement.values.join(","));
+        let key = &requirement.key;
+        let values = requirement.values.join(",");
         match requirement.operator {
             RequirementOperator::In => format!("{key} in ({values})"),
             RequirementOperator::NotIn => format!("{key} notin ({values})"),

@@ -103,7 +103,8 @@ pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next:
     let why = if completes_next { other_plan.or(check) } else { check.filter(|_| !is_busy) };
     draft.hooks.awaited = why.map(|hold| hold.message);
     if is_busy || waits_for_other || draft.plan.spec.checks.is_empty() {
-        (draft.state.awaiting_checks_since, draft.state.awaited_checks_seconds) = (None, 0);
+        draft.state.awaiting_checks_since = None;
+        draft.state.awaited_checks_seconds = 0;
     } else if is_paused {
         let waited = draft
             .state

@@ -32,7 +32,8 @@ impl OtherPlans {
     pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Self {
         let mut others = Self::default();
         for other in ctx.others(draft.uid()) {
-            let (uid, name) = (other.plan.uid().unwrap_or_default(), other.plan.name_any());
+            let uid = other.plan.uid().unwrap_or_default();
+            let name = other.plan.name_any();
             for (node, holder) in &ctx.taken.holders {
                 // A command can claim a Node that has registered again during its maintenance.
                 if holder.uid != uid && !other.state.is_in_maintenance(node) {

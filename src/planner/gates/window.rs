@@ -9,7 +9,8 @@ use crate::planner::windows::window_state;
 
 /// Holds all nodes while no window is open, or the rest of the window is too short for a node.
 pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
-    let (window, spec) = (&draft.window, &draft.plan.spec);
+    let window = &draft.window;
+    let spec = &draft.plan.spec;
     let opens = window.next_opens();
     let hold =
         |reason, message| Hold::new(reason, Scope::Plan, opens.map_or(Ends::ByItself, Ends::At), message);

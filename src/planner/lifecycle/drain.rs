@@ -107,7 +107,8 @@ impl Drain<'_, '_> {
         {
             return None;
         }
-        let (is_stopped, has_time) = (draft.must_stop_for_window(), ctx.now < deadline);
+        let is_stopped = draft.must_stop_for_window();
+        let has_time = ctx.now < deadline;
         let next = match jobs::run(draft, ctx, step, job, deadline, !is_stopped && !draft.plan.spec.suspend)
             .err()?
         {

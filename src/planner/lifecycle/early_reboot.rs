@@ -41,7 +41,8 @@ pub fn step(
             Some(signal) => (format!("the {signal} has cleared"), after(since, DETECTION).min(deadline)),
             None if is_healthy(ctx.cluster, spec, node, Baseline::unknown()) => {
                 // The node has shown nothing about the maintenance of this plan.
-                (state.drained_at, state.canary) = (Some(ctx.now), None);
+                state.drained_at = Some(ctx.now);
+                state.canary = None;
                 return Some(Next::Done(Some(
                     "rebooted during the drain, which has ended the signal".to_owned(),
                 )));
@@ -53,6 +54,7 @@ pub fn step(
             return Some(Next::Stay(Wait::new(NodeStage::Empty, NodeReason::AwaitingRecovery, message)));
         }
     }
-    (state.boot_id, state.maintenance.ready_since) = (None, None);
+    state.boot_id = None;
+    state.maintenance.ready_since = None;
     None
 }

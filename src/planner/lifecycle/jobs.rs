@@ -71,7 +71,9 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 fn enter(job: &mut JobStatus, phase: JobPhase, message: String, now: Timestamp) {
-    (job.phase, job.since, job.message) = (phase, as_stored(now), messages::bounded(message, 512));
+    job.phase = phase;
+    job.since = as_stored(now);
+    job.message = messages::bounded(message, 512);
 }
 
 /// Runs a Job of a node in progress, if the plan has one. Without `may_start` a Job that has not started waits.
@@ -182,7 +184,8 @@ fn start(job: &mut JobStatus, ctx: &Context<'_>) {
     if job.phase == JobPhase::Pending
         && let Some(JobView::Created { namespace, uid, .. }) = ctx.memory.jobs.get(&job.name)
     {
-        (job.namespace, job.uid) = (namespace.clone(), Some(uid.clone()));
+        job.namespace = namespace.clone();
+        job.uid = Some(uid.clone());
         enter(job, JobPhase::Running, String::new(), ctx.now);
     }
 }

@@ -177,7 +177,8 @@ fn as_ordered<'s>(spec: &'s DrainPlanSpec, state: &NodeState) -> Cow<'s, DrainPl
 fn follow_boots(spec: &DrainPlanSpec, step: &mut Step, node: &Node) {
     if is_job_to_come(spec, step) && step.state.maintenance.ordered.is_none() {
         // A reboot or an upgrade before the Job is not the one that the plan waits for.
-        (step.state.boot_id, step.state.kubelet_version) = (None, None);
+        step.state.boot_id = None;
+        step.state.kubelet_version = None;
         step.state.maintenance.target_version = None;
     }
     remember(spec, &mut step.state, node);
@@ -203,7 +204,8 @@ fn time_out(
         && let Some(fault) = node.and_then(|node| fault_on(spec, node))
     {
         let message = messages::not_repaired(&step.name, fault);
-        (step.state.maintenance.signal_returned, step.state.canary) = (true, None);
+        step.state.maintenance.signal_returned = true;
+        step.state.canary = None;
         step.warning = Some((WarningReason::SignalReturned, message.clone()));
         return Next::KeepOut(message);
     }

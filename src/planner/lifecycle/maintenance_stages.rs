@@ -89,12 +89,13 @@ impl<'s> Maintenance<'s, '_> {
         let stage = self.stage(step);
         step.state.maintenance.paused = self.is_paused(step, &stage);
         if !matches!(stage, Stage::NodePods(_)) {
-            (step.state.maintenance.ready_since, step.state.maintenance.well_since) = (None, None);
+            step.state.maintenance.ready_since = None;
+            step.state.maintenance.well_since = None;
         }
         let (progress, call) = match stage {
             Stage::LeavingLoadBalancers(until) => {
-                let (reason, message) =
-                    (NodeReason::LeavingLoadBalancers, messages::leaving_load_balancers(until));
+                let reason = NodeReason::LeavingLoadBalancers;
+                let message = messages::leaving_load_balancers(until);
                 (Progress::Waiting(NodeStage::LeavingLoadBalancers, Some(reason), message), Call::Nobody)
             }
             Stage::Job => self.run_job(step, &arrived),

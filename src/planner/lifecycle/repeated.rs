@@ -18,7 +18,8 @@ pub fn record(draft: &mut PlanDraft<'_>, node: &str, now: Timestamp) {
         return;
     }
     let is_recent = |at: &Time| now.duration_since(at.0) < DAY;
-    let (state, at) = (&mut draft.state, as_stored(now));
+    let state = &mut draft.state;
+    let at = as_stored(now);
     state.maintained.retain(|known| is_recent(&known.at));
     if let Some(known) = state.maintained.iter_mut().find(|known| known.name == node) {
         let first = known.before.replace(std::mem::replace(&mut known.at, at));

@@ -90,7 +90,8 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         && !round.is_closed()
         && !ctx.settings.search_pause.is_zero()
     {
-        let (upcoming, hold) = (draft.upcoming.clone(), draft.others_pending.clone());
+        let upcoming = draft.upcoming.clone();
+        let hold = draft.others_pending.clone();
         let search =
             LastSearch { valid_until: after(ctx.now, ctx.settings.search_pause), nodes, upcoming, hold };
         ctx.cache.known_capacity.borrow_mut().searches.insert(draft.uid().to_owned(), search);
@@ -124,7 +125,8 @@ fn start_candidates<'c>(
     round.in_progress = in_progress(draft).cloned().collect();
     round.member = in_progress(draft).find(|name| control_plane::goes_first(draft, ctx, name)).cloned();
     let too_short = window::hold(draft, ctx);
-    let (mut free, mut shared) = (slots.free(), None);
+    let mut free = slots.free();
+    let mut shared = None;
     loop {
         let has_slot = free > 0 && !round.is_incomplete;
         let is_open = has_slot && !round.is_closed();
@@ -229,7 +231,8 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
     let stage = if has_job { NodeStage::BeforeDrainJob } else { NodeStage::Cordoning };
     transition::apply(&mut draft.state, &node.name, state, Next::Start(stage), ctx.now);
     moved_owners::list_owners(draft, ctx, &node.name);
-    let (uid, name) = (draft.uid().to_owned(), draft.name().to_owned());
+    let uid = draft.uid().to_owned();
+    let name = draft.name().to_owned();
     ctx.start(&node.name, Holder { uid, name, is_command: ctx.mode.claims_expire });
 }
 
@@ -246,7 +249,8 @@ fn choose(
     precedence: &Precedence,
 ) -> Vec<Arc<Node>> {
     let needed = slots.free() + slots.upcoming;
-    let (remaining, other_order) = (Arc::clone(&draft.remaining), precedence.other_order(draft, ctx));
+    let remaining = Arc::clone(&draft.remaining);
+    let other_order = precedence.other_order(draft, ctx);
     let mut candidates = Vec::new();
     let mut checked = 0;
     for name in other_order.as_ref().unwrap_or(&remaining.in_order) {

@@ -79,8 +79,10 @@ pub fn apply(plan: &mut PlanState, name: &Text, mut node: NodeState, next: Next,
         node.started_at = phase.is_in_progress().then_some(now);
     }
     node.finished_at = phase.has_ended().then_some(now);
-    (node.phase, node.stage, node.reason, node.message) =
-        (phase, stage, reason.map(|reason| reason.to_string()), message);
+    node.phase = phase;
+    node.stage = stage;
+    node.reason = reason.map(|reason| reason.to_string());
+    node.message = message;
     if phase == NodePhase::Pending {
         plan.nodes.remove(name);
     } else {

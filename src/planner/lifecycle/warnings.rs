@@ -74,7 +74,8 @@ pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 
 /// Says once in a run what the fastest order would save. The status keeps the hint, until the plan has that order or a failure.
 fn check_order(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let (uid, state) = (draft.uid(), &mut draft.state);
+    let uid = draft.uid();
+    let state = &mut draft.state;
     let is_hint = |warning: &PlanWarning| warning.reason == WarningReason::FasterOrder.as_str();
     let has_failure = state.count(NodePhase::Failed) > 0
         || state.finished.is_some_and(|(_, phase)| phase == PlanPhase::Failed);
@@ -157,7 +158,8 @@ pub fn of(
 
 /// Says what becomes of the cordon that a node has before its drain.
 fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<(WarningReason, String)> {
-    let (spec, keeper) = (&draft.plan.spec, keepers::of(node).into_iter().next()?);
+    let spec = &draft.plan.spec;
+    let keeper = keepers::of(node).into_iter().next()?;
     let uncordons = spec.then() == Some(Then::Uncordon) && Claimant { plan: draft.plan, node }.may_uncordon();
     let (reason, condition) = match keeper {
         Keeper::Failure { .. } => (WarningReason::WasLeftCordoned, " and the node is healthy"),

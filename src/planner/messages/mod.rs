@@ -147,7 +147,8 @@ pub fn idles(until: Timestamp, why: &str) -> String {
 /// Says what becomes of the blocked nodes of an idle plan.
 pub fn blocked_nodes_fail(nodes: usize, at: Option<Timestamp>) -> String {
     let Some(at) = at else { return "the window closes before timeouts.idle has passed".to_owned() };
-    let (fail, their) = (plural(nodes, "fails", "fail"), plural(nodes, "its", "their"));
+    let fail = plural(nodes, "fails", "fail");
+    let their = plural(nodes, "its", "their");
     format!("{} {fail} at {} unless {their} blockers are removed", count(nodes, "node"), instant(at))
 }
 
@@ -484,7 +485,8 @@ pub fn remedy(wait: &Wait, node_has_ended: bool) -> (RemedyKind, String) {
 /// Joins the message and the remedy of a pod.
 #[must_use]
 pub fn pod_message(wait: &Wait, node_has_ended: bool) -> String {
-    let (message, (_, remedy)) = (wait.message.trim_end_matches('.'), remedy(wait, node_has_ended));
+    let message = wait.message.trim_end_matches('.');
+    let (_, remedy) = remedy(wait, node_has_ended);
     if remedy.is_empty() { message.to_owned() } else { format!("{message}. {remedy}") }
 }
 

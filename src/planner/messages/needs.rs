@@ -33,7 +33,8 @@ pub fn observed(needs: &Needs) -> String {
 
 /// Says why the plan does not take a node that needs it.
 pub fn need_is_held(node: &NodeNeed) -> String {
-    let (name, until) = (&node.name, node.until.as_ref().map(|at| instant(at.0)));
+    let name = &node.name;
+    let until = node.until.as_ref().map(|at| instant(at.0));
     match (node.state, until) {
         (NeedState::AwaitingRetry, Some(until)) => format!("{name} is tried again at {until}"),
         (NeedState::UncordonedByHand, Some(until)) => {

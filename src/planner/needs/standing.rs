@@ -59,7 +59,8 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
 
 /// Returns a warning if a node has needed the plan since it joined, and the run that has ended had a new node too.
 pub fn outdated_image(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
-    let (status, needs) = (draft.plan.status.as_ref()?, draft.needs.as_ref()?);
+    let status = draft.plan.status.as_ref()?;
+    let needs = draft.needs.as_ref()?;
     let earlier_start = status.earlier_runs.iter().filter_map(|run| Some(run.started_at.as_ref()?.0)).max();
     let earlier_start = earlier_start.or(draft.plan.metadata.creation_timestamp.as_ref().map(|at| at.0));
     let mut done = draft.state.nodes.iter().filter(|(_, state)| state.was_done());

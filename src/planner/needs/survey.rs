@@ -81,7 +81,8 @@ impl Survey {
         now: Timestamp,
         trusts_faults: bool,
     ) -> Self {
-        let (spec, none) = (&plan.spec, Needs::default());
+        let spec = &plan.spec;
+        let none = Needs::default();
         let old = plan.status.as_ref().and_then(|status| status.needs.as_ref()).unwrap_or(&none);
         let listed: BTreeMap<&str, &NodeNeed> = old.nodes.iter().map(|node| (&*node.name, node)).collect();
         let judge = Judge {
@@ -102,7 +103,8 @@ impl Survey {
             let is_ours =
                 Claim::on(&node.node).is_some_and(|claim| plan.metadata.uid.as_deref() == Some(claim.uid));
             if is_ours || state.as_ref().is_some_and(|state| state.is_in_progress()) {
-                (verdict.state, verdict.until) = (NeedState::InProgress, None);
+                verdict.state = NeedState::InProgress;
+                verdict.until = None;
             } else if state.is_some() && !spec.is_standing() {
                 // This run is finished with the node, so others need its place in the list more.
                 verdict.is_timed = false;
@@ -121,7 +123,8 @@ impl Survey {
         node: &WatchedNode,
         verdict: Option<&Verdict>,
     ) {
-        let (name, spec) = (&node.node.name, judge.spec);
+        let name = &node.node.name;
+        let spec = judge.spec;
         let is_kept_out = verdict.is_some_and(|verdict| verdict.state == NeedState::KeptOut);
         self.kept_out.extend(is_kept_out.then(|| name.clone()));
         self.faulty

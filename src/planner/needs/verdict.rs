@@ -91,7 +91,8 @@ impl Judge<'_> {
         if let Some(record) = record.filter(|_| is_kept(watched)).filter(|record| !is_retried(record)) {
             return Some(Verdict::new(NeedState::KeptOut, first.and_then(|it| it.signal), record.at));
         }
-        let (first, node) = (first?, &watched.node);
+        let first = first?;
+        let node = &watched.node;
         let state = match first.state {
             NeedState::Due if self.spec.is_standing() && watched.is_skipped => NeedState::CordonedByOther,
             // A node that another plan reboots is not dead.
@@ -120,8 +121,8 @@ impl Judge<'_> {
         listed: Option<&NodeNeed>,
     ) -> Verdict {
         let entry = signal.and_then(|index| self.spec.nodes.when.get(index));
-        let (is_fault, wait) =
-            (entry.is_some_and(NodeSignal::is_fault), entry.map(NodeSignal::duration).unwrap_or_default());
+        let is_fault = entry.is_some_and(NodeSignal::is_fault);
+        let wait = entry.map(NodeSignal::duration).unwrap_or_default();
         let is_timed = is_fault || !wait.is_zero();
         let known = match listed {
             Some(listed) if is_same_need(listed, &self.cause(watched, signal), transition) => {
@@ -145,7 +146,8 @@ impl Judge<'_> {
             ..Verdict::new(NeedState::Due, signal, since)
         };
         if let Some(at) = ripe_at.filter(|at| self.now < *at) {
-            (verdict.state, verdict.until) = (NeedState::Observed, Some(at));
+            verdict.state = NeedState::Observed;
+            verdict.until = Some(at);
         }
         match record {
             Some(record) => self.after_last_result(verdict, record, is_fault),
@@ -192,7 +194,8 @@ impl Judge<'_> {
             _ => (NeedState::AwaitingRetry, remains.map(|back| after(back, DAY))),
         };
         if until.is_some_and(|until| self.now < until) && until > verdict.until {
-            (verdict.state, verdict.until) = (state, until);
+            verdict.state = state;
+            verdict.until = until;
             verdict.remains_at = remains.map(|back| after(back, SETTLING));
         }
         verdict

@@ -40,7 +40,8 @@ pub struct Watched {
 impl Watched {
     /// Reads the nodes that have changed. Returns how many these are, and whether that has changed anything here.
     pub fn update(&mut self, plan: &DrainPlan, cluster: &Cluster) -> (usize, bool) {
-        let (generation, last_change) = (plan.metadata.generation, cluster.last_node_change());
+        let generation = plan.metadata.generation;
+        let last_change = cluster.last_node_change();
         let since = self.read.replace((generation, last_change)).filter(|(of, _)| *of == generation);
         let changed = since.and_then(|(_, since)| cluster.nodes_changed_since(since));
         let mut has_changed = changed.is_none();

@@ -158,7 +158,8 @@ impl<'a> Ranking<'a> {
         let mut times: Vec<Vec<(f64, f64, f64)>> = Vec::new();
         for node in nodes {
             let groups = self.groups_on(ctx, &node.name).into_iter().map(|(group, pods)| {
-                let (waves, queued) = (self.waves(ctx, group), self.queued.get(&group.key()).copied());
+                let waves = self.waves(ctx, group);
+                let queued = self.queued.get(&group.key()).copied();
                 let remaining = f64::from(self.left(draft, ctx, group).div_ceil(waves.spare)) * waves.wave;
                 (waves.wait(queued.unwrap_or(0) + pods), remaining, waves.wave)
             });

@@ -162,7 +162,9 @@ fn overridden_budgets(
         );
         let of_budget =
             Subject::Budget { namespace: budget.namespace.to_string(), name: budget.name.to_string() };
-        let (severity, reason, action) = (Severity::Warning, "BudgetOverridden", "Delete");
+        let severity = Severity::Warning;
+        let reason = "BudgetOverridden";
+        let action = "Delete";
         [Subject::Plan, of_budget].map(|subject| PlanEvent {
             subject,
             severity,

@@ -161,7 +161,8 @@ impl JudgedPod {
     /// Changes why the pod waits.
     pub fn set_wait(&mut self, wait: Wait) {
         let judgement = Arc::make_mut(&mut self.judgement);
-        (judgement.wait, judgement.text) = (Some(wait), OnceLock::new());
+        judgement.wait = Some(wait);
+        judgement.text = OnceLock::new();
     }
 
     /// Whether the pod moves with an extra replica.

@@ -80,7 +80,8 @@ pub fn min_ready(cluster: &Cluster, uid: &str) -> SignedDuration {
 
 /// Returns when the Ready pods of an owner become available, for those that are not yet.
 pub fn becoming_available(ctx: &Context<'_>, uid: &str) -> impl Iterator<Item = Timestamp> {
-    let (wait, now) = (min_ready(ctx.cluster, uid), ctx.now);
+    let wait = min_ready(ctx.cluster, uid);
+    let now = ctx.now;
     let pods = (!wait.is_zero()).then(|| ctx.cluster.pods_of(uid)).into_iter().flatten();
     let ready_since = pods.filter(|pod| pod.ready && !pod.terminating()).map(|pod| pod.running.ready_since);
     let available =

@@ -126,7 +126,8 @@ pub fn retry(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     if draft.has_new_spec() {
         for node in &mut draft.state.unanswered {
-            (node.pods, node.times) = (Vec::new(), 0);
+            node.pods = Vec::new();
+            node.times = 0;
         }
     }
 }

@@ -74,7 +74,8 @@ pub fn update(
         return new;
     }
     for judged in &mut pods.pods {
-        let (pod, judgement) = (&judged.pod, &judged.judgement);
+        let pod = &judged.pod;
+        let judgement = &judged.judgement;
         let returns_again = pod.owner.as_ref().is_some_and(|owner| returns(state, &owner.uid) >= MAX_RETURNS);
         if returns_again
             && !pod.terminating()
@@ -126,8 +127,8 @@ pub fn refilled(
         };
         let pods = judge::pods_of(node, ctx, draft);
         if pods.find(&pod.uid).is_some() {
-            let (message, pods) =
-                (messages::refilled(pod, from), EvictablePods::counted(pods.numbers(ctx.memory)));
+            let message = messages::refilled(pod, from);
+            let pods = EvictablePods::counted(pods.numbers(ctx.memory));
             refilled.entry(node.name.clone()).or_insert(Refilled {
                 uid: node.uid.to_string(),
                 message,

@@ -184,7 +184,8 @@ fn count_move(draft: &mut PlanDraft<'_>, surge: &SurgedDeployment) {
 }
 
 fn fail(surge: &mut SurgedDeployment, why: String, now: Timestamp) {
-    (surge.failure, surge.since) = (Some(why), Time(now));
+    surge.failure = Some(why);
+    surge.since = Time(now);
 }
 
 /// Begins a move for each Deployment that has none.

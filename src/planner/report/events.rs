@@ -400,7 +400,8 @@ fn of_waiting_pods(before: &BTreeMap<&str, &NodeStatus>, new: &DrainPlanStatus) 
             };
             let name = |pod: &WaitingPod| format!("{}/{}", pod.namespace, pod.pod);
             let note = format!("node {}: {}", node.name, messages::of_pods(&pods, name));
-            let (subject, severity) = (Subject::Plan, Severity::Warning);
+            let subject = Subject::Plan;
+            let severity = Severity::Warning;
             events.push(PlanEvent { subject, severity, reason: known.as_str(), action: "Wait", note });
         }
     }

@@ -213,7 +213,8 @@ fn candidate(
 fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<Candidate> {
     let counts = status.node_counts.as_ref().filter(|counts| counts.total > 0)?;
     let reasons = || status.nodes.iter().filter_map(|node| NodeReason::parse(node.reason.as_deref()?));
-    let (mut sentence, mut problems) = (event.note.clone(), Vec::new());
+    let mut sentence = event.note.clone();
+    let mut problems = Vec::new();
     let unrepaired = status
         .nodes
         .iter()

@@ -74,7 +74,8 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         waiting_for: None,
         ..old.clone()
     };
-    let (previous, spec) = (PreviousStatus::of(old), &draft.plan.spec);
+    let previous = PreviousStatus::of(old);
+    let spec = &draft.plan.spec;
     let current = |node: &NodeStatus| {
         if node.phase != NodePhase::Maintenance {
             return Some(node.clone());
@@ -256,7 +257,8 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
         }
     };
     let until = ends.and_then(Ends::at).map(as_stored);
-    let (message, fails_at) = (messages::bounded(message, MAX_MESSAGE), draft.fails_at.map(as_stored));
+    let message = messages::bounded(message, MAX_MESSAGE);
+    let fails_at = draft.fails_at.map(as_stored);
     Some(WaitingFor { reason: reason.to_owned(), message, until, fails_at })
 }
 
@@ -465,7 +467,8 @@ fn list_waiting(
 ) {
     let since = |pod: Option<&Arc<WaitingPod>>| pod.map_or(ctx.now, |pod| pod.since.0);
     let waiting = pods.waiting().filter_map(|judged| {
-        let (pod, wait) = (&judged.pod, judged.judgement.wait.as_ref()?);
+        let pod = &judged.pod;
+        let wait = judged.judgement.wait.as_ref()?;
         let before = previous.waiting.get(&(&pod.namespace, &pod.name, wait.reason.as_str())).copied();
         Some((since(before), judged, wait, before))
     });

@@ -99,7 +99,8 @@ fn on_budgets(plan: &str, old: &[Blocker<'_>], now: &[Blocker<'_>]) -> Vec<PlanE
         let subject = Subject::Budget { namespace: namespace.to_owned(), name: name.to_owned() };
         let pods = messages::count(blockers.len(), "pod");
         let verb = if blockers.len() == 1 { "waits" } else { "wait" };
-        let (effect, pod) = (first.effect(plan), first.pod);
+        let effect = first.effect(plan);
+        let pod = first.pod;
         let note = format!("{effect} {pods} {verb} for this budget; {}: {}", pod.pod, pod.message);
         warning(subject, reason, note)
     };

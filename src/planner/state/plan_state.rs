@@ -506,7 +506,8 @@ impl NodeState {
             status.node_pods.clear();
             status.devices.clear();
             status.startup_taints.clear();
-            (status.well_since, status.checksum) = (None, None);
+            status.well_since = None;
+            status.checksum = None;
         }
         if !self.is_in_progress() {
             status.inherited_cordon.clear();

@@ -154,7 +154,8 @@ impl Selections {
         cluster: &Cluster,
         started_at: Option<Timestamp>,
     ) -> Arc<Selection> {
-        let (generation, node_revision) = (plan.metadata.generation, cluster.node_revision());
+        let generation = plan.metadata.generation;
+        let node_revision = cluster.node_revision();
         let uid = plan.metadata.uid.as_deref().unwrap_or_default();
         let node_change = cluster.last_node_change();
         if let Some(known) = self.by_plan.get_mut(uid)
@@ -164,7 +165,8 @@ impl Selections {
                     known.selection.is_unchanged(&plan.spec.nodes, cluster, started_at, changed)
                 }))
         {
-            (known.node_revision, known.node_change) = (node_revision, node_change);
+            known.node_revision = node_revision;
+            known.node_change = node_change;
             return Arc::clone(&known.selection);
         }
         self.visited += cluster.node_count();
@@ -280,7 +282,8 @@ mod tests {
         let plan = json!({"apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "p", "uid": "p"},
             "spec": {"nodes": {"selector": {"matchLabels": {"pool": "x"}}}}});
         let plan: DrainPlan = serde_json::from_value(plan).unwrap();
-        let (mut cluster, mut selections) = (Cluster::new(), Selections::default());
+        let mut cluster = Cluster::new();
+        let mut selections = Selections::default();
         // A node, its pool and its state; then the selected nodes, and how many nodes were visited so far.
         let changes = [
             ("a", Some(("x", "")), &["a"][..], 1),

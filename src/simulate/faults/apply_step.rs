@@ -209,7 +209,8 @@ fn stop_faults(world: &mut WorldState) {
 }
 
 fn set_condition(world: &mut WorldState, node: &str, kind: &str, is_true: bool) {
-    let (status, since) = (Text::from(if is_true { "True" } else { "False" }), Some(whole_second(world.now)));
+    let status = Text::from(if is_true { "True" } else { "False" });
+    let since = Some(whole_second(world.now));
     by_hand(world, node, "a detector reports", |node| {
         if node.conditions.iter().all(|old| *old.kind != *kind || old.status != status) {
             let others = node.conditions.iter().filter(|old| *old.kind != *kind).cloned();

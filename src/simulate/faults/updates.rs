@@ -59,7 +59,8 @@ pub fn pod_is_ready(world: &mut WorldState, pod: &Pod) {
 pub fn crash_pod(world: &mut WorldState, pod: &Pod) {
     let restarts = pod.restarts() + 1;
     world.store.edit_pod(&pod.key(), |pod| {
-        (pod.ready, pod.running) = (false, Running::default());
+        pod.ready = false;
+        pod.running = Running::default();
         let waiting = Some("CrashLoopBackOff".into());
         pod.trouble = Some(Box::new(ContainerTrouble { restarts, waiting, unready_since: None }));
     });

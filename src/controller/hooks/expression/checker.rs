@@ -71,7 +71,8 @@ impl Checker<'_> {
             },
             Expr::Select(select) => {
                 let operand = self.check(&mut select.operand)?;
-                let (field, is_test) = (field_of(id, &operand)?, select.test);
+                let field = field_of(id, &operand)?;
+                let is_test = select.test;
                 if operand.is_optional() {
                     part.expr = optional_select(id, std::mem::take(select));
                 }
@@ -107,7 +108,8 @@ impl Checker<'_> {
             }
             other => return Err(Mistake { id, why: format!("a loop needs a list or a map, not {other}") }),
         };
-        let (start, outside) = (self.check(&mut each.accu_init)?, self.variables.len());
+        let start = self.check(&mut each.accu_init)?;
+        let outside = self.variables.len();
         self.variables.extend([(each.accu_var.clone(), start), (each.iter_var.clone(), item)]);
         self.loops += 1;
         self.check(&mut each.loop_cond)?;
@@ -129,7 +131,8 @@ impl Checker<'_> {
     }
 
     fn check_map(&mut self, entries: &mut MapExpr) -> Checked {
-        let (mut keys, mut values) = (Type::Open, Type::Open);
+        let mut keys = Type::Open;
+        let mut values = Type::Open;
         for entry in &mut entries.entries {
             if let EntryExpr::MapEntry(entry) = &mut entry.expr {
                 keys = self.check_item(&mut entry.key, false, &keys)?;
@@ -337,7 +340,8 @@ fn path(part: &IdedExpr) -> Option<String> {
             if [op::INDEX, functions::LOOK_UP].contains(&func_name.as_str()) =>
         {
             let [operand, IdedExpr { expr: Expr::Literal(key), .. }] = args.as_slice() else { return None };
-            let (operand, mark) = (path(operand)?, if func_name == op::INDEX { "" } else { "?" });
+            let operand = path(operand)?;
+            let mark = if func_name == op::INDEX { "" } else { "?" };
             let is_name = |key: &str| {
                 key.starts_with(char::is_alphabetic) && key.chars().all(|c| c.is_ascii_alphanumeric())
             };

@@ -140,7 +140,8 @@ fn is_in(value: &dyn Val, all: &dyn Val) -> Result<bool, Failure> {
     let all = all
         .as_iterable()
         .ok_or_else(|| Failure::Mismatch(type_name(value), format!("the items of a {}", type_name(all))))?;
-    let (mut items, mut is_found) = (all.iter(), false);
+    let mut items = all.iter();
+    let mut is_found = false;
     while let Some(item) = items.next() {
         is_found |= equals(value, item)?;
     }

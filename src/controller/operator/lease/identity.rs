@@ -78,7 +78,8 @@ mod tests {
 
     #[test]
     fn two_processes_may_share_a_name_but_no_signature() {
-        let (a, b) = (Identity::named("a_1"), Identity::named("a_1"));
+        let a = Identity::named("a_1");
+        let b = Identity::named("a_1");
         assert_ne!(a.signature(), b.signature());
         assert!(a.has_same_name(b.signature()) && !a.has_same_name(a.signature()));
         for stranger in [Identity::named("a"), Identity::named("a_1_2"), Identity::named("b")] {

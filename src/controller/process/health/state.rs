@@ -55,7 +55,8 @@ impl Health {
             || WatchState { is_listed: false, objects: None, received_at: now, active_at: now, error: None };
         let watches = kinds.into_iter().map(|kind| (kind, new())).collect();
         let outage = Duration::ZERO;
-        let (lease_error, forbidden) = (None, Vec::new());
+        let lease_error = None;
+        let forbidden = Vec::new();
         let state = State { last_turn: now, waiting_for: None, watches, lease_error, outage, forbidden };
         Self(Arc::new(Inner { max_silence, state: Mutex::new(state) }))
     }
@@ -99,7 +100,8 @@ impl Health {
     #[must_use]
     pub fn watch_received(&self, kind: &str) -> Option<Duration> {
         self.with_state(|state| {
-            let (watch, now) = (state.watches.get_mut(kind)?, Instant::now());
+            let watch = state.watches.get_mut(kind)?;
+            let now = Instant::now();
             if watch.objects.is_some() {
                 watch.active_at = now;
                 return None;

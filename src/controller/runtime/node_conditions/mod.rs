@@ -187,7 +187,8 @@ impl NodeConditions {
             tracing::warn!(%node, "a webhook or another program undoes the conditions of a node; this is the last attempt");
         }
         self.last.insert(node.clone(), Write { conditions, state: State::Sent, accepted, failures });
-        let (name, worker) = (node.clone(), worker.clone());
+        let name = node.clone();
+        let worker = worker.clone();
         self.writes.spawn(async move {
             let result = worker.patch_conditions(&name, changes).await;
             (name, result)

@@ -50,7 +50,8 @@ impl<T: AsyncRead + Unpin> AsyncRead for BatchedReads<T> {
             ready!(pause.as_mut().poll(cx));
             self.pause = None;
         }
-        let (before, now) = (buffer.filled().len(), Instant::now());
+        let before = buffer.filled().len();
+        let now = Instant::now();
         let read = Pin::new(&mut self.connection).poll_read(cx, buffer);
         self.batch_bytes += buffer.filled().len() - before;
         if self.batch_bytes >= LARGE_BATCH {
@@ -104,7 +105,8 @@ mod tests {
 
     /// Returns when messages of this size are read that are sent after 0, 10, 20 and 500 ms.
     async fn read_at(bytes: usize, is_idle: bool) -> Vec<u128> {
-        let (start, (mut server, client)) = (Instant::now(), duplex(LARGE_BATCH));
+        let start = Instant::now();
+        let (mut server, client) = duplex(LARGE_BATCH);
         tokio::spawn(async move {
             for at in [0, 10, 20, 500] {
                 sleep_until(start + Duration::from_millis(at)).await;

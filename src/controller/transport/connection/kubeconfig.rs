@@ -249,8 +249,11 @@ impl Selection {
             if !is_loopback(config.cluster_url.host().unwrap_or_default()) {
                 // Anybody on the network could read them.
                 let user = &mut config.auth_info;
-                (user.token, user.token_file, user.auth_provider) = (None, None, None);
-                (user.username, user.password) = (None, None);
+                user.token = None;
+                user.token_file = None;
+                user.auth_provider = None;
+                user.username = None;
+                user.password = None;
             }
         }
         if let Some(program) = config.auth_info.exec.as_ref().and_then(|exec| exec.command.as_deref()) {

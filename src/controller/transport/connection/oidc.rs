@@ -113,11 +113,13 @@ fn newer(stored: &Stored, known: &Settings) -> Option<Settings> {
 async fn refresh(settings: &Settings) -> anyhow::Result<Tokens> {
     let needed =
         |key: &str| setting(settings, key).with_context(|| format!("its auth-provider has no {key}"));
-    let (refresh_token, client_id) = (needed(REFRESH_TOKEN)?, needed(CLIENT_ID)?);
+    let refresh_token = needed(REFRESH_TOKEN)?;
+    let client_id = needed(CLIENT_ID)?;
     let url = format!("{}/.well-known/openid-configuration", needed(ISSUER)?.trim_end_matches('/'));
     let Discovery { token_endpoint } = ask(settings, &url, Request::get("/"), String::new()).await?;
     let escaped = |text: &str| utf8_percent_encode(text, NON_ALPHANUMERIC).to_string();
-    let (id, secret) = (escaped(client_id), setting(settings, "client-secret").map(escaped));
+    let id = escaped(client_id);
+    let secret = setting(settings, "client-secret").map(escaped);
     let form = format!("grant_type=refresh_token&refresh_token={}", escaped(refresh_token));
     let post = || Request::post("/").header(CONTENT_TYPE, "application/x-www-form-urlencoded");
     let Some(secret) = secret else {

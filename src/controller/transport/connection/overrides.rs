@@ -73,13 +73,16 @@ impl Overrides {
             secret.take_if(|secret| secret.expose_secret().is_empty());
         }
         if self.token.is_some() {
-            (user.token, user.token_file) = (self.token.clone(), None);
+            user.token.clone_from(&self.token);
+            user.token_file = None;
         }
         if self.client_certificate.is_some() {
-            (user.client_certificate, user.client_certificate_data) = (self.client_certificate.clone(), None);
+            user.client_certificate.clone_from(&self.client_certificate);
+            user.client_certificate_data = None;
         }
         if self.client_key.is_some() {
-            (user.client_key, user.client_key_data) = (self.client_key.clone(), None);
+            user.client_key.clone_from(&self.client_key);
+            user.client_key_data = None;
         }
         if self.impersonate.is_some() {
             user.impersonate.clone_from(&self.impersonate);
@@ -87,7 +90,8 @@ impl Overrides {
             user.impersonate_uid.clone_from(&self.impersonate_uid);
             user.impersonate_user_extra = Some(self.impersonate_extra.clone());
         }
-        let (username, password) = (self.username.clone(), self.password.clone());
+        let username = self.username.clone();
+        let password = self.password.clone();
         AuthInfo { username: username.or(user.username), password: password.or(user.password), ..user }
     }
 }

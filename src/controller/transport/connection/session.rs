@@ -76,14 +76,17 @@ impl Connector {
         let client = self.connect(self.target.clone()).await?;
         let session =
             Session { client, stalls: Stalls::default(), created_at: Instant::now(), renewal_tried_at: None };
-        let (session, connector) = (SharedSession(Arc::new(Mutex::new(session))), Arc::new(self));
+        let session = SharedSession(Arc::new(Mutex::new(session)));
+        let connector = Arc::new(self);
         let service = service_fn(move |request: Request<Body>| {
-            let (session, connector) = (session.clone(), Arc::clone(&connector));
+            let session = session.clone();
+            let connector = Arc::clone(&connector);
             let metrics = metrics.clone();
             async move {
                 session.leave_stalled(&connector).await;
                 let (client, stalls, created_at) = session.client();
-                let (method, start) = (request.method().clone(), Instant::now());
+                let method = request.method().clone();
+                let start = Instant::now();
                 let response = stalls.follow(request, |request| connector.send(&client, request)).await;
                 if let Some(metrics) = metrics {
                     let code = response.as_ref().ok().map(|response| response.status().as_u16());
@@ -106,8 +109,9 @@ impl Connector {
         credentials.authorization().await.context(PROBLEM)?;
         config.auth_info = left_to_kube(&config.auth_info);
         config.headers.push((USER_AGENT, HeaderValue::from_static(self.agent)));
-        let (identity, pings, is_idle) =
-            (Arc::clone(&credentials.identity), self.pings, self.is_idle.clone());
+        let identity = Arc::clone(&credentials.identity);
+        let pings = self.pings;
+        let is_idle = self.is_idle.clone();
         spawn_blocking(move || connect(&config, proxy, Some(identity), pings, is_idle))
             .await?
             .context(PROBLEM)
@@ -119,7 +123,9 @@ impl Connector {
         if let Some(token) = authorization.map_err(|error| kube::Error::Service(sentence(&error).into()))? {
             request.headers_mut().insert(AUTHORIZATION, token);
         }
-        let (method, url, start) = (request.method().clone(), request.uri().clone(), Instant::now());
+        let method = request.method().clone();
+        let url = request.uri().clone();
+        let start = Instant::now();
         let is_watch = url.query().is_some_and(|query| query.contains("watch=true"));
         let response = match self.target.request_timeout.filter(|_| !is_watch) {
             Some(limit) => tokio::time::timeout(limit, client.send(request)).await.unwrap_or_else(|_| {

@@ -136,7 +136,8 @@ impl<'m> MapAccess<'m> for Members<'m> {
             Kind::One(kind) => seed.deserialize(Typed { kind, value }),
             Kind::List(kind) | Kind::Map(kind) => {
                 let is_map = matches!(field.kind, Kind::Map(_));
-                let (number, next) = (field.number, Some(value));
+                let number = field.number;
+                let next = Some(value);
                 seed.deserialize(Elements { kind, is_map, number, next, values: &mut self.values })
             }
             Kind::Inline(_) => Err(damaged()),

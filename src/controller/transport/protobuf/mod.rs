@@ -249,8 +249,10 @@ mod tests {
 
     /// Runs a watcher until the API server has given all these answers. Returns the queries, and what the watcher says.
     async fn run(config: Config, answers: Vec<(u16, Vec<u8>)>) -> (Vec<String>, Vec<String>) {
-        let (answers, queries) = (Mutex::new(VecDeque::from(answers)), Arc::new(Mutex::new(Vec::new())));
-        let (answers, log) = (Arc::new(answers), Arc::clone(&queries));
+        let answers = Mutex::new(VecDeque::from(answers));
+        let queries = Arc::new(Mutex::new(Vec::new()));
+        let answers = Arc::new(answers);
+        let log = Arc::clone(&queries);
         let server = service_fn(move |request: Request<kube::client::Body>| {
             let answer = answers.lock().unwrap().pop_front();
             let query = request.uri().query().unwrap_or("version").to_owned();

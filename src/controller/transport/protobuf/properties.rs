@@ -58,7 +58,8 @@ fn values(kind: &'static Type) -> BoxedStrategy<Both> {
 fn messages(fields: &'static [Field]) -> BoxedStrategy<Both> {
     let all: Vec<_> = fields.iter().map(|field| proptest::option::weighted(0.7, members(field))).collect();
     let join = |(all, unknown): (Vec<Option<Members>>, Vec<u8>)| {
-        let (mut json, mut bytes) = (Map::new(), Vec::new());
+        let mut json = Map::new();
+        let mut bytes = Vec::new();
         for (members, encoded) in all.into_iter().flatten() {
             json.extend(members.as_object().unwrap().clone());
             bytes.extend(encoded.into_iter().chain(tagged(999, &sized(Value::Null, &unknown))));
@@ -112,7 +113,8 @@ fn decode(bytes: &[u8]) -> WireObject {
 proptest! {
     #[test]
     fn a_pod_is_the_same_as_from_json((json, bytes) in pods()) {
-        let (decoded, expected) = (decode(&bytes), WireObject::decode(ObjectKind::Pod, &json.to_string()));
+        let decoded = decode(&bytes);
+        let expected = WireObject::decode(ObjectKind::Pod, &json.to_string());
         prop_assert_eq!(decoded.decode_error(), None);
         prop_assert_eq!(format!("{decoded:?}"), format!("{expected:?}"));
     }

@@ -41,16 +41,19 @@ impl List {
             return Err(Error::other(damaged()));
         }
         // The type of the list.
-        let (_, length) = (number(&mut body).await?, number(&mut body).await?);
+        let _ = number(&mut body).await?;
+        let length = number(&mut body).await?;
         read(&mut body, length, &mut buffer).await?;
-        let (_, length) = (number(&mut body).await?, number(&mut body).await?);
+        let _ = number(&mut body).await?;
+        let length = number(&mut body).await?;
         Ok(Self { rest: body.take(length), buffer, metadata: ListMeta::default() })
     }
 
     /// Returns the next pod, or `None` at the end of the list.
     pub async fn next(&mut self) -> Result<Option<WireObject>> {
         while self.rest.limit() > 0 {
-            let (tag, length) = (number(&mut self.rest).await?, number(&mut self.rest).await?);
+            let tag = number(&mut self.rest).await?;
+            let length = number(&mut self.rest).await?;
             read(&mut self.rest, length, &mut self.buffer).await?;
             match tag {
                 METADATA => self.metadata = decode(fields::LIST_METADATA, &self.buffer)?,
@@ -189,7 +192,8 @@ pub mod tests {
                 "spec": {"volumes": [{"name": "v", "persistentVolumeClaim": {"claimName": "data"}}], "nodeName": "node"}}"#,
         );
         for size in 1..=sent.len() {
-            let (mut body, mut buffer) = (body(&sent, size), Vec::new());
+            let mut body = body(&sent, size);
+            let mut buffer = Vec::new();
             let change = next_change(&mut body, &mut buffer).await.unwrap();
             let Some(Change::Applied(pod)) = change else { panic!("not applied") };
             assert_eq!(format!("{pod:?}"), expected, "{size} bytes at once");

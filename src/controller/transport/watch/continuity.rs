@@ -80,7 +80,8 @@ impl State {
 
 impl Continuity {
     pub fn new(kind: &'static str, sender: mpsc::Sender<Observation>, health: Health) -> Self {
-        let (heard, max_silence) = (Instant::now(), IDLE_AFTER_LIST + LATENESS);
+        let heard = Instant::now();
+        let max_silence = IDLE_AFTER_LIST + LATENESS;
         let state =
             State { phase: Phase::Failed, has_gap: false, is_list_streamed: false, heard, max_silence };
         Self { kind, sender, health, state: Arc::new(Mutex::new(state)) }
@@ -118,7 +119,8 @@ impl Continuity {
     pub async fn confirm(&self) {
         let had_gap = {
             let mut state = self.state();
-            (state.phase, state.heard) = (Phase::Current, Instant::now());
+            state.phase = Phase::Current;
+            state.heard = Instant::now();
             std::mem::take(&mut state.has_gap)
         };
         self.report_received();
@@ -131,7 +133,8 @@ impl Continuity {
     pub fn client(&self, client: Client) -> Client {
         let continuity = self.clone();
         let service = service_fn(move |request: Request<Body>| {
-            let (continuity, client) = (continuity.clone(), client.clone());
+            let continuity = continuity.clone();
+            let client = client.clone();
             async move {
                 let is_watch = parameter(request.uri(), "watch") == Some(true);
                 let response = if !is_watch || parameter(request.uri(), "sendInitialEvents") == Some(true) {
@@ -183,7 +186,8 @@ impl Continuity {
 
     /// Returns how a watch has to catch up, or `None` when it has. Fails with 410 when only a list can prove that.
     async fn catch_up(&self, client: &Client, uri: &Uri, phase: Phase) -> kube::Result<Option<Phase>> {
-        let (from, follows_list) = (parameter::<u64>(uri, "resourceVersion"), self.follows_list());
+        let from = parameter::<u64>(uri, "resourceVersion");
+        let follows_list = self.follows_list();
         let (newest, idle_steps) = match phase {
             Phase::CatchingUp { newest, .. } if from >= Some(newest) => return Ok(None),
             Phase::CatchingUp { from: before, newest, idle_steps, .. } => {

@@ -55,7 +55,8 @@ impl Forwarder {
         };
         let (mut is_streamed, mut events, mut list) = begin(true);
         // A server that answers 410 works again, so the failures before that do not delay the list.
-        let (mut failures, mut expiries) = (Backoff::new(), Backoff::new());
+        let mut failures = Backoff::new();
+        let mut expiries = Backoff::new();
         let mut was_listed = false;
         loop {
             let event = tokio::select! {
@@ -126,7 +127,9 @@ impl Forwarder {
 
     /// Reports a failure. Returns how long to wait.
     async fn fail(&self, error: &watcher::Error, backoff: &mut Backoff) -> Duration {
-        let (kind, why, wait) = (self.kind, why(error), backoff.next());
+        let kind = self.kind;
+        let why = why(error);
+        let wait = backoff.next();
         self.continuity.interrupt().await;
         self.metrics.watch_restart(kind);
         if backoff.is_first() {
@@ -286,7 +289,8 @@ mod tests {
             is_held_back: false,
         };
         let starts = Starts::default();
-        let (scripts, log) = (Mutex::new(VecDeque::from(scripts)), Arc::clone(&starts));
+        let scripts = Mutex::new(VecDeque::from(scripts));
+        let log = Arc::clone(&starts);
         let start = move |config: watcher::Config| {
             log.lock().unwrap().push(config.initial_list_strategy);
             let script = scripts.lock().unwrap().pop_front().unwrap_or_default();

@@ -80,7 +80,8 @@ pub fn start_for_command(
     tasks: &mut BackgroundTasks,
 ) -> (mpsc::Sender<Observation>, mpsc::Receiver<Observation>) {
     let (sender, receiver) = mpsc::channel(QUEUE);
-    let (to_loop, etcd_restores) = (sender.clone(), watch::channel(0).1);
+    let to_loop = sender.clone();
+    let etcd_restores = watch::channel(0).1;
     let mut watches = Watches { client, sender, metrics, health, etcd_restores, tasks, command: Some(reach) };
     watch_objects(&mut watches);
     (to_loop, receiver)

@@ -81,7 +81,8 @@ pub async fn fail_after<T>(
 /// Requests a later page of a list, and retries: after an error kube would start again with the first page.
 async fn next_page(client: &Client, request: Request<Body>) -> Result<Response<Body>, kube::Error> {
     let (parts, _) = request.into_parts();
-    let (start, mut backoff) = (Instant::now(), Backoff::new());
+    let start = Instant::now();
+    let mut backoff = Backoff::new();
     loop {
         let page = async {
             let response = client.send(Request::from_parts(parts.clone(), Body::empty())).await?;

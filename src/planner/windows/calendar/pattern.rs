@@ -72,7 +72,8 @@ impl Pattern {
             _ => ("4", "fourth"),
         };
         let weekday = usize::from(first_of(pattern.text.rsplit(' ').next()?)? % 7);
-        let (name, weekday) = (WEEKDAYS.get(weekday)?, WEEKDAY_WORDS.get(weekday)?);
+        let name = WEEKDAYS.get(weekday)?;
+        let weekday = WEEKDAY_WORDS.get(weekday)?;
         Some(format!(
             "the schedule \"{}\" opens on day {days} of the month and also on every {weekdays}, as in cron: for the {word} \
              {weekday} write \"{minute} {hour} * {month} {name}#{nth}\", or write two windows if you mean both",
@@ -109,7 +110,8 @@ impl Field {
         let base = if base == "*" || (base == "?" && self.name.starts_with("day")) {
             "*".to_owned()
         } else if let Some((from, to)) = base.split_once('-') {
-            let (from, mut to) = (self.value(item, from)?, self.value(item, to)?);
+            let from = self.value(item, from)?;
+            let mut to = self.value(item, to)?;
             if self.last == 7 && to == 0 && from > 0 {
                 to = 7;
             }
