@@ -2,12 +2,14 @@
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, BTreeSet};
+use std::mem::take;
 use std::rc::Rc;
 use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
+use super::cache::Cache;
 use super::cache::known_capacity::KnownCapacity;
 use super::cache::known_pods::KnownPods;
 use super::cache::known_records::KnownRecords;
@@ -20,7 +22,7 @@ use super::node_record::format::Failure;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
-use crate::explain::Explainer;
+use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
 
 /// What all plans share in one decision. The fields up to `now` are its input, which no plan changes.
@@ -135,6 +137,57 @@ pub struct PastDrain {
 }
 
 impl<'a> Context<'a> {
+    /// Begins a decision, and takes the contents of the cache for it.
+    pub fn begin(
+        cluster: &'a Cluster,
+        memory: &'a Memory,
+        plans: &'a [KnownPlan],
+        clock: &'a Clock,
+        now: Timestamp,
+        settings: &'a Settings,
+        cache: &mut Cache,
+    ) -> Self {
+        cache.known_pods.begin_decision();
+        let explainer = Explainer::new(cluster, memory, clock, &settings.thresholds)
+            .with_jobs_in(settings.jobs_namespace.as_deref())
+            .reusing(take(&mut cache.explained));
+        Self {
+            cluster,
+            memory,
+            plans,
+            explainer,
+            settings,
+            mode: Mode::of(settings),
+            now,
+            found: Found::default(),
+            taken: Taken::default(),
+            cache: Cached {
+                selections: take(&mut cache.selections),
+                known_pods: RefCell::new(take(&mut cache.known_pods)),
+                known_capacity: RefCell::new(take(&mut cache.known_capacity)),
+                preflights: take(&mut cache.preflights),
+                rehearsals: take(&mut cache.rehearsals),
+                needs: take(&mut cache.needs),
+                daemon_budgets: RefCell::default(),
+                records: take(&mut cache.records),
+                broken_daemon_sets: RefCell::default(),
+            },
+            wake_at: Cell::new(memory.evictions.next_expiry()),
+        }
+    }
+
+    /// Ends the decision, and gives the cache what the next one can reuse.
+    pub fn end(self, cache: &mut Cache) {
+        cache.explained = self.explainer.into_cache();
+        cache.selections = self.cache.selections;
+        cache.known_pods = self.cache.known_pods.into_inner();
+        cache.known_capacity = self.cache.known_capacity.into_inner();
+        cache.preflights = self.cache.preflights;
+        cache.rehearsals = self.cache.rehearsals;
+        cache.needs = self.cache.needs;
+        cache.records = self.cache.records;
+    }
+
     /// Returns all plans but the one with this uid.
     pub fn others<'u>(&self, uid: &'u str) -> impl Iterator<Item = &'a KnownPlan> + use<'a, 'u> {
         self.plans.iter().filter(move |known| known.plan.metadata.uid.as_deref() != Some(uid))

@@ -1,0 +1,155 @@
+//! The steps of one decision, in the order of `docs/development/architecture.md`.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use jiff::Timestamp;
+use kube::ResourceExt as _;
+
+use super::advance::advance;
+use super::cache::Cache;
+use super::context::Context;
+use super::decision::{Decision, Decisions};
+use super::draft::{PlanDraft, Preflight};
+use super::evictions::pending_taint::{self, Taints};
+use super::evictions::{choose, deadlock, webhooks};
+use super::input::{Plans, Settings};
+use super::lifecycle::release;
+use super::needs::standing;
+use super::node_record::follow;
+use super::order::turns;
+use super::pods::{deletions, moved_owners, surge};
+use super::report::{changes, counts, status};
+use super::request::Request;
+use super::state::holders;
+use super::state::plan_state::KnownPlan;
+use crate::api::DrainPlan;
+use crate::cluster::Cluster;
+use crate::explain::{Clock, FollowUp};
+use crate::memory::Memory;
+
+/// Decides what to do now, for all plans: they share the budgets.
+#[must_use]
+pub fn decide(
+    plans: &Plans,
+    cluster: &Cluster,
+    memory: &Memory,
+    now: Timestamp,
+    settings: &Settings,
+    cache: &mut Cache,
+) -> Decisions {
+    // Read what earlier decisions have left behind: the statuses, and the claims on the nodes.
+    let by_age = oldest_first(plans);
+    let (known, has_changed) = cache.read_plans(&by_age);
+    let clock = Clock::new(now);
+    let mut ctx = Context::begin(cluster, memory, &known, &clock, now, settings, cache);
+    ctx.taken.surging = surge::in_progress(&known);
+    if has_changed {
+        // A budget does not count an owner whose last pod was evicted, and would then allow too much.
+        ctx.explainer.set_moved(moved_owners::of_all(&by_age));
+    }
+    let mut cleanup = holders::find_holders(&mut ctx, &known, &plans.unreadable);
+    holders::add_unwritten(&mut ctx, &known, &plans.nodes_being_written);
+
+    // Advance the record on each Node, and undo the moves that no plan needs any more.
+    let records = follow::follow_all(&mut ctx);
+    cleanup.extend(surge::restore(&ctx, &known));
+
+    // Advance each plan: its nodes in progress, and then those that may start.
+    let mut drafts = advance_plans(&mut ctx, &known);
+    let mut questions = open_questions(&ctx, &drafts);
+
+    // Choose the pods to evict.
+    let taints = taint_next_nodes(&ctx, &mut drafts, &cleanup);
+    webhooks::hold_back(&ctx, &mut drafts);
+    choose::evict_pods(&mut ctx, &mut drafts);
+    deadlock::resolve(&ctx, &mut drafts);
+
+    // Report.
+    let records = standing::defer_records(&mut drafts, records, cleanup.iter().chain(&taints.patches));
+    cleanup.extend(records);
+    add_awaited_scales(&ctx, &drafts, &mut questions);
+    let decisions = Decisions {
+        plans: report(&ctx, drafts, plans, &taints),
+        cleanup,
+        taints: taints.patches,
+        scales: questions.scales,
+        permissions: questions.permissions,
+        anomalies: questions.anomalies,
+        wake_at: ctx.wake_at.get(),
+    };
+    ctx.end(cache);
+    decisions
+}
+
+fn oldest_first(plans: &Plans) -> Vec<&Arc<DrainPlan>> {
+    let mut sorted: Vec<_> = plans.readable.iter().collect();
+    sorted.sort_by_key(|plan| (plan.creation_timestamp(), plan.name_any()));
+    sorted
+}
+
+/// Advances the plans in the order of their turns. Returns their drafts, the oldest first.
+fn advance_plans<'p>(ctx: &mut Context<'_>, plans: &'p [KnownPlan]) -> Vec<PlanDraft<'p>> {
+    let mut by_age = BTreeMap::new();
+    for (age, plan) in turns::in_turn(plans, ctx.cluster) {
+        by_age.insert(age, advance(ctx, plan));
+    }
+    by_age.into_values().collect()
+}
+
+/// Returns what the controller has to find out about the pods that were judged.
+fn open_questions(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> FollowUp {
+    let judged = drafts.iter().flat_map(|draft| draft.pods.values()).flat_map(|pods| &pods.pods);
+    let mut questions = ctx.explainer.follow_up(judged.map(|judged| (&*judged.pod, &*judged.judgement)));
+    questions.permissions.extend(deletions::permissions(drafts, ctx));
+    questions.anomalies.sort();
+    questions
+}
+
+fn add_awaited_scales(ctx: &Context<'_>, drafts: &[PlanDraft<'_>], questions: &mut FollowUp) {
+    for draft in drafts {
+        for owner in moved_owners::scales_to_read(draft, ctx) {
+            if !questions.scales.contains(&owner) {
+                questions.scales.push(owner);
+            }
+        }
+    }
+}
+
+/// Keeps replacements off the nodes that are next. Evictions wait a moment for these taints.
+fn taint_next_nodes(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>], cleanup: &[Request]) -> Taints {
+    let avoided: Vec<_> = drafts.iter().map(|draft| pending_taint::avoided_nodes(ctx, draft)).collect();
+    let taints = pending_taint::compare(ctx, drafts, &avoided, cleanup);
+    for (draft, avoided) in drafts.iter_mut().zip(&avoided) {
+        pending_taint::hold_back_evictions(ctx, draft, avoided);
+    }
+    taints
+}
+
+/// Returns the decision for each plan. No plan loses its finalizer while a taint is left over.
+fn report(ctx: &Context<'_>, drafts: Vec<PlanDraft<'_>>, plans: &Plans, taints: &Taints) -> Vec<Decision> {
+    let mut decisions = Vec::new();
+    for mut draft in drafts {
+        if !taints.left_over {
+            release::remove_finalizer(&mut draft, ctx);
+        }
+        decisions.push(to_decision(draft, ctx, plans));
+    }
+    if !taints.left_over {
+        decisions.extend(holders::release_unreadable(ctx, plans));
+    }
+    decisions
+}
+
+/// Returns the decision for one plan, with its status.
+fn to_decision(draft: PlanDraft<'_>, ctx: &Context<'_>, plans: &Plans) -> Decision {
+    let is_postponed = plans.being_written.contains(draft.uid())
+        || (plans.just_reported.contains(draft.uid()) && !changes::is_urgent(&draft));
+    Decision {
+        plan: draft.name().to_owned(),
+        uid: draft.uid().to_owned(),
+        status: if is_postponed { None } else { status::of(&draft, ctx) },
+        waits: if draft.preflight == Preflight::Reused { None } else { Some(counts::waits(&draft)) },
+        requests: draft.requests,
+    }
+}
