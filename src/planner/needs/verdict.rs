@@ -72,36 +72,48 @@ impl Judge<'_> {
     pub fn of(&self, watched: &WatchedNode, listed: Option<&NodeNeed>) -> Option<Verdict> {
         let next = self.next_record(watched);
         let record = next.as_ref().or(watched.record.as_ref());
-        let signals = watched.signals.iter().map(|(index, transition)| (Some(*index), *transition));
-        let signals = signals.chain(self.spec.nodes.when.is_empty().then_some((None, None)));
-        let verdicts = signals
-            .filter(|_| watched.has_cause)
-            .map(|signal| self.of_signal(watched, signal, record, listed));
-        let first = verdicts.min_by_key(|it| {
-            (it.state != NeedState::Due, it.until.unwrap_or(Timestamp::MAX), !it.has_returned, it.since)
-        });
-        // After a correction of the spec, the node whose maintenance has failed is tried again. So is the drain of a sick node.
-        let corrected = record.filter(|record| self.is_corrected(record));
-        // The failed reboot has removed the label. The reboot component then declines, and the node is only checked.
-        let unlabelled = corrected.filter(|_| self.spec.reboots_if_required());
-        let first = first.or(unlabelled.map(|record| Verdict::new(NeedState::Due, None, record.at)));
-        let is_retried = |record: &&Record| {
-            first.is_some() && (corrected.is_some() || (record.undrained && watched.has_fault))
-        };
-        if let Some(record) = record.filter(|_| is_kept(watched)).filter(|record| !is_retried(record)) {
-            return Some(Verdict::new(NeedState::KeptOut, first.and_then(|it| it.signal), record.at));
-        }
-        let first = first?;
-        let node = &watched.node;
-        let state = match first.state {
-            NeedState::Due if self.spec.is_standing() && watched.is_skipped => NeedState::CordonedByOther,
-            // A node that another plan reboots is not dead.
-            NeedState::Due if self.spec.is_standing() && !node.is_ready() && Claim::on(node).is_none() => {
-                NeedState::NotReady
+        let mut need = self.most_urgent(watched, record, listed);
+        if let Some(record) = record {
+            let is_corrected = self.is_corrected(record);
+            if need.is_none() && is_corrected && self.spec.reboots_if_required() {
+                // The failed reboot has removed the label. The reboot component then declines, and the node is only checked.
+                need = Some(Verdict::new(NeedState::Due, None, record.at));
             }
-            state => state,
-        };
-        Some(Verdict { state, ..first })
+            // After a correction of the spec, the node whose maintenance has failed is tried again. So is the drain of a sick node.
+            let is_retried = need.is_some() && (is_corrected || (record.undrained && watched.has_fault));
+            if is_kept(watched) && !is_retried {
+                return Some(Verdict::new(NeedState::KeptOut, need.and_then(|need| need.signal), record.at));
+            }
+        }
+        let mut need = need?;
+        if need.state == NeedState::Due && self.spec.is_standing() {
+            if watched.is_skipped {
+                need.state = NeedState::CordonedByOther;
+            } else if is_dead(&watched.node) {
+                need.state = NeedState::NotReady;
+            }
+        }
+        Some(need)
+    }
+
+    /// Judges each signal of a node, and returns the one that is due first.
+    fn most_urgent(
+        &self,
+        watched: &WatchedNode,
+        record: Option<&Record>,
+        listed: Option<&NodeNeed>,
+    ) -> Option<Verdict> {
+        if !watched.has_cause {
+            return None;
+        }
+        if self.spec.nodes.when.is_empty() {
+            return Some(self.of_signal(watched, None, None, record, listed));
+        }
+        watched
+            .signals
+            .iter()
+            .map(|(index, transition)| self.of_signal(watched, Some(*index), *transition, record, listed))
+            .min_by_key(Verdict::rank)
     }
 
     /// Returns the cause of a need as the status has it.
@@ -116,7 +128,8 @@ impl Judge<'_> {
     fn of_signal(
         &self,
         watched: &WatchedNode,
-        (signal, transition): (Option<usize>, Option<Timestamp>),
+        signal: Option<usize>,
+        transition: Option<Timestamp>,
         record: Option<&Record>,
         listed: Option<&NodeNeed>,
     ) -> Verdict {
@@ -124,20 +137,24 @@ impl Judge<'_> {
         let is_fault = entry.is_some_and(NodeSignal::is_fault);
         let wait = entry.map(NodeSignal::duration).unwrap_or_default();
         let is_timed = is_fault || !wait.is_zero();
-        let known = match listed {
-            Some(listed) if is_same_need(listed, &self.cause(watched, signal), transition) => {
-                Some(listed.since.0)
-            }
-            _ if is_timed => None,
-            _ => self.stored_since(&watched.node, entry, listed).or(self.unlisted_since),
+        let known = if let Some(listed) = listed
+            && is_same_need(listed, &self.cause(watched, signal), transition)
+        {
+            Some(listed.since.0)
+        } else if is_timed {
+            None
+        } else {
+            self.stored_since(&watched.node, entry, listed).or(self.unlisted_since)
         };
         let repaired_at = if is_fault { record.and_then(|record| record.back) } else { None };
-        let since = known.unwrap_or(next_second(self.now).0);
-        let since = [watched.node.created, repaired_at].into_iter().flatten().fold(since, Timestamp::max);
+        let mut since = known.unwrap_or(next_second(self.now).0);
+        if let Some(earliest) = watched.node.created.max(repaired_at) {
+            since = since.max(earliest);
+        }
         let has_returned = repaired_at.is_some_and(|repaired| since < after(repaired, DAY));
         let wait = if has_returned { wait.max(SETTLING) } else { wait };
         // A run takes no node that seems to be created after its start.
-        let ripe_at = (!wait.is_zero()).then(|| after(since, wait)).max(watched.node.created);
+        let ripe_at = if wait.is_zero() { watched.node.created } else { Some(after(since, wait)) };
         let mut verdict = Verdict {
             transition,
             is_timed,
@@ -203,6 +220,11 @@ impl Judge<'_> {
 }
 
 impl Verdict {
+    /// Returns a key that is smallest for the most urgent verdict.
+    fn rank(&self) -> (bool, Timestamp, bool, Timestamp) {
+        (self.state != NeedState::Due, self.until.unwrap_or(Timestamp::MAX), !self.has_returned, self.since)
+    }
+
     fn new(state: NeedState, signal: Option<usize>, since: Timestamp) -> Self {
         Self {
             state,
@@ -216,6 +238,11 @@ impl Verdict {
             remains_at: None,
         }
     }
+}
+
+/// Whether a node is not Ready, although no plan reboots it.
+fn is_dead(node: &Node) -> bool {
+    !node.is_ready() && Claim::on(node).is_none()
 }
 
 /// Whether the plan has left the node cordoned, and nobody has uncordoned it. The record is written before the claim ends.
