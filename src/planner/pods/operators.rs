@@ -8,7 +8,7 @@
 //! It is tried again after a pause, with twice the time. Meanwhile no other node is started that needs the same operator. In the
 //! last try the pods that can run elsewhere leave, in case the operator waits for them.
 //!
-//! A storage operator releases its pod only when the other pods of the node are gone. Its own pod has no volume. So the other
+//! A storage operator frees its pod only when the other pods of the node are gone. Its own pod has no volume. So the other
 //! pods do not wait while only such pods are awaited.
 
 use std::collections::BTreeSet;
@@ -33,17 +33,19 @@ use crate::scheduler::is_tied_to;
 /// How many pods of a node are awaited. Operators that have moved these move the others too.
 const MAX_AWAITED: usize = 20;
 
-/// How often a node is released before only a change of the spec starts it again. Pods and budgets may change without end.
-const MAX_RELEASES: i32 = 3;
+/// How often a node is tried before only a change of the spec starts it again. Pods and budgets may change without end.
+const MAX_TRIES: i32 = 3;
 
-/// How long a released node is in service before the next try.
+/// How long an unanswered node is in service before the next try.
 const PAUSE: SignedDuration = SignedDuration::from_mins(1);
 
 /// Records which pods of a node that starts now must be moved by operators.
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
-    state.times_unanswered = released(draft, node).map_or(0, |released| released.times);
-    let pods = draft.pods.get(&node.name).filter(|_| !draft.policy.evicts_others());
-    let Some(pods) = pods else { return };
+    state.times_unanswered = failed_try(draft, node).map_or(0, |failed_try| failed_try.times);
+    if draft.policy.evicts_others() {
+        return;
+    }
+    let Some(pods) = draft.pods.get(&node.name) else { return };
     let moved = pods.pods.iter().filter(|judged| judged.is_moved_by_operator()).take(MAX_AWAITED);
     state.awaited = moved.map(|judged| judged.pod.uid.to_string()).collect();
     switchovers::begin(ctx.cluster, state, pods);
@@ -63,9 +65,10 @@ pub fn update(
     if state.awaited.is_empty() {
         return BTreeSet::new();
     }
-    let since = state.started_at;
-    let is_silent = |uid: &String| pods.find(uid).is_some_and(|judged| is_silent(ctx, judged, since));
-    state.awaited.retain(|uid| is_silent(uid) && !draft.policy.evicts_others());
+    state.awaited.retain(|uid| pods.find(uid).is_some_and(|judged| is_silent(ctx, judged, state.started_at)));
+    if draft.policy.evicts_others() {
+        state.awaited.clear();
+    }
     update_timer(&draft.plan.spec, ctx, node, state, pods);
     if let Some(deadline) = deadline(draft, state) {
         ctx.wake(deadline);
@@ -79,22 +82,27 @@ pub fn update(
 
 /// Returns when the operators of a node must have reacted.
 pub fn deadline(draft: &PlanDraft<'_>, state: &NodeState) -> Option<Timestamp> {
-    let since = state.awaited_since.filter(|_| !state.awaited.is_empty())?;
-    Some(after(since, patience(&draft.plan.spec, state.times_unanswered)))
+    if state.awaited.is_empty() {
+        return None;
+    }
+    Some(after(state.awaited_since?, patience(&draft.plan.spec, state.times_unanswered)))
 }
 
-/// Returns how long operators may take on a node that was released so often.
-fn patience(spec: &DrainPlanSpec, releases: i32) -> SignedDuration {
-    spec.operator_timeout().value().saturating_mul(1 << releases.clamp(0, MAX_RELEASES))
+/// Returns how long operators may take on a node after so many tries.
+fn patience(spec: &DrainPlanSpec, tries: i32) -> SignedDuration {
+    spec.operator_timeout().value().saturating_mul(1 << tries.clamp(0, MAX_TRIES))
 }
 
-/// Returns when a released node is tried again, if it is. That is before the plan has idled for `timeouts.idle`.
-fn retry_at(spec: &DrainPlanSpec, released: &UnansweredNode) -> Option<Timestamp> {
+/// Returns when an unanswered node is tried again, if it is. That is before the plan has idled for `timeouts.idle`.
+fn retry_at(spec: &DrainPlanSpec, failed_try: &UnansweredNode) -> Option<Timestamp> {
+    if failed_try.times >= MAX_TRIES {
+        return None;
+    }
     let pause = PAUSE.min(spec.idle_timeout().value() / 2);
-    released.at.0.checked_add(pause).ok().filter(|_| released.times < MAX_RELEASES)
+    failed_try.at.0.checked_add(pause).ok()
 }
 
-/// Returns the entry for a node whose operators have not reacted in time. The plan releases the node.
+/// Returns the entry for a node whose operators have not reacted in time. The plan uncordons the node.
 ///
 /// A new leader sends the eviction once more first, because it does not know the earlier responses.
 pub fn give_up(
@@ -119,9 +127,9 @@ pub fn give_up(
     })
 }
 
-/// Lets released nodes start again after their pause, and after a change of the spec: the user may have repaired the operator.
+/// Lets unanswered nodes start again after their pause, and after a change of the spec: the user may have repaired the operator.
 pub fn retry(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    for at in draft.state.unanswered.iter().filter_map(|released| retry_at(&draft.plan.spec, released)) {
+    for at in draft.state.unanswered.iter().filter_map(|failed_try| retry_at(&draft.plan.spec, failed_try)) {
         ctx.wake(at);
     }
     if draft.has_new_spec() {
@@ -132,29 +140,29 @@ pub fn retry(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
 }
 
-/// Returns the last release of a node.
-fn released<'d>(draft: &'d PlanDraft<'_>, node: &Node) -> Option<&'d UnansweredNode> {
+/// Returns the last try of a node that no operator has answered.
+fn failed_try<'d>(draft: &'d PlanDraft<'_>, node: &Node) -> Option<&'d UnansweredNode> {
     draft.state.unanswered.iter().find(|other| *other.uid == *node.uid)
 }
 
-/// Returns why a released node is not started again: its pause lasts and a pod and its budget have not changed, or the node was
-/// released too often. The waits of these pods then say that their operators did not react.
+/// Returns why an unanswered node is not started again: its pause lasts and a pod and its budget have not changed, or the node was
+/// tried too often. The waits of these pods then say that their operators did not react.
 pub fn unanswered(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
     pods: &mut EvictablePods,
 ) -> Option<String> {
-    let Some(released) = released(draft, node) else { return busy_elsewhere(draft, ctx, pods) };
-    let next = retry_at(&draft.plan.spec, released);
+    let Some(failed_try) = failed_try(draft, node) else { return busy_elsewhere(draft, ctx, pods) };
+    let next = retry_at(&draft.plan.spec, failed_try);
     if next.is_some_and(|at| ctx.now >= at) {
         return None;
     }
     let is_final = next.is_none();
-    let was_awaited = |pod: &Pod| released.pods.iter().any(|uid| **uid == *pod.uid);
     let mut silent = Vec::new();
     for judged in &mut pods.pods {
-        let is_unchanged = was_awaited(&judged.pod) && is_silent(ctx, judged, Some(released.at.0));
+        let was_awaited = failed_try.pods.iter().any(|uid| **uid == *judged.pod.uid);
+        let is_unchanged = was_awaited && is_silent(ctx, judged, Some(failed_try.at.0));
         if is_unchanged || (is_final && judged.is_moved_by_operator()) {
             if let Some(mut wait) = judged.judgement.wait.clone() {
                 ctx.explainer.operator_timed_out(&judged.pod, &mut wait);
@@ -164,35 +172,50 @@ pub fn unanswered(
         }
     }
     let silent = silent.first()?;
-    let timeout = patience(&draft.plan.spec, released.times - 1);
-    Some(messages::operator_timed_out(&silent.describe(false), released.at.0, timeout, next))
+    let timeout = patience(&draft.plan.spec, failed_try.times - 1);
+    Some(messages::operator_timed_out(&silent.describe(false), failed_try.at.0, timeout, next))
 }
 
-/// Returns why a node is not started: it needs an operator that has not moved its pod from a released node.
+/// Returns why a node is not started: it needs an operator that has not moved its pod from an unanswered node.
 fn busy_elsewhere(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<String> {
-    let cluster = ctx.cluster;
-    let released = draft.state.unanswered.iter().filter(|node| node.times > 0).map(|node| node.name.as_str());
-    // These are in their next try, or have failed in it.
-    let tried = draft.state.nodes.iter().filter(|(_, state)| state.times_unanswered > 0 && !state.was_done());
-    let nodes = released.chain(tried.map(|(name, _)| &**name));
-    let mut moved =
-        pods.pods.iter().filter(|judged| judged.is_moved_by_operator() && !draft.policy.evicts_others());
-    moved.find_map(|judged| {
-        let is_ahead = |other: &Arc<Pod>| {
-            have_one_operator(cluster, &judged.pod, other)
-                && ctx
-                    .explainer
-                    .judge(other, &draft.policy)
-                    .wait
-                    .is_some_and(|wait| wait.reason == Reason::AwaitingOperator)
-        };
-        let node = nodes.clone().find(|node| cluster.pods_on(node).any(is_ahead))?;
-        Some(format!(
-            "an operator has not moved its pod from node {node} in time, and is probably the one that has to move a pod here. \
-             This node is started when that pod has moved, or with spec.pods.whenBlocked: EvictOthers; {}",
-            judged.describe(false)
-        ))
-    })
+    if draft.policy.evicts_others() {
+        return None;
+    }
+    for judged in pods.pods.iter().filter(|judged| judged.is_moved_by_operator()) {
+        for node in unanswered_nodes(draft) {
+            let mut siblings =
+                ctx.cluster.pods_on(node).filter(|other| have_one_operator(ctx.cluster, &judged.pod, other));
+            if siblings.any(|sibling| awaits_operator(draft, ctx, sibling)) {
+                return Some(format!(
+                    "an operator has not moved its pod from node {node} in time, and is probably the one that has to move a pod here. \
+                     This node is started when that pod has moved, or with spec.pods.whenBlocked: EvictOthers; {}",
+                    judged.describe(false)
+                ));
+            }
+        }
+    }
+    None
+}
+
+/// Returns the nodes on which an operator has not reacted: they are in their pause, in their next try, or have failed in it.
+fn unanswered_nodes<'d>(draft: &'d PlanDraft<'_>) -> Vec<&'d str> {
+    let mut nodes = Vec::new();
+    for node in &draft.state.unanswered {
+        if node.times > 0 {
+            nodes.push(node.name.as_str());
+        }
+    }
+    for (name, state) in &draft.state.nodes {
+        if state.times_unanswered > 0 && !state.was_done() {
+            nodes.push(name);
+        }
+    }
+    nodes
+}
+
+fn awaits_operator(draft: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool {
+    let wait = ctx.explainer.judge(pod, &draft.policy).wait;
+    wait.is_some_and(|wait| wait.reason == Reason::AwaitingOperator)
 }
 
 fn operator_of<'a>(cluster: &'a Cluster, pod: &'a Pod) -> Option<&'a OwnerRef> {
@@ -201,11 +224,11 @@ fn operator_of<'a>(cluster: &'a Cluster, pod: &'a Pod) -> Option<&'a OwnerRef> {
 
 /// Whether two pods belong to the same resource of an operator. Storage has a resource of the same kind for each node.
 fn have_one_operator(cluster: &Cluster, pod: &Pod, other: &Pod) -> bool {
-    operator_of(cluster, pod).zip(operator_of(cluster, other)).is_some_and(|(one, two)| {
-        let are_alike =
-            (&one.api_version, &one.kind, &pod.namespace) == (&two.api_version, &two.kind, &other.namespace);
-        one.uid == two.uid || (are_alike && may_be_storage(cluster, pod) && may_be_storage(cluster, other))
-    })
+    let Some(one) = operator_of(cluster, pod) else { return false };
+    let Some(two) = operator_of(cluster, other) else { return false };
+    let are_alike =
+        one.api_version == two.api_version && one.kind == two.kind && pod.namespace == other.namespace;
+    one.uid == two.uid || (are_alike && may_be_storage(cluster, pod) && may_be_storage(cluster, other))
 }
 
 /// Whether the operator of a pod has not reacted since an instant. Reactions are: the pod is terminating, its budget has
@@ -264,7 +287,7 @@ fn is_last_try(spec: &DrainPlanSpec, ctx: &Context<'_>, state: &NodeState) -> bo
     let timeout = spec.node_timeout().value();
     let ends_node = patience(spec, state.times_unanswered) >= timeout;
     if state.times_unanswered > 0 {
-        return ends_node || state.times_unanswered >= MAX_RELEASES - 1;
+        return ends_node || state.times_unanswered >= MAX_TRIES - 1;
     }
     ends_node && state.started_at.is_some_and(|since| !ctx.is_before(after(since, timeout / 2)))
 }

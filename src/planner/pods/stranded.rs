@@ -51,8 +51,32 @@ impl Crowded<'_> {
     /// Returns its pods that find no node, if they are too many.
     fn stranded(&self, finds_none: impl Fn(&Pod) -> bool) -> Option<Vec<&Pod>> {
         let pods: Vec<&Pod> = self.pods.iter().map(AsRef::as_ref).filter(|pod| finds_none(pod)).collect();
-        (pods.len() > self.spare).then_some(pods)
+        if pods.len() > self.spare { Some(pods) } else { None }
     }
+}
+
+fn is_crowded(crowded: &[Crowded<'_>], pod: &Pod) -> bool {
+    crowded.iter().any(|budget| budget.has(pod))
+}
+
+/// Whether the drain would evict a healthy pod of a budget, which then waits for the replacement.
+fn uses_budget(judged: &JudgedPod) -> bool {
+    let is_next = judged.is_free()
+        || judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder);
+    is_next
+        && judged.judgement.has_budget
+        && judged.pod.ready
+        && judged.pod.restart_policy == RestartPolicy::Always
+}
+
+/// Returns how many pods a budget can do without when all are healthy; 0 if that is unknown.
+fn spare_pods(ctx: &Context<'_>, budget: &Pdb) -> usize {
+    let state = ctx.explainer.budget_state(budget);
+    let best = &state.best_case;
+    if !best.unread_scales.is_empty() {
+        return 0;
+    }
+    usize::try_from(best.healthy.saturating_sub(best.required)).unwrap_or(0)
 }
 
 /// Returns the crowded budgets of a node. There are none where the plan says that the node is emptied as far as possible.
@@ -65,29 +89,22 @@ fn crowded<'a>(
     if !ctx.mode.protects_cluster || draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods {
         return Vec::new();
     }
-    let counts = |judged: &&JudgedPod| {
-        let is_next = judged.is_free()
-            || judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::AwaitingOrder);
-        is_next
-            && judged.judgement.has_budget
-            && judged.pod.ready
-            && judged.pod.restart_policy == RestartPolicy::Always
-    };
     let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<Arc<Pod>>)> = BTreeMap::new();
-    for JudgedPod { pod, .. } in pods.to_evict().filter(counts) {
+    for JudgedPod { pod, .. } in pods.to_evict().filter(|judged| uses_budget(judged)) {
         if let Some(budget) = ctx.cluster.budgets_of(pod).next()
             && !(budget.operator.is_some() && is_tied_to(ctx.cluster, pod, node))
         {
             by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(Arc::clone(pod));
         }
     }
-    let crowded = |(budget, pods): (&'a Pdb, Vec<Arc<Pod>>)| {
-        let state = ctx.explainer.budget_state(budget);
-        let best = Some(&state.best_case).filter(|best| best.unread_scales.is_empty())?;
-        let spare = usize::try_from(best.healthy.saturating_sub(best.required)).ok()?;
-        (0 < spare && spare < pods.len()).then_some(Crowded { budget, pods, spare })
-    };
-    by_budget.into_values().filter(|(_, pods)| pods.len() > 1).filter_map(crowded).collect()
+    let mut crowded = Vec::new();
+    for (budget, pods) in by_budget.into_values().filter(|(_, pods)| pods.len() > 1) {
+        let spare = spare_pods(ctx, budget);
+        if 0 < spare && spare < pods.len() {
+            crowded.push(Crowded { budget, pods, spare });
+        }
+    }
+    crowded
 }
 
 fn set_waits(pods: &mut EvictablePods, of: &[&Pod], wait: &Wait) {
@@ -141,7 +158,7 @@ fn without_room(
         return Vec::new();
     }
     let mut leaving: Vec<&Pod> = pods.to_evict().map(|judged| &*judged.pod).collect();
-    leaving.sort_by_cached_key(|pod| !crowded.iter().any(|of| of.has(pod)));
+    leaving.sort_by_cached_key(|pod| !is_crowded(crowded, pod));
     let left = search_room(draft, ctx, node, &leaving);
     left.into_iter().filter_map(|pod| Some(Arc::clone(&pods.find(&pod.uid)?.pod))).collect()
 }
@@ -165,19 +182,24 @@ pub fn check(
         set_waits(pods, &stranded, &wait);
         first.get_or_insert_with(|| messages::never_empty(&messages::pod_message(&wait, false)));
     }
-    first.filter(|_| GROUPS.iter().all(|label| node.labels.get(label).is_none()))
+    let may_grow = GROUPS.iter().any(|label| node.labels.get(label).is_some());
+    if may_grow { None } else { first }
 }
 
 /// Records which budgets go first on a node that starts now.
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
-    let Some(pods) = draft.pods.get(&node.name).filter(|_| !draft.policy.evicts_others()) else { return };
+    if draft.policy.evicts_others() {
+        return;
+    }
+    let Some(pods) = draft.pods.get(&node.name) else { return };
     let crowded = crowded(draft, ctx, node, pods);
-    let is_other = |pod: &Pod| !crowded.iter().any(|of| of.has(pod));
-    if pods.to_evict().any(|judged| is_other(&judged.pod))
-        && without_room(draft, ctx, node, pods, &crowded).iter().any(|pod| is_other(pod))
+    let has_others = pods.to_evict().any(|judged| !is_crowded(&crowded, &judged.pod));
+    if has_others
+        && without_room(draft, ctx, node, pods, &crowded).iter().any(|pod| !is_crowded(&crowded, pod))
     {
-        let name = |of: &Crowded<'_>| format!("{}/{}", of.budget.namespace, of.budget.name);
-        state.awaiting_room = crowded.iter().take(MAX_BUDGETS).map(name).collect();
+        for Crowded { budget, .. } in crowded.iter().take(MAX_BUDGETS) {
+            state.awaiting_room.push(format!("{}/{}", budget.namespace, budget.name));
+        }
     }
 }
 
@@ -185,23 +207,30 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
 pub fn hold_back_others(ctx: &Context<'_>, node: &Node, state: &NodeState, pods: &mut EvictablePods) {
     let budgets = state.awaiting_room.iter().filter_map(|name| ctx.cluster.budget(&BudgetKey::parse(name)?));
     let budgets: Vec<&Pdb> = budgets.map(AsRef::as_ref).collect();
-    let selects = |budget: &Pdb, pod: &Pod| pod.namespace == budget.namespace && budget.selects(&pod.labels);
-    let lacks_room = |budget: &&&Pdb| {
-        let is_elsewhere = |pod: &&Arc<Pod>| {
-            pod.node.as_ref().is_some_and(|on| *on != node.name) && !pod.terminating() && !pod.finished()
-        };
-        let elsewhere = budget::selected(ctx.cluster, budget).filter(is_elsewhere).count();
-        let mut here = pods.to_evict().filter(|judged| selects(budget, &judged.pod)).peekable();
-        // Its pods may wait for the others themselves.
-        here.peek().is_some()
-            && here.all(|judged| judged.is_free() && !judged.may_wait_for_neighbours())
-            && usize::try_from(ctx.explainer.budget_state(budget).best_case.required)
-                .is_ok_and(|required| elsewhere < required)
-    };
-    let Some(first) = budgets.iter().find(lacks_room) else { return };
+    let Some(first) = budgets.iter().find(|budget| lacks_room(ctx, node, pods, budget)) else { return };
     for judged in pods.pods.iter_mut().filter(|judged| judged.is_free() && !judged.pod.terminating()) {
         if !budgets.iter().any(|budget| selects(budget, &judged.pod)) {
             judged.set_wait(ctx.explainer.behind_budget(&judged.pod, first));
         }
     }
+}
+
+/// Whether the pods of a budget on this node wait only for more of its pods on other nodes.
+fn lacks_room(ctx: &Context<'_>, node: &Node, pods: &EvictablePods, budget: &Pdb) -> bool {
+    let here: Vec<&JudgedPod> = pods.to_evict().filter(|judged| selects(budget, &judged.pod)).collect();
+    // Its pods may wait for the others themselves.
+    if here.is_empty() || here.iter().any(|judged| !judged.is_free() || judged.may_wait_for_neighbours()) {
+        return false;
+    }
+    let elsewhere = budget::selected(ctx.cluster, budget).filter(|pod| runs_elsewhere(pod, node)).count();
+    let required = ctx.explainer.budget_state(budget).best_case.required;
+    elsewhere < usize::try_from(required).unwrap_or(0)
+}
+
+fn selects(budget: &Pdb, pod: &Pod) -> bool {
+    pod.namespace == budget.namespace && budget.selects(&pod.labels)
+}
+
+fn runs_elsewhere(pod: &Pod, node: &Node) -> bool {
+    pod.node.as_ref().is_some_and(|on| *on != node.name) && !pod.terminating() && !pod.finished()
 }
