@@ -46,7 +46,10 @@ fn next_record(
 ) -> Option<NodeRecord> {
     let spec = &work.plan.spec;
     let state = work.state;
-    let claim = node.annotations.get(names::CLAIM).filter(|_| ctx.mode.knows_all_plans)?;
+    if !ctx.mode.knows_all_plans {
+        return None;
+    }
+    let claim = node.annotations.get(names::CLAIM)?;
     let stored = NodeRecord::on(node).ok()?;
     let lifts_failure = lifted.iter().any(|keeper| matches!(keeper, Keeper::Failure { .. }));
     let has_worked = state.maintenance.ordered.is_some()
@@ -54,8 +57,10 @@ fn next_record(
         || stored.as_ref().is_some_and(|record| record.is_in_work() && *record.claim == **claim);
     let mut record = if has_worked {
         work::Work { spec, state, claim }.end(ctx, node, stored, ending == Ending::Failed)
+    } else if lifts_failure {
+        stored?
     } else {
-        stored.filter(|_| lifts_failure)?
+        return None;
     };
     if lifts_failure {
         work::mark_retried(ctx, spec, node, &mut record);
@@ -185,19 +190,7 @@ impl<'a> Release<'a> {
             // The next plan could claim the node before the agent looks, and wait for a reboot that the machine no longer needs.
             patch.set_label(names::REBOOT_REQUIRED, None);
         }
-        let needed = remaining.iter().flat_map(|keeper| match keeper {
-            Keeper::Failure { .. } if keepers::is_left(node) => {
-                &[names::LEFT_CORDONED, names::CORDON_DETAILS][..]
-            }
-            Keeper::Failure { .. } | Keeper::Signal { .. } | Keeper::Plan { .. } => {
-                &[names::KEPT_CORDONED, names::CORDON_DETAILS]
-            }
-            // The field manager names these keepers.
-            Keeper::Command if node.cordon.command => &[],
-            Keeper::Foreign if node.cordon.foreign && !node.cordon.ours => &[],
-            Keeper::Command | Keeper::Foreign => &[names::WAS_CORDONED],
-        });
-        let needed: Vec<&str> = needed.copied().collect();
+        let needed: Vec<&str> = remaining.iter().flat_map(|keeper| marks_of(keeper, node)).copied().collect();
         for key in keepers::MARKS.into_iter().filter(|key| !needed.contains(key)) {
             patch.remove(&[key]);
         }
@@ -227,6 +220,20 @@ impl<'a> Release<'a> {
     }
 }
 
+/// Returns the annotations that say who keeps a node cordoned.
+fn marks_of(keeper: &Keeper<'_>, node: &Node) -> &'static [&'static str] {
+    match keeper {
+        Keeper::Failure { .. } if keepers::is_left(node) => &[names::LEFT_CORDONED, names::CORDON_DETAILS],
+        Keeper::Failure { .. } | Keeper::Signal { .. } | Keeper::Plan { .. } => {
+            &[names::KEPT_CORDONED, names::CORDON_DETAILS]
+        }
+        // The field manager names these keepers.
+        Keeper::Command if node.cordon.command => &[],
+        Keeper::Foreign if node.cordon.foreign && !node.cordon.ours => &[],
+        Keeper::Command | Keeper::Foreign => &[names::WAS_CORDONED],
+    }
+}
+
 /// Stores since when a node is kept out, and adds signals to those of an earlier keeper.
 fn store_details(
     patch: &mut Patch<'_>,
@@ -247,7 +254,7 @@ fn store_details(
             _ => {}
         }
     }
-    let rebooting_from = is_about_to_reboot(node).then(|| node.boot_id.to_string());
+    let rebooting_from = if is_about_to_reboot(node) { Some(node.boot_id.to_string()) } else { None };
     patch.annotate_json(
         names::CORDON_DETAILS,
         &Details { since: as_stored(at).0, signals, rebooting_from, unfinished },
@@ -257,7 +264,7 @@ fn store_details(
 fn withdraw_label(node: &Node) -> Option<Request> {
     let mut patch = Patch::of(node);
     patch.set_label(names::STATE, None);
-    (!patch.is_empty()).then(|| patch.into_request(NodeChange::WithdrawLabel))
+    if patch.is_empty() { None } else { Some(patch.into_request(NodeChange::WithdrawLabel)) }
 }
 
 /// Cordons a node that has broken after its claim had ended. The claim of another plan stays, and inherits this cordon.
@@ -300,5 +307,5 @@ pub fn drop_stale_marks(node: &Node) -> Option<Request> {
     let mut patch = Patch::of(node);
     patch.remove(&keepers::MARKS);
     patch.remove(&[names::REBOOTING]);
-    (!patch.is_empty()).then(|| patch.into_request(NodeChange::DropStaleAnnotation))
+    if patch.is_empty() { None } else { Some(patch.into_request(NodeChange::DropStaleAnnotation)) }
 }

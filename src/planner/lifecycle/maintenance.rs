@@ -7,14 +7,13 @@ use std::borrow::Cow;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::maintenance_stages::{Maintenance, Progress, has_started_job, is_job_to_come, work};
+use super::awaited_work::AwaitedWork;
+use super::maintenance_stages::{Maintenance, Progress, has_started_job, is_job_to_come};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
 use super::vanished;
-use crate::api::{
-    DrainPlanSpec, JobPhase, JobStatus, JobStep, NodeReason, NodeStage, WaitFor, WarningReason,
-};
-use crate::cluster::{Node, Text};
+use crate::api::{DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeStage, WaitFor, WarningReason};
+use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
@@ -49,8 +48,10 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     } else if spec.job(JobStep::Maintenance).is_some() {
         (NodeStage::MaintenanceJob, format!("waits for its Job ({})", JobStep::Maintenance))
     } else {
-        work(draft.name(), spec, node, state, false)
-            .map_or_else(|awaited| awaited, |event| (NodeStage::AwaitingReady, event))
+        match AwaitedWork::on(draft.name(), spec, node, state, false) {
+            AwaitedWork::Missing(stage, awaited) => (stage, awaited),
+            AwaitedWork::Done(event) => (NodeStage::AwaitingReady, event),
+        }
     };
     Next::Maintain(Wait::new(stage, None, awaited))
 }
@@ -70,26 +71,24 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     }
     let deadline = draft.maintenance_deadline(&step.state).unwrap_or(Timestamp::MAX);
     let mut may_wait = ctx.is_before(deadline);
-    let progress = match &node {
-        _ if draft.is_being_deleted() && !step.state.has_restart_order() => {
+    if draft.is_being_deleted() && !step.state.has_restart_order() {
+        return Next::Requeue(Requeue::GivenUp);
+    }
+    let progress = if let Some(node) = &node {
+        if is_given_up(draft, node, step) {
             return Next::Requeue(Requeue::GivenUp);
         }
-        Some(node) if is_given_up(draft, node, step) => return Next::Requeue(Requeue::GivenUp),
-        Some(node) => {
-            follow_boots(spec, step, node);
-            let maintenance = Maintenance { draft, spec, ctx, node, deadline };
-            may_wait |= maintenance.awaits_claim();
-            maintenance.advance(step)
+        follow_boots(spec, step, node);
+        let maintenance = Maintenance { draft, spec, ctx, node, deadline };
+        may_wait |= maintenance.awaits_claim();
+        maintenance.advance(step)
+    } else {
+        if let Some(end) = vanished::end(draft, spec, ctx, &step.name, &mut step.state) {
+            return end;
         }
-        None if let Some(end) = vanished::end(draft, spec, ctx, &step.name, &mut step.state) => return end,
-        None => {
-            step.state.maintenance.paused = false;
-            Progress::Waiting(
-                NodeStage::AwaitingRegistration,
-                Some(NodeReason::NodeGone),
-                messages::awaiting_return(&spec.nodes),
-            )
-        }
+        step.state.maintenance.paused = false;
+        let message = messages::awaiting_return(&spec.nodes);
+        Progress::Waiting(NodeStage::AwaitingRegistration, Some(NodeReason::NodeGone), message)
     };
     match progress {
         Progress::Over(how) => {
@@ -131,7 +130,7 @@ fn extend_deadline(
     health.pods.retain(|_, pod| !pod.is_some_and(|pod| !pod.ready && is_broken_elsewhere(ctx, pod)));
     let is_excused = if course.ordered.is_none() {
         is_late && node.unschedulable && !spec.suspend
-    } else if work(draft.name(), spec, node, &step.state, false).is_ok() {
+    } else if AwaitedWork::on(draft.name(), spec, node, &step.state, false).is_done() {
         let is_just_seen =
             course.ready_since.as_ref().is_none_or(|at| ctx.now.duration_since(at.0) < JUST_SEEN);
         (is_late || is_just_seen || !was_good) && fault_on(spec, node).is_none()
@@ -157,10 +156,14 @@ fn find_order(spec: &DrainPlanSpec, ctx: &Context<'_>, step: &Step) -> Option<Wa
         .filter(|order| !order.inherited && (!order.by_job || has_started_job(step)));
     // A Node that is gone may have had the label. Earlier releases have set only the label.
     let has_label = node.map_or(!is_job_to_come(spec, step), |node| has_drained_label(node));
-    match stored {
-        Some(order) if order.kind.restarts() => Some(order.kind),
-        _ => (stored.is_some() || known.is_some() || has_label || has_started_job(step))
-            .then(|| spec.wait_for()),
+    if let Some(order) = &stored
+        && order.kind.restarts()
+    {
+        Some(order.kind)
+    } else if stored.is_some() || known.is_some() || has_label || has_started_job(step) {
+        Some(spec.wait_for())
+    } else {
+        None
     }
 }
 
@@ -246,15 +249,17 @@ fn time_out(
 
 /// Fails a node because of a Job. If any work has begun, the node stays cordoned: it may be Ready and still not in order.
 fn fail_by_job(spec: &DrainPlanSpec, step: &mut Step, stage: NodeStage, why: &str) -> Next {
-    let named = [
-        (NodeStage::MaintenanceJob, JobStep::Maintenance),
-        (NodeStage::AfterReturnJob, JobStep::AfterReturn),
-    ];
-    step.jobs.iter_mut().for_each(|job| job.reported = named.contains(&(stage, job.step)));
-    let is_open = |job: &JobStatus| job.uid.is_some() && job.phase != JobPhase::Succeeded;
-    let stays = spec.is_standing()
-        || step.state.maintenance.ordered.is_some()
-        || step.jobs.iter().any(|job| job.step != JobStep::BeforeDrain && is_open(job));
+    let mut has_open_job = false;
+    for job in &mut step.jobs {
+        job.reported = match job.step {
+            JobStep::BeforeDrain => false,
+            JobStep::Maintenance => stage == NodeStage::MaintenanceJob,
+            JobStep::AfterReturn => stage == NodeStage::AfterReturnJob,
+        };
+        has_open_job |=
+            job.step != JobStep::BeforeDrain && job.uid.is_some() && job.phase != JobPhase::Succeeded;
+    }
+    let stays = spec.is_standing() || step.state.maintenance.ordered.is_some() || has_open_job;
     step.state.maintenance.left_cordoned = stays;
     Next::Fail(NodeReason::MaintenanceJobFailed, messages::maintenance_job_failed(&step.name, why, stays))
 }
@@ -277,18 +282,23 @@ fn is_given_up(draft: &PlanDraft<'_>, node: &Node, step: &Step) -> bool {
     if draft.selection.contains(&node.name) || spec.nodes.names.iter().any(|name| **name == *node.name) {
         return false;
     }
-    let is_done =
-        spec.wait_for() != WaitFor::Nothing && work(draft.name(), spec, node, &step.state, false).is_ok();
+    let is_done = spec.wait_for() != WaitFor::Nothing
+        && AwaitedWork::on(draft.name(), spec, node, &step.state, false).is_done();
     let has_begun = is_done || !node.is_ready() || step.state.maintenance.registered_again;
     spec.nodes.selector.is_none() || !(has_started_job(step) || (spec.expects_return() && has_begun))
 }
 
 /// Stores the boot ID, the kubelet version and the target of a standing plan, unless they are stored.
 fn remember(spec: &DrainPlanSpec, state: &mut NodeState, node: &Node) {
-    if let Some(target) = spec.target_version().filter(|_| spec.is_standing()) {
+    if spec.is_standing()
+        && let Some(target) = spec.target_version()
+    {
         state.maintenance.target_version.get_or_insert_with(|| target.to_string());
     }
-    let known = |text: &Text| (!text.is_empty()).then(|| text.to_string());
-    state.boot_id = state.boot_id.take().or_else(|| known(&node.boot_id));
-    state.kubelet_version = state.kubelet_version.take().or_else(|| known(&node.kubelet_version));
+    if state.boot_id.is_none() && !node.boot_id.is_empty() {
+        state.boot_id = Some(node.boot_id.to_string());
+    }
+    if state.kubelet_version.is_none() && !node.kubelet_version.is_empty() {
+        state.kubelet_version = Some(node.kubelet_version.to_string());
+    }
 }

@@ -4,6 +4,7 @@
 
 use jiff::Timestamp;
 
+use super::awaited_work::AwaitedWork;
 use super::jobs::{self, Unfinished};
 use super::step::Step;
 use crate::api::{
@@ -153,19 +154,26 @@ impl<'s> Maintenance<'s, '_> {
             Some(JobPhase::Interrupted) => !step.state.has_restarted(spec, node),
             Some(JobPhase::Succeeded | JobPhase::Cancelled) => false,
         };
-        let mut work = work(draft.name(), spec, node, &step.state, job.is_some_and(|job| job.complete));
-        if work.is_err() && self.accepts_refusal() {
+        let mut work =
+            AwaitedWork::on(draft.name(), spec, node, &step.state, job.is_some_and(|job| job.complete));
+        if !work.is_done() && self.accepts_refusal() {
             // The node has shown nothing about the update.
             step.state.canary = None;
-            work = Ok("the machine needed no reboot".to_owned());
+            work = AwaitedWork::Done("the machine needed no reboot".to_owned());
+        }
+        if !work.is_done()
+            && let Some(leaving) = self.leaving_load_balancers(&mut step.state)
+        {
+            return leaving;
+        }
+        if awaits_job {
+            return Stage::Job;
         }
         match work {
-            Err(_) if let Some(leaving) = self.leaving_load_balancers(&mut step.state) => leaving,
-            _ if awaits_job => Stage::Job,
-            Err((stage, awaited)) => Stage::Work(stage, awaited),
-            Ok(event) if !spec.expects_return() => Stage::Finished(event),
-            Ok(event) if node.is_ready() => Stage::NodePods(event),
-            Ok(event) => Stage::NotReady(event),
+            AwaitedWork::Missing(stage, awaited) => Stage::Work(stage, awaited),
+            AwaitedWork::Done(event) if !spec.expects_return() => Stage::Finished(event),
+            AwaitedWork::Done(event) if node.is_ready() => Stage::NodePods(event),
+            AwaitedWork::Done(event) => Stage::NotReady(event),
         }
     }
 
@@ -317,7 +325,10 @@ impl<'s> Maintenance<'s, '_> {
     /// Returns the order that the Node should have.
     fn order(self, step: &Step, call: Call) -> Option<Order> {
         let is_ordered = step.state.maintenance.ordered.is_some();
-        (is_ordered || call != Call::Nobody).then(|| Order {
+        if !is_ordered && call == Call::Nobody {
+            return None;
+        }
+        Some(Order {
             claim: self.claim(&step.state),
             kind: self.spec.wait_for(),
             boot_id: step.state.boot_id.clone(),
@@ -399,7 +410,10 @@ impl<'s> Maintenance<'s, '_> {
             state.maintenance.excluded_since.get_or_insert_with(|| next_second(self.ctx.now));
         }
         let until = state.maintenance.excluded_since.as_ref().map(|since| after(since.0, time));
-        until.is_none_or(|until| self.ctx.is_before(until)).then_some(Stage::LeavingLoadBalancers(until))
+        if until.is_some_and(|until| !self.ctx.is_before(until)) {
+            return None;
+        }
+        Some(Stage::LeavingLoadBalancers(until))
     }
 
     /// Waits for the pods of a node that is Ready after its maintenance.
@@ -453,40 +467,12 @@ fn behind(stage: NodeStage, job: Unfinished) -> Progress {
     }
 }
 
-/// The work that was done on a node, or else the stage in which the plan waits for it, each with a sentence.
-type Work = Result<String, (NodeStage, String)>;
-
-/// `is_complete`: the Job has said that its update needs no reboot and no upgrade.
-pub fn work(plan: &str, spec: &DrainPlanSpec, node: &Node, state: &NodeState, is_complete: bool) -> Work {
-    let target = spec.target_version();
-    match spec.wait_for() {
-        WaitFor::Nothing if spec.has_maintenance() => Ok("maintained by Jobs".to_owned()),
-        WaitFor::Nothing => Ok("the plan no longer waits for maintenance".to_owned()),
-        WaitFor::Release => match node.annotations.get(names::RELEASE).map(AsRef::as_ref) {
-            Some(released) if released == plan => Ok("released".to_owned()),
-            other => Err((NodeStage::AwaitingRelease, messages::not_released(&node.name, plan, other))),
-        },
-        WaitFor::Deletion => {
-            Err((NodeStage::AwaitingDeletion, "waits for the deletion of the Node object".to_owned()))
-        }
-        WaitFor::Reboot if state.has_rebooted(node) => Ok("rebooted".to_owned()),
-        WaitFor::Reboot if is_complete && !spec.always_reboots() => Ok("the Job needed no reboot".to_owned()),
-        WaitFor::Reboot => Err((NodeStage::AwaitingReboot, messages::not_rebooted(&node.boot_id))),
-        WaitFor::Upgrade if state.has_restarted(spec, node) => Ok(messages::upgraded(
-            state.kubelet_version.as_deref().unwrap_or_default(),
-            &node.kubelet_version,
-        )),
-        WaitFor::Upgrade if is_complete && target.is_none() => Ok("the Job needed no upgrade".to_owned()),
-        WaitFor::Upgrade => Err((
-            NodeStage::AwaitingUpgrade,
-            messages::not_upgraded(&node.kubelet_version, target, is_complete),
-        )),
-    }
-}
-
 /// Whether the replacement of an evicted pod finds no other node than this one. The node's own pods may need it, as they need DNS.
 fn is_needed_by_evicted_pods(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
-    let fits = |pod: &Pod| pod.placement.as_deref().cloned().unwrap_or_default().admits(node);
     let mut pods = draft.state.moved.keys().flat_map(|owner| ctx.cluster.pods_of(owner));
-    pods.any(|pod| pod.finds_no_node() && !pod.terminating() && fits(pod))
+    pods.any(|pod| pod.finds_no_node() && !pod.terminating() && fits(pod, node))
+}
+
+fn fits(pod: &Pod, node: &Node) -> bool {
+    pod.placement.as_deref().cloned().unwrap_or_default().admits(node)
 }

@@ -1,5 +1,6 @@
 //! What happens to a node? It starts, is drained, is maintained, and is released.
 
+mod awaited_work;
 pub mod command_end;
 pub mod drain;
 mod early_reboot;
