@@ -30,46 +30,54 @@ pub struct PlanDraft<'a> {
     pub written: Arc<PlanState>,
     /// The same, changed by this decision.
     pub state: PlanState,
-    /// The uids of pods that are not evicted before the next status is written.
-    pub pods_awaiting_status: BTreeSet<Text>,
+
+    // May the plan work now?
     pub window: WindowState,
-    pub selection: Arc<Selection>,
-    /// Which nodes need the plan, with `nodes.when` or `repeat: WhenNeeded`.
-    pub needs: Option<Arc<Survey>>,
-    /// Why a standing plan starts no run.
-    pub standby: Option<Standby>,
-    /// The selected nodes that are pending or listed in the status.
-    pub remaining: Arc<RemainingNodes>,
-    /// How many nodes the plan has, deleted ones included.
-    pub total: usize,
+    pub hooks: HookResults,
     pub health: NodeHealth,
     /// The failed and the unhealthy watched nodes that the plan waits for.
     pub stops: Vec<Stop>,
-    /// The pods of the nodes that were checked.
-    pub pods: BTreeMap<Text, EvictablePods>,
-    /// Why some pending nodes are not started.
-    pub pending: BTreeMap<Text, Hold>,
-    /// Why all other pending nodes are not started.
-    pub others_pending: Option<Hold>,
-    /// The first node in order that waits to be started.
-    pub next_node: Option<Text>,
-    /// When the pending nodes fail, if the plan has been idling for some time.
-    pub fails_at: Option<Timestamp>,
     /// Why a canary that is done has not passed.
     pub canary: Option<String>,
-    /// The next nodes in order that nothing blocks.
-    pub upcoming: Vec<Text>,
-    /// The nodes to empty now, in the order of the plan.
-    pub draining: Vec<DrainingNode>,
-    pub requests: Vec<Request>,
+    /// Why a standing plan starts no run.
+    pub standby: Option<Standby>,
     /// Why the plan can do nothing at all.
     pub stalled: Option<Stall>,
     /// Why the plan ends early. It still waits for nodes in maintenance.
     pub ending: Option<String>,
+
+    // Which nodes does it have?
+    pub selection: Arc<Selection>,
+    /// Which nodes need the plan, with `nodes.when` or `repeat: WhenNeeded`.
+    pub needs: Option<Arc<Survey>>,
+    /// The selected nodes that are pending or listed in the status.
+    pub remaining: Arc<RemainingNodes>,
+    /// How many nodes the plan has, deleted ones included.
+    pub total: usize,
+    /// The pods of the nodes that were checked.
+    pub pods: BTreeMap<Text, EvictablePods>,
+
+    // What do its pending nodes wait for?
+    /// Why some pending nodes are not started.
+    pub pending: BTreeMap<Text, Hold>,
+    /// Why all other pending nodes are not started.
+    pub others_pending: Option<Hold>,
+    /// The first node that waits to be started.
+    pub next_node: Option<Text>,
+    /// The next nodes that nothing blocks.
+    pub upcoming: Vec<Text>,
+    /// When the pending nodes fail, if the plan has been idling for some time.
+    pub fails_at: Option<Timestamp>,
     pub preflight: Preflight,
     /// What a preflight or a rehearsal says about the next run.
     pub foreseen: Foreseen,
-    pub hooks: HookResults,
+
+    // What does it do now?
+    /// The nodes to empty, in the order of the plan.
+    pub draining: Vec<DrainingNode>,
+    /// The uids of pods that are not evicted before the next status is written.
+    pub pods_awaiting_status: BTreeSet<Text>,
+    pub requests: Vec<Request>,
 }
 
 /// What is known about the checks and the templates of a plan.
@@ -132,15 +140,17 @@ pub struct Stall(pub StallReason, pub String);
 impl Stall {
     /// Returns a stall if the spec names nodes that do not exist.
     pub fn nodes_missing(cluster: &Cluster, names: &BTreeSet<String>) -> Option<Self> {
+        if names.is_empty() {
+            return None;
+        }
+        let mut names: Vec<String> = names.iter().cloned().collect();
         // Suggestions are searched only for the names that the message shows.
-        let with_suggestion = |(number, name): (usize, &String)| match selection::suggestion(cluster, name)
-            .filter(|_| number < messages::MAX_NAMES)
-        {
-            Some(similar) => format!("{name} (did you mean {similar}?)"),
-            None => name.clone(),
-        };
-        let names: Vec<String> = names.iter().enumerate().map(with_suggestion).collect();
-        (!names.is_empty()).then(|| Self(StallReason::NodesMissing, messages::nodes_missing(&names)))
+        for name in names.iter_mut().take(messages::MAX_NAMES) {
+            if let Some(similar) = selection::suggestion(cluster, name) {
+                *name = format!("{name} (did you mean {similar}?)");
+            }
+        }
+        Some(Self(StallReason::NodesMissing, messages::nodes_missing(&names)))
     }
 }
 
@@ -245,12 +255,14 @@ impl<'a> PlanDraft<'a> {
 
     /// Whether the next run may start: a window has opened since the last one ended, or a node needs a standing plan.
     pub fn is_next_run_due(&self) -> bool {
-        if self.plan.spec.is_standing() {
-            return self.stands_by() && self.standby.is_none() && !self.plan.spec.suspend;
+        if self.plan.spec.suspend || !self.repeats() {
+            return false;
         }
-        let ended = self.state.finished.filter(|_| self.repeats()).map(|(at, _)| at);
-        let opened = self.window.open.and_then(|open| open.opens);
-        ended.zip(opened).is_some_and(|(ended, opened)| opened > ended) && !self.plan.spec.suspend
+        if self.plan.spec.is_standing() {
+            return self.stands_by() && self.standby.is_none();
+        }
+        let Some((ended, _)) = self.state.finished else { return false };
+        self.window.open.and_then(|open| open.opens).is_some_and(|opened| opened > ended)
     }
 
     /// Whether the plan has more to do, now or in a later run.
@@ -261,7 +273,8 @@ impl<'a> PlanDraft<'a> {
     /// Returns the number of the run, if there may be several.
     pub fn run_number(&self) -> Option<i32> {
         let has_none = self.stands_by() && self.state.last.is_none() && self.state.finished.is_none();
-        ((self.repeats() || self.state.last.is_some()) && !has_none).then_some(self.state.run)
+        let has_several = self.repeats() || self.state.last.is_some();
+        if has_several && !has_none { Some(self.state.run) } else { None }
     }
 
     // --- nodes ---
@@ -289,8 +302,11 @@ impl<'a> PlanDraft<'a> {
 
     /// Returns why each pending node is not started, by name.
     pub fn holds(&self) -> impl Iterator<Item = (&Text, &Hold)> {
-        let hold = |name| self.pending.get(name).or(self.others_pending.as_ref());
-        self.pending_nodes().filter_map(move |name| Some((name, hold(name)?)))
+        self.pending_nodes().filter_map(|name| Some((name, self.hold_of(name)?)))
+    }
+
+    fn hold_of(&self, pending_node: &Text) -> Option<&Hold> {
+        self.pending.get(pending_node).or(self.others_pending.as_ref())
     }
 
     /// Returns the holds of the pending nodes. Thousands of them may share `others_pending`, which comes only once.

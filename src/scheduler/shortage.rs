@@ -33,13 +33,16 @@ pub struct Scarce {
 }
 
 /// How much of one resource some nodes have for a pod, and how much other pods take of it.
+///
+/// Say the pod needs 2 CPUs, and two nodes have 3 and 5 free. Their surplus is 1 + 3 CPUs, and they have 1 + 2 gaps. Other pods with
+/// 4 CPUs in all cannot push both nodes below 2. Two other pods of up to 2 CPUs spoil only two gaps. Either fact proves that the pod fits.
 #[derive(Default)]
 pub(super) struct Room {
     /// The request of the pod.
     size: i128,
     free: i128,
-    /// How much can be taken from the nodes before the first gap for the pod is lost on each of them.
-    pub beyond: i128,
+    /// What the nodes with room for the pod have beyond its request.
+    pub surplus: i128,
     /// How many such pods would fit, without those that the arriving pods may keep out.
     gaps: i128,
     arriving: i128,
@@ -53,7 +56,7 @@ impl Room {
     pub fn add_node(&mut self, free: i128) {
         self.free += free.max(0);
         if free >= self.size {
-            self.beyond += free - self.size;
+            self.surplus += free - self.size;
             self.gaps += free / self.size;
         }
     }
@@ -61,15 +64,14 @@ impl Room {
     pub fn add_pod(&mut self, request: i128) {
         if request > 0 {
             self.arriving += request;
-            self.gaps -= (request + self.size - 1) / self.size;
+            let spoiled_gaps = (request + self.size - 1) / self.size;
+            self.gaps -= spoiled_gaps;
         }
     }
 
     /// Whether the pod still fits a node, wherever the other pods go.
-    ///
-    /// That is so if they cannot cut all nodes down to its size, or if there are more gaps of that size than they can spoil.
     pub fn keeps_a_gap(&self) -> bool {
-        self.beyond >= self.arriving || self.gaps > 0
+        self.surplus >= self.arriving || self.gaps > 0
     }
 
     /// Returns the amounts for a message.

@@ -254,7 +254,7 @@ impl<'a> Vacancies<'a> {
         for (index, open) in self.open().filter(|(_, open)| fit.misfit(open.node, &empty).is_none()) {
             *is_usable.get_mut(index)? = true;
             room.add_node(open.present.left(&open.node.allocatable, name));
-            if room.beyond >= enough {
+            if room.surplus >= enough {
                 return None;
             }
         }
