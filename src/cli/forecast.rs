@@ -1,6 +1,6 @@
 //! `kubectl drainplan forecast`: when a plan will be done, and what would make it faster.
 
-use std::collections::BTreeMap;
+use std::path::PathBuf;
 
 use anyhow::{Context as _, bail, ensure};
 use jiff::Timestamp;
@@ -10,122 +10,168 @@ use kube::{Api, ResourceExt as _};
 use super::args::{self, Format, Global, Scope};
 use super::doctor::manifests;
 use super::dry_run;
+use super::forecast_text::{advice, first_answer};
 use super::new_plan::create::manifest;
 use super::output::{Exit, Outcome, say, warn};
 use super::source::{self, Source};
-use super::table::{self, Table, instant, paragraph};
+use super::table;
 use super::threads::Threads;
 use super::view::screen::Spinner;
-use crate::api::{DrainPlan, visible_line};
+use crate::api::{DrainPlan, PlanWarning};
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes, only_plan};
 use crate::controller::transport::{devices, intermediaries};
 use crate::forecast::{
-    Assumptions, Forecast, NodeForecast, NotChecked, Progress, Question, forecast_on, lay_over, new_plan,
-    page, span,
+    Assumptions, Forecast, NotChecked, Progress, Question, forecast_on, lay_over, new_plan, page,
 };
+use crate::planner::Settings;
 
-/// How many nodes the table shows.
-const MAX_NODES: usize = 100;
 /// The name of a plan from flags.
 const NAMELESS: &str = "new-plan";
 
+/// The plan that the command line asks about.
+enum Subject {
+    /// The name of a plan in the cluster.
+    Existing(String),
+    /// A plan from a file or from flags, with all objects of that file.
+    New(Box<DrainPlan>, Vec<Manifest>),
+}
+
+/// A file of `--with`.
+struct Changes {
+    file: String,
+    objects: Vec<Manifest>,
+}
+
 pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::Result<Outcome> {
     let now = Timestamp::now();
-    let (name, from_file, plan_file) = match (&arguments.plan, &arguments.file) {
-        (Some(name), _) => (name.clone(), None, Vec::new()),
-        (None, Some(path)) => {
-            let (file, text) = source::read(path)?;
-            let plan = only_plan(&file, &text)?;
-            (plan.name_any(), Some(plan), objects(&file, &text)?)
-        }
-        (None, None) if arguments.spec.has_nodes() => {
-            let text = manifest(NAMELESS, &arguments.spec.to_spec(Some("Uncordon"))?)?.to_string();
-            (
-                NAMELESS.to_owned(),
-                Some(only_plan("the command line", &text)?),
-                objects("the command line", &text)?,
-            )
-        }
-        (None, None) if global.from.len() > 1 => {
-            bail!(
-                "name a plan, or its file with -f FILE. Write the name before --from, or it counts as a file"
-            )
-        }
-        (None, None) => bail!("name a plan, or its file with -f FILE, or select nodes with -l SELECTOR"),
-    };
+    let subject = Subject::of(global, arguments)?;
     let source = Source::open(global).await?;
-    let namespace = match (&global.namespace, &source) {
-        (Some(namespace), _) => namespace,
-        (None, Source::Live(live)) => live.default_namespace(),
-        (None, Source::Files { .. }) => "default",
-    };
-    let mut with = Vec::new();
-    for path in &arguments.with {
-        let (file, text) = source::read(path)?;
-        let mut objects = objects(&file, &text)?;
-        manifests::set_namespace(&mut objects, namespace);
-        with.push((file, objects));
-    }
-    if let Source::Live(live) = &source {
-        for manifests in with.iter().map(|(_, objects)| objects).chain([&plan_file]) {
-            dry_run::check(live, manifests).await?;
-        }
-    }
+    let changes = read_changes(global, &source, &arguments.with)?;
+    validate(&source, &subject, &changes).await?;
+
     let (mut cluster, mut plans) = load(&source).await?;
-    if let Some(plan) = from_file {
-        plans.retain(|other| other.name_any() != name);
-        plans.push(new_plan(plan, now));
-    }
-    let is_deleted = |plan: &DrainPlan| plan.name_any() == name && plan.metadata.deletion_timestamp.is_some();
-    ensure!(
-        !plans.iter().any(is_deleted),
-        "plan {name} is being deleted; `kubectl drainplan status {name}` says what it waits for"
-    );
-    for (file, objects) in &with {
+    let plan = subject.add_to(&mut plans, now)?;
+    for Changes { file, objects } in &changes {
         lay_file_over(&mut cluster, file, objects)?;
     }
-    if cluster.nodes().next().is_none() {
-        bail!(if global.from.is_empty() {
-            "the cluster has no nodes, or you may not list them"
-        } else {
-            "the files have no nodes: they need nodes, pods, budgets and workloads"
-        });
+    if cluster.node_count() == 0 {
+        match source {
+            Source::Live(_) => bail!("the cluster has no nodes, or you may not list them"),
+            Source::Files { .. } => {
+                bail!("the files have no nodes: they need nodes, pods, budgets and workloads")
+            }
+        }
     }
     let assumptions = Assumptions {
         termination: arguments.termination.as_ref().map(|text| text.0),
         maintenance: arguments.maintenance.as_ref().map(|text| text.0),
         ..Assumptions::default()
     };
-    let settings = source.settings().await;
-    if settings.is_none() && arguments.max_cordoned_nodes.is_none() {
+    let settings = settings(&source, arguments).await;
+    let question = Question { cluster, plans, plan, now, settings, assumptions };
+
+    let mut report = simulate(&question, global.output)?;
+    if let Source::Files { warnings, .. } = source {
+        for message in warnings {
+            report.not_checked.push(NotChecked { reason: "Files", pods: 0, message });
+        }
+    }
+    if global.output == Format::Html {
+        return Ok(Outcome::page(page(&report), exit(&report)));
+    }
+    Outcome::of(global.output, &report, exit(&report), || advice(&report, table::width()))
+}
+
+impl Subject {
+    fn of(global: &Global, arguments: &args::Forecast) -> anyhow::Result<Self> {
+        if let Some(name) = &arguments.plan {
+            return Ok(Self::Existing(name.clone()));
+        }
+        if let Some(path) = &arguments.file {
+            let (file, text) = source::read(path)?;
+            return Self::parse(&file, &text);
+        }
+        if arguments.spec.has_nodes() {
+            let plan = manifest(NAMELESS, &arguments.spec.to_spec(Some("Uncordon"))?)?;
+            return Self::parse("the command line", &plan.to_string());
+        }
+        if global.from.len() > 1 {
+            bail!(
+                "name a plan, or its file with -f FILE. Write the name before --from, or it counts as a file"
+            );
+        }
+        bail!("name a plan, or its file with -f FILE, or select nodes with -l SELECTOR")
+    }
+
+    fn parse(file: &str, text: &str) -> anyhow::Result<Self> {
+        Ok(Self::New(Box::new(only_plan(file, text)?), objects(file, text)?))
+    }
+
+    /// Puts a new plan among those of the cluster, in place of one with its name. Returns the name.
+    fn add_to(self, plans: &mut Vec<DrainPlan>, now: Timestamp) -> anyhow::Result<String> {
+        let name = match self {
+            Self::Existing(name) => name,
+            Self::New(plan, _) => {
+                let name = plan.name_any();
+                plans.retain(|other| other.name_any() != name);
+                plans.push(new_plan(*plan, now));
+                name
+            }
+        };
+        if plans.iter().any(|plan| plan.name_any() == name && plan.metadata.deletion_timestamp.is_some()) {
+            bail!("plan {name} is being deleted; `kubectl drainplan status {name}` says what it waits for");
+        }
+        Ok(name)
+    }
+}
+
+fn read_changes(global: &Global, source: &Source, paths: &[PathBuf]) -> anyhow::Result<Vec<Changes>> {
+    let default_namespace = match source {
+        Source::Live(live) => live.default_namespace(),
+        Source::Files { .. } => "default",
+    };
+    let mut changes = Vec::new();
+    for path in paths {
+        let (file, text) = source::read(path)?;
+        let mut objects = objects(&file, &text)?;
+        manifests::set_namespace(&mut objects, global.namespace.as_deref().unwrap_or(default_namespace));
+        changes.push(Changes { file, objects });
+    }
+    Ok(changes)
+}
+
+/// Lets the API server check the new objects, if there is one.
+async fn validate(source: &Source, subject: &Subject, changes: &[Changes]) -> anyhow::Result<()> {
+    let Source::Live(live) = source else { return Ok(()) };
+    for Changes { objects, .. } in changes {
+        dry_run::check(live, objects).await?;
+    }
+    if let Subject::New(_, objects) = subject {
+        dry_run::check(live, objects).await?;
+    }
+    Ok(())
+}
+
+/// Returns the settings of the controller, with the limit of the command line.
+async fn settings(source: &Source, arguments: &args::Forecast) -> Settings {
+    let known = source.settings().await;
+    if known.is_none() && arguments.max_cordoned_nodes.is_none() {
         warn(
             "cannot read the Lease of the controller, so no limit is assumed; write --max-cordoned-nodes if it has one",
         );
     }
-    let mut settings = settings.unwrap_or_default();
+    let mut settings = known.unwrap_or_default();
     if let Some(limit) = &arguments.max_cordoned_nodes {
-        settings.max_cordoned_nodes = limit.clone();
+        settings.max_cordoned_nodes.clone_from(limit);
     }
-    let question = Question { cluster, plans, plan: name, now, settings, assumptions };
-    let mut report = simulate(&question, global.output)?;
-    if let Source::Files { warnings, .. } = source {
-        report.not_checked.extend(warnings.into_iter().map(|message| NotChecked {
-            reason: "Files",
-            pods: 0,
-            message,
-        }));
-    }
-    let fits = report.ends_at.is_some() && report.fits_window != Some(false);
-    let would_fail = report.warnings.iter().any(crate::api::PlanWarning::foresees_failure);
-    let exit = if fits && !would_fail && report.nodes.iter().all(|node| !node.blocked) {
-        Exit::Success
-    } else {
-        Exit::Blocked
-    };
-    if global.output == Format::Html {
-        return Ok(Outcome::page(page(&report), exit));
-    }
-    Outcome::of(global.output, &report, exit, || advice(&report, table::width()))
+    settings
+}
+
+fn exit(report: &Forecast) -> Exit {
+    let ends_in_time = report.ends_at.is_some() && report.fits_window != Some(false);
+    let would_fail = report.warnings.iter().any(PlanWarning::foresees_failure);
+    let is_blocked = report.nodes.iter().any(|node| node.blocked);
+    if ends_in_time && !would_fail && !is_blocked { Exit::Success } else { Exit::Blocked }
 }
 
 /// Computes the forecast on all cores. If the output is a table, its first part is printed as soon as it is known.
@@ -191,128 +237,4 @@ fn lay_file_over(cluster: &mut Cluster, file: &str, objects: &[Manifest]) -> any
         ));
     }
     Ok(())
-}
-
-/// Returns the first part of the text, which needs no advice: the end, the warnings and the nodes.
-pub(super) fn first_answer(forecast: &Forecast, width: usize) -> String {
-    let length = forecast.starts_at.zip(forecast.ends_at).map(|(start, end)| end.duration_since(start));
-    let format = if length.is_some_and(|length| length.as_hours() < 24) { "%H:%M:%S" } else { "%b %d %H:%M" };
-    let mut nodes = Table::new(&["NODE", "STARTS", "ENDS", "TAKES", "WAITS FOR"], width);
-    for node in forecast.nodes.iter().take(MAX_NODES) {
-        let time = |at: Option<Timestamp>| {
-            at.filter(|_| !node.blocked).map_or_else(|| "-".to_owned(), |at| at.strftime(format).to_string())
-        };
-        let takes = node.starts_at.zip(node.ends_at).filter(|_| !node.blocked);
-        nodes.row(vec![
-            node.name.clone(),
-            time(node.starts_at),
-            time(node.ends_at),
-            takes.map_or_else(|| "-".to_owned(), |(start, end)| span(end.duration_since(start).as_secs())),
-            match &node.reason {
-                _ if node.blocked => "blocked".to_owned(),
-                Some(reason) => format!("no drain ({reason})"),
-                None => waits(node),
-            },
-        ]);
-        if let Some(message) = node.message.as_ref().filter(|_| node.blocked) {
-            nodes.shortened("  ", message, 8, "-o json has all of it");
-        }
-    }
-    if let Some(more) = forecast.nodes.len().checked_sub(MAX_NODES).filter(|more| *more > 0) {
-        nodes.sentence(&format!("and {more} more nodes (-o json lists all)"));
-    }
-    let warnings = forecast
-        .warnings
-        .iter()
-        .map(|warning| paragraph(&format!("Warning: {}.", visible_line(&warning.message)), width));
-    let impact = forecast.impact.iter().map(|impact| table::impact(impact, width));
-    let nodes = Some(nodes.render()).filter(|table| !table.is_empty());
-    let texts =
-        [paragraph(&headline(forecast), width)].into_iter().chain(warnings).chain(impact).chain(nodes);
-    texts.collect::<Vec<_>>().join("\n")
-}
-
-/// Returns the rest of the text: what would save time, and what is assumed.
-pub(super) fn advice(forecast: &Forecast, width: usize) -> String {
-    let mut budgets = Table::new(&["BUDGET", "NODES WAIT", "FASTER WITH", "SAVES"], width);
-    for budget in &forecast.budgets {
-        let faster = budget.faster_by.first();
-        budgets.row(vec![
-            format!("{}/{}", budget.namespace, budget.name),
-            span(budget.seconds),
-            faster.map_or_else(|| "-".to_owned(), |faster| faster.change.clone()),
-            faster.map_or_else(|| "-".to_owned(), |faster| span(faster.seconds)),
-        ]);
-    }
-    let mut room = Table::new(&["NO ROOM FOR", "PODS", "HOW LONG"], width);
-    for pods in &forecast.no_room_for {
-        room.row(vec![
-            format!("{} in {}", pods.owner, pods.namespace),
-            pods.pods.to_string(),
-            pods.how_long(),
-        ]);
-    }
-    let tables = [budgets.render(), room.render()];
-    let tables = tables.into_iter().filter(|table| !table.is_empty());
-    let mut assumption = forecast.assumed.describe();
-    if forecast.assumed.termination_seconds.is_none() {
-        assumption += " Write --termination 20s if your pods take that long.";
-    }
-    let wrapped = |text: &str| paragraph(text, width);
-    let texts = tables
-        .chain(forecast.describe_pace().map(|advice| wrapped(&advice)))
-        .chain(
-            forecast.not_checked.iter().map(|gap| wrapped(&format!("Note: {}.", visible_line(&gap.message)))),
-        )
-        .chain([wrapped(&assumption)]);
-    texts.flat_map(|text| ["\n".to_owned(), text]).collect()
-}
-
-/// Says when the plan will be done, and whether that is in its window.
-fn headline(forecast: &Forecast) -> String {
-    let name = visible_line(&forecast.plan).into_owned();
-    let blocked = forecast.blocked_nodes();
-    let (Some(start), Some(end), Some(seconds)) = (forecast.starts_at, forecast.ends_at, forecast.seconds)
-    else {
-        let why = forecast.message.as_deref().unwrap_or("no drain can begin");
-        return format!("{name} will not end: {}", visible_line(why));
-    };
-    if let Some(why) = forecast.message.as_ref().filter(|_| forecast.nodes.is_empty()) {
-        return format!("{name} has nothing to do now: {}.", visible_line(why));
-    }
-    let is_held = forecast.not_checked.iter().any(|gap| gap.reason == "HeldNow");
-    let result = match blocked {
-        0 if is_held => "is held now (see the note). If it went on, it would be done".to_owned(),
-        0 => "will be done".to_owned(),
-        blocked => format!("will fail, with {blocked} of {} nodes blocked,", forecast.nodes.len()),
-    };
-    let window = match (forecast.fits_window, forecast.window_closes_at) {
-        (Some(true), Some(closes)) => format!(" It fits its window, which closes at {}.", instant(closes)),
-        (Some(false), Some(closes)) => {
-            let then = if blocked == 0 { ", and goes on in the next one" } else { "" };
-            format!(" It does not fit its window, which closes at {}{then}.", instant(closes))
-        }
-        _ => String::new(),
-    };
-    let slowest = forecast.describe_slowest().map(|slowest| format!(" {slowest}")).unwrap_or_default();
-    format!(
-        "{name} {result} at {}, {} after its start at {}.{window}{slowest}",
-        instant(end),
-        span(seconds),
-        instant(start)
-    )
-}
-
-/// Returns what a node waits for, the longest first.
-fn waits(node: &NodeForecast) -> String {
-    let mut sums: BTreeMap<&str, i64> = BTreeMap::new();
-    for wait in &node.waits {
-        let cause = wait.budget.as_deref().unwrap_or(&wait.reason);
-        *sums.entry(cause).or_default() += wait.until.duration_since(wait.from).as_secs();
-    }
-    let mut sums: Vec<(&str, i64)> = sums.into_iter().collect();
-    sums.sort_by_key(|(cause, seconds)| (-seconds, *cause));
-    let sums: Vec<String> =
-        sums.iter().map(|(cause, seconds)| format!("{cause} {}", span(*seconds))).collect();
-    table::names(&sums).replace(',', ", ")
 }

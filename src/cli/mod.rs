@@ -16,6 +16,7 @@ mod explain_table;
 mod failure;
 mod folders;
 mod forecast;
+mod forecast_text;
 mod go_flags;
 mod health;
 mod help;

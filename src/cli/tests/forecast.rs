@@ -2,7 +2,8 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::cli::forecast::{advice, first_answer, objects};
+use crate::cli::forecast::objects;
+use crate::cli::forecast_text::{advice, first_answer};
 use crate::forecast::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait};
 
 const START: Timestamp = Timestamp::constant(1_798_322_400, 0);
