@@ -21,6 +21,7 @@ mod gentle;
 mod gitops;
 mod jobs;
 mod lasting;
+mod library;
 mod maintenance;
 mod manual;
 mod metrics;
@@ -114,6 +115,7 @@ pub fn tests() -> Result<Vec<Test>> {
         standing::cases(),
         rehearsal::cases(),
         week::cases(),
+        library::cases(),
         storm::cases(),
         surge::cases(),
         care::cases(),

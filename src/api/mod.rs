@@ -1,6 +1,15 @@
 //! The custom resource `DrainPlan`: its spec, its status, its reasons, and the names of its labels and annotations.
 //!
 //! The doc comments of fields are their descriptions in the CRD, which `kubectl explain drainplan.spec` prints.
+//!
+//! # Example
+//!
+//! This program creates a plan, and reads its status. New versions add fields to these structs and values to these enums. Your program
+//! keeps compiling if, like this one, it ends each struct with `..Default::default()` and each `match` with a `_` arm.
+//!
+//! ```no_run
+#![doc = include_str!("../../examples/drain_node.rs")]
+//! ```
 
 mod after_drain;
 mod checks;

@@ -11,7 +11,7 @@ use super::{
 };
 
 /// The spec says which nodes to drain, when and how fast, and what happens to the nodes afterwards.
-#[derive(CustomResource, KubeSchema, Debug, Clone, PartialEq, Serialize)]
+#[derive(CustomResource, KubeSchema, Debug, Clone, Default, PartialEq, Serialize)]
 #[kube(
     group = "drainplan.dev",
     version = "v1alpha1",
