@@ -186,3 +186,31 @@ fn examples_with_several_nodes_at_once_have_the_fastest_order() {
     }
     assert!(examples >= 3, "only {examples} examples");
 }
+
+/// The workflows forbid Go to download a newer version of itself.
+#[test]
+fn the_workflows_install_a_go_that_builds_every_module() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let needed = newest_go(&root.join("e2e")).max(newest_go(&root.join("hack")));
+    let mut steps = 0;
+    for workflow in fs::read_dir(root.join(".github/workflows")).unwrap() {
+        let text = fs::read_to_string(workflow.unwrap().path()).unwrap();
+        for rest in text.split("go-version-file: ").skip(1) {
+            let file = rest.split(',').next().unwrap();
+            assert_eq!(newest_go(&root.join(file)), needed, "{file}");
+            steps += 1;
+        }
+    }
+    assert!(steps > 5 && needed.len() == 3, "{steps} steps, Go {needed:?}");
+}
+
+/// Returns the highest version of Go that a `go.mod` at or below a path asks for.
+fn newest_go(path: &Path) -> Vec<u32> {
+    if path.ends_with("go.mod") {
+        let text = fs::read_to_string(path).unwrap();
+        let version = text.lines().find_map(|line| line.strip_prefix("go ")).unwrap();
+        return version.split('.').map(|number| number.parse().unwrap()).collect();
+    }
+    let Ok(entries) = fs::read_dir(path) else { return Vec::new() };
+    entries.map(|entry| newest_go(&entry.unwrap().path())).max().unwrap_or_default()
+}

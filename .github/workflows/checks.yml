@@ -26,7 +26,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     # The control plane and the tools, and the packages from which Go builds them.
     - uses: actions/cache@v5
       with:
@@ -47,7 +47,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: Swatinem/rust-cache@v2.8.1
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-nodes

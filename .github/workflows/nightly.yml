@@ -31,7 +31,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     # The control plane and the tools that the workflow `checks` has stored.
     - uses: actions/cache/restore@v5
       with:
@@ -56,7 +56,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-machine
 
@@ -65,9 +65,8 @@ jobs:
     timeout-minutes: 90
     steps:
     - uses: actions/checkout@v6
-    # CloudNativePG needs a later Go than the control plane.
     - uses: actions/setup-go@v6
-      with: {go-version: "~1.26.4", cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-databases
 
@@ -77,7 +76,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-kubeadm
 
@@ -87,7 +86,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: actions/cache/restore@v5
       with:
         path: |
@@ -112,7 +111,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: e2e/control-plane/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: actions/cache/restore@v5
       with:
         path: |

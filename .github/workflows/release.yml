@@ -93,7 +93,7 @@ jobs:
     steps:
     - uses: actions/checkout@v6
     - uses: actions/setup-go@v6
-      with: {go-version-file: hack/tools/go.mod, cache: false}
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
     - uses: actions/download-artifact@v6
       with: {path: programs, pattern: programs-*, merge-multiple: true}
     - uses: actions/download-artifact@v6
