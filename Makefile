@@ -21,7 +21,7 @@ PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features plante
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
-SLOW := fidelity test-extended bench-budgets site-check monitoring-check testbed-check install-check release-rehearsal plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted year search search-planted parity parity-errors e2e-slow
+SLOW := fidelity first-tier test-extended bench-budgets site-check monitoring-check testbed-check install-check release-rehearsal plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted year search search-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
@@ -31,8 +31,9 @@ help:
 
 check: fmt-check clippy-quick unit ## Checks the format, and runs clippy and the unit tests. For each commit.
 
-test: ## Runs make check, all lints, a short fuzz run and search, and one case for each capability on a real control plane. [PLANES=5]
-	@start=$$(date +%s); $(MAKE) disk-space check lints fuzz-quick season search-quick first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
+test: ## Runs the unit tests, a short fuzz run and search, and one case for each capability on the demo's control plane. [PLANES=5]
+	@start=$$(date +%s); $(MAKE) disk-space unit fuzz-quick season search-quick && programs=$$(e2e/testbed quick-bin) && \
+		TESTBED_BIN=$$programs $(MAKE) first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
 test-extended: ## Runs the other cases, the situations, the demo and the tutorial. For a change that touches them. [PLANES=5]
 	@start=$$(date +%s); $(MAKE) disk-space download-check second-tier tutorial-check && echo && echo "make test-extended: all passed in $$(($$(date +%s) - start)) s"

@@ -11,14 +11,14 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
-  # The steps of `make test`, side by side.
+  # The lints and the steps of `make test`, side by side.
   test:
     strategy:
       fail-fast: false
       matrix:
         include:
         - {name: lints, steps: scripts-check fmt-check lints}
-        - {name: unit, steps: unit fuzz-quick}
+        - {name: unit, steps: unit fuzz-quick season search-quick}
         - {name: cases, steps: first-tier PLANES=3}
     name: ${{ matrix.name }}
     runs-on: ubuntu-24.04
