@@ -27,11 +27,37 @@ fn word_counts(folder: &str) -> Vec<usize> {
 }
 
 #[test]
-fn the_manual_has_at_most_18_pages_and_40_000_words() {
-    let counts = word_counts("docs");
-    assert!((1..=18).contains(&counts.len()), "docs/ has {} pages", counts.len());
-    let words: usize = counts.iter().sum();
-    assert!(words <= 40_000, "docs/ has {words} words: tell each subject once");
+fn the_manual_has_at_most_38_000_words() {
+    let words: usize = word_counts("docs").iter().sum();
+    assert!((1..=38_000).contains(&words), "docs/ has {words} words: tell each subject once");
+}
+
+#[test]
+fn the_guides_have_at_most_10_000_words_and_the_readme_120_lines() {
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
+    let list =
+        include_str!("../docs/README.md").split("\n## ").find(|part| part.starts_with("Guides")).unwrap();
+    let pages = pages();
+    let words: usize =
+        link_targets(list).map(|guide| pages[&docs.join(guide)].split_whitespace().count()).sum();
+    assert!((1..=10_000).contains(&words), "the guides have {words} words");
+    assert!(include_str!("../README.md").lines().count() <= 120);
+}
+
+#[test]
+fn links_of_released_programs_and_manifests_keep_working() {
+    let docs = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs");
+    let pages = pages();
+    for (page, heading) in [
+        ("drain-stuck.md", "Let the controller report stuck drains"),
+        ("drain.md", "Keys for k9s"),
+        ("maintenance.md", "Run Jobs"),
+        ("metrics.md", "Chat messages"),
+        ("operations.md", "Plans in git"),
+        ("windows.md", "Standing plans"),
+    ] {
+        assert!(pages[&docs.join(page)].contains(&format!("# {heading}\n")), "{page}: {heading}");
+    }
 }
 
 #[test]
@@ -123,7 +149,7 @@ fn links_lead_to_files_and_headings_that_exist() {
 
 #[test]
 fn docs_explain_every_finding_about_a_budget() {
-    let page = include_str!("../docs/drain-stuck.md");
+    let page = include_str!("../docs/commands.md");
     for finding in drainplan::api::Finding::ALL {
         assert!(page.contains(&format!("\n| `{finding}` | ")), "{finding}");
     }

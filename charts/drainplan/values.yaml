@@ -128,9 +128,10 @@ components:
 
 # The settings of components.reboot. Both commands run on the machine itself, in `sh -c`. See docs/reboots.md.
 reboot:
-  # This command must exit with 0 if the machine needs a reboot, and with 1 if not. Default: test -e /var/run/reboot-required
+  # This command must exit with 0 if the machine needs a reboot, and with 1 if not. Any other code is an error.
+  # Default: test -e /var/run/reboot-required
   sentinelCommand: ""
-  # How often the sentinel command runs.
+  # How often the sentinel command runs: 1 to 86400.
   sentinelIntervalSeconds: 10
   # The resources of the container that runs both commands. Default: requests of 1m and 8Mi, and a limit of 256Mi
   resources: {}
@@ -149,7 +150,7 @@ reboot:
   # Creates the DrainPlan drainplan-reboot, which takes each node that needs a reboot. Without a plan no node is rebooted.
   plan:
     enabled: false
-    # Fields of the plan's spec. They override the chart's defaults, which docs/reboots.md lists.
+    # Fields of the plan's spec. They override the chart's defaults, which docs/chart.md lists.
     # Without windows, nodes are rebooted at any time. Example:
     # {windows: [{schedule: "0 22 * * SAT", duration: 8h, timeZone: Europe/Berlin}], pods: {emptyDir: Evict}}
     # If pace.maxConcurrentNodes is above 1 or is a percentage, the chart also sets pace.order: Fastest.

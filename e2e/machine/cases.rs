@@ -3,14 +3,14 @@
 use std::process::Child;
 use std::time::Duration;
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
-use harness::{PlanRun, in_repository};
+use harness::PlanRun;
 use serde_json::json;
 
-use super::cluster::{Cluster, replaced};
+use super::cluster::Cluster;
+use super::reboots::{GUIDE, save_values};
 
-const GUIDE: &str = "docs/reboots.md";
 /// How long a reboot may take on an emulated processor of a busy machine.
 const TIMEOUT: Duration = Duration::from_mins(15);
 const COMPONENT_IS_READY: &str =
@@ -27,14 +27,6 @@ pub async fn set_up(cluster: &Cluster) -> Result<Child> {
         .spawn()?;
     cluster.sh(COMPONENT_IS_READY).await?;
     Ok(controller)
-}
-
-/// Saves the first file of the guide that has this name.
-fn save(name: &str, replacements: &[(&str, &str)]) -> Result<()> {
-    let guide = std::fs::read_to_string(in_repository(GUIDE))?;
-    let file = guide.split("```").find_map(|block| block.strip_prefix(&format!("yaml\n# {name}\n")));
-    let text = replaced(file.with_context(|| format!("the guide has no {name}"))?, replacements)?;
-    Ok(std::fs::write(format!("{}/{name}", std::env::var("WORK")?), text)?)
 }
 
 /// Runs a script as root in the guest.
@@ -109,7 +101,10 @@ pub async fn weekly_reboots_evict_and_reboot(cluster: &Cluster) -> Result<()> {
 
     // The guide says to change the window. The chart's Job needs the guest's real kubelet, and the controller runs outside.
     let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
-    save("reboots.yaml", &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
+    save_values(
+        &format!("{}/reboots.yaml", std::env::var("WORK")?),
+        &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")],
+    )?;
     let plan = PlanRun::watch(cluster.client.clone(), "drainplan-reboot").await?;
     let flags = "--set replicas=0,reboot.nodeSelector.pool=workers,nodeSelector.pool=workers --values $WORK/reboots.yaml";
     cluster.follow(GUIDE, "2. Install the chart", &[("--values reboots.yaml", flags)]).await?;

@@ -1,6 +1,6 @@
 //! The two ways to reboot nodes that the manual offers, and the pods that stay on them. Only the reboot command is replaced.
 
-use anyhow::{Result, ensure};
+use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{Check, PlanRun, Recorder, cordoned, in_repository, is_ready, node_of, owned_by, ready_pods};
 use k8s_openapi::api::core::v1::{Event, Node};
@@ -13,7 +13,14 @@ const NAMESPACE: &str = "drainplan-reboot";
 pub const COMPONENT: &str = "--set components.reboot=true";
 /// The command of the testbed that boots a node again.
 pub const RESTART: &str = "restart-this-node";
-const SAMPLE: &str = "manifests/samples/nightly-reboots.yaml";
+pub const GUIDE: &str = "docs/reboots.md";
+
+/// Saves the file `reboots.yaml` of the guide, with some texts replaced.
+pub fn save_values(path: &str, replacements: &[(&str, &str)]) -> Result<()> {
+    let guide = std::fs::read_to_string(in_repository(GUIDE))?;
+    let file = guide.split("```").find_map(|block| block.strip_prefix("yaml\n# reboots.yaml\n"));
+    Ok(std::fs::write(path, replaced(file.context("the guide has no reboots.yaml")?, replacements)?)?)
+}
 
 /// Fails unless n1, n2 and n3 were rebooted so many times.
 pub fn ensure_reboots(expected: [usize; 3]) -> Result<()> {
@@ -68,27 +75,24 @@ async fn are_unready(cluster: &Cluster, nodes: &[&str]) -> Result<()> {
 
 pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     cluster.create("web,kured").await?;
-    cluster.install("").await?;
+    cluster.publish("0.1.0").await?;
     cluster.rolled_out("web").await?;
     cluster.sh("for node in n1 n3; do testbed exec $node touch /var/run/reboot-required; done").await?;
     let nodes = Recorder::start(Api::<Node>::all(cluster.client.clone()), None).await?;
-    let plan = PlanRun::watch(cluster.client.clone(), "nightly-reboots").await?;
 
     // The page says to change the windows.
     let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
-    let sample = edited(SAMPLE, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
-    let command = format!(
-        "{COMPONENT} --set reboot.rebootCommand={RESTART} --set reboot.sentinelCommand='test -e /run/reboot-required'"
+    let values = format!("{STATE}/tmp/reboots.yaml");
+    save_values(&values, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
+    let flags = format!(
+        "{values} --set reboot.rebootCommand={RESTART},reboot.sentinelCommand='test -e /run/reboot-required'"
     );
-    // A reader waits for the labels that the page announces.
-    let listed = format!("kubectl get nodes -l {}", names::REBOOT_REQUIRED);
-    let awaited = format!(
-        "kubectl wait nodes n1 n3 --for='jsonpath={{.metadata.labels.drainplan\\.dev/reboot-required}}=true' --timeout=3m; {listed}"
-    );
-    let replacements = [(COMPONENT, &*command), (SAMPLE, &sample), (&listed, &awaited)];
-    let ((), answers) = super::requests::during(cluster, "web", async {
-        cluster.follow("docs/reboots.md", "Coming from kured", &replacements).await?;
-        plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await
+    let (plan, answers) = super::requests::during(cluster, "web", async {
+        cluster.follow(GUIDE, "Coming from kured", &[]).await?;
+        cluster.follow(GUIDE, "2. Install the chart", &[("reboots.yaml", &flags)]).await?;
+        let plan = PlanRun::watch(cluster.client.clone(), "drainplan-reboot").await?;
+        plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await?;
+        Ok(plan)
     })
     .await?;
     cluster.nodes_are_clean().await?;

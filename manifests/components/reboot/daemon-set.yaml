@@ -68,7 +68,7 @@ spec:
         image: busybox:1.37
         env:
         # Both commands run on the machine itself. The first one exits with 0 if a reboot is needed, and with 1 if not. Anything else
-        # is an error. If it is empty, /var/run/reboot-required decides. docs/reboots.md has the commands for other systems.
+        # is an error. If it is empty, /var/run/reboot-required decides. docs/chart.md has the commands for other systems.
         - {name: IS_REBOOT_REQUIRED, value: ""}
         - {name: REBOOT, value: systemctl reboot}
         - {name: SENTINEL_SECONDS, value: "10"}

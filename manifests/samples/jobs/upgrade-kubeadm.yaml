@@ -1,5 +1,5 @@
 # This plan keeps a whole kubeadm cluster at one version: first the control plane, one node at a time, and then the workers. It is for
-# Debian and Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/maintenance.md#upgrade-a-kubeadm-cluster.
+# Debian and Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/upgrade.md.
 #   kubectl apply -f manifests/samples/jobs/upgrade-kubeadm.yaml
 #   kubectl drainplan status upgrade-kubeadm
 # The plan starts at once, so first set kubeletVersion at the end of this file. For each later upgrade, change only that version.
