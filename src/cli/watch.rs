@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use anyhow::Context as _;
 use futures::StreamExt as _;
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 use kube::runtime::WatchStreamExt as _;
 use kube::runtime::watcher::{self, Event, watcher};
 use kube::{Api, ResourceExt as _};
@@ -27,6 +27,16 @@ const TICK: Duration = Duration::from_millis(250);
 
 /// How often the view checks that a controller is running.
 const LEASE_CHECK: Duration = Duration::from_secs(20);
+
+/// A controller that runs gives a new plan its status within this time.
+const FIRST_STATUS: SignedDuration = SignedDuration::from_secs(5);
+
+/// Whether it is too early to wonder why a plan has no status.
+fn is_brand_new(plan: &DrainPlan) -> bool {
+    let has_status = plan.status.as_ref().is_some_and(|status| status.phase.is_some());
+    !has_status
+        && plan.creation_timestamp().is_some_and(|at| Timestamp::now().duration_since(at.0) < FIRST_STATUS)
+}
 
 /// What was shown so far.
 struct Shown<'a> {
@@ -158,7 +168,9 @@ impl Shown<'_> {
         // A later change shows that a controller is running.
         self.no_controller.take_if(|_| self.plan.is_some());
         self.interruption = None;
-        if self.screen.is_none() && (self.plan.is_none() || !self.is_lines()) {
+        if self.is_lines() && self.plan.is_none() && self.problem().is_none() && is_brand_new(&plan) {
+            print(&format!("{} waits for the controller\n", plan.name_any()))?;
+        } else if self.screen.is_none() && (self.plan.is_none() || !self.is_lines()) {
             let outcome = status::format(self.global, &plan, self.problem(), &self.layout)?;
             self.print_document(outcome.text())?;
             // The table has explained these.
@@ -179,9 +191,7 @@ impl Shown<'_> {
         if let Some(screen) = &mut self.screen {
             let name = plan.name_any();
             let cluster_flags = &self.global.connection.cluster_flags();
-            let unseen = status
-                .phase
-                .is_none()
+            let unseen = (status.phase.is_none() && !is_brand_new(plan))
                 .then_some("No controller has processed the plan yet. Is drainplan-controller running, and without --read-only?");
             let subject = Subject {
                 plan: Some(&name),
