@@ -50,7 +50,19 @@ pub async fn a_member_dies_while_a_reboot_waits_for_a_lock(cluster: &Cluster) ->
     Ok(())
 }
 
+/// kubeadm connects a kubelet to the API server of its own node, so the node would not stay Ready without its etcd.
+async fn connect_kubelet_of_n3(cluster: &Cluster, address: &str) -> Result<()> {
+    let script = format!(
+        "testbed exec n3 sed -i 's|server: .*|server: https://{address}:6443|' /etc/kubernetes/kubelet.conf
+        testbed restart-kubelet n3"
+    );
+    cluster.sh(&script).await.map(drop)
+}
+
 pub async fn etcd_is_dead_on_a_ready_node(cluster: &Cluster) -> Result<()> {
+    connect_kubelet_of_n3(cluster, "10.200.0.12").await?;
+    shows(cluster, "endpointslice kubernetes", "{.endpoints}", "10.200.0.13").await?;
+    cluster.sh("kubectl wait node/n3 --for=condition=Ready --timeout=4m").await?;
     let before = boots("n1")?;
     stop_etcd(cluster).await?;
     let died = std::time::Instant::now();
@@ -60,5 +72,6 @@ pub async fn etcd_is_dead_on_a_ready_node(cluster: &Cluster) -> Result<()> {
     println!("  the endpoint was missed {} s after the end of etcd", died.elapsed().as_secs());
     ensure!(boots("n1")? == before, "n1 was rebooted");
     start_etcd(cluster).await?;
-    completes(cluster, "etcd").await
+    completes(cluster, "etcd").await?;
+    connect_kubelet_of_n3(cluster, "10.200.0.13").await
 }
