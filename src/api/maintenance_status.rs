@@ -160,4 +160,7 @@ pub struct StoppingNode {
     /// What is wrong with the node now. The field is absent if the node is healthy again.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub problem: Option<String>,
+    /// The plan that works on the node again, such as a retry.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub retried_by: Option<String>,
 }

@@ -124,6 +124,11 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
             "plan {name} is stopped: no more pods are evicted, and no more maintenance is ordered.\n{ordered}\
              `kubectl drainplan resume {name}{flags}` continues it. {end}\n"
         )
+    } else if let Some(failed) = plan.status.as_ref().and_then(|status| status.stopped_by.first()) {
+        format!(
+            "plan {name} is not suspended, but the failed node {} still stops it: `kubectl drainplan status {name}{flags}` says what to do\n",
+            crate::api::visible_line(&failed.name)
+        )
     } else {
         format!(
             "plan {name} continues: `kubectl drainplan status {name} --watch{flags}` shows its progress\n"

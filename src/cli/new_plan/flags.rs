@@ -76,7 +76,7 @@ pub struct Retry {
     /// Change a field of the spec in the new plan, such as timeouts.node=30m. You can repeat this flag.
     #[arg(long, value_name = "FIELD=VALUE")]
     pub set: Vec<Assignment>,
-    /// Name of the new plan [default: PLAN-retry].
+    /// Name of the new plan [default: PLAN-retry, or PLAN-run-N-retry if the plan repeats].
     #[arg(long, value_name = "NAME", value_parser = plan_name)]
     pub name: Option<String>,
     /// Show the new plan, and do not create it. Add -o yaml to get a manifest.

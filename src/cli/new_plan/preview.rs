@@ -178,6 +178,10 @@ impl<'a> Preview<'a> {
                     "has stopped, because node {} failed its maintenance ({})",
                     failed.name, failed.cause
                 ));
+            } else if let Some(waiting) = other.status.as_ref().and_then(|status| status.waiting_for.as_ref())
+                && waiting.reason == crate::api::NodeReason::AwaitingEarlierNode.as_str()
+            {
+                states.push("waits for a node that may have a bad update".to_owned());
             }
             if other.spec.suspend {
                 states.push("is suspended".to_owned());

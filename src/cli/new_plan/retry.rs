@@ -41,7 +41,12 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         !names.is_empty(),
         "plan {name} has no failed node that still exists, so there is nothing to retry"
     );
-    if !arguments.unstarted && !unstarted.is_empty() {
+    if plan.spec.repeats() && !status.stopped_by.is_empty() {
+        say(
+            global.output,
+            &format!("plan {name} goes on ten healthy minutes after the retry has succeeded\n"),
+        );
+    } else if !arguments.unstarted && !unstarted.is_empty() {
         warn(&hint);
     }
 

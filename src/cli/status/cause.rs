@@ -65,12 +65,13 @@ impl<'a> Cause<'a> {
             let names: Vec<&String> = others.iter().map(|other| &other.name).collect();
             message.extend([" The plan also waits for ", &list(&names), "."]);
         }
-        let remedy = if node.problem.is_none() {
-            format!("If the cause is corrected, run: kubectl uncordon {}", shell_word(name))
+        let first = if node.problem.is_some() { "Repair the node" } else { "Correct the cause" };
+        let remedy = if let Some(retry) = &node.retried_by {
+            format!("Wait for its retry: kubectl drainplan status {}", shell_word(retry))
         } else if is_own {
-            format!("Repair the node, then run: kubectl drainplan retry {}", shell_word(&node.plan))
+            format!("{first}, then run: kubectl drainplan retry {}", shell_word(&node.plan))
         } else {
-            format!("Repair the node, then run: kubectl uncordon {}", shell_word(name))
+            format!("{first}, then run: kubectl uncordon {}", shell_word(name))
         };
         Self { message, remedy: Some(remedy), ..Self::default() }
     }
@@ -108,7 +109,9 @@ struct Sentences<'c> {
 
 impl Sentences<'_> {
     fn add(&mut self, title: &str, text: &str) {
-        if !self.cause.contains(text) && self.all.iter().all(|earlier| !earlier.contains(text)) {
+        // The condition Ready leaves out this word.
+        let core = text.strip_prefix("node ").unwrap_or(text);
+        if !self.cause.contains(core) && self.all.iter().all(|earlier| !earlier.contains(core)) {
             self.all.push(format!("{title}{text}"));
         }
     }

@@ -200,3 +200,17 @@ kernel is Scheduled, and stalled, run 1
     let all = table(&plan, None, 80);
     assert!(all.contains("History: these pods") && !all.contains("Change it"), "{all}");
 }
+
+#[test]
+fn a_node_that_never_rebooted_is_retried_and_not_uncordoned() {
+    let mut status = json!({"observedGeneration": 2, "phase": "Scheduled",
+        "stoppedBy": [{"name": "a", "plan": "kernel", "failedAt": "2026-12-05T22:20:00Z", "cause": "no reboot"}]});
+    assert!(
+        on_small_screen(&plan(&status))
+            .contains("→ Correct the cause, then run: kubectl drainplan retry kernel\n")
+    );
+    status["stoppedBy"][0]["retriedBy"] = json!("again");
+    assert!(
+        on_small_screen(&plan(&status)).contains("→ Wait for its retry: kubectl drainplan status again\n")
+    );
+}

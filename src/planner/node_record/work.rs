@@ -168,6 +168,9 @@ impl Work<'_> {
             Some(problem) => problem,
             None if is_of_job => "its Job failed".to_owned(),
             None if is_unstable => "its pods did not stay Ready".to_owned(),
+            None if ordered == Some(WaitFor::Reboot) => {
+                "the machine had not rebooted within timeouts.maintenance".to_owned()
+            }
             None => "the work was not done within timeouts.maintenance".to_owned(),
         };
         let at = record.finished_at.unwrap_or_default();

@@ -24,12 +24,15 @@ pub fn stopped_by(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<StoppingNode>
 fn stopping_node(ctx: &Context<'_>, name: &str) -> Option<StoppingNode> {
     let failure = ctx.found.failures.get(name)?;
     let problem = Health::of(ctx.cluster, ctx.cluster.node(name)?, &failure.baseline).problem(ctx);
+    let holder =
+        ctx.taken.holders.get(name).filter(|holder| !holder.is_command && holder.name != failure.plan);
     Some(StoppingNode {
         name: name.to_owned(),
         plan: messages::bounded(failure.plan.clone(), MAX_CAUSE),
         failed_at: as_stored(failure.at),
         cause: messages::bounded(failure.cause.clone(), MAX_CAUSE),
         problem: problem.map(|problem| messages::bounded(problem, MAX_CAUSE)),
+        retried_by: holder.map(|holder| messages::bounded(holder.name.clone(), MAX_CAUSE)),
     })
 }
 

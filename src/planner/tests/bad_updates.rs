@@ -317,3 +317,14 @@ fn an_unreadable_record_keeps_its_node_safe() {
         assert_eq!(&*world.cluster.node("a").unwrap().annotations[names::MAINTENANCE], text);
     }
 }
+
+#[test]
+fn the_status_names_a_reboot_that_never_came_and_its_retry() {
+    let mut world = weekly(&json!({}));
+    world.after(1200);
+    assert!(world.status("p").stopped_by[0].cause.contains("had not rebooted"));
+    assert_eq!(world.status("p").stopped_by[0].retried_by, None);
+    world.retry();
+    world.after(10);
+    assert_eq!(world.status("p").stopped_by[0].retried_by.as_deref(), Some("retry"));
+}
