@@ -80,6 +80,8 @@ async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
 
     answers(&env, "nodes", 0, &[&format!("{a} 6.12.9 no - Succeeded"), "ago, now", "2060-01-03 22:00 CET"])
         .await?;
+    answers(&env, &format!("nodes {a}"), 0, &["0 of 1 node"]).await?;
+    answers(&env, "nodes typo", 1, &["there is no node typo"]).await?;
     answers(&env, "nodes --overdue 14d", 3, &[&b, "1 of 3 nodes is overdue"]).await?;
     let dump = env.installation.testbed.dir().join("nodes.json");
     std::fs::write(&dump, kubectl(&env, "get nodes,drainplans -o json").await?)?;

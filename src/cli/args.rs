@@ -185,6 +185,9 @@ pub struct CleanNodes {
 /// Arguments of `nodes`.
 #[derive(Debug, Args)]
 pub struct Nodes {
+    /// Show only these nodes.
+    #[arg(value_name = "NODE")]
+    pub names: Vec<String>,
     /// Show only the nodes with these labels, such as pool=workers.
     #[arg(short = 'l', long, value_name = "SELECTOR")]
     pub selector: Option<PodLabels>,

@@ -85,7 +85,12 @@ pub(super) async fn run(global: &Global, arguments: &CleanNodes) -> anyhow::Resu
     let source = Source::open(global).await?;
     let Source::Live(live) = &source else { bail!("clean-nodes needs a cluster: remove --from") };
     say(global.output, &live.context_line());
-    if !arguments.dry_run {
+    if arguments.dry_run {
+        say(
+            global.output,
+            "Without --dry-run, the command refuses while plans or pods of drainplan exist.\n",
+        );
+    } else {
         let plans = source
             .plans()
             .await?
@@ -120,7 +125,11 @@ pub(super) async fn run(global: &Global, arguments: &CleanNodes) -> anyhow::Resu
         });
     }
     let keys: BTreeSet<&str> = all.iter().flat_map(Remains::keys).collect();
-    let found = format!("Found on {}: {}.", count(all.len(), "node"), Vec::from_iter(keys).join(", "));
+    let found = format!(
+        "Labels, annotations, taints and conditions on {}: {}.",
+        count(all.len(), "node"),
+        Vec::from_iter(keys).join(", ")
+    );
     say(global.output, &paragraph(&found, table::width()));
     if arguments.dry_run
         || !(arguments.yes || confirm("Remove them, with the record of each node's maintenance?")?)

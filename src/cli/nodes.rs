@@ -35,8 +35,12 @@ pub(super) async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Ou
     );
     let now = Timestamp::now();
     let audit = Audit::new(plans.as_deref(), now);
+    for name in &arguments.names {
+        ensure!(cluster.node(name).is_some(), "there is no node {name}");
+    }
     let selected = cluster
         .nodes()
+        .filter(|node| arguments.names.is_empty() || arguments.names.iter().any(|name| **name == *node.name))
         .filter(|node| arguments.selector.as_ref().is_none_or(|labels| labels.select(&node.labels)));
     let mut nodes: Vec<NodeReport> = selected.map(|node| audit.report(node)).collect();
     ensure!(!nodes.is_empty(), "no node has these labels; kubectl get nodes --show-labels lists them");
@@ -120,7 +124,9 @@ fn zone_of(node: &NodeReport, plans: &[DrainPlan]) -> Option<TimeZone> {
 }
 
 fn rows(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> String {
-    let mut table = Table::new(&["NODE", "KERNEL", "NEEDED", "NEXT", "LAST MAINTENANCE"], table::width());
+    let is_narrow = table::width() < 100;
+    let last = if is_narrow { "LAST" } else { "LAST MAINTENANCE" };
+    let mut table = Table::new(&["NODE", "KERNEL", "NEEDED", "NEXT", last], table::width());
     for node in nodes {
         let needed = match (node.needed, node.needed_since) {
             (Some(true), Some(since)) => format!("for {}", span(now.duration_since(since))),
@@ -135,6 +141,7 @@ fn rows(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> String {
             (None, None) => "-".to_owned(),
         };
         let last = match &node.last_maintenance {
+            Some(last) if is_narrow => format!("{} {}", last.result, last.time.strftime("%F")),
             Some(last) => {
                 format!("{} {} ago, {}", last.result, span(now.duration_since(last.time)), last.plan)
             }

@@ -128,7 +128,10 @@ pub(super) fn start_log(verbosity: u32) {
 
 /// Asks on the terminal whether to go on.
 pub(super) fn confirm(question: &str) -> anyhow::Result<bool> {
-    anyhow::ensure!(std::io::stdin().is_terminal(), "nobody can be asked: add --yes to make these changes");
+    anyhow::ensure!(
+        std::io::stdin().is_terminal(),
+        "the standard input is not a terminal, so nobody can be asked: add --yes to make these changes"
+    );
     write!(std::io::stderr(), "{} [y/N] ", visible_line(question))?;
     let mut answer = String::new();
     std::io::stdin().read_line(&mut answer).context("cannot read the answer")?;

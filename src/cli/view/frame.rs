@@ -254,14 +254,17 @@ fn blockers(subject: &Subject<'_>, now: Timestamp, width: usize) -> Vec<Block> {
         let head = format!("{} {verb}: {}", node.name, node.reason.as_deref().unwrap_or_default());
         blocks.push(note(style, &head, node.message.as_deref().unwrap_or_default()));
     }
-    // The line of the node would cut the command.
-    let awaits_release =
-        |node: &&NodeStatus| node.stage.as_deref() == Some(NodeStage::AwaitingRelease.as_str());
-    for node in status.nodes.iter().filter(awaits_release) {
+    for node in status.nodes.iter().filter(|node| needs_whole_message(node, width)) {
         blocks.extend(node.message.as_ref().map(|text| note(Style::new().yellow(), &node.name, text)));
     }
     blocks.extend(next);
     blocks
+}
+
+/// Whether the line of a node would cut the command that releases it, or most of what its maintenance waits for.
+fn needs_whole_message(node: &NodeStatus, width: usize) -> bool {
+    node.stage.as_deref() == Some(NodeStage::AwaitingRelease.as_str())
+        || (node.phase == NodePhase::Maintenance && width < 100)
 }
 
 /// Returns what the next node of a running plan waits for, unless the nodes in progress or the blocked pods show that.
