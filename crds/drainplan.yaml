@@ -1691,6 +1691,11 @@ spec:
                       description: When the run started.
                       format: date-time
                       type: string
+                    stopped:
+                      description: >-
+                        Whether a node with a failed maintenance has stopped the plan at the end of the
+                        run.
+                      type: boolean
                   required:
                   - finishedAt
                   - phase
@@ -1938,6 +1943,11 @@ spec:
                     description: When the run started.
                     format: date-time
                     type: string
+                  stopped:
+                    description: >-
+                      Whether a node with a failed maintenance has stopped the plan at the end of the
+                      run.
+                    type: boolean
                 required:
                 - finishedAt
                 - phase
@@ -2309,11 +2319,11 @@ spec:
                           description: "Internal: the annotations that say who else wants the node cordoned. A Node object that registers again gets them back."
                           type: object
                         lastBootID:
-                          description: "Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has ordered."
+                          description: "Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has requested."
                           type: string
                         leftCordoned:
                           description: |-
-                            Whether the plan left the node cordoned because its maintenance has failed. If the node is schedulable
+                            Whether the plan keeps the node cordoned because its maintenance has failed. If the node is schedulable
                             now, somebody else has uncordoned it.
                           type: boolean
                         nodePods:
@@ -2325,7 +2335,7 @@ spec:
                           type: object
                         ordered:
                           description: |-
-                            The value of afterDrain.waitFor with which the label or a Job has ordered the maintenance.
+                            The value of afterDrain.waitFor with which the label or a Job has requested the maintenance.
 
                             Possible enum values:
                              - `Nothing`: Wait for no maintenance. A node is done when it is empty.
@@ -2719,6 +2729,9 @@ spec:
                       description: >-
                         What is wrong with the node now. The field is absent if the node is healthy
                         again.
+                      type: string
+                    retriedBy:
+                      description: The plan that works on the node again, such as a retry.
                       type: string
                   required:
                   - cause

@@ -239,7 +239,7 @@ async fn commands_say_that_a_deletion_waits_for_the_reboot(env: CaseEnv) -> Resu
     plan.starts_maintenance(a, TIMEOUT).await?;
     env.node_in_maintenance(a).await?;
     let stopped = text(&run(&env, &["stop", &plan.name]).await?);
-    ensure!(stopped.contains("A deletion of the plan waits for an ordered reboot"), "{stopped}");
+    ensure!(stopped.contains("A deletion of the plan waits for a requested reboot"), "{stopped}");
     plan.shows("the stop", TIMEOUT, |status| status.phase == Some(PlanPhase::Suspended)).await?;
 
     plan.delete().await?;

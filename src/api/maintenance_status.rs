@@ -51,7 +51,7 @@ pub struct MaintenanceStatus {
     /// Name of the new node that has replaced this deleted node.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub replaced_by: Option<String>,
-    /// Whether the plan left the node cordoned because its maintenance has failed. If the node is schedulable
+    /// Whether the plan keeps the node cordoned because its maintenance has failed. If the node is schedulable
     /// now, somebody else has uncordoned it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub left_cordoned: bool,
@@ -63,7 +63,7 @@ pub struct MaintenanceStatus {
     /// version even after the spec has changed.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub target_version: Option<String>,
-    /// The value of afterDrain.waitFor with which the label or a Job has ordered the maintenance.
+    /// The value of afterDrain.waitFor with which the label or a Job has requested the maintenance.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub ordered: Option<WaitFor>,
     /// Internal: the annotations that say who else wants the node cordoned. A Node object that registers again gets them back.
@@ -72,7 +72,7 @@ pub struct MaintenanceStatus {
     /// Internal: the keys of the start-up taints that the node had before its maintenance. They do not delay its return.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub startup_taints: Vec<String>,
-    /// Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has ordered.
+    /// Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has requested.
     #[serde(
         default,
         rename = "lastBootID",

@@ -24,13 +24,13 @@ pub const BY_DRAIN: &str = "drain";
 pub const KEPT_CORDONED: &str = "drainplan.dev/kept-cordoned";
 /// Annotation on a node that a plan left cordoned because its maintenance has not succeeded; the value is the plan's name.
 pub const LEFT_CORDONED: &str = "drainplan.dev/left-cordoned";
-/// Annotation beside `KEPT_CORDONED` or `LEFT_CORDONED`: since when the node is kept out, and for which signals, as JSON.
+/// Annotation beside `KEPT_CORDONED` or `LEFT_CORDONED`: since when the node is kept cordoned, and for which signals, as JSON.
 pub const CORDON_DETAILS: &str = "drainplan.dev/cordon-details";
-/// Annotation on a node whose maintenance a plan has ordered: the kind, the boot ID, the version and the deadline, as JSON.
+/// Annotation on a node whose maintenance a plan has requested: the kind, the boot ID, the version and the deadline, as JSON.
 pub const ORDER: &str = "drainplan.dev/order";
 /// Annotation by which the reboot agent records that it carries out an order: `<claim>/<boot ID of the kernel>`.
 pub const REBOOTING: &str = "drainplan.dev/rebooting";
-/// The annotation in which the reboot agent says what delays an ordered reboot, such as a lock of dpkg.
+/// The annotation in which the reboot agent says what delays a requested reboot, such as a lock of dpkg.
 pub const REBOOT_DELAYED: &str = "drainplan.dev/reboot-delayed";
 /// Annotation by which the reboot agent declines an order, because the machine needs no reboot. The value is the claim.
 pub const REBOOT_DECLINED: &str = "drainplan.dev/reboot-declined";

@@ -97,7 +97,7 @@ impl Needs {
     }
 }
 
-/// Writes how many nodes need the plan, the oldest need, and the nodes that are kept out.
+/// Writes how many nodes need the plan, the oldest need, and the nodes that are kept cordoned.
 impl fmt::Display for Needs {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let size = |number: i32| usize::try_from(number).unwrap_or(0);
@@ -124,7 +124,7 @@ impl fmt::Display for Needs {
             let names: Vec<&str> = kept.map(|node| node.name.as_str()).collect();
             let names = list_first(&names, size(self.kept_out));
             let is = plural(size(self.kept_out), "is", "are");
-            write!(f, "; {names} {is} kept out until uncordoned or deleted")?;
+            write!(f, "; {names} {is} kept cordoned until uncordoned or deleted")?;
         }
         Ok(())
     }

@@ -310,7 +310,7 @@ mod tests {
         let report = DrainsReport::new(&fleet.node("b", &cordon()).cluster, &[], Timestamp::UNIX_EPOCH);
         let text = report.text(200);
         assert!(
-            text.contains("plan gone left the node cordoned") && text.contains("kubectl uncordon a"),
+            text.contains("plan gone keeps the node cordoned") && text.contains("kubectl uncordon a"),
             "{text}"
         );
         assert!(!text.contains("kubectl uncordon b"), "{text}");

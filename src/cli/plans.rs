@@ -121,7 +121,7 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
             |tool| format!("To end it, remove it from git: if you delete it here, {tool} starts it anew."),
         );
         format!(
-            "plan {name} is stopped: no more pods are evicted, and no more maintenance is ordered.\n{ordered}\
+            "plan {name} is stopped: no more pods are evicted, and no more maintenance is requested.\n{ordered}\
              `kubectl drainplan resume {name}{flags}` continues it. {end}\n"
         )
     } else if let Some(failed) = plan.status.as_ref().and_then(|status| status.stopped_by.first()) {
@@ -143,7 +143,7 @@ fn work_may_go_on(plan: &DrainPlan) -> Option<String> {
     (!names.is_empty()).then(|| {
         format!(
             "The label {STATE} is removed from {}. A reboot or other work that has begun there goes on, so the cordon stays.\n\
-             A deletion of the plan waits for an ordered reboot or upgrade, at most until the node's deadline.\n",
+             A deletion of the plan waits for a requested reboot or upgrade, at most until the node's deadline.\n",
             words::list(&names)
         )
     })

@@ -61,11 +61,11 @@ impl fmt::Display for Keeper<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Failure { plan, .. } => {
-                write!(f, "plan {plan} left the node cordoned after a failed or unfinished maintenance")
+                write!(f, "plan {plan} keeps the node cordoned after a failed or unfinished maintenance")
             }
             Self::Signal { plan, signals, .. } if !signals.is_empty() => {
                 let signals: Vec<String> = signals.iter().map(ToString::to_string).collect();
-                write!(f, "plan {plan} keeps the node out of service for the {}", list(&signals))
+                write!(f, "plan {plan} keeps the node cordoned for the {}", list(&signals))
             }
             Self::Signal { plan, .. } | Self::Plan { plan } => {
                 write!(f, "plan {plan} keeps the node cordoned")

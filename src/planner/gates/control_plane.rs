@@ -82,7 +82,7 @@ fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<St
     if ctx.found.abandoned_orders.contains(&member.name)
         && let Some(order) = Order::on(member)
     {
-        return Some(format!("may go down for an earlier order until {}", order.deadline));
+        return Some(format!("may go down for an earlier request until {}", order.deadline));
     }
     if ctx.taken.holders.contains_key(&member.name) {
         return Some("is held by a plan".to_owned());

@@ -116,7 +116,7 @@ pub fn devices_unread(driver: &str) -> String {
 pub fn deleted_when_back(node: &NodeStatus) -> String {
     let name = &node.name;
     format!(
-        "the plan is deleted when node {name} is back, because the plan has ordered its reboot or upgrade \
+        "the plan is deleted when node {name} is back, because the plan has requested its reboot or upgrade \
          (`kubectl uncordon {name}` ends this wait); the node is {}",
         in_progress(node)
     )
@@ -178,7 +178,7 @@ pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
 /// Somebody has uncordoned a node in maintenance.
 pub fn uncordoned_in_maintenance(node: &str, awaited: &str) -> String {
     format!(
-        "somebody has uncordoned the node, so pods may arrive and no more work is ordered (to go on, run `kubectl cordon {node}`, \
+        "somebody has uncordoned the node, so pods may arrive and no more work is requested (to go on, run `kubectl cordon {node}`, \
          and uncordon it yourself afterwards); {awaited}"
     )
 }
@@ -194,14 +194,14 @@ pub fn maintenance_cancelled(node: &str) -> String {
 pub fn slot_of_order(node: &str, deadline: Option<Timestamp>) -> String {
     let deadline = deadline.map(|deadline| format!(" at {}", instant(deadline))).unwrap_or_default();
     format!(
-        "an earlier order to maintain node {node} may still be carried out; it uses a slot until the node is back or reaches its deadline{deadline}"
+        "an earlier request to maintain node {node} may still be carried out; it uses a slot until the node is back or reaches its deadline{deadline}"
     )
 }
 
 /// The plan has given up a node without knowing whether its maintenance has worked.
 pub fn after_unfinished(node: &str) -> String {
     format!(
-        "node {node} was left cordoned with an unfinished maintenance, and goes first (if it is healthy and no work is pending: \
+        "node {node} is kept cordoned with an unfinished maintenance, and goes first (if it is healthy and no work is pending: \
          kubectl uncordon {node})"
     )
 }
@@ -209,7 +209,7 @@ pub fn after_unfinished(node: &str) -> String {
 /// The reboot of a control-plane node may still come, or has left it broken.
 pub fn member_left_cordoned(node: &str) -> String {
     format!(
-        "was left cordoned after a failed or unfinished maintenance (when it is healthy: kubectl uncordon {node})"
+        "is kept cordoned after a failed or unfinished maintenance (when it is healthy: kubectl uncordon {node})"
     )
 }
 

@@ -330,7 +330,7 @@ pub fn awaiting_operators(pods: usize, deadline: Timestamp) -> String {
 pub fn drained_again(plan: &str, at: Option<Timestamp>) -> String {
     match at {
         Some(at) => format!("plan {plan} drained this node at {}; it is drained again", instant(at)),
-        None => format!("plan {plan} left this node cordoned; it is drained again"),
+        None => format!("plan {plan} has kept this node cordoned; it is drained again"),
     }
 }
 

@@ -78,7 +78,7 @@ pub fn too_many_signals(faulty: &[Text], kept_out: &[Text], selected: usize, lim
         [] => String::new(),
         nodes => {
             format!(
-                ". Nodes that are kept out count until they are deleted, or uncordoned and without a signal: {}",
+                ". Nodes that are kept cordoned count until they are deleted, or uncordoned and without a signal: {}",
                 list(nodes)
             )
         }

@@ -65,7 +65,8 @@ pub fn reboot_unknown(nodes: usize, all: usize) -> String {
 
 /// A plan drains the nodes that need a reboot, and does nothing else.
 pub fn orders_no_reboot() -> String {
-    "the plan drains the nodes that need a reboot, but orders none: set afterDrain.waitFor: Reboot".to_owned()
+    "the plan drains the nodes that need a reboot, but requests none: set afterDrain.waitFor: Reboot"
+        .to_owned()
 }
 
 /// Says what a run costs these objects, and how to avoid that.

@@ -311,7 +311,7 @@ impl Failure {
             Keeper::Failure { plan, since } => Some(Self {
                 plan: plan.to_owned(),
                 at: since,
-                cause: "the node was left cordoned".to_owned(),
+                cause: "the node is kept cordoned".to_owned(),
                 baseline: Baseline::unknown(),
                 recovers_after: Some(SETTLING),
                 ..Self::default()

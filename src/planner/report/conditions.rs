@@ -333,7 +333,7 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
 
 fn suspended(status: &DrainPlanStatus, unfinished: &[Text]) -> String {
     let left = (!unfinished.is_empty())
-        .then(|| format!("left cordoned with an unfinished maintenance: {}", list(unfinished)));
+        .then(|| format!("kept cordoned with an unfinished maintenance: {}", list(unfinished)));
     join(["suspended".to_owned(), counts(status), summary::in_progress(status), left.unwrap_or_default()])
 }
 

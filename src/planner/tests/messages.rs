@@ -69,7 +69,7 @@ fn says_that_another_plan_has_drained_the_node() {
         plan.metadata.creation_timestamp =
             Some(k8s_openapi::apimachinery::pkg::apis::meta::v1::Time(START + SignedDuration::from_secs(5)));
     });
-    let said = "plan p left this node cordoned; it is drained again";
+    let said = "plan p has kept this node cordoned; it is drained again";
     let told = told(&mut world, "q", 1);
     assert_eq!(
         on_plan(&told, "NodeDraining"),

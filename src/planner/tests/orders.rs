@@ -255,7 +255,7 @@ fn a_resumed_plan_does_not_pass_a_node_that_has_died_of_its_order() {
     let mut world = ordered();
     suspend(&mut world, true);
     world.after(600);
-    world.assert_says("suspended; 0 of 2 nodes done; left cordoned with an unfinished maintenance: a");
+    world.assert_says("suspended; 0 of 2 nodes done; kept cordoned with an unfinished maintenance: a");
     world.change("a", |node| node.ready = "Unknown".into());
     suspend(&mut world, false);
     assert!(!world.claimed("b"));
@@ -362,7 +362,7 @@ fn an_order_with_a_distant_deadline_does_not_hold_a_plan_in_silence() {
     world.apply("p", &reboots());
     world.after(60);
     assert_eq!(world.phase("p"), PlanPhase::Failed);
-    assert!(world.message_of("b").contains("order to maintain node a"));
+    assert!(world.message_of("b").contains("request to maintain node a"));
 }
 
 #[test]

@@ -104,7 +104,7 @@ fn plans_that_would_never_reboot_a_node_say_so() {
         (json!({"nodes": {"when": [{"label": "reboot-required"}]}}), "The nearest label is drainplan.dev/"),
         (json!({"pace": {"topologyKey": "zoen"}}), "no selected node has the label zoen"),
         (json!({"nodes": {"when": null}, "repeat": "EachWindow"}), "nothing that would reboot 3 of 3 nodes"),
-        (json!({"afterDrain": {"waitFor": "Nothing", "then": "Uncordon"}}), "orders none"),
+        (json!({"afterDrain": {"waitFor": "Nothing", "then": "Uncordon"}}), "requests none"),
     ] {
         assert!(warning(&weekly(&changes)).contains(said), "{changes}");
     }

@@ -197,13 +197,13 @@ fn a_flapping_signal_drains_once_and_one_that_returns_keeps_the_node_out() {
     assert_eq!((&*world.state("a"), world.need("a")), ("Done SignalReturned", Some(NeedState::KeptOut)));
     assert!(world.cordoned("a") && !world.announced("a") && world.cluster.node("a").unwrap().boot_id == boot);
     assert_eq!((&*world.ready(), world.warned()), ("True NothingNeeded", vec!["SignalReturned"]));
-    world.assert_says("a is kept out until uncordoned or deleted");
+    world.assert_says("a is kept cordoned until uncordoned or deleted");
 
     // It counts for the breaker although its signal has cleared.
     world.report("a", false);
     world.sicken("b");
     world.assert_says(
-        "Nodes that are kept out count until they are deleted, or uncordoned and without a signal: a",
+        "Nodes that are kept cordoned count until they are deleted, or uncordoned and without a signal: a",
     );
     world.cluster.delete_node("a");
     world.run(None);

@@ -283,7 +283,7 @@ fn escapes_control_characters_in_foreign_text() {
         world.step();
     }
     let status = serde_json::to_string(world.status("p")).unwrap();
-    assert!(status.contains("plan x<U+001B>[2J<U+202E>y left this node cordoned"), "{status}");
+    assert!(status.contains("plan x<U+001B>[2J<U+202E>y has kept this node cordoned"), "{status}");
     assert!(!status.contains('\u{202e}') && !status.contains("\\u001b"), "{status}");
 }
 
