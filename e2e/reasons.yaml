@@ -30,6 +30,7 @@
     The annotation cluster-autoscaler.kubernetes.io/safe-to-evict: “false” protects this pod, and the plan honours that
     (spec.pods.protected: Honor). It may finish by itself.
   remedy: >-
+    wait until the pod has finished, with a longer timeout if needed; otherwise
     once eviction is safe, remove the annotation from this pod, or set spec.pods.protected: Ignore in the plan, which
     evicts all protected pods on its nodes
   kind: Other
@@ -61,6 +62,7 @@
     This pod has no controller that would replace it, and the plan does not evict such pods (spec.pods.unmanaged:
     Refuse). It may finish by itself.
   remedy: >-
+    wait until the pod has finished, with a longer timeout if needed; otherwise
     delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict in the plan
   kind: Other
   case: 130
@@ -92,6 +94,7 @@
     An eviction deletes the data in this pod's emptyDir volume scratch, and the plan does not allow that
     (spec.pods.emptyDir: Refuse). It may finish by itself.
   remedy: >-
+    wait until the pod has finished, with a longer timeout if needed; otherwise
     if all pods on the plan's nodes may lose such data, set spec.pods.emptyDir: Evict in the plan
   kind: EditPlan
   case: 130
@@ -294,6 +297,7 @@
     2 budgets select this pod: shop/again and shop/import. The Eviction API refuses every pod with more than one budget
     (500). It may finish by itself.
   remedy: >-
+    wait until the pod has finished, with a longer timeout if needed; otherwise
     keep one of shop/again and shop/import: delete the others, or exclude this pod from their selectors
   kind: EditBudget
   case: 157
@@ -476,6 +480,7 @@
     Budget shop/report (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and Job report (no
     scale; 1 pod here) can have 1 at most. It may finish by itself.
   remedy: >-
+    wait until the pod has finished, with a longer timeout if needed; otherwise
     in budget shop/report write minAvailable: 0 instead of minAvailable: 1 (its only pod is then down while it is
     replaced)
   kind: EditBudget
@@ -508,7 +513,9 @@
   message: >-
     Budget shop/task (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its pods
     have no controller (task). It may finish by itself.
-  remedy: "in budget shop/task write minAvailable: 0 instead of maxUnavailable: 1"
+  remedy: >-
+    wait until the pod has finished, with a longer timeout if needed; otherwise
+    in budget shop/task write minAvailable: 0 instead of maxUnavailable: 1
   kind: EditBudget
   case: 157
   explain: otherwise

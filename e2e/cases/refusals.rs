@@ -349,6 +349,7 @@ fn wrong_windows() -> Vec<Wrong> {
         wrong(exclusion("2027-01-01T00:00:00Z", "9999-12-31T23:59:59Z"), "between the years 1000 and 9999"),
         wrong(exclusion("2027-01-02", "2027-01-01"), ENDS),
         wrong(exclusion("2027-02-30", "2027-03-03"), "date-time"),
+        wrong(exclusion("2027-01-01", "later"), "date-time"),
         wrong(exclusion("tomorrow", "2026-12-31T00:00:00Z"), "date-time"),
         wrong(
             json!({"windows": vec![json!({"schedule": "0 22 * * *", "duration": "1h"}); 21]}),

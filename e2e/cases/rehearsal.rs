@@ -153,8 +153,9 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     warns(&plan, &["NoRebootAgent"]).await?;
     answers(&env, "status", 3, &["6 of 6 nodes have no working reboot agent"]).await?;
     answers(&env, &format!("forecast {}", env.named("weekly")), 3, &["no working reboot agent"]).await?;
-    let told = chat.has(3).await?;
-    ensure!(told.len() == 3 && told.iter().all(|text| text.contains("about its next run")), "{told:#?}");
+    let told = chat.has(4).await?;
+    let warnings = told.iter().filter(|text| text.contains("about its next run")).count();
+    ensure!(told.len() == 4 && warnings == 3 && told.concat().contains("will have an impact"), "{told:#?}");
 
     for node in &nodes {
         env.annotate_node(node, names::REBOOT_AGENT, Some("")).await?;
@@ -164,10 +165,8 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
         .kubectl(&["label", "nodes", "--all", "drainplan.dev/reboot-required=true"])
         .await?;
     plan.change(json!({"pace": {"maxConcurrentNodes": 3, "order": "Fastest"}})).await?;
-    plan.shows("six nodes and no warning", TIMEOUT, |status| {
-        status.warnings.is_empty() && status.needs.iter().any(|needs| needs.needed == 6)
-    })
-    .await?;
+    warns(&plan, &["ConcurrencyLimited"]).await?;
+    plan.shows("six nodes", TIMEOUT, |status| status.needs.iter().any(|needs| needs.needed == 6)).await?;
     answers(&env, "status", 0, &["6 nodes need the plan", "the next one opens at"]).await?;
     answers(
         &env,

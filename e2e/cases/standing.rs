@@ -132,12 +132,18 @@ async fn standing_plan_keeps_a_sick_node_out(env: CaseEnv) -> Result<()> {
     report_deadlock(env.client(), &b, false).await?;
     keeps_out(&plan, &a, 1).await?;
 
+    // An edit renews the rehearsal, as the restart will.
+    apply_change(&plan, json!({"timeouts": {"node": "20m"}})).await?;
+    plan.shows("the new impact", TIMEOUT, |status| {
+        status.impact.iter().any(|it| it.message.contains("no room"))
+    })
+    .await?;
     let restart = async {
         env.installation.kill_controller().await?;
         env.installation.controller.start().await
     };
     marker.ensure_no_write(&env, (&name, &a), restart).await?;
-    apply_change(&plan, json!({"timeouts": {"node": "20m"}})).await?;
+    apply_change(&plan, json!({"timeouts": {"node": "25m"}})).await?;
 
     env.set_cordon(&a, false).await?;
     plan.lists_needs(&[(&a, NeedState::UncordonedByHand)], TIMEOUT).await?;
