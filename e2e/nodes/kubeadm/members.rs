@@ -15,15 +15,16 @@ async fn is_shown_dead(cluster: &Cluster, node: &str) -> Result<()> {
     shows(cluster, &format!("node {node}"), ready, "Unknown").await.map(drop)
 }
 
+/// n2 is first, because n1 would wait for it after the case before this one.
 pub async fn a_member_hangs_right_after_its_return(cluster: &Cluster) -> Result<()> {
-    let before = boots("n2")?;
-    reboot(cluster, "hang", &["n1", "n2"]).await?;
+    let before = boots("n1")?;
+    reboot(cluster, "hang", &["n2", "n1"]).await?;
     says(cluster, "hang", "1 of 2 nodes done").await?;
-    cluster.sh("testbed stop n1").await?;
-    is_shown_dead(cluster, "n1").await?;
-    says(cluster, "hang", "node n1 is unhealthy").await?;
-    ensure!(boots("n2")? == before, "n2 was rebooted");
-    cluster.sh("testbed start n1").await?;
+    cluster.sh("testbed stop n2").await?;
+    is_shown_dead(cluster, "n2").await?;
+    says(cluster, "hang", "node n2 is unhealthy").await?;
+    ensure!(boots("n1")? == before, "n1 was rebooted");
+    cluster.sh("testbed start n2").await?;
     completes(cluster, "hang").await
 }
 
