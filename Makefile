@@ -12,7 +12,7 @@ DEBUG := $(or $(CARGO_TARGET_DIR),target)/debug
 BUILD := cargo build --locked --bins --examples
 FUZZ := cargo test --locked --test fuzz
 # Long runs are several times as fast with optimizations. They still notice overflows.
-OPTIMIZED := --profile bench --config profile.bench.package.drainplan.overflow-checks=true
+OPTIMIZED := --release --config profile.release.package.drainplan.overflow-checks=true
 LONG_FUZZ := $(FUZZ) $(OPTIMIZED)
 SEARCH := cargo test --locked --test search
 # The one runner of all tests on control planes. Names of tests follow.
