@@ -371,7 +371,7 @@ pub(super) fn send_requests(world: &mut WorldState, process: usize) {
     let Some(attended) = world.processes.get_mut(process) else { return };
     let life = attended.life;
     let requests = attended.reconciler.take_requests();
-    let decide_at = attended.reconciler.decide_at();
+    let decide_at = next_tick(attended.reconciler.decide_at(), world.timing.tick);
     let started = attended.started;
     for request in requests {
         begin(world, process, request);
@@ -382,6 +382,14 @@ pub(super) fn send_requests(world: &mut WorldState, process: usize) {
     if attended.deciding_at != Some(at) {
         attended.deciding_at = Some(at);
         world.at(at, Event::Decide { process, life });
+    }
+}
+
+/// Rounds a time up to a multiple of `tick`.
+fn next_tick(time: Duration, tick: Duration) -> Duration {
+    match time.as_nanos().checked_next_multiple_of(tick.as_nanos()).map(u64::try_from) {
+        Some(Ok(nanos)) => Duration::from_nanos(nanos),
+        _ => time,
     }
 }
 

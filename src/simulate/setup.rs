@@ -265,6 +265,8 @@ pub struct Timing {
     pub lease_inherited: Duration,
     /// How long a decision of the controller takes. It then pauses as long.
     pub decision: Duration,
+    /// The controller decides only at multiples of this time, unless it is zero.
+    pub tick: Duration,
 }
 
 impl Default for Timing {
@@ -283,6 +285,7 @@ impl Default for Timing {
             lease: Duration::from_secs(15),
             lease_inherited: Duration::from_millis(3500),
             decision: Duration::ZERO,
+            tick: Duration::ZERO,
         }
     }
 }
