@@ -40,8 +40,11 @@ pub async fn an_upgrade_stops_at_its_first_member_and_then_completes(cluster: &C
     let ((), answers) = requests::during(cluster, "web", async {
         cluster.sh(&format!("kubectl apply -f manifests/samples/jobs/{UPGRADE}.yaml")).await?;
         says(cluster, UPGRADE, "NodeNotBack").await?;
-        println!("{}", cluster.sh(&format!("kubectl drainplan status {UPGRADE} || true")).await?);
-        cluster.prints(&format!("cd {STATE}; grep -l apt-get n?/log/stand-ins"), "n1/log/stand-ins").await?;
+        let status = cluster.sh(&format!("kubectl drainplan status {UPGRADE} || true")).await?;
+        println!("{status}");
+        ensure!(status.contains("--all-containers"), "the status does not say how to read the log");
+        let touched = cluster.sh(&format!("cd {STATE}; grep -l apt-get n?/log/stand-ins")).await?;
+        ensure!(touched.lines().count() == 1 && !touched.starts_with("n4"), "packages were installed: {touched}");
         let snapshot = cluster.sh(&snapshots).await?;
 
         let repair = "for node in n1 n2 n3 n4; do testbed exec $node ctr --namespace k8s.io images import $KUBEADM/1.34.0.tar; done

@@ -20,6 +20,8 @@ kubeadm_cluster() {
     init_configuration "$token" "$key" >"$STATE/n1/kubeadm.yaml"
     run_kubeadm n1 init --upload-certs
     node_exec n1 cat /etc/kubernetes/admin.conf >"$STATE/admin.kubeconfig"
+    # An upgrade needs the Deployment of CoreDNS, but there is no such program here.
+    kubectl scale --namespace kube-system deployment/coredns --replicas 0 >/dev/null
     for node in n2 n3 n4; do
         join_configuration "$node" "$token" "$key" >"$STATE/$node/kubeadm.yaml"
         run_kubeadm "$node" join
@@ -77,7 +79,6 @@ kubernetesVersion: v$FIRST_KUBERNETES
 controlPlaneEndpoint: 10.200.0.1:6443
 encryptionAlgorithm: ECDSA-P256
 networking: {serviceSubnet: 10.96.0.0/16}
-dns: {disabled: true}
 proxy: {disabled: true}
 controllerManager: {extraArgs: [{name: flex-volume-plugin-dir, value: /var/lib/flex}]}
 etcd: {local: {extraArgs: [{name: listen-metrics-urls, value: "http://0.0.0.0:2381"}]}}
