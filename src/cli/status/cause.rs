@@ -140,7 +140,10 @@ pub fn sentences(plan: &DrainPlan, status: &DrainPlanStatus, cause: Option<&Caus
         sentences.add("", &exclusion(plan, Timestamp::now()).unwrap_or_default());
     }
     for warning in &status.warnings {
-        if warning.reason != WarningReason::FasterOrder.as_str() {
+        // A failed node blocks others, and its remedy comes first.
+        let follows_from_stop =
+            !status.stopped_by.is_empty() && warning.reason == WarningReason::NodesWouldBlock.as_str();
+        if warning.reason != WarningReason::FasterOrder.as_str() && !follows_from_stop {
             sentences.add("Warning: ", &warning.message);
         }
     }

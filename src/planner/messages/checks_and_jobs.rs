@@ -130,6 +130,11 @@ pub fn maintenance_job_failed(node: &str, why: &str, stays: bool) -> String {
     format!("{why}{}", stays_cordoned(node, stays))
 }
 
+/// Returns what the message of a failed node says about its Job, without the advice about the cordon.
+pub fn failed_job_of(node: &str, message: Option<&str>) -> String {
+    message.unwrap_or("its Job failed").replace(&stays_cordoned(node, true), "")
+}
+
 /// A Job has failed after the plan was finished with its node.
 pub fn job_failed_too(before: Option<String>, job: &JobStatus) -> String {
     before.map_or_else(|| job.message.clone(), |before| format!("{before}. Then {}", job.message))

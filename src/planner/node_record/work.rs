@@ -166,7 +166,7 @@ impl Work<'_> {
         let is_broken = (ordered.is_some() || inherits_watch) && (is_unstable || !health.is_good());
         let cause = match health.problem(ctx) {
             Some(problem) => problem,
-            None if is_of_job => "its Job failed".to_owned(),
+            None if is_of_job => messages::failed_job_of(&node.name, state.message.as_deref()),
             None if is_unstable => "its pods did not stay Ready".to_owned(),
             None if ordered == Some(WaitFor::Reboot) => {
                 "the machine had not rebooted within timeouts.maintenance".to_owned()
