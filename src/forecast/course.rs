@@ -1,7 +1,7 @@
 //! Runs the simulation, and records when each node starts and ends and what it waits for.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::ops::{ControlFlow, RangeInclusive};
+use std::ops::ControlFlow;
 use std::time::Duration;
 
 use jiff::{SignedDuration, Timestamp};
@@ -10,6 +10,7 @@ use kube::ResourceExt as _;
 use super::limits::{self, Bounded, Limit};
 use super::pod_times::Learner;
 use super::question::Question;
+use super::resolution::{self, TICKS_PER_NODE};
 use crate::api::{
     Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NeedState, NodeNames, NodePhase, NodeReason,
     NodeSignal, NodeStatus, PlanPhase, PlanWarning, Reason, StallReason, WaitFor, WarningReason, condition,
@@ -17,14 +18,8 @@ use crate::api::{
 use crate::cluster::{Cluster, Devices, Text};
 use crate::explain::has_operator_rule;
 use crate::planner::{Settings, selects};
-use crate::simulate::{Delay, MaintenanceSetup, Span, Timing, TraceEvent, Work, World};
+use crate::simulate::{Delay, MaintenanceSetup, TraceEvent, Work, World};
 
-/// How long a decision takes for each pod of the cluster, and in all. A longer decision takes in more changes at once, which keeps
-/// the simulation of a large cluster fast. It also adds about six times its length to each node.
-const DECISION_PER_POD: Duration = Duration::from_micros(50);
-const DECISION: RangeInclusive<Duration> = Duration::from_millis(10)..=Duration::from_millis(200);
-/// Taints follow the searches, and a window may close meanwhile.
-const MAX_SEARCH_PAUSE: SignedDuration = SignedDuration::from_secs(3);
 /// How long a maintenance takes if none was seen.
 const MAINTENANCE: Duration = Duration::from_mins(5);
 /// A plan whose status has not changed for so long, although a window is open and its pauses are over, does not end.
@@ -203,22 +198,25 @@ fn world(question: &Question, mut cluster: Cluster) -> World {
     // No simulated driver publishes devices, so no node may wait for one.
     cluster.set_devices(Devices { published: None, is_outdated: false, ..cluster.devices().clone() });
     let learner = Learner::new(question);
+    let shortest = shortest_maintenance(question);
     // Why later nodes are not started does not matter before it is their turn, and the course knows the nodes that are done.
     let settings = Settings {
         lookahead: 0,
-        search_pause: search_pause(question),
+        search_pause: resolution::search_pause(shortest),
         listed_done: 0,
         assumes_checks_pass: true,
         rehearses: false,
         ..question.settings.clone()
     };
-    let timing = timing(&cluster);
+    let timing = resolution::timing(&cluster, shortest);
+    let lost_to_ticks = timing.tick * TICKS_PER_NODE;
     let mut world = World::of_cluster(question.now, timing, settings, cluster, |pod| learner.times(pod));
     // A preflight of another plan changes nothing, but never ends.
     let matters = |plan: &&DrainPlan| plan.name_any() == question.plan || !plan.spec.preflight_only;
     for plan in question.plans.iter().filter(matters) {
         let mut plan = plan.clone();
-        if let Some(setup) = maintenance(&plan, question) {
+        if let Some(mut setup) = maintenance(&plan, question) {
+            setup.takes = setup.takes.saturating_sub(lost_to_ticks);
             world.set_maintenance(&plan.name_any(), setup);
         }
         if plan.name_any() == question.plan {
@@ -239,14 +237,17 @@ fn world(question: &Question, mut cluster: Cluster) -> World {
     world
 }
 
-/// Returns a hundredth of the shortest maintenance. A node starts at most so much later than in the controller.
-fn search_pause(question: &Question) -> SignedDuration {
+/// Returns the time of the shortest maintenance of all plans that go on; zero if one has none.
+fn shortest_maintenance(question: &Question) -> Duration {
     let going_on = question
         .plans
         .iter()
         .filter(|plan| plan.status.as_ref().is_none_or(|status| status.finished_at.is_none()));
-    let shortest = going_on.map(|plan| maintenance(plan, question).map(|setup| setup.takes)).min().flatten();
-    SignedDuration::try_from(shortest.unwrap_or_default() / 100).unwrap_or_default().min(MAX_SEARCH_PAUSE)
+    going_on
+        .map(|plan| maintenance(plan, question).map(|setup| setup.takes))
+        .min()
+        .flatten()
+        .unwrap_or_default()
 }
 
 /// Whether the plan does not start before a person corrects it, or before its nodes change. Windows still change its status.
@@ -279,21 +280,6 @@ fn replace_jobs(plan: &mut DrainPlan) {
     }
     plan.spec.jobs = None;
     plan.status.iter_mut().for_each(|status| status.jobs.clear());
-}
-
-/// Returns the times of the control plane, without any chance in them. Changes that come together lead to one decision.
-fn timing(cluster: &Cluster) -> Timing {
-    let pods = u32::try_from(cluster.pod_count_of_all()).unwrap_or(u32::MAX);
-    let exactly = |millis| Span::millis(millis, millis);
-    Timing {
-        watch: exactly(2),
-        request: exactly(3),
-        controller: exactly(10),
-        write: exactly(5),
-        scheduler: exactly(20),
-        decision: (DECISION_PER_POD * pods).clamp(*DECISION.start(), *DECISION.end()),
-        ..Timing::default()
-    }
 }
 
 /// Returns how the nodes of a plan are maintained, if the plan waits for that.

@@ -28,6 +28,7 @@ mod page;
 mod pod_times;
 mod question;
 mod report;
+mod resolution;
 #[cfg(test)]
 mod tests;
 mod trials;
