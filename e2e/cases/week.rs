@@ -119,6 +119,7 @@ async fn all_commands_report_the_same_impact(env: CaseEnv) -> Result<()> {
     plan.change(json!({"checks": [{"name": "shop", "objects": objects, "expression": "true"}]})).await?;
     plan.shows("a warning", TIMEOUT, |status| !status.warnings.is_empty()).await?;
     answers(&env, &format!("status {name}"), 3, &["check shop would hold the first node"]).await?;
+    answers(&env, &format!("reboot {a} --dry-run"), 0, &["awaits the check shop between nodes"]).await?;
     plan.change(json!({"checks": null, "preflightOnly": true})).await?;
     plan.shows("the preflight", TIMEOUT, |status| {
         status.phase == Some(PlanPhase::Checked) && status.impact == impact

@@ -183,6 +183,9 @@ impl<'a> Preview<'a> {
             {
                 states.push("waits for a node that may have a bad update".to_owned());
             }
+            for check in other.spec.checks.iter().filter(|check| !self.plan.spec.checks.contains(check)) {
+                states.push(format!("awaits the check {} between nodes", check.name));
+            }
             if other.spec.suspend {
                 states.push("is suspended".to_owned());
             }
