@@ -82,13 +82,18 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         return;
     }
 
+    // Take in what has happened since the last decision.
     control_plane::remember(draft, ctx);
     skip_deleted_nodes(draft, ctx);
     versions::finish_up_to_date(draft, ctx);
     operators::retry(draft, ctx);
     moved_owners::count_evictions(draft, ctx);
+
+    // Advance the nodes in progress.
     in_progress::step_nodes(draft, ctx);
     jobs::follow_up(draft, ctx);
+
+    // Record what the gates read.
     checks::count_from(draft, ctx);
     stops::list_late_failures(draft, ctx);
     canary::observe(draft, ctx);
@@ -97,6 +102,8 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     predictions::observe(draft, ctx);
     surge::update(draft, ctx);
     draft.health = NodeHealth::of(ctx.cluster, &draft.state, &draft.plan.spec);
+
+    // Start the next nodes, or end the run.
     if !plan_end::end_early(draft, ctx) && draft.stalled.is_none() {
         start::start_nodes(draft, ctx);
     }

@@ -1,4 +1,12 @@
 //! What happens to a node? It starts, is drained, is maintained, and is released.
+//!
+//! 1. [`start`] takes a pending node whose gates are open.
+//! 2. [`in_progress`] gives it one [`step`] in each decision: first of [`drain`], and then of [`maintenance`]. A step returns what is
+//!    next, and only [`transition`] applies that.
+//! 3. The planner only requests a reboot. The component on the machine carries it out, by the rules of [`super::agent`].
+//! 4. [`release`] ends the claim, and [`super::node_record`] watches the node from then on.
+//!
+//! The other files are special cases of these steps, or concern the whole plan.
 
 mod awaited_work;
 pub mod command_end;
