@@ -1,10 +1,14 @@
 //! What a standing plan costs while no node needs it.
 
 use anyhow::Result;
+use drainplan::api::names;
+use harness::large::objects::node_name;
 use harness::nodes::DEADLOCK;
 use harness::{Installation, PlanRun};
-use jiff::Timestamp;
-use kube::Client;
+use jiff::{SignedDuration, Timestamp};
+use k8s_openapi::api::core::v1::Node;
+use kube::api::{Patch, PatchParams};
+use kube::{Api, Client};
 use serde_json::json;
 
 use super::churn;
@@ -33,8 +37,31 @@ pub async fn measure(installation: &Installation, client: &Client, size: Size) -
         cpu / cpu_without
     );
     println!("    {writes} writes, and {writes_without} without a plan");
+    watch_all_nodes(client, size).await?;
+    // An edit begins a new rehearsal.
+    plan.change(json!({"maxFailedNodes": 1})).await?;
+    let (cpu, writes) = while_nodes_change(installation, client, size).await?;
+    let megabytes = Usage::of(installation.controller.process()?)?.megabytes;
+    println!(
+        "  the same while all nodes are watched: {cpu:.1} % of a core, {writes} writes, {megabytes:.0} MB"
+    );
     plan.delete().await?;
     plan.gone(MAX_START).await
+}
+
+/// Gives each node the record of a reboot that has just ended.
+async fn watch_all_nodes(client: &Client, size: Size) -> Result<()> {
+    let now = Timestamp::now();
+    let versions = json!({"kernel": "6.12.9", "kubelet": "v1.34.0"});
+    let record = json!({"plan": "earlier", "claim": "", "kind": "Reboot", "routine": true, "spec": "", "timeout": "1h",
+        "orderedAt": now, "finishedAt": now, "watchedUntil": now + SignedDuration::from_hours(1),
+        "before": versions, "after": versions, "baseline": {}, "state": {"Watched": {}}, "result": "Succeeded"});
+    let patch = Patch::Merge(json!({"metadata": {"annotations": {names::MAINTENANCE: record.to_string()}}}));
+    let nodes = Api::<Node>::all(client.clone());
+    for number in 0..size.nodes {
+        nodes.patch(&node_name(number), &PatchParams::default(), &patch).await?;
+    }
+    Ok(())
 }
 
 /// Returns the controller's percentage of a core, and the number of its writes.
