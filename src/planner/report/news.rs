@@ -78,7 +78,9 @@ fn add(reported: &mut Vec<ReportedProblem>, candidate: Candidate, now: Timestamp
 fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, now: Timestamp) -> bool {
     let is_recent = now.duration_since(problem.at.0) < FLAPPING;
     if StallReason::parse(&problem.cause).is_some_and(|stall| stall != StallReason::AllBlocked) {
-        return is_recent || status.stalled_reason() == Some(&problem.cause);
+        // A run that cannot start its failed node interrupts the stall, but not the stop.
+        let is_stopped = problem.cause == StallReason::NodeNotBack.as_str() && !status.stopped_by.is_empty();
+        return is_recent || is_stopped || status.stalled_reason() == Some(&problem.cause);
     }
     if WarningReason::parse(&problem.cause).is_some_and(WarningReason::is_of_rehearsal) {
         return is_recent || status.warnings.iter().any(|warning| warning.reason == problem.cause);

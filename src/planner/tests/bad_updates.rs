@@ -328,3 +328,17 @@ fn the_status_names_a_reboot_that_never_came_and_its_retry() {
     world.after(10);
     assert_eq!(world.status("p").stopped_by[0].retried_by.as_deref(), Some("retry"));
 }
+
+#[test]
+fn a_retry_that_cannot_start_does_not_make_the_stop_news_again() {
+    let mut world = without_gpus();
+    let reported =
+        |world: &World| world.status("p").reported.iter().find(|it| it.cause == "NodeNotBack").cloned();
+    let first = reported(&world);
+    assert!(first.is_some());
+    world.cluster.apply_pod(Pod { owner: None, ..pod("lone", "lone", Some("a")) });
+    world.after(3600);
+    world.edit_harmlessly();
+    assert_eq!(world.status("p").stalled_reason(), Some("AllBlocked"));
+    assert_eq!(reported(&world), first);
+}
