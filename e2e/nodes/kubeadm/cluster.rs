@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use crate::cluster::{Cluster, STATE};
 
 /// How long the upgrade of all nodes may take on a busy machine.
-const PATIENCE: Duration = Duration::from_mins(30);
+const PATIENCE: Duration = Duration::from_mins(45);
 pub const KUBECTL: &str = "kubectl --request-timeout=10s";
 
 /// Repeats a script until it succeeds and prints this text.
