@@ -67,7 +67,8 @@ fn stalled() -> kube::Error {
 
 /// No webhook delays the read of one Lease or Node, and no cache answers it.
 fn needs_only_etcd(request: &Request<Body>) -> bool {
-    matches!(request.uri().path().rsplit('/').nth(1), Some("leases" | "nodes"))
+    let path: Vec<&str> = request.uri().path().split('/').collect();
+    matches!(path.as_slice(), [.., "api", "v1", "nodes", _] | [.., "namespaces", _, "leases", _])
 }
 
 /// A read in progress. A caller whose timeout has passed drops it.
@@ -90,6 +91,9 @@ impl Drop for Read<'_> {
 mod tests {
     use super::*;
 
+    const NODE: &str = "/api/v1/nodes/a";
+    const LEASE: &str = "/apis/coordination.k8s.io/v1/namespaces/drainplan/leases/a";
+
     async fn read(stalls: &Stalls, path: &str, takes: u64) {
         let answer = stalls.follow(Request::get(path).body(Body::empty()).unwrap(), async |_| {
             tokio::time::sleep(Duration::from_secs(takes)).await;
@@ -102,13 +106,19 @@ mod tests {
     async fn two_stalled_reads_in_a_row_end_the_watches() {
         let stalls = Stalls::default();
         let mut watch = stalls.cut(stream::pending::<kube::Result<()>>()).boxed();
-        for (path, takes) in
-            [("/nodes/a", 9), ("/leases/a", 4), ("/leases/a", 9), ("/pods", 9), ("/nodes?watch=true", 0)]
-        {
+        for (path, takes) in [
+            (NODE, 9),
+            (LEASE, 4),
+            (LEASE, 9),
+            ("/api/v1/pods", 9),
+            ("/api/v1/namespaces/nodes/pods", 9),
+            ("/api/v1/namespaces/leases/pods", 9),
+            ("/api/v1/nodes?watch=true", 0),
+        ] {
             read(&stalls, path, takes).await;
         }
         assert!(!stalls.is_given_up());
-        read(&stalls, "/nodes/a", 9).await;
+        read(&stalls, NODE, 9).await;
         assert!(watch.next().await.unwrap().unwrap_err().to_string().contains("lost its etcd"));
     }
 }
