@@ -8,6 +8,12 @@ use super::{
 };
 
 impl DrainPlan {
+    /// Whether the status says that the plan has ended for good. A plan that waits for its next run has not.
+    #[must_use]
+    pub fn has_ended(&self) -> bool {
+        self.status.as_ref().is_some_and(|status| status.finished_at.is_some())
+    }
+
     /// Whether a node is done without a reboot if its machine needs none. A retry has that from its original, by an annotation.
     #[must_use]
     pub fn reboots_if_required(&self) -> bool {

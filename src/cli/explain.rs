@@ -64,7 +64,7 @@ fn plan_of<'p>(plans: &'p [DrainPlan], node: &Node) -> Option<&'p DrainPlan> {
     if DrainSign::on(node).is_some() {
         return None;
     }
-    let coming = plans.iter().filter(|plan| !status::has_ended(plan) && selects(&plan.spec.nodes, node));
+    let coming = plans.iter().filter(|plan| !plan.has_ended() && selects(&plan.spec.nodes, node));
     coming.min_by_key(|plan| !status::is_blocked(plan))
 }
 

@@ -178,7 +178,7 @@ impl PlanHealth {
             name: plan.name_any(),
             state,
             // A plan that has failed for good is history. The nodes that it has left cordoned are listed by themselves.
-            needs_attention: !status::has_ended(plan) && status::is_blocked(plan),
+            needs_attention: !plan.has_ended() && status::is_blocked(plan),
             next_window: status::next_window(plan),
             expected_end: plan.status.as_ref().and_then(|status| Some(status.expected_end.as_ref()?.0)),
             messages: messages(plan, cause.as_ref()),

@@ -63,7 +63,7 @@ pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
     let plans: Api<DrainPlan> = Api::all(live.once());
     let listed = plans.list(&ListParams::default()).await.map_err(|error| missing("", error))?;
-    if !listed.items.iter().all(super::status::has_ended)
+    if !listed.items.iter().all(DrainPlan::has_ended)
         && let Some(problem) = super::controller_lease::problem(live.once()).await
     {
         super::output::warn(&problem);
@@ -102,7 +102,7 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
     let plans: Api<DrainPlan> = Api::all(live.once());
     let escaped = segment(name)?;
     let plan = plans.get(&escaped).await.map_err(|error| missing(name, error))?;
-    if plan.status.as_ref().is_some_and(|status| status.finished_at.is_some()) {
+    if plan.has_ended() {
         anyhow::bail!(
             "plan {name} has ended: delete it, or create a new plan; `kubectl drainplan retry {name}` does that for failed nodes"
         );

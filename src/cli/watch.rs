@@ -14,7 +14,7 @@ use super::args::{Format, Global, Status};
 use super::failure::sentence;
 use super::live::Live;
 use super::output::{Outcome, say, warn};
-use super::status::{Layout, has_ended};
+use super::status::Layout;
 use super::view::frame::{Subject, frame};
 use super::view::screen::Screen;
 use super::waits::Waits;
@@ -57,7 +57,7 @@ pub(super) async fn run(global: &Global, name: &str, arguments: &Status) -> anyh
     let live = Live::connect(global).await?;
     let plan = plans::get(&live, name).await?;
     // Only a controller can finish the deletion of a plan.
-    let is_over = has_ended(&plan) && plan.metadata.deletion_timestamp.is_none();
+    let is_over = plan.has_ended() && plan.metadata.deletion_timestamp.is_none();
     let problem = if is_over { None } else { controller_lease::problem(live.once()).await };
     if arguments.watch {
         follow(global, Api::all(live.once()), &plan, problem).await
@@ -89,7 +89,7 @@ pub(super) async fn follow(
         waits: Waits::default(),
         last_document: String::new(),
     };
-    if has_ended(first) {
+    if first.has_ended() {
         return shown.end(first);
     }
     let checks = futures::stream::repeat(client).then(|client| async {
@@ -118,7 +118,7 @@ pub(super) async fn follow(
             {
                 return Ok(shown.deleted(&name, "; another plan has its name now"));
             }
-            Ok(Event::Apply(plan) | Event::InitApply(plan) | Event::Delete(plan)) if has_ended(&plan) => {
+            Ok(Event::Apply(plan) | Event::InitApply(plan) | Event::Delete(plan)) if plan.has_ended() => {
                 return shown.end(&plan);
             }
             Ok(Event::Apply(plan) | Event::InitApply(plan)) => {

@@ -239,10 +239,7 @@ fn world(question: &Question, mut cluster: Cluster) -> World {
 
 /// Returns the time of the shortest maintenance of all plans that go on; zero if one has none.
 fn shortest_maintenance(question: &Question) -> Duration {
-    let going_on = question
-        .plans
-        .iter()
-        .filter(|plan| plan.status.as_ref().is_none_or(|status| status.finished_at.is_none()));
+    let going_on = question.plans.iter().filter(|plan| !plan.has_ended());
     going_on
         .map(|plan| maintenance(plan, question).map(|setup| setup.takes))
         .min()

@@ -86,9 +86,7 @@ fn respond(
     }
     let mut cluster = cluster.clone();
     let mut plans = plans.clone();
-    let has_ended =
-        |plan: &&DrainPlan| plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
-    let names = plans.iter().filter(|plan| !has_ended(plan)).map(ResourceExt::name_any).collect();
+    let names = plans.iter().filter(|plan| !plan.has_ended()).map(ResourceExt::name_any).collect();
     let name = match &request.plan {
         Plan::Name(name) => name.clone(),
         Plan::Manifest(text) => {

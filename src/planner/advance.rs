@@ -29,7 +29,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
     if draft.is_being_deleted() {
         in_progress::step_nodes(&mut draft, ctx);
         jobs::follow_up(&mut draft, ctx);
-    } else if !draft.has_ended() {
+    } else if !draft.plan.has_ended() {
         check_spec(&mut draft, ctx);
         check_queries::observe(&mut draft, ctx);
         check_names(&mut draft, ctx);

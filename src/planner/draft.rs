@@ -231,11 +231,6 @@ impl<'a> PlanDraft<'a> {
         self.plan.spec.repeats()
     }
 
-    /// Whether the status says that the plan has ended for good.
-    pub fn has_ended(&self) -> bool {
-        self.plan.status.as_ref().is_some_and(|status| status.finished_at.is_some())
-    }
-
     /// Whether the status says that a run has ended and the next one has not started.
     pub fn is_between_runs(&self) -> bool {
         self.state.finished.is_some() && self.plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended)

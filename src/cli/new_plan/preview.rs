@@ -6,7 +6,6 @@ use kube::ResourceExt as _;
 
 use crate::api::words::{count, instant, list, local_instant};
 use crate::api::{DrainPlan, Eviction, NodeReason, Reason, Then, WarningReason};
-use crate::cli::status::has_ended;
 use crate::cli::table::{self, paragraph};
 use crate::cli::view::screen::Spinner;
 use crate::cluster::Node;
@@ -167,7 +166,7 @@ impl<'a> Preview<'a> {
             .question
             .plans
             .iter()
-            .filter(|other| other.name_any() != self.question.plan && !has_ended(other))
+            .filter(|other| other.name_any() != self.question.plan && !other.has_ended())
         {
             if !self.nodes.iter().any(|node| selects(&other.spec.nodes, node)) {
                 continue;

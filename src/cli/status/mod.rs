@@ -57,11 +57,6 @@ pub(super) fn missing(name: &str, error: kube::Error) -> anyhow::Error {
     }
 }
 
-/// Whether the plan has ended for good.
-pub(super) fn has_ended(plan: &DrainPlan) -> bool {
-    plan.status.as_ref().is_some_and(|status| status.finished_at.is_some())
-}
-
 /// Returns when the next window opens. The status of an idle standing plan leaves that out, because it would cost writes.
 pub(super) fn next_window(plan: &DrainPlan) -> Option<jiff::Timestamp> {
     if let Some(next) = plan.status.as_ref().and_then(|status| status.next_window.as_ref()) {

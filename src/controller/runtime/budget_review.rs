@@ -182,8 +182,7 @@ impl BudgetReview {
 fn next_windows(plans: &[Arc<DrainPlan>], now: Timestamp) -> Vec<(Timestamp, &DrainPlan)> {
     let mut windows = Vec::new();
     for plan in plans {
-        let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
-        if has_ended || plan.spec.suspend || plan.spec.preflight_only || plan.spec.windows.is_empty() {
+        if plan.has_ended() || plan.spec.suspend || plan.spec.preflight_only || plan.spec.windows.is_empty() {
             continue;
         }
         if let Some(opens) = Calendar::of(&plan.spec).ok().and_then(|calendar| calendar.around(now).1?.opens)

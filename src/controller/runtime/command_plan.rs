@@ -80,9 +80,8 @@ impl CommandPlan {
             plan.metadata.resource_version.as_deref().and_then(|version| version.parse::<u64>().ok());
         change(&mut plan);
         plan.metadata.resource_version = Some((version.unwrap_or(0) + 1).to_string());
-        let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
         let holds_nodes = plan.metadata.finalizers.iter().flatten().next().is_some();
-        if (has_ended || plan.metadata.deletion_timestamp.is_some()) && !holds_nodes {
+        if (plan.has_ended() || plan.metadata.deletion_timestamp.is_some()) && !holds_nodes {
             self.over.cancel();
         }
         plan.clone()

@@ -117,9 +117,7 @@ impl Reporter {
         let before = std::mem::take(&mut self.not_run);
         for plan in reconciler.plans().view().readable {
             let uid = plan.uid().unwrap_or_default();
-            if !before.contains(&uid)
-                && plan.status.as_ref().is_none_or(|status| status.finished_at.is_none())
-            {
+            if !before.contains(&uid) && !plan.has_ended() {
                 plan_events::publish_not_run(&self.publisher, &plan);
             }
             self.not_run.insert(uid);

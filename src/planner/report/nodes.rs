@@ -99,8 +99,7 @@ impl<'a> Audit<'a> {
     pub fn new(plans: Option<&'a [DrainPlan]>, now: Timestamp) -> Self {
         let mut coming = Vec::new();
         for plan in plans.into_iter().flatten() {
-            let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
-            if has_ended
+            if plan.has_ended()
                 || plan.spec.preflight_only
                 || !plan.spec.has_maintenance()
                 || plan.metadata.deletion_timestamp.is_some()

@@ -43,7 +43,7 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
             !old.jobs.is_empty() || old.nodes.iter().any(|node| node.phase == NodePhase::Maintenance)
         })?;
         Some(while_deleted(draft, ctx, old))
-    } else if draft.has_ended() {
+    } else if draft.plan.has_ended() {
         after_end(draft)
     } else if draft.preflight == Preflight::Reused {
         draft.plan.status.clone()

@@ -345,7 +345,7 @@ fn create_plan(world: &mut WorldState, mut plan: DrainPlan) {
 /// Changes the spec of a plan, unless the plan has ended or is being deleted.
 fn edit_plan(world: &mut WorldState, name: &str, edit: PlanEdit) {
     let Some(plan) = world.store.plan(name) else { return };
-    let over = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
+    let over = plan.has_ended();
     if over || plan.metadata.deletion_timestamp.is_some() {
         return;
     }

@@ -35,8 +35,7 @@ pub(super) fn step(
     mut memory: Box<Memory>,
     killed_at: Timestamp,
 ) {
-    let has_ended = plan.status.as_ref().is_some_and(|status| status.finished_at.is_some());
-    if world.now >= killed_at || (has_ended && plan.metadata.finalizers.is_none()) {
+    if world.now >= killed_at || (plan.has_ended() && plan.metadata.finalizers.is_none()) {
         return;
     }
     let plans = Plans { readable: vec![Arc::new(*plan.clone())], ..Plans::default() };
