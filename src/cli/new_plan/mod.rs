@@ -2,6 +2,7 @@
 
 pub(super) mod create;
 pub(super) mod flags;
+mod other_plans;
 mod preview;
 pub(super) mod reboot;
 pub(super) mod retry;

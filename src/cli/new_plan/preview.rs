@@ -4,7 +4,8 @@ use std::ops::ControlFlow;
 
 use kube::ResourceExt as _;
 
-use crate::api::words::{count, instant, list, local_instant};
+use super::other_plans;
+use crate::api::words::{count, instant, list};
 use crate::api::{DrainPlan, Eviction, NodeReason, Reason, Then, WarningReason};
 use crate::cli::table::{self, paragraph};
 use crate::cli::view::screen::Spinner;
@@ -158,53 +159,15 @@ impl<'a> Preview<'a> {
         sentences
     }
 
-    /// Names the plans for the same nodes that may not work now. Whatever holds them does not hold this one.
+    /// Names the plans for the same nodes that may not work now.
     fn other_plans(&self) -> Vec<String> {
-        let now = self.question.now;
-        let mut sentences = Vec::new();
-        for other in self
-            .question
+        self.question
             .plans
             .iter()
             .filter(|other| other.name_any() != self.question.plan && !other.has_ended())
-        {
-            if !self.nodes.iter().any(|node| selects(&other.spec.nodes, node)) {
-                continue;
-            }
-            let mut states = Vec::new();
-            if let Some(failed) = other.status.as_ref().and_then(|status| status.stopped_by.first()) {
-                states.push(format!(
-                    "has stopped, because node {} failed its maintenance ({})",
-                    failed.name, failed.cause
-                ));
-            } else if let Some(waiting) = other.status.as_ref().and_then(|status| status.waiting_for.as_ref())
-                && waiting.reason == crate::api::NodeReason::AwaitingEarlierNode.as_str()
-            {
-                states.push("waits for a node that may have a bad update".to_owned());
-            }
-            for check in other.spec.checks.iter().filter(|check| !self.plan.spec.checks.contains(check)) {
-                states.push(format!("awaits the check {} between nodes", check.name));
-            }
-            if other.spec.suspend {
-                states.push("is suspended".to_owned());
-            }
-            if let Some(exclusion) =
-                other.spec.exclusions.iter().find(|it| it.start.0 <= now && now < it.end.0)
-            {
-                states.push(format!(
-                    "is in an exclusion until {}",
-                    local_instant(exclusion.end.0, other.spec.time_zone().as_ref())
-                ));
-            }
-            if !states.is_empty() {
-                sentences.push(format!(
-                    "Warning: plan {} for these nodes {}. This reboot goes ahead anyway.",
-                    other.name_any(),
-                    list(&states)
-                ));
-            }
-        }
-        sentences
+            .filter(|other| self.nodes.iter().any(|node| selects(&other.spec.nodes, node)))
+            .filter_map(|other| other_plans::warning(other, &self.plan.spec, self.question.now))
+            .collect()
     }
 
     /// Returns the warnings of the plan that have no sentence of their own here.

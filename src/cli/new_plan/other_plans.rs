@@ -1,0 +1,71 @@
+//! What holds the other plans for the nodes of a reboot. Most of it does not hold the reboot, so a person should know.
+
+use jiff::Timestamp;
+use kube::ResourceExt as _;
+
+use crate::api::words::{list, local_instant};
+use crate::api::{DrainPlan, DrainPlanSpec, NodeReason};
+
+/// Says why another plan may not work now, and what that means for the reboot.
+pub fn warning(other: &DrainPlan, reboot: &DrainPlanSpec, now: Timestamp) -> Option<String> {
+    let status = other.status.as_ref();
+    let mut states = Vec::new();
+    let mut consequence = "This reboot goes ahead anyway";
+    if let Some(failed) = status.and_then(|status| status.stopped_by.first()) {
+        states.push(format!(
+            "has stopped, because node {} failed its maintenance ({})",
+            failed.name, failed.cause
+        ));
+    } else if let Some(waiting) = status.and_then(|status| status.waiting_for.as_ref())
+        && waiting.reason == NodeReason::AwaitingEarlierNode.as_str()
+    {
+        states.push("waits for a node that may have a bad update".to_owned());
+        consequence = "This reboot may wait too if it includes that node, and otherwise goes ahead";
+    }
+    for check in other.spec.checks.iter().filter(|check| !reboot.checks.contains(check)) {
+        states.push(format!("awaits the check {} between nodes", check.name));
+    }
+    if other.spec.suspend {
+        states.push("is suspended".to_owned());
+    }
+    if let Some(exclusion) = other.spec.exclusions.iter().find(|it| it.start.0 <= now && now < it.end.0) {
+        let end = local_instant(exclusion.end.0, other.spec.time_zone().as_ref());
+        states.push(format!("is in an exclusion until {end}"));
+    }
+    if states.is_empty() {
+        return None;
+    }
+    Some(format!("Warning: plan {} for these nodes {}. {consequence}.", other.name_any(), list(&states)))
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::{Value, json};
+
+    use super::*;
+
+    fn about(suspend: bool, status: &Value) -> Option<String> {
+        let other: DrainPlan = serde_json::from_value(json!({
+            "apiVersion": "drainplan.dev/v1alpha1", "kind": "DrainPlan", "metadata": {"name": "weekly"},
+            "spec": {"nodes": {"names": ["a", "b"]}, "suspend": suspend}, "status": status,
+        }))
+        .unwrap();
+        warning(&other, &other.spec, Timestamp::UNIX_EPOCH)
+    }
+
+    #[test]
+    fn a_suspension_does_not_hold_the_reboot() {
+        assert_eq!(about(false, &Value::Null), None);
+        assert_eq!(
+            about(true, &Value::Null).unwrap(),
+            "Warning: plan weekly for these nodes is suspended. This reboot goes ahead anyway."
+        );
+    }
+
+    #[test]
+    fn an_unhealthy_watched_node_may_hold_the_reboot() {
+        let status = json!({"waitingFor": {"reason": "AwaitingEarlierNode", "message": "a is not Ready", "since": "1970-01-01T00:00:00Z"}});
+        let warning = about(false, &status).unwrap();
+        assert!(warning.contains("may wait too if it includes that node"), "{warning}");
+    }
+}
