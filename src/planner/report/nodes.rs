@@ -120,7 +120,9 @@ impl<'a> Audit<'a> {
 
     #[must_use]
     pub fn report(&self, node: &Node) -> NodeReport {
-        let record = NodeRecord::on(node).ok().flatten();
+        let record = NodeRecord::on(node);
+        let is_unreadable = record.is_err();
+        let record = record.ok().flatten();
         let plans: Vec<&ComingPlan<'_>> = self.plans.iter().filter(|it| (it.selects)(node)).collect();
         let next = plans.iter().find(|it| it.would_take(node));
         let failure = record.as_ref().and_then(failure_of);
@@ -139,16 +141,18 @@ impl<'a> Audit<'a> {
         };
         let stored = [record.as_ref().and_then(NodeRecord::unmet_need), reboot_required_since(node)];
         let times = stored.into_iter().chain(plans.iter().map(|it| it.needed_since(node)));
-        let blocker = match next {
-            _ if NodeRecord::on(node).is_err() => messages::records_unreadable(&[&node.name])
-                .map(|message| Blocker::new("RecordUnreadable", message)),
-            _ if failure.is_some() && Claim::on(node).is_none() => failure,
-            Some(next) => next.blocker(node),
-            None if needed == Some(true) && self.knows_plans => Some(Blocker::new(
-                "NoPlan",
-                "no plan will take the node; kubectl drainplan reboot does that now".to_owned(),
-            )),
-            None => None,
+        let blocker = if is_unreadable {
+            messages::records_unreadable(&[&node.name])
+                .map(|message| Blocker::new("RecordUnreadable", message))
+        } else if failure.is_some() && Claim::on(node).is_none() {
+            failure
+        } else if let Some(next) = next {
+            next.blocker(node)
+        } else if needed == Some(true) && self.knows_plans {
+            let message = "no plan will take the node; kubectl drainplan reboot does that now";
+            Some(Blocker::new("NoPlan", message.to_owned()))
+        } else {
+            None
         };
         NodeReport {
             name: node.name.to_string(),
