@@ -2,7 +2,9 @@
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, condition, names};
-use harness::{CaseEnv, Check, PlanRun, Recorder, Template, cordoned, drainplan_keys, node_of, nodes};
+use harness::{
+    CaseEnv, Check, PlanRun, Recorder, Template, boot_id, cordoned, drainplan_keys, node_of, nodes,
+};
 use k8s_openapi::api::core::v1::{Node, PersistentVolume, Pod};
 use k8s_openapi::api::events::v1::Event;
 use k8s_openapi::api::storage::v1::VolumeAttachment;
@@ -52,10 +54,6 @@ async fn with_pods<const N: usize>(env: &CaseEnv, suffixes: [&str; N]) -> Result
 
 async fn node(env: &CaseEnv, name: &str) -> Result<Node> {
     Ok(Api::<Node>::all(env.client()).get(name).await?)
-}
-
-fn boot_id(node: &Node) -> Option<&str> {
-    Some(node.status.as_ref()?.node_info.as_ref()?.boot_id.as_str())
 }
 
 fn ready(status: &DrainPlanStatus) -> (String, String, String) {
@@ -138,7 +136,7 @@ async fn detects_a_reboot_from_before_its_start(env: CaseEnv) -> Result<()> {
     let plan = env.plan("plan", with_maintenance(&nodes, "Reboot", "10m")).await?;
     let before = plan.starts_maintenance(a, TIMEOUT).await?;
     env.node_in_maintenance(a).await?;
-    let boot = boot_id(&node(&env, a).await?).map(str::to_owned);
+    let boot = boot_id(&node(&env, a).await?);
     ensure!(before.boot_id.is_some() && before.boot_id == boot, "{:?} is not {boot:?}", before.boot_id);
     env.installation.controller.kill()?;
     nodes::tells(env.client(), a, json!({"bootID": "another-boot"})).await?;

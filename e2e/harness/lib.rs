@@ -46,7 +46,7 @@ pub use dump::dump;
 pub use gitops_check::{GitOpsCheck, Recording};
 pub use https::Https;
 pub use installation::Installation;
-pub use nodes::{cordoned, drainplan_conditions, drainplan_keys};
+pub use nodes::{boot_id, cordoned, drainplan_conditions, drainplan_keys};
 pub use objects::{
     Template, allowed, describe_pods, is_ready, node_of, owned_by, ready_pods, terminating, uid,
 };

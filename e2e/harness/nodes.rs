@@ -93,6 +93,11 @@ fn usable(node: &Node) -> bool {
     ready && taints.is_none_or(Vec::is_empty)
 }
 
+/// Returns the boot ID that the kubelet reports.
+pub fn boot_id(node: &Node) -> Option<String> {
+    Some(node.status.as_ref()?.node_info.as_ref()?.boot_id.clone())
+}
+
 /// Whether the node is cordoned.
 pub fn cordoned(node: &Node) -> bool {
     node.spec.as_ref().and_then(|spec| spec.unschedulable).unwrap_or(false)

@@ -2,7 +2,9 @@
 
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase, names};
-use harness::{Check, PlanRun, Recorder, cordoned, in_repository, is_ready, node_of, owned_by, ready_pods};
+use harness::{
+    Check, PlanRun, Recorder, boot_id, cordoned, in_repository, is_ready, node_of, owned_by, ready_pods,
+};
 use k8s_openapi::api::core::v1::{Event, Node};
 use kube::{Api, ResourceExt as _};
 use serde_json::json;
@@ -111,9 +113,7 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     ];
     for (name, expected) in [("n1", &all[..]), ("n2", &all[..1]), ("n3", &all[..])] {
         let mut states: Vec<_> = nodes.with(|record| {
-            let boot = |node: &Node| {
-                node.status.as_ref().and_then(|status| Some(status.node_info.as_ref()?.boot_id.clone()))
-            };
+            let boot = |node: &Node| boot_id(node);
             let versions =
                 || record.events.iter().map(|seen| &*seen.object).filter(|node| node.name_any() == name);
             let first = versions().next().and_then(boot);

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use anyhow::{Context as _, Result, bail, ensure};
 use drainplan::api::{DrainPlanStatus, NeedState, PlanPhase, StallReason, condition};
 use harness::nodes::{report_deadlock, times_cordoned};
-use harness::{Check, PlanRun, Record, Recorder, describe_status, terminating};
+use harness::{Check, PlanRun, Record, Recorder, boot_id, describe_status, terminating};
 use k8s_openapi::api::core::v1::Node;
 use kube::{Api, ResourceExt as _};
 use serde_json::json;
@@ -18,7 +18,7 @@ use super::requests;
 /// Returns how many boot IDs were recorded for a node.
 fn boot_ids(record: &Record<Node>, name: &str) -> usize {
     let versions = record.events.iter().filter(|seen| seen.object.name_any() == name);
-    let ids = versions.filter_map(|seen| Some(&seen.object.status.as_ref()?.node_info.as_ref()?.boot_id));
+    let ids = versions.filter_map(|seen| boot_id(&seen.object));
     ids.collect::<BTreeSet<_>>().len()
 }
 

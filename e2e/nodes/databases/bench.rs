@@ -7,7 +7,7 @@ use std::path::Path;
 use std::time::Instant;
 
 use anyhow::Result;
-use harness::{Check, Record, Recorder};
+use harness::{Check, Record, Recorder, boot_id};
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
 
@@ -98,8 +98,4 @@ async fn reboot(cluster: &Cluster, node: &str) -> Result<()> {
     };
     nodes.until(&format!("{node} has a new boot ID"), TIMEOUT, has_booted).await?;
     cluster.sh(&format!("kubectl wait node/{node} --for=condition=Ready --timeout=4m")).await.map(drop)
-}
-
-pub fn boot_id(node: &Node) -> Option<String> {
-    Some(node.status.as_ref()?.node_info.as_ref()?.boot_id.clone())
 }

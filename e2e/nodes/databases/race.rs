@@ -3,12 +3,11 @@
 use std::time::{Duration, Instant};
 
 use anyhow::Result;
-use harness::{Check, Record, Recorder, cordoned};
+use harness::{Check, Record, Recorder, boot_id, cordoned};
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
 use serde_json::json;
 
-use super::bench::boot_id;
 use super::postgres::Database;
 use super::volumes::Volumes;
 use super::weekly::{backdate, need_reboots};
