@@ -15,7 +15,7 @@ const DECISION: RangeInclusive<Duration> = Duration::from_millis(10)..=Duration:
 /// Taints follow the searches, and a window may close meanwhile.
 const MAX_SEARCH_PAUSE: SignedDuration = SignedDuration::from_secs(3);
 /// From so many pods on, the controller decides only at ticks.
-const MANY_PODS: usize = 2_000;
+pub const MANY_PODS: usize = 2_000;
 /// A maintenance lasts at least so many ticks. Longer ticks save little, and delay each wave of evictions.
 const TICKS_PER_MAINTENANCE: u32 = 150;
 const MAX_TICK: Duration = Duration::from_secs(2);
