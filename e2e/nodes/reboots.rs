@@ -113,13 +113,16 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     ];
     for (name, expected) in [("n1", &all[..]), ("n2", &all[..1]), ("n3", &all[..])] {
         let mut states: Vec<_> = nodes.with(|record| {
-            let boot = |node: &Node| boot_id(node);
             let versions =
                 || record.events.iter().map(|seen| &*seen.object).filter(|node| node.name_any() == name);
-            let first = versions().next().and_then(boot);
+            let first = versions().next().and_then(boot_id);
             versions()
                 .map(|node| {
-                    (node.labels().contains_key(names::REBOOT_REQUIRED), cordoned(node), boot(node) != first)
+                    (
+                        node.labels().contains_key(names::REBOOT_REQUIRED),
+                        cordoned(node),
+                        boot_id(node) != first,
+                    )
                 })
                 .collect()
         });
