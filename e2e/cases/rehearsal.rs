@@ -102,9 +102,9 @@ async fn forecasts_agree_beside_volumes_and_a_database(env: CaseEnv) -> Result<(
     let dump = testbed.dir().join("dump.json");
     fs::write(&dump, testbed.kubectl(&["get", kinds, "--all-namespaces", "--output=json"]).await?)?;
     for source in [String::new(), format!(" --from {}", dump.display())] {
+        // The reason of the wait for the switchover depends on where the scheduler has put the replicas. Its budget does not.
         let printed =
-            answers(&env, &format!("forecast {} -o json{source}", plan.name), 0, &["AwaitingOperator"])
-                .await?;
+            answers(&env, &format!("forecast {} -o json{source}", plan.name), 0, &["db-primary"]).await?;
         let answer: Value = serde_json::from_str(&printed)?;
         let end: jiff::Timestamp = answer["endsAt"].as_str().context("no end")?.parse()?;
         ensure!(
