@@ -15,8 +15,11 @@ use super::expect::{End, Expected};
 use super::world::World;
 
 const TIMEOUT: Duration = Duration::from_mins(5);
-/// The sentence by which `doctor` and a preflight leave the room on the nodes to the forecast.
-const ROOM: &str = "find room";
+const ONLY_BUDGETS: &str = "Only budgets were checked";
+/// How `doctor`, a preflight and `forecast` say what they cannot know.
+const UNKNOWN: [&str; 3] = [ONLY_BUDGETS, NOT_FORESEEN, "The forecast assumes that no webhook refuses"];
+/// How `doctor` and a preflight leave the room on the nodes to the forecast.
+const ROOM: [&str; 2] = [ONLY_BUDGETS, "find room"];
 /// The reasons for which a plan may keep a pod that kubectl evicts (`docs/blocked-pods.md`).
 const STRICTER: [Reason; 5] = [
     Reason::Protected,
@@ -53,8 +56,8 @@ impl Answer {
         let is_about_operator =
             pod.reason == Reason::AwaitingOperator.as_str() && says("assumes that they react");
         says(&pod.reason)
-            || (is_unforeseen && says(NOT_FORESEEN))
-            || (is_about_room && says(ROOM))
+            || (is_unforeseen && UNKNOWN.into_iter().any(says))
+            || (is_about_room && ROOM.into_iter().any(says))
             || is_about_operator
     }
 }
