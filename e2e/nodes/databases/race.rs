@@ -19,7 +19,7 @@ use crate::requests;
 /// The PDB is corrected after this time.
 const BLOCKED_FOR: Duration = Duration::from_mins(3);
 /// A round ends after this time, even if nodes are left.
-const LONGEST_ROUND: Duration = Duration::from_mins(10);
+const LONGEST_ROUND: Duration = Duration::from_mins(6);
 
 #[derive(Clone, Copy)]
 enum Tool {
@@ -125,6 +125,8 @@ async fn open_window(cluster: &Cluster, tool: Tool) -> Result<()> {
                 .await?;
         }
         Tool::Drainplan => {
+            // The last node of the round before is uncordoned before the plan is done with it.
+            cluster.sh("kubectl wait drainplan/drainplan-reboot --for=jsonpath={.status.phase}=Scheduled --timeout=4m").await?;
             cluster.sh("kubectl drainplan stop drainplan-reboot").await?;
             for node in NODES {
                 backdate(cluster, "drainplan-reboot", node).await?;
