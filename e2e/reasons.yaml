@@ -390,7 +390,7 @@
   budgets: [mixed]
   message: >-
     Budget shop/mixed (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it:
-    “jobs.batch does not implement the scale subresource”. Cause: import-‹7h2kq› on node-a (Job import, finished).
+    “jobs.batch does not implement the scale subresource”. Cause: import-‹7h2kq› on node-b (Job import, finished).
   remedy: >-
     delete Job import, or append to matchExpressions of budget shop/mixed: {key: batch.kubernetes.io/job-name, operator:
     DoesNotExist}, {key: job-name, operator: DoesNotExist}

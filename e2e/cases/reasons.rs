@@ -83,7 +83,7 @@ async fn explains_pods_that_never_clear(env: CaseEnv) -> Result<()> {
     env.namespace.deployment("empty", 1, &on_a).await?;
     env.namespace.budget("mixed", &["mixed", "import"], json!({"maxUnavailable": 1})).await?;
     env.namespace.deployment("mixed", 1, &on_a).await?;
-    env.namespace.job("import", &on_a.clone().sim("complete-after", "500ms")).await?;
+    env.namespace.job("import", &on_b.clone().sim("complete-after", "500ms")).await?;
     env.namespace.budget("tier", &["edge", "agent"], json!({"maxUnavailable": 1})).await?;
     env.namespace.deployment("edge", 1, &on_a).await?;
     env.namespace.daemon_set("agent", &on_a).await?;

@@ -16,6 +16,7 @@ pub struct Template {
     finalizers: Vec<String>,
     volumes: Vec<Value>,
     affinity: Option<Value>,
+    node: Option<String>,
     apart: bool,
     gates: Vec<Value>,
     tolerations: Vec<Value>,
@@ -36,6 +37,7 @@ impl Template {
             finalizers: Vec::new(),
             volumes: Vec::new(),
             affinity: None,
+            node: None,
             apart: false,
             gates: Vec::new(),
             tolerations: Vec::new(),
@@ -93,6 +95,13 @@ impl Template {
                 {"key": "kubernetes.io/hostname", "operator": "In", "values": nodes},
             ]}],
         }}}));
+        self
+    }
+
+    /// Puts the pods on a node without the scheduler, even if the node is full.
+    #[must_use]
+    pub fn bound_to(mut self, node: &str) -> Self {
+        self.node = Some(node.to_owned());
         self
     }
 
@@ -162,6 +171,9 @@ impl Template {
         }
         if let Some(spec) = spec.as_object_mut() {
             spec.insert("affinity".to_owned(), affinity);
+            if let Some(node) = &self.node {
+                spec.insert("nodeName".to_owned(), json!(node));
+            }
         }
         let mut all_labels = self.labels.clone();
         all_labels.extend(labels.as_object().cloned().unwrap_or_default());

@@ -12,6 +12,9 @@ use serde_json::{Map, Value, json};
 
 use super::screen::tell;
 
+/// Where a Job has run. A plan would evict its finished pod from the node that it blocks.
+const NODE_OF_JOB: &str = "worker-5";
+
 /// A workload that blocks its node.
 pub struct Held {
     pub node: &'static str,
@@ -122,8 +125,7 @@ impl Held {
             namespace.budget(name, &apps, json!({*field: amount})).await?;
         }
         if let Some(job) = self.job {
-            namespace.job(job, &Template::new().sim("complete-after", "0s")).await?;
-            // Finished pods need no room.
+            namespace.job(job, &Template::new().bound_to(NODE_OF_JOB).sim("complete-after", "0s")).await?;
             namespace.pods_until(job, "a finished pod", |all| all.iter().any(finished)).await?;
         }
         namespace.deployment(self.app, self.replicas, &Template::new()).await?;

@@ -469,6 +469,9 @@ pub fn of_pods(pods: &[&WaitingPod], name: impl Fn(&WaitingPod) -> String) -> St
     }
 }
 
+/// The remedy for a budget that only finished pods of the same node keep from being computed.
+pub const FINISHED_PODS_FIRST: &str = "nothing to change: the drain evicts the finished pods first";
+
 /// Returns the remedy of a pod as a sentence. Waiting helps no more once the node has ended.
 pub fn remedy(wait: &Wait, node_has_ended: bool) -> (RemedyKind, String) {
     let (kind, mut text) = match wait.outlook {

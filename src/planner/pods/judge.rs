@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
-use super::{accepted_returns, deletions, surge};
+use super::{accepted_returns, deletions, finished_pods, surge};
 use crate::api::{Outlook, PodAction, PodPolicy, PodRule, Reason, after};
 use crate::cluster::{Node, Pod};
 use crate::explain::{Treatment, Wait};
@@ -37,7 +37,8 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
         judgement: ctx.explainer.judgement(pod, policy),
         is_deleted_at_deadline: false,
     };
-    let judged: Vec<JudgedPod> = ctx.cluster.pods_on(&node.name).map(judge).collect();
+    let mut judged: Vec<JudgedPod> = ctx.cluster.pods_on(&node.name).map(judge).collect();
+    finished_pods::evict_obstacles(ctx, policy, &mut judged);
     let stays = |pod: &Pod| may_stay(draft, ctx, pod);
     let leaving =
         judged.iter().filter(|judged| judged.judgement.treatment != Treatment::Ignore && !stays(&judged.pod));

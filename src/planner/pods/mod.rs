@@ -4,6 +4,7 @@ pub mod accepted_returns;
 pub mod daemon_pods;
 pub mod deletions;
 pub mod evictable_pods;
+pub mod finished_pods;
 pub mod impact;
 pub mod judge;
 pub mod last_pods;

@@ -18,6 +18,7 @@ mod deletions;
 mod endings;
 mod faster_order;
 mod fastest;
+mod finished_pods;
 mod gates;
 mod health;
 mod healthy_machines;

@@ -1,0 +1,77 @@
+//! Finished pods stay on their node, so that their logs stay too. This file has the exception: finished pods because of which the
+//! disruption controller cannot compute a budget. `kubectl drain` evicts them, and so frees the other pods of that budget.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use super::evictable_pods::JudgedPod;
+use crate::api::{Outlook, PodPolicy, Reason, RemedyKind};
+use crate::budget;
+use crate::cluster::{BudgetKey, Pdb};
+use crate::explain::{Treatment, Wait};
+use crate::planner::context::Context;
+use crate::planner::messages;
+
+/// Lets the finished pods leave that alone keep others on the node. `pods` has all pods of the node.
+pub fn evict_obstacles(ctx: &Context<'_>, policy: &PodPolicy, pods: &mut [JudgedPod]) {
+    let failing: BTreeSet<BudgetKey> = pods.iter().filter_map(failing_budget).cloned().collect();
+    for key in failing {
+        let Some(budget) = ctx.cluster.budget(&key) else { continue };
+        let Some(obstacles) = removable_obstacles(ctx, policy, budget, pods) else { continue };
+        let mut first_order = i32::MAX;
+        for judged in pods.iter_mut().filter(|judged| failing_budget(judged) == Some(&key)) {
+            first_order = first_order.min(judged.judgement.order);
+            await_obstacles(judged);
+        }
+        for mut obstacle in obstacles {
+            // It must not wait for a pod that waits for it.
+            Arc::make_mut(&mut obstacle.judgement).order = first_order;
+            if let Some(judged) = pods.iter_mut().find(|judged| judged.pod.uid == obstacle.pod.uid) {
+                *judged = obstacle;
+            }
+        }
+    }
+}
+
+/// Returns the budget that a pod waits for, if it cannot be computed.
+fn failing_budget(judged: &JudgedPod) -> Option<&BudgetKey> {
+    judged.judgement.wait.as_ref().filter(|wait| wait.reason == Reason::BudgetSyncFailed)?;
+    judged.judgement.spends.first()
+}
+
+/// Returns the pods because of which a budget cannot be computed, if all are on this node, have finished, and may be evicted.
+fn removable_obstacles(
+    ctx: &Context<'_>,
+    policy: &PodPolicy,
+    budget: &Pdb,
+    pods: &[JudgedPod],
+) -> Option<Vec<JudgedPod>> {
+    let finished: Vec<&JudgedPod> = pods
+        .iter()
+        .filter(|judged| judged.pod.namespace == budget.namespace && judged.pod.finished_by_itself())
+        .collect();
+    if finished.is_empty() || budget::requires_all(budget) {
+        return None;
+    }
+    let like_kubectl = PodPolicy { is_command: true, ..policy.clone() };
+    let mut obstacles = Vec::new();
+    for (name, _) in budget::unscaled_pods(ctx.cluster, budget) {
+        let pod = &finished.iter().find(|judged| judged.pod.name == name)?.pod;
+        let judgement = ctx.explainer.judgement(pod, &like_kubectl);
+        if judgement.treatment != Treatment::Evict {
+            return None;
+        }
+        obstacles.push(JudgedPod { pod: Arc::clone(pod), judgement, is_deleted_at_deadline: false });
+    }
+    (!obstacles.is_empty()).then_some(obstacles)
+}
+
+fn await_obstacles(judged: &mut JudgedPod) {
+    let Some(wait) = judged.judgement.wait.clone() else { return };
+    judged.set_wait(Wait {
+        outlook: Outlook::MayClear,
+        remedy: messages::FINISHED_PODS_FIRST.to_owned(),
+        remedy_kind: RemedyKind::Wait,
+        ..wait
+    });
+}
