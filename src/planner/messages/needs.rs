@@ -36,7 +36,7 @@ pub fn need_is_held(node: &NodeNeed) -> String {
     let name = &node.name;
     let until = node.until.as_ref().map(|at| instant(at.0));
     match (node.state, until) {
-        (NeedState::AwaitingRetry, Some(until)) => format!("{name} is tried again at {until}"),
+        (NeedState::AwaitingRetry, Some(until)) => format!("{name} is not tried again before {until}"),
         (NeedState::UncordonedByHand, Some(until)) => {
             format!("somebody has uncordoned {name}, so it is left alone until {until}")
         }
