@@ -10,6 +10,9 @@ use crate::forecast::{Forecast, NodeForecast, span};
 
 /// How many nodes the table shows.
 const MAX_NODES: usize = 100;
+const MAX_BUDGETS: usize = 10;
+/// With more nodes, the first sentence has left the screen, and is repeated at the end.
+const NODES_ON_SCREEN: usize = 20;
 
 /// Returns the first part of the text, which needs no advice: the end, the warnings and the nodes.
 pub(super) fn first_answer(forecast: &Forecast, width: usize) -> String {
@@ -69,7 +72,7 @@ fn time(at: Option<Timestamp>, format: &str) -> String {
 /// Returns the rest of the text: what would save time, and what is assumed.
 pub(super) fn advice(forecast: &Forecast, width: usize) -> String {
     let mut budgets = Table::new(&["BUDGET", "NODES WAIT", "FASTER WITH", "SAVES"], width);
-    for budget in &forecast.budgets {
+    for budget in forecast.budgets.iter().take(MAX_BUDGETS) {
         let faster = budget.faster_by.first();
         budgets.row(vec![
             format!("{}/{}", budget.namespace, budget.name),
@@ -77,6 +80,9 @@ pub(super) fn advice(forecast: &Forecast, width: usize) -> String {
             faster.map_or_else(|| "-".to_owned(), |faster| faster.change.clone()),
             faster.map_or_else(|| "-".to_owned(), |faster| span(faster.seconds)),
         ]);
+    }
+    if forecast.budgets.len() > MAX_BUDGETS {
+        budgets.sentence(&format!("and {} more (-o json lists all)", forecast.budgets.len() - MAX_BUDGETS));
     }
     let mut room = Table::new(&["NO ROOM FOR", "PODS", "HOW LONG"], width);
     for pods in &forecast.no_room_for {
@@ -99,6 +105,9 @@ pub(super) fn advice(forecast: &Forecast, width: usize) -> String {
         assumption += " Write --termination 20s if your pods take that long.";
     }
     parts.push(paragraph(&assumption, width));
+    if forecast.nodes.len() > NODES_ON_SCREEN {
+        parts.push(paragraph(&headline(forecast), width));
+    }
     format!("\n{}", parts.join("\n"))
 }
 

@@ -141,3 +141,13 @@ fn refuses_budgets_that_the_server_would_refuse() {
         check("{maxUnavailable: 1, selector: {matchExpressions: [{key: app, operator: Foo}]}}").unwrap_err();
     assert!(wrong.contains("Foo"), "{wrong}");
 }
+
+#[test]
+fn a_long_forecast_has_ten_budgets_and_ends_with_its_answer() {
+    let mut long = forecast();
+    long.nodes = vec![long.nodes[0].clone(); 21];
+    long.budgets = vec![long.budgets[0].clone(); 38];
+    let text = text(&long, 1_000);
+    assert!(text.contains("and 28 more (-o json lists all)"), "{text}");
+    assert_eq!(text.lines().last(), text.lines().next());
+}
