@@ -227,9 +227,11 @@ impl<'a> Preview<'a> {
     }
 
     fn end(&self) -> String {
+        let checks =
+            if self.plan.spec.checks.is_empty() { "" } else { " and the checks pass, which was not tested" };
         match &self.forecast {
             Ok(Forecast { ends_at: Some(end), assumed, .. }) => format!(
-                "Expected end: in {}, at {}, if a reboot takes {}.",
+                "Expected end: in {}, at {}, if a reboot takes {}{checks}.",
                 forecast::span(end.duration_since(self.question.now).as_secs()),
                 instant(*end),
                 forecast::span(assumed.maintenance_seconds.unwrap_or_default().cast_signed())
