@@ -7,7 +7,7 @@ use jiff::SignedDuration;
 
 use super::{preflight, set_up};
 use crate::api::{
-    CheckResult, DrainPlan, DrainPlanSpec, DrainPlanStatus, NodeReason, PlanWarning, StallReason,
+    CheckResult, DrainPlan, DrainPlanSpec, DrainPlanStatus, NodeReason, PlanWarning, Reason, StallReason,
     WarningReason, after,
 };
 use crate::cluster::Text;
@@ -143,7 +143,8 @@ fn obstacles(ctx: &Context<'_>, name: &Text, checked: &CheckedNode) -> Vec<Obsta
 }
 
 fn of_pod(ctx: &Context<'_>, judged: &JudgedPod) -> Option<Obstacle> {
-    let wait = judged.judgement.wait.as_ref()?;
+    // A pod that only waits for its turn is no cause of its own.
+    let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason != Reason::AwaitingOrder)?;
     let is_lasting =
         judged.never_clears() || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline);
     if !is_lasting && !judged.needs_repair() {

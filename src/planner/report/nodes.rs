@@ -1,5 +1,7 @@
 //! Which nodes are patched, and why not the others? The past comes from the record on each Node, and the future from the plans.
 
+use std::cmp::Reverse;
+
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 use serde::Serialize;
@@ -269,7 +271,7 @@ impl ComingPlan<'_> {
 
     fn blocker_of_node(&self, status: &DrainPlanStatus, node: &Node) -> Option<Blocker> {
         let listed = self.listed(node);
-        let worst = listed.into_iter().flat_map(NodeStatus::waiting).max_by_key(|pod| pod.outlook);
+        let worst = listed.into_iter().flat_map(NodeStatus::waiting).min_by_key(|pod| Reverse(pod.outlook));
         if let Some(pod) = worst.filter(|pod| pod.outlook != Outlook::WillClear) {
             let cause = messages::cause_of(pod);
             if !status.run_has_ended() || status.would_block.contains(&cause) {

@@ -214,3 +214,15 @@ fn a_stopped_plan_names_its_node_as_it_is_now() {
     world.after(10);
     assert_eq!(world.status("p").stopped_by[0].problem, None);
 }
+
+#[test]
+fn a_pod_behind_a_blocked_one_is_no_second_cause() {
+    let last = json!({"podSelector": {"matchLabels": {"app": "web"}}, "action": "Evict", "order": 5});
+    let mut world = weekly(&json!({"pods": {"rules": [last]}})).service("web", &["a"], None).service(
+        "db",
+        &["a"],
+        Some(("maxUnavailable", 0)),
+    );
+    world.run(None);
+    assert_eq!(world.status("p").would_block, ["BudgetNeverAllows of shop/db"]);
+}
