@@ -177,5 +177,8 @@ fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<(WarningReason, Strin
     } else {
         "the node stays cordoned after this plan".to_owned()
     };
-    Some((reason, messages::bounded(format!("node {}: {keeper}; {fate}", node.name), 1024)))
+    Some((
+        reason,
+        messages::bounded(format!("before the drain of node {}: {keeper}; {fate}", node.name), 1024),
+    ))
 }
