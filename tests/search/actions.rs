@@ -349,9 +349,6 @@ fn disturb(setup: &Setup, state: &mut State, disturbance: Disturbance) {
         Disturbance::RemoveLabel => state.edit_node(0, |node| node.labels = node.labels.with("pool", None)),
         Disturbance::StopOrResume => state.edit_plan(0, |plan| plan.spec.suspend ^= true),
         Disturbance::WaitForNothing => {
-            // After a failure, this edit turns the plan into the retry below.
-            state.person_has_accepted |= setup.kind == Kind::UpgradeFails
-                && state.nodes[0].annotations.contains_key(names::LEFT_CORDONED);
             state.edit_plan(0, |plan| {
                 plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).ok();
             });

@@ -30,7 +30,7 @@ impl<'a> Claimant<'a> {
                     || self.is_retry_after(*since)
                     || signals.iter().any(|signal| self.repairs(signal))
             }
-            Keeper::Failure { plan, since } => self.is(plan) || self.is_retry_after(*since),
+            Keeper::Failure { plan, since } => self.tries_again(plan) || self.is_retry_after(*since),
         }
     }
 
@@ -73,6 +73,12 @@ impl<'a> Claimant<'a> {
 
     fn is(self, plan: &str) -> bool {
         self.plan.metadata.name.as_deref() == Some(plan)
+    }
+
+    /// Whether it is the plan whose maintenance has failed. A repeating plan that has lost its maintenance by an edit would succeed at
+    /// once, although the overdue reboot may still come.
+    fn tries_again(self, plan: &str) -> bool {
+        self.is(plan) && (self.plan.spec.has_maintenance() || !self.plan.spec.repeats())
     }
 
     /// Whether it is a plan with `repeat: Once`, and no command.

@@ -342,3 +342,18 @@ fn a_retry_that_cannot_start_does_not_make_the_stop_news_again() {
     assert_eq!(world.status("p").stalled_reason(), Some("AllBlocked"));
     assert_eq!(reported(&world), first);
 }
+
+#[test]
+fn a_plan_that_has_lost_its_maintenance_does_not_uncordon_the_failed_node() {
+    let mut world = weekly(&json!({}));
+    world.after(1210);
+    assert_eq!(world.status("p").stopped_by[0].name, "a");
+    world.edit_plan("p", |plan| {
+        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+        plan.metadata.generation = Some(2);
+    });
+    world.after(3600);
+    assert!(world.cordoned("a") && !world.claimed("a"));
+    world.retry();
+    assert!(!world.cordoned("a") || world.claimed("a"), "a retry still takes the node");
+}
