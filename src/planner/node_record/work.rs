@@ -125,6 +125,9 @@ impl Work<'_> {
         } else if state.maintenance_failed() {
             record.result = Some(WorkResult::Failed);
             watch_for(ctx, node, &mut record, SignedDuration::ZERO);
+        } else if state.maintenance.ordered.is_none() && awaits_restart(node) {
+            // The order has reached the Node after the decision that the node is done.
+            abandon(ctx, node, &mut record);
         } else {
             self.succeed(ctx, node, &mut record);
         }
@@ -193,6 +196,11 @@ impl Work<'_> {
 /// Whether the reboot or the upgrade of the node's order has happened. A long status has only the name of a node that is done.
 fn has_restarted(node: &Node) -> bool {
     Order::on(node).is_some_and(|order| order.kind.restarts() && order.is_carried_out(node))
+}
+
+fn awaits_restart(node: &Node) -> bool {
+    let is_open = Order::on(node).is_some_and(|order| order.kind.restarts() && !order.is_carried_out(node));
+    is_open && !order::is_declined(node)
 }
 
 /// Ends work whose result nobody has seen. The watch shows whether it has broken the node.
