@@ -160,6 +160,7 @@ impl State {
     pub fn edit_plan(&mut self, index: usize, edit: impl FnOnce(&mut DrainPlan)) {
         let mut plan = DrainPlan::clone(self.plans[index].as_ref().expect("a plan"));
         edit(&mut plan);
+        plan.metadata.generation = Some(plan.metadata.generation.unwrap_or_default() + 1);
         self.set_plan(index, Some(Shared::new(plan)));
     }
 

@@ -135,13 +135,27 @@ fn extend_deadline(
             course.ready_since.as_ref().is_none_or(|at| ctx.now.duration_since(at.0) < JUST_SEEN);
         (is_late || is_just_seen || !was_good) && fault_on(spec, node).is_none()
     } else {
-        // The reboot component waits while a plan is suspended, also if no controller has seen that.
-        is_late && draft.has_new_spec() && spec.wait_for() == WaitFor::Reboot && !has_started_job(step)
+        is_late && was_reboot_held(draft, spec, node, step)
     };
-    if is_excused && health.is_good() {
+    // A reboot that was held may have begun only now, so the node may be down.
+    let is_rebooting = order::begun_in_boot(node).is_some() && !step.state.has_rebooted(node);
+    if is_excused && (health.is_good() || is_rebooting) {
         step.state.maintenance.node_pods.retain(|key, _| health.pods.contains_key(key));
         step.state.maintenance.resumed_at = Some(as_stored(ctx.now));
     }
+}
+
+/// Whether the reboot component may have had to wait. It waits while a plan is suspended, also if no controller has seen that, and
+/// afterwards until a controller has put the label back.
+fn was_reboot_held(draft: &PlanDraft<'_>, spec: &DrainPlanSpec, node: &Node, step: &Step) -> bool {
+    if spec.wait_for() != WaitFor::Reboot || has_started_job(step) {
+        return false;
+    }
+    let needs_label = node.unschedulable
+        && !spec.suspend
+        && !draft.is_being_deleted()
+        && order::begun_in_boot(node).is_none();
+    draft.has_new_spec() || (needs_label && !has_drained_label(node))
 }
 
 /// Returns the kind of maintenance that the label or a Job has ordered. No edit of the plan takes back a reboot or an upgrade.

@@ -357,3 +357,13 @@ fn a_plan_that_has_lost_its_maintenance_does_not_uncordon_the_failed_node() {
     world.retry();
     assert!(!world.cordoned("a") || world.claimed("a"), "a retry still takes the node");
 }
+
+#[test]
+fn a_node_does_not_fail_while_no_controller_puts_its_label_back() {
+    let mut world = weekly(&json!({}));
+    world.set_node("a", |node| node.labels = node.labels.with(names::STATE, None));
+    world.wait(3600);
+    world.run(None);
+    assert_eq!(world.node_status("p", "a").phase, NodePhase::Maintenance);
+    assert!(world.cluster.node("a").unwrap().labels.get(names::STATE).is_some());
+}
