@@ -469,8 +469,10 @@ pub fn of_pods(pods: &[&WaitingPod], name: impl Fn(&WaitingPod) -> String) -> St
     }
 }
 
-/// The remedy for a budget that only finished pods of the same node keep from being computed.
-pub const FINISHED_PODS_FIRST: &str = "nothing to change: the drain evicts the finished pods first";
+/// Extends the remedy for a budget that only finished pods of the same node keep from being computed.
+pub fn finished_pods_first(remedy: &str) -> String {
+    format!("a drain evicts the finished pods first; if the budget stays broken, {remedy}")
+}
 
 /// Returns the remedy of a pod as a sentence. Waiting helps no more once the node has ended.
 pub fn remedy(wait: &Wait, node_has_ended: bool) -> (RemedyKind, String) {

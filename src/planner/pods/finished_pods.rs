@@ -1,14 +1,14 @@
 //! Finished pods stay on their node, so that their logs stay too. This file has the exception: finished pods because of which the
 //! disruption controller cannot compute a budget. `kubectl drain` evicts them, and so frees the other pods of that budget.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::evictable_pods::JudgedPod;
-use crate::api::{Outlook, PodPolicy, Reason, RemedyKind};
+use crate::api::{Outlook, PodPolicy, Reason};
 use crate::budget;
-use crate::cluster::{BudgetKey, Pdb};
-use crate::explain::{Treatment, Wait};
+use crate::cluster::{BudgetKey, Pdb, Text};
+use crate::explain::{Judgement, Treatment, Wait};
 use crate::planner::context::Context;
 use crate::planner::messages;
 
@@ -17,18 +17,17 @@ pub fn evict_obstacles(ctx: &Context<'_>, policy: &PodPolicy, pods: &mut [Judged
     let failing: BTreeSet<BudgetKey> = pods.iter().filter_map(failing_budget).cloned().collect();
     for key in failing {
         let Some(budget) = ctx.cluster.budget(&key) else { continue };
-        let Some(obstacles) = removable_obstacles(ctx, policy, budget, pods) else { continue };
+        let Some(mut obstacles) = removable_obstacles(ctx, policy, budget, pods) else { continue };
         let mut first_order = i32::MAX;
         for judged in pods.iter_mut().filter(|judged| failing_budget(judged) == Some(&key)) {
             first_order = first_order.min(judged.judgement.order);
             await_obstacles(judged);
         }
-        for mut obstacle in obstacles {
+        for judged in pods.iter_mut() {
+            let Some(mut judgement) = obstacles.remove(&judged.pod.uid) else { continue };
             // It must not wait for a pod that waits for it.
-            Arc::make_mut(&mut obstacle.judgement).order = first_order;
-            if let Some(judged) = pods.iter_mut().find(|judged| judged.pod.uid == obstacle.pod.uid) {
-                *judged = obstacle;
-            }
+            Arc::make_mut(&mut judgement).order = first_order;
+            judged.judgement = judgement;
         }
     }
 }
@@ -39,29 +38,32 @@ fn failing_budget(judged: &JudgedPod) -> Option<&BudgetKey> {
     judged.judgement.spends.first()
 }
 
-/// Returns the pods because of which a budget cannot be computed, if all are on this node, have finished, and may be evicted.
+/// Judges the pods because of which a budget cannot be computed, if all are on this node, have finished, and may be evicted.
+/// The keys are their UIDs.
 fn removable_obstacles(
     ctx: &Context<'_>,
     policy: &PodPolicy,
     budget: &Pdb,
     pods: &[JudgedPod],
-) -> Option<Vec<JudgedPod>> {
-    let finished: Vec<&JudgedPod> = pods
-        .iter()
-        .filter(|judged| judged.pod.namespace == budget.namespace && judged.pod.finished_by_itself())
-        .collect();
+) -> Option<BTreeMap<Text, Arc<Judgement>>> {
+    let mut finished = BTreeMap::new();
+    for JudgedPod { pod, .. } in pods {
+        if pod.namespace == budget.namespace && pod.finished_by_itself() {
+            finished.insert(&pod.name, pod);
+        }
+    }
     if finished.is_empty() || budget::requires_all(budget) {
         return None;
     }
     let like_kubectl = PodPolicy { is_command: true, ..policy.clone() };
-    let mut obstacles = Vec::new();
+    let mut obstacles = BTreeMap::new();
     for (name, _) in budget::unscaled_pods(ctx.cluster, budget) {
-        let pod = &finished.iter().find(|judged| judged.pod.name == name)?.pod;
+        let pod = *finished.get(&name)?;
         let judgement = ctx.explainer.judgement(pod, &like_kubectl);
         if judgement.treatment != Treatment::Evict {
             return None;
         }
-        obstacles.push(JudgedPod { pod: Arc::clone(pod), judgement, is_deleted_at_deadline: false });
+        obstacles.insert(pod.uid.clone(), judgement);
     }
     (!obstacles.is_empty()).then_some(obstacles)
 }
@@ -70,8 +72,7 @@ fn await_obstacles(judged: &mut JudgedPod) {
     let Some(wait) = judged.judgement.wait.clone() else { return };
     judged.set_wait(Wait {
         outlook: Outlook::MayClear,
-        remedy: messages::FINISHED_PODS_FIRST.to_owned(),
-        remedy_kind: RemedyKind::Wait,
+        remedy: messages::finished_pods_first(&wait.remedy),
         ..wait
     });
 }
