@@ -48,6 +48,16 @@ impl Order {
         has_changed(self.boot_id.as_deref(), &node.boot_id)
     }
 
+    /// Whether this orders a reboot or an upgrade, and that has happened.
+    pub fn has_restarted(&self, node: &Node) -> bool {
+        self.kind.restarts() && self.is_carried_out(node)
+    }
+
+    /// Whether this orders a reboot or an upgrade that may still come, even after the deadline.
+    pub fn awaits_restart(&self, node: &Node) -> bool {
+        self.kind.restarts() && !self.is_carried_out(node) && !is_declined(node)
+    }
+
     /// Whether the node shows that the work was done.
     pub fn is_carried_out(&self, node: &Node) -> bool {
         match self.kind {
@@ -66,6 +76,11 @@ impl Order {
 pub fn begun_in_boot(node: &Node) -> Option<&str> {
     let (claim, boot_id) = node.annotations.get(names::REBOOTING)?.rsplit_once('/')?;
     (**node.annotations.get(names::CLAIM)? == *claim).then_some(boot_id)
+}
+
+/// Whether the reboot agent has begun to carry out the order of the node's claim, and the node still has its old boot ID.
+pub fn is_rebooting(node: &Node) -> bool {
+    begun_in_boot(node).is_some() && Order::on(node).is_some_and(|order| !order.has_rebooted(node))
 }
 
 /// Whether the reboot agent has declined the order of the node's claim, and will never carry it out.

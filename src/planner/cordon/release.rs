@@ -71,9 +71,7 @@ fn next_record(
 /// Whether the agent has asked for a reboot that has not come, under this claim or under one that has failed.
 fn is_about_to_reboot(node: &Node) -> bool {
     let earlier = Details::on(node).and_then(|details| details.rebooting_from);
-    earlier.as_deref() == Some(&*node.boot_id)
-        || (order::begun_in_boot(node).is_some()
-            && Order::on(node).is_some_and(|order| !order.has_rebooted(node)))
+    earlier.as_deref() == Some(&*node.boot_id) || order::is_rebooting(node)
 }
 
 impl<'a> Release<'a> {

@@ -138,8 +138,7 @@ fn extend_deadline(
         is_late && was_reboot_held(draft, spec, node, step)
     };
     // A reboot that was held may have begun only now, so the node may be down.
-    let is_rebooting = order::begun_in_boot(node).is_some() && !step.state.has_rebooted(node);
-    if is_excused && (health.is_good() || is_rebooting) {
+    if is_excused && (health.is_good() || order::is_rebooting(node)) {
         step.state.maintenance.node_pods.retain(|key, _| health.pods.contains_key(key));
         step.state.maintenance.resumed_at = Some(as_stored(ctx.now));
     }

@@ -125,7 +125,9 @@ impl Work<'_> {
         } else if state.maintenance_failed() {
             record.result = Some(WorkResult::Failed);
             watch_for(ctx, node, &mut record, SignedDuration::ZERO);
-        } else if state.maintenance.ordered.is_none() && awaits_restart(node) {
+        } else if state.maintenance.ordered.is_none()
+            && Order::on(node).is_some_and(|order| order.awaits_restart(node))
+        {
             // The order has reached the Node after the decision that the node is done.
             abandon(ctx, node, &mut record);
         } else {
@@ -135,7 +137,9 @@ impl Work<'_> {
     }
 
     fn succeed(self, ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
-        let has_restarted = self.has_restarted(node) || has_restarted(node);
+        // A long status has only the name of a node that is done.
+        let has_restarted =
+            self.has_restarted(node) || Order::on(node).is_some_and(|order| order.has_restarted(node));
         let is_declined = order::is_declined(node) && !has_restarted;
         record.result = Some(if is_declined { WorkResult::NotNeeded } else { WorkResult::Succeeded });
         let mut time = SignedDuration::ZERO;
@@ -191,16 +195,6 @@ impl Work<'_> {
             record.state = State::Ended;
         }
     }
-}
-
-/// Whether the reboot or the upgrade of the node's order has happened. A long status has only the name of a node that is done.
-fn has_restarted(node: &Node) -> bool {
-    Order::on(node).is_some_and(|order| order.kind.restarts() && order.is_carried_out(node))
-}
-
-fn awaits_restart(node: &Node) -> bool {
-    let is_open = Order::on(node).is_some_and(|order| order.kind.restarts() && !order.is_carried_out(node));
-    is_open && !order::is_declined(node)
 }
 
 /// Ends work whose result nobody has seen. The watch shows whether it has broken the node.

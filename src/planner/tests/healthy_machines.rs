@@ -74,6 +74,21 @@ fn a_controller_that_returns_late_fails_only_a_broken_node() {
 }
 
 #[test]
+fn a_reboot_that_an_unseen_suspension_has_held_gets_its_time() {
+    for (has_begun, phase) in [(true, NodePhase::Maintenance), (false, NodePhase::Failed)] {
+        let mut world = weekly(&json!({}));
+        let Step::Record(begun) = agent_step(&world, true) else { panic!("the agent does not begin") };
+        world.edit_plan("p", |plan| plan.metadata.generation = Some(3));
+        if has_begun {
+            world.set_node("a", |node| _ = node.annotations.insert(names::REBOOTING.into(), begun.into()));
+        }
+        world.set_node("a", |node| node.ready = "Unknown".into());
+        world.after(3600);
+        assert_eq!(world.node_status("p", "a").phase, phase);
+    }
+}
+
+#[test]
 fn a_new_revision_has_ten_minutes() {
     for (seconds, starts) in [(599, true), (600, false)] {
         let mut world = watched();
