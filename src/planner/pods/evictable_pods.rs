@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
-use crate::api::{Outlook, PodPolicy, Reason};
+use crate::api::{Outlook, PodPolicy, Reason, WaitingPod};
 use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod, Text};
 use crate::explain::{Judgement, Treatment, Wait};
@@ -148,8 +148,13 @@ impl EvictablePods {
 }
 
 /// Returns a key that is lowest for the wait that matters most: by its outlook, then causes before their effects.
-pub fn rank(reason: Reason, outlook: Outlook) -> impl Ord + Copy {
+fn rank(reason: Reason, outlook: Outlook) -> impl Ord + Copy {
     (Reverse(outlook), reason == Reason::Terminating, reason == Reason::AwaitingOrder)
+}
+
+/// Returns the [`rank`] of a pod in a status.
+pub fn rank_in_status(pod: &WaitingPod) -> impl Ord + Copy + use<> {
+    rank(Reason::parse(&pod.reason).unwrap_or(Reason::ServerError), pod.outlook)
 }
 
 impl JudgedPod {

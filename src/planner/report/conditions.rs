@@ -6,7 +6,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::{Condition, Time};
 use super::summary;
 use crate::api::words::list;
 use crate::api::{
-    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Reason, WaitingPod, condition,
+    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, WaitingPod, condition,
 };
 use crate::cluster::Text;
 use crate::explain::NOT_FORESEEN;
@@ -16,7 +16,7 @@ use crate::planner::gates::checks;
 use crate::planner::gates::hold::Scope;
 use crate::planner::messages;
 use crate::planner::needs::survey::Standby;
-use crate::planner::pods::evictable_pods::{JudgedPod, rank};
+use crate::planner::pods::evictable_pods::{JudgedPod, rank_in_status};
 
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
@@ -248,9 +248,7 @@ fn checks_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
 fn drain_blocked(status: &DrainPlanStatus) -> NewCondition {
     let not_listed: i32 = status.nodes.iter().fold(0, |sum, node| sum.saturating_add(node.more_waiting));
     let mut waiting: Vec<&WaitingPod> = status.nodes.iter().flat_map(NodeStatus::waiting).collect();
-    waiting.sort_by_cached_key(|pod| {
-        rank(Reason::parse(&pod.reason).unwrap_or(Reason::ServerError), pod.outlook)
-    });
+    waiting.sort_by_cached_key(|pod| rank_in_status(pod));
     let held: Vec<&WaitingPod> =
         waiting.iter().filter(|pod| pod.outlook != Outlook::WillClear).copied().collect();
     let (status, reason, pods) = match (held.is_empty(), waiting.is_empty()) {

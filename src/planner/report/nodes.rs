@@ -1,7 +1,5 @@
 //! Which nodes are patched, and why not the others? The past comes from the record on each Node, and the future from the plans.
 
-use std::cmp::Reverse;
-
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 use serde::Serialize;
@@ -14,6 +12,7 @@ use crate::cluster::Node;
 use crate::planner::cordon::report::CordonedNode;
 use crate::planner::messages;
 use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
+use crate::planner::pods::evictable_pods::rank_in_status;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::record;
 use crate::planner::state::selection::{is_up_to_date, matcher, shows};
@@ -271,7 +270,7 @@ impl ComingPlan<'_> {
 
     fn blocker_of_node(&self, status: &DrainPlanStatus, node: &Node) -> Option<Blocker> {
         let listed = self.listed(node);
-        let worst = listed.into_iter().flat_map(NodeStatus::waiting).min_by_key(|pod| Reverse(pod.outlook));
+        let worst = listed.into_iter().flat_map(NodeStatus::waiting).min_by_key(|pod| rank_in_status(pod));
         if let Some(pod) = worst.filter(|pod| pod.outlook != Outlook::WillClear) {
             let cause = messages::cause_of(pod);
             if !status.run_has_ended() || status.would_block.contains(&cause) {
