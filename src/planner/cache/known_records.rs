@@ -1,6 +1,6 @@
 //! The records of all nodes. A decision reads only those whose node or pods have changed, so healthy watched nodes cost next to nothing.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use foldhash::HashMap;
@@ -16,13 +16,32 @@ pub struct KnownRecords {
     read: Option<u64>,
     pub all: HashMap<Text, Arc<NodeRecord>>,
     pub unreadable: BTreeSet<Text>,
-    /// From when on a decision has to look at a node, even if nothing changes.
-    pub due: BTreeMap<Text, Timestamp>,
+    /// The nodes that the next decision has to look at.
+    pub due: BTreeSet<Text>,
+    /// When other nodes become due, even if nothing changes.
+    resting: HashMap<Text, Timestamp>,
+    /// No rest ends before this time.
+    first_end: Timestamp,
 }
 
 impl KnownRecords {
-    /// Reads the nodes that have changed, and makes them due.
-    pub fn update(&mut self, cluster: &Cluster) {
+    /// Makes the nodes due that have changed, or whose rest has ended.
+    pub fn update(&mut self, cluster: &Cluster, now: Timestamp) {
+        self.read_changes(cluster);
+        if now >= self.first_end {
+            self.due.extend(self.resting.extract_if(|_, until| *until <= now).map(|(name, _)| name));
+            self.first_end = self.resting.values().copied().min().unwrap_or(Timestamp::MAX);
+        }
+    }
+
+    /// Lets decisions pass over a node until this time, unless it changes.
+    pub fn rest(&mut self, name: &Text, until: Timestamp) {
+        self.due.remove(name);
+        self.resting.insert(name.clone(), until);
+        self.first_end = self.first_end.min(until);
+    }
+
+    fn read_changes(&mut self, cluster: &Cluster) {
         let names: BTreeSet<&Text> =
             if let Some(changed) = self.read.and_then(|since| cluster.nodes_changed_since(since)) {
                 changed.collect()
@@ -35,11 +54,12 @@ impl KnownRecords {
             self.all.remove(name);
             self.unreadable.remove(name);
             self.due.remove(name);
+            self.resting.remove(name);
             let Some(node) = cluster.node(name) else { continue };
             match NodeRecord::on(node) {
                 Ok(Some(record)) => {
                     self.all.insert(name.clone(), Arc::new(record));
-                    self.due.insert(name.clone(), Timestamp::MIN);
+                    self.due.insert(name.clone());
                 }
                 Ok(None) => {}
                 Err(Unreadable) => _ = self.unreadable.insert(name.clone()),

@@ -44,7 +44,7 @@ pub fn follow_all(ctx: &mut Context<'_>) -> Vec<Request> {
     if !ctx.mode.knows_all_plans {
         return patches;
     }
-    ctx.cache.records.update(ctx.cluster);
+    ctx.cache.records.update(ctx.cluster, ctx.now);
     let mut failing = Vec::new();
     for (node, stored) in due_records(ctx) {
         let mut record = NodeRecord::clone(&stored);
@@ -56,7 +56,7 @@ pub fn follow_all(ctx: &mut Context<'_>) -> Vec<Request> {
         match next {
             Next::Rest | Next::RestUntil(_) if patch.is_some() || record.failure.is_some() => {}
             Next::Rest => _ = ctx.cache.records.due.remove(&node.name),
-            Next::RestUntil(at) => _ = ctx.cache.records.due.insert(node.name.clone(), at),
+            Next::RestUntil(at) => ctx.cache.records.rest(&node.name, at),
             Next::Look => {}
             Next::Hold(unhealthy) => _ = ctx.found.unhealthy.insert(node.name.clone(), unhealthy),
             Next::Fail(result, unhealthy) => {
@@ -82,8 +82,11 @@ pub fn follow_all(ctx: &mut Context<'_>) -> Vec<Request> {
 
 fn due_records<'a>(ctx: &Context<'a>) -> Vec<(&'a Node, Arc<NodeRecord>)> {
     let known = &ctx.cache.records;
-    let due = known.due.iter().filter(|(_, at)| **at <= ctx.now);
-    due.filter_map(|(name, _)| Some((&**ctx.cluster.node(name)?, Arc::clone(known.all.get(name)?)))).collect()
+    known
+        .due
+        .iter()
+        .filter_map(|name| Some((&**ctx.cluster.node(name)?, Arc::clone(known.all.get(name)?))))
+        .collect()
 }
 
 /// Advances one record.
