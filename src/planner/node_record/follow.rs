@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
-use super::format::{Failure, NodeRecord, QUIET, Reach, State, Watch, WorkResult};
+use super::format::{Failure, NodeRecord, QUIET, Reach, State, Watch, WorkResult, short};
 use super::health::Health;
 use super::watch::{self, Finding};
 use super::work::{self, MAX_CAUSE, Work};
@@ -129,11 +129,6 @@ fn is_held(ctx: &Context<'_>, node: &Node) -> bool {
 }
 
 fn step_watch(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord, mut watch: Watch) -> Next {
-    if watch.left_cordoned && !node.unschedulable {
-        record.state = State::Ended;
-        record.failure = None;
-        return Next::Rest;
-    }
     // The field may have been switched off to get past a pod.
     if watch.unhealthy_since.is_some()
         && ctx.plan_named(&record.plan).is_some_and(|it| it.plan.spec.ignores_node_pods())
@@ -141,7 +136,14 @@ fn step_watch(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord, mut watch
         record.baseline.ignore_pods();
     }
     let finding = watch::look(ctx, node, record, &mut watch);
-    watch.left_cordoned = watch.unhealthy_since.is_some() && keepers::is_left(node);
+    let bad_boot = watch.unhealthy_since.map(|_| short(&node.boot_id));
+    // An uncordon accepts only a problem that was known. A machine that has recovered or rebooted meanwhile stays watched.
+    if bad_boot.is_some() && bad_boot == watch.left_in_boot && !node.unschedulable {
+        record.state = State::Ended;
+        record.failure = None;
+        return Next::Rest;
+    }
+    watch.left_in_boot = bad_boot.filter(|_| keepers::is_left(node));
     record.state = State::Watched(watch);
     let is_healthy = matches!(finding, Finding::Healthy | Finding::HealthyForNow);
     let is_on_trial = follow_retry(ctx, record, is_healthy);

@@ -118,9 +118,9 @@ pub struct Watch {
     /// The sum of the earlier unhealthy times.
     #[serde(skip_serializing_if = "SignedDuration::is_zero")]
     pub unhealthy_before: SignedDuration,
-    /// Whether the node is unhealthy and was left cordoned. A person who uncordons it accepts it as it is.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub left_cordoned: bool,
+    /// The boot in which the node is unhealthy and left cordoned. A person who uncordons it then accepts it as it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub left_in_boot: Option<String>,
     /// The boot ID after a Job from which the plan has expected no reboot.
     #[serde(rename = "bootID", skip_serializing_if = "Option::is_none")]
     pub boot_id: Option<String>,

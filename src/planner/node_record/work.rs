@@ -218,7 +218,7 @@ pub fn mark_retried(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node, record
     record.timeout = spec.maintenance_timeout().value();
     failure.healthy_since = Some(as_stored(ctx.now).0);
     match &mut record.state {
-        State::Watched(watch) => watch.left_cordoned = false,
+        State::Watched(watch) => watch.left_in_boot = None,
         _ => watch_for(ctx, node, record, QUIET),
     }
 }

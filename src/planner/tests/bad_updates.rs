@@ -367,3 +367,18 @@ fn a_node_does_not_fail_while_no_controller_puts_its_label_back() {
     assert_eq!(world.node_status("p", "a").phase, NodePhase::Maintenance);
     assert!(world.cluster.node("a").unwrap().labels.get(names::STATE).is_some());
 }
+
+#[test]
+fn an_uncordon_accepts_only_the_problem_that_was_known() {
+    for has_booted in [true, false] {
+        let mut world = weekly(&json!({}));
+        world.after(1200);
+        world.change("a", |node| node.ready = "Unknown".into());
+        if has_booted {
+            world.set_node("a", ownership::new_boot);
+            world.set_node("a", |node| node.allocatable = Resources::default());
+        }
+        world.change("a", |node| node.unschedulable = false);
+        assert_eq!(world.record_of("a")["state"].get("Watched").is_some(), has_booted);
+    }
+}
