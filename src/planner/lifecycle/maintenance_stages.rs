@@ -2,7 +2,7 @@
 //!
 //! A started Job and the label `state=drained` are orders. Both wait for the same precondition: see [`Obstacle`].
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::awaited_work::AwaitedWork;
 use super::jobs::{self, Unfinished};
@@ -32,6 +32,8 @@ use crate::planner::{gates, messages};
 
 /// How many bytes of the reason for a delayed reboot a status shows.
 const MAX_DELAY: usize = 400;
+/// An order may always take this long, as for the heartbeats of a control plane. Another attempt would be no faster.
+const USUAL_WAIT: SignedDuration = SignedDuration::from_mins(1);
 
 /// The progress of a maintenance, with a sentence.
 pub enum Progress {
@@ -39,6 +41,8 @@ pub enum Progress {
     Waiting(NodeStage, Option<NodeReason>, String),
     /// A Job has failed.
     Failed(NodeStage, String),
+    /// The order could be given now, but the work would not have enough time.
+    TooLate,
 }
 
 /// How far a maintenance has come. The sentences say what the plan waits for, or which work was done.
@@ -108,6 +112,9 @@ impl<'s> Maintenance<'s, '_> {
             Stage::NodePods(event) => (self.await_pods(&mut step.state, &event), Call::Nobody),
             Stage::Finished(event) => (Progress::Over(event), Call::Nobody),
         };
+        if call != Call::Nobody && self.is_too_late(&step.state) {
+            return Progress::TooLate;
+        }
         let (stage, reason, awaited) = match self.after_return(step, progress) {
             Progress::Waiting(stage, reason, awaited) => (stage, reason, awaited),
             Progress::Over(event) if let Some(fault) = self.remaining_fault() => (
@@ -130,6 +137,20 @@ impl<'s> Maintenance<'s, '_> {
             Some(NodeReason::PodsArrived),
             messages::pods_arrived(&arrived, has_begun, &awaited),
         )
+    }
+
+    /// Whether the wait for the order has used most of the time, so that a healthy machine could miss the deadline. A later deadline
+    /// would let the work outlast its window.
+    fn is_too_late(self, state: &NodeState) -> bool {
+        let Self { spec, ctx, node, deadline, .. } = self;
+        let is_ordered = state.maintenance.ordered.is_some() || Order::on(node).is_some();
+        if is_ordered || ctx.memory.refused_cordons.contains_key(&node.name) {
+            return false;
+        }
+        let for_load_balancers = spec.leave_load_balancers().unwrap_or_default();
+        let for_work = spec.maintenance_timeout().value().saturating_sub(for_load_balancers);
+        let left = deadline.duration_since(ctx.now);
+        for_work.saturating_sub(left) > left.max(USUAL_WAIT)
     }
 
     /// Whether the node has lost its claim, and can get it back. It does not fail before that, because only a claim leaves a cordon.

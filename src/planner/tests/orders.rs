@@ -288,6 +288,21 @@ fn the_label_passes_the_gate_of_the_control_plane() {
 }
 
 #[test]
+fn a_gate_that_opens_late_leaves_the_machine_enough_time() {
+    for (closed_for, minutes_left) in [(4, 6), (9, 10), (10, 10)] {
+        let mut world = members();
+        world.apply("p", &json!({"afterDrain": {"waitFor": "Reboot", "leaveLoadBalancers": "30s"}}));
+        world.change("b", |node| node.ready = "False".into());
+        world.wait(closed_for * 60);
+        world.change("b", |node| node.ready = "True".into());
+        let opened = world.now;
+        world.after(60);
+        let order = crate::planner::cordon::order::Order::on(world.cluster.node("a").unwrap()).unwrap();
+        assert_eq!(order.deadline.duration_since(opened).as_mins(), minutes_left, "{closed_for}");
+    }
+}
+
+#[test]
 fn a_plan_does_not_wait_for_a_reboot_that_another_plan_has_done() {
     let mut world = ordered();
     let when = json!({"when": [{"label": names::REBOOT_REQUIRED}]});
