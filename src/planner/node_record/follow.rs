@@ -109,10 +109,13 @@ fn step(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) -> Next {
     }
 }
 
-/// Returns the problem of a node that no plan waits for any more, and whose watch has not begun.
+/// Returns the problem of a node that no plan waits for any more, and whose watch has not begun. A new order for a watched node
+/// hides no problem either, until its work begins.
 fn unattended(ctx: &Context<'_>, node: &Node, record: &NodeRecord) -> Option<Unhealthy> {
     let state = ctx.plan_named(&record.plan).and_then(|known| known.state.nodes.get(&node.name));
-    if state.is_some_and(NodeState::is_in_progress) || !record.kind.is_some_and(WaitFor::restarts) {
+    let is_still_watched = record.watched_until.is_some() && record.state == State::Ordered;
+    let is_awaited = state.is_some_and(NodeState::is_in_progress) && !is_still_watched;
+    if is_awaited || !record.kind.is_some_and(WaitFor::restarts) {
         return None;
     }
     let health = Health::of(ctx.cluster, node, &record.baseline);

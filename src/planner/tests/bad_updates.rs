@@ -382,3 +382,19 @@ fn an_uncordon_accepts_only_the_problem_that_was_known() {
         assert_eq!(world.record_of("a")["state"].get("Watched").is_some(), has_booted);
     }
 }
+
+#[test]
+fn a_second_order_does_not_hide_a_late_crash() {
+    for gpus in [4, 0] {
+        let mut world = watched();
+        let again = json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"waitFor": "Reboot"}});
+        world.apply("again", &again);
+        assert!(world.announced("a"));
+        world.edit_plan("p", |plan| {
+            plan.spec.pace.as_mut().unwrap().max_concurrent_nodes = Some(IntOrPercent::Int(2));
+        });
+        world.report_gpus("a", gpus);
+        world.require_reboot("b");
+        assert_eq!(world.announced("b"), gpus > 0);
+    }
+}
