@@ -68,10 +68,13 @@ fn is_answer_to(draft: &PlanDraft<'_>, event: jiff::Timestamp) -> bool {
 }
 
 /// Whether the routine work of a plan could do to other nodes what somebody has done to this one.
-fn is_concerned(draft: &PlanDraft<'_>, node: &Node, only_pods: bool) -> bool {
+fn is_concerned(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, only_pods: bool) -> bool {
     let spec = &draft.plan.spec;
     let is_ignored = only_pods && node.is_ready() && spec.ignores_node_pods();
-    has_routine_work(spec) && selects(&spec.nodes, node) && !is_ignored
+    let record = ctx.cache.records.all.get(&node.name);
+    let has_worked_on_it =
+        record.is_some_and(|record| record.earlier_plans.iter().any(|plan| plan == draft.name()));
+    has_routine_work(spec) && (selects(&spec.nodes, node) || has_worked_on_it) && !is_ignored
 }
 
 fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Failure) -> Option<Stop> {
@@ -86,7 +89,7 @@ fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &F
     let applies = match failure.stops {
         Reach::NoPlan => false,
         Reach::OwnPlan => is_own,
-        Reach::AllPlans => is_own || is_concerned(draft, node, failure.only_pods),
+        Reach::AllPlans => is_own || is_concerned(draft, ctx, node, failure.only_pods),
     };
     let may_recover = is_own && spec.repeats() && !spec.is_standing() && failure.recovers_after.is_some();
     if !applies || (may_recover && failure.recovers_at().is_some_and(|at| !ctx.is_before(at))) {
@@ -118,7 +121,7 @@ fn of_watch(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, unhealthy: &U
     let record = ctx.cache.records.all.get(&node.name)?;
     // The maintenance may have removed the label by which its plan has selected the node.
     let is_own = record.plan == draft.name() && has_routine_work(&draft.plan.spec);
-    if !is_own && !is_concerned(draft, node, unhealthy.only_pods) {
+    if !is_own && !is_concerned(draft, ctx, node, unhealthy.only_pods) {
         return None;
     }
     // A node stays unhealthy beyond its deadline if too many others have failed to cordon it too.

@@ -36,6 +36,9 @@ pub struct NodeRecord {
     /// The earliest end of the watch. Work that interrupts a watch inherits it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub watched_until: Option<Timestamp>,
+    /// The other plans whose watch or failure this work has inherited, the latest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub earlier_plans: Vec<String>,
     /// Since when the node has needed this work, or earlier work that has failed.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub needed_since: Option<Timestamp>,

@@ -8,7 +8,7 @@ use super::format::{
 };
 use super::health::Health;
 use super::watch;
-use crate::api::{DrainPlanSpec, JobStep, NodeReason, WaitFor, after};
+use crate::api::{DrainPlanSpec, JobStep, NodeReason, WaitFor, after, syntax};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::cordon::order::{self, Order};
@@ -22,6 +22,8 @@ use crate::planner::state::selection::fault_on;
 
 /// How many bytes of its cause a failure stores.
 pub const MAX_CAUSE: usize = 400;
+/// How many earlier plans a record names.
+const MAX_EARLIER_PLANS: usize = 8;
 
 /// The work of a plan on a node.
 #[derive(Clone, Copy)]
@@ -88,6 +90,11 @@ impl Work<'_> {
         if matches!(earlier.state, State::Watched(_)) && spec.expects_return() {
             record.watched_until = earlier.watched_until;
             record.routine |= earlier.routine;
+        }
+        if record.watched_until.is_some() || record.failure.is_some() {
+            let plans = std::iter::once(&earlier.plan).chain(&earlier.earlier_plans);
+            let others = plans.filter(|plan| **plan != record.plan && syntax::is_subdomain(plan));
+            record.earlier_plans = others.take(MAX_EARLIER_PLANS).cloned().collect();
         }
         // New work must not hide what the last work has done to the node, so it counts as a retry.
         if let Some(unhealthy) = ctx.found.unhealthy.get(&node.name) {

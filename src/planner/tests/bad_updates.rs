@@ -385,7 +385,7 @@ fn an_uncordon_accepts_only_the_problem_that_was_known() {
 
 #[test]
 fn a_second_order_does_not_hide_a_late_crash() {
-    for gpus in [4, 0] {
+    for (gpus, pool) in [(4, "workers"), (0, "workers"), (0, "other")] {
         let mut world = watched();
         let again = json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"waitFor": "Reboot"}});
         world.apply("again", &again);
@@ -393,6 +393,7 @@ fn a_second_order_does_not_hide_a_late_crash() {
         world.edit_plan("p", |plan| {
             plan.spec.pace.as_mut().unwrap().max_concurrent_nodes = Some(IntOrPercent::Int(2));
         });
+        world.add_label("a", "pool", pool);
         world.report_gpus("a", gpus);
         world.require_reboot("b");
         assert_eq!(world.announced("b"), gpus > 0);
