@@ -146,16 +146,18 @@ fn extend_deadline(
 }
 
 /// Whether the reboot component may have had to wait. It waits while a plan is suspended, also if no controller has seen that, and
-/// afterwards until a controller has put the label back.
+/// afterwards until a controller has put the label back. It also waits while the status counts a pod on the node.
 fn was_reboot_held(draft: &PlanDraft<'_>, spec: &DrainPlanSpec, node: &Node, step: &Step) -> bool {
     if spec.wait_for() != WaitFor::Reboot || has_started_job(step) {
         return false;
     }
-    let needs_label = node.unschedulable
+    let is_due = node.unschedulable
         && !spec.suspend
         && !draft.is_being_deleted()
         && order::begun_in_boot(node).is_none();
-    draft.has_new_spec() || (needs_label && !has_drained_label(node))
+    let mut listed = draft.plan.status.iter().flat_map(|status| &status.nodes);
+    let lists_pods = listed.any(|listed| *listed.name == *node.name && listed.pods_left > 0);
+    draft.has_new_spec() || (is_due && (lists_pods || !has_drained_label(node)))
 }
 
 /// Returns the kind of maintenance that the label or a Job has ordered. No edit of the plan takes back a reboot or an upgrade.

@@ -89,6 +89,15 @@ fn a_reboot_that_an_unseen_suspension_has_held_gets_its_time() {
 }
 
 #[test]
+fn a_reboot_that_an_outdated_count_of_pods_has_held_gets_its_time() {
+    let mut world = weekly(&json!({}));
+    world.edit_plan("p", |plan| plan.status.as_mut().unwrap().nodes[0].pods_left = 1);
+    assert_eq!(agent_step(&world, true), Step::Wait);
+    world.after(3600);
+    assert!(matches!(agent_step(&world, true), Step::Record(_)));
+}
+
+#[test]
 fn a_new_revision_has_ten_minutes() {
     for (seconds, starts) in [(599, true), (600, false)] {
         let mut world = watched();
