@@ -166,7 +166,13 @@ fn find_order(spec: &DrainPlanSpec, ctx: &Context<'_>, step: &Step) -> Option<Wa
     if step.state.has_restart_order() {
         return known;
     }
-    let node = ctx.cluster.node(&step.name).filter(|node| *node.uid == *step.state.uid);
+    let named = ctx.cluster.node(&step.name);
+    let node = named.filter(|node| *node.uid == *step.state.uid);
+    // An edit has removed the work, and the old Node has taken its order along. But the machine has restarted, and may be broken.
+    let is_back_unseen = node.is_none() && named.is_some_and(|new| step.state.has_rebooted(new));
+    if is_back_unseen && known.is_none() && !spec.has_maintenance() {
+        return Some(WaitFor::Reboot);
+    }
     let stored = node
         .and_then(|node| Order::on(node))
         .filter(|order| !order.inherited && (!order.by_job || has_started_job(step)));

@@ -399,3 +399,23 @@ fn a_second_order_does_not_hide_a_late_crash() {
         assert_eq!(world.announced("b"), gpus > 0);
     }
 }
+
+#[test]
+fn an_edit_hides_no_reboot_of_a_node_that_has_registered_again() {
+    let mut world = weekly(&json!({}));
+    world.edit_plan("p", |plan| {
+        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+        plan.status.as_mut().unwrap().nodes[0].maintenance.as_mut().unwrap().ordered = None;
+    });
+    world.change("a", |node| {
+        ownership::new_boot(node);
+        node.uid = "again".into();
+        node.ready = "False".into();
+        node.unschedulable = false;
+        node.annotations.clear();
+        node.labels = node.labels.with(names::STATE, None);
+    });
+    world.after(1200);
+    assert_eq!(world.record_of("a")["failure"]["plan"], "p");
+    assert!(world.cordoned("a"));
+}
