@@ -159,6 +159,7 @@ pub fn disturbances(setup: &Setup, state: &State) -> impl Iterator<Item = Action
         state.plans.iter().flatten().filter_map(|plan| plan.status.as_ref()).flat_map(|status| &status.nodes);
     let is_awaited =
         listed.any(|listed| *listed.name == *node.name && listed.phase == NodePhase::Maintenance);
+    let is_copied = state.writes.is_empty() && !(state.controller_is_away && machine.is_kept_by_person);
     let has_run_job = first
         .and_then(|plan| plan.status.as_ref())
         .is_some_and(|status| status.jobs.iter().any(|job| job.uid.is_some()));
@@ -185,7 +186,7 @@ pub fn disturbances(setup: &Setup, state: &State) -> impl Iterator<Item = Action
         (Drain(Then::KeepCordoned), !has_command),
         (KillCommand, has_command),
         (Delay, has_claims(state)),
-        (RegisterAgain, machine.power == Power::Down && is_awaited && state.writes.is_empty()),
+        (RegisterAgain, machine.power == Power::Down && is_awaited && is_copied),
         (HarmlessEdit, first.is_some() && node.annotations.contains_key(names::LEFT_CORDONED)),
         (RebootByHand, setup.kind == Kind::StaticPod && machine.needs_reboot && Claim::on(node).is_none()),
         (
