@@ -32,7 +32,7 @@ use crate::planner::{gates, messages};
 
 /// How many bytes of the reason for a delayed reboot a status shows.
 const MAX_DELAY: usize = 400;
-/// An order may always take this long, as for the heartbeats of a control plane. Another attempt would be no faster.
+/// A node never starts again for a shorter wait. The heartbeats of a control plane, for example, delay every attempt.
 const USUAL_WAIT: SignedDuration = SignedDuration::from_mins(1);
 
 /// The progress of a maintenance, with a sentence.

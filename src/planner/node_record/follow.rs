@@ -109,8 +109,8 @@ fn step(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) -> Next {
     }
 }
 
-/// Returns the problem of a node that no plan waits for any more, and whose watch has not begun. A new order for a watched node
-/// hides no problem either, until its work begins.
+/// Returns the problem of a node that no plan waits for any more, and whose watch has not begun. It also returns the problem of a
+/// watched node that has a new order, until the work of that order begins.
 fn unattended(ctx: &Context<'_>, node: &Node, record: &NodeRecord) -> Option<Unhealthy> {
     let state = ctx.plan_named(&record.plan).and_then(|known| known.state.nodes.get(&node.name));
     let is_still_watched = record.watched_until.is_some() && record.state == State::Ordered;
