@@ -72,8 +72,8 @@ fn is_concerned(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, only_pods
     let spec = &draft.plan.spec;
     let is_ignored = only_pods && node.is_ready() && spec.ignores_node_pods();
     let record = ctx.cache.records.all.get(&node.name);
-    let has_worked_on_it =
-        record.is_some_and(|record| record.earlier_plans.iter().any(|plan| plan == draft.name()));
+    // The maintenance may have removed the label by which its plan has selected the node.
+    let has_worked_on_it = record.is_some_and(|record| record.has_work_of(draft.name()));
     has_routine_work(spec) && (selects(&spec.nodes, node) || has_worked_on_it) && !is_ignored
 }
 
@@ -119,9 +119,7 @@ fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &F
 
 fn of_watch(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, unhealthy: &Unhealthy) -> Option<Stop> {
     let record = ctx.cache.records.all.get(&node.name)?;
-    // The maintenance may have removed the label by which its plan has selected the node.
-    let is_own = record.plan == draft.name() && has_routine_work(&draft.plan.spec);
-    if !is_own && !is_concerned(draft, ctx, node, unhealthy.only_pods) {
+    if !is_concerned(draft, ctx, node, unhealthy.only_pods) {
         return None;
     }
     // A node stays unhealthy beyond its deadline if too many others have failed to cordon it too.

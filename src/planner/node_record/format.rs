@@ -230,6 +230,11 @@ impl NodeRecord {
         serde_json::to_string(self).unwrap_or_default()
     }
 
+    /// Whether a plan has ordered this work, or work whose watch or failure it has inherited.
+    pub fn has_work_of(&self, plan: &str) -> bool {
+        self.plan == plan || self.earlier_plans.iter().any(|earlier| earlier == plan)
+    }
+
     /// Whether the claim of the work has not ended.
     pub fn is_in_work(&self) -> bool {
         matches!(self.state, State::Ordered | State::Begun)
