@@ -393,6 +393,8 @@ reasons! {
         CheckCannotPass,
         /// No selected node has the label in `pace.topologyKey`.
         UnknownTopologyKey,
+        /// An empty node starts again, because a wait has left too little time for its maintenance.
+        StartedAgain,
     }
 }
 

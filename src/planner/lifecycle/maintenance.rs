@@ -97,7 +97,10 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             }
             Next::Done(Some(how))
         }
-        Progress::TooLate => Next::Requeue(Requeue::GivenUp),
+        Progress::TooLate => {
+            step.warning = Some((WarningReason::StartedAgain, messages::started_again(&step.name)));
+            Next::Requeue(Requeue::GivenUp)
+        }
         Progress::Failed(stage, why) => fail_by_job(spec, step, stage, &why),
         Progress::Waiting(stage, reason, awaited) if may_wait => {
             Next::Stay(Wait::new(stage, reason, awaited))

@@ -220,6 +220,13 @@ pub fn rebooted_again(node: &str) -> String {
     )
 }
 
+/// An empty node could get its order only when most of its time was over.
+pub fn started_again(node: &str) -> String {
+    format!(
+        "node {node} had to start again: it was empty, but over half of timeouts.maintenance passed before its maintenance could be requested"
+    )
+}
+
 /// A node that is done still uses the slot.
 pub fn rejoining_load_balancers(until: Timestamp) -> String {
     format!(
