@@ -230,10 +230,14 @@ impl<'f> Judge<'f> {
             return Ok(());
         }
         let need = self.needs.entry(key).or_insert(Need { since: now, blamed: BTreeSet::new() });
-        if spec.suspend
-            || is_kept_by_other
-            || need.blamed.iter().any(|budget| year.blocked.get(budget.as_str()) == Some(&true))
-        {
+        // A budget gets one message. A node that needs the plan later has its explanation when the status names that budget.
+        let is_reported = |budget: &String| year.blocked.get(budget.as_str()) == Some(&true);
+        let mut nodes = plan.status.iter().flat_map(|status| &status.nodes);
+        if let Some(listed) = nodes.find(|listed| *listed.name == *node.name) {
+            let budgets = listed.waiting.iter().flat_map(|pod| &pod.budgets);
+            need.blamed.extend(budgets.filter(|budget| is_reported(budget)).cloned());
+        }
+        if spec.suspend || is_kept_by_other || need.blamed.iter().any(is_reported) {
             need.since = now;
         }
         let waited = now.duration_since(need.since);
