@@ -123,9 +123,13 @@ fn waiting(has_deadline: bool, message: String) -> Hold {
     Hold { keeps_turn: has_deadline, ..hold }
 }
 
-/// Whether a plan selects a node. A Node that has vanished during its maintenance has no labels, and may be any plan's.
+/// Whether a plan selects a node, or has just maintained it. A Node that has vanished during its maintenance has no labels, and may be
+/// any plan's.
 fn is_ours(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> bool {
-    ctx.cluster.node(name).is_none_or(|node| selects(&draft.plan.spec.nodes, node))
+    let record = ctx.cache.records.all.get(name);
+    // The work of the other plan may hide that ours has broken the machine.
+    let is_in_doubt = record.is_some_and(|record| record.is_in_work() && record.has_work_of(draft.name()));
+    is_in_doubt || ctx.cluster.node(name).is_none_or(|node| selects(&draft.plan.spec.nodes, node))
 }
 
 /// Returns the owners of the pods that a drain would move, each with its namespace.

@@ -87,7 +87,8 @@ impl Work<'_> {
         record.needed_since = earlier.unmet_need().or(record.needed_since);
         record.earlier_success = earlier.last_success();
         record.failure = earlier.failure.clone().map(|failure| Failure { healthy_since: None, ..failure });
-        if matches!(earlier.state, State::Watched(_)) && spec.expects_return() {
+        let may_stay_off = spec.has_maintenance() && !spec.expects_return();
+        if matches!(earlier.state, State::Watched(_)) && !may_stay_off {
             record.watched_until = earlier.watched_until;
             record.routine |= earlier.routine;
         }

@@ -419,3 +419,34 @@ fn an_edit_hides_no_reboot_of_a_node_that_has_registered_again() {
     assert_eq!(world.record_of("a")["failure"]["plan"], "p");
     assert!(world.cordoned("a"));
 }
+
+#[test]
+fn a_watched_node_uses_a_slot_while_another_plan_reboots_it() {
+    let mut world = watched();
+    world.add_label("a", "pool", "other");
+    world.apply("daily", &weekly_spec(&json!({"nodes": {"selector": {"matchLabels": {"pool": "other"}}}})));
+    world.require_reboot("a");
+    assert!(world.announced("a"));
+    world.change("a", |node| node.ready = "False".into());
+    world.require_reboot("b");
+    assert!(!world.cordoned("b"));
+}
+
+#[test]
+fn an_edit_between_a_failure_and_its_release_ends_no_watch() {
+    let mut world = watched();
+    let after_drain = json!({"waitFor": "Reboot", "leaveLoadBalancers": "30s"});
+    world.apply("again", &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": after_drain}));
+    world.edit_plan("again", |plan| {
+        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+        let node = &mut plan.status.as_mut().unwrap().nodes[0];
+        node.phase = NodePhase::Failed;
+        node.reason = Some("MaintenanceTimedOut".to_owned());
+        node.maintenance.get_or_insert_default().left_cordoned = true;
+    });
+    world.run(None);
+    assert_eq!(world.record_of("a")["failure"]["plan"], "again");
+    world.report_gpus("a", 0);
+    world.require_reboot("b");
+    assert!(!world.cordoned("b"));
+}
