@@ -130,7 +130,9 @@ impl<'f> Judge<'f> {
         self.cordoned_since.remove(&after.name);
         hold(ORDERS, self.asked.get(&after.name) != Some(&after.boot_id), change)?;
         hold(BAD_UPDATE, !year.broken.iter().any(|broken| broken.contains(&*after.name)), change)?;
-        hold(BAD_UPDATE, !(has_failed(before) && year.kernels.hit.contains_key(name)), change)?;
+        // A retry can boot another bad kernel, whose crash is still to come.
+        let shows_bad_kernel = year.kernels.hit.get(name).is_some_and(|at| *at <= year.world.now());
+        hold(BAD_UPDATE, !(has_failed(before) && shows_bad_kernel), change)?;
         let keeper = before.annotations.get(names::KEPT_CORDONED).map(ToString::to_string);
         let repairer = CordonedNode::of(before)
             .filter(|_| before.annotations.contains_key(names::ORDER))
