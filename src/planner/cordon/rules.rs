@@ -75,10 +75,10 @@ impl<'a> Claimant<'a> {
         self.plan.metadata.name.as_deref() == Some(plan)
     }
 
-    /// Whether it is the plan whose maintenance has failed. A repeating plan that has lost its maintenance by an edit would succeed at
-    /// once, although the overdue reboot may still come.
+    /// Whether it is the plan whose maintenance has failed. A plan that has lost its maintenance by an edit would succeed at once,
+    /// although the overdue reboot may still come.
     fn tries_again(self, plan: &str) -> bool {
-        self.is(plan) && (self.plan.spec.has_maintenance() || !self.plan.spec.repeats())
+        self.is(plan) && self.plan.spec.has_maintenance()
     }
 
     /// Whether it is a plan with `repeat: Once`, and no command.

@@ -450,3 +450,22 @@ fn an_edit_between_a_failure_and_its_release_ends_no_watch() {
     world.require_reboot("b");
     assert!(!world.cordoned("b"));
 }
+
+#[test]
+fn a_single_plan_that_has_lost_its_maintenance_keeps_the_cordon_of_its_unfinished_reboot() {
+    let mut world = fleet(&["a"], "Reboot", &json!({"timeouts": {"maintenance": "20m"}}));
+    world.run(None);
+    assert!(world.announced("a"));
+    world.edit_plan("p", |plan| plan.spec.suspend = true);
+    world.run(None);
+    world.after(1210);
+    assert!(world.cordoned("a") && !world.claimed("a"));
+    world.edit_plan("p", |plan| {
+        plan.spec.suspend = false;
+        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+    });
+    for _ in 0..3 {
+        world.after(600);
+    }
+    assert!(world.cordoned("a") && !world.claimed("a"));
+}
