@@ -98,7 +98,8 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             Next::Done(Some(how))
         }
         Progress::TooLate => {
-            step.warning = Some((WarningReason::StartedAgain, messages::started_again(&step.name)));
+            let warning = messages::started_again(&step.name, &spec.maintenance_timeout());
+            step.warning = Some((WarningReason::StartedAgain, warning));
             Next::Requeue(Requeue::GivenUp)
         }
         Progress::Failed(stage, why) => fail_by_job(spec, step, stage, &why),

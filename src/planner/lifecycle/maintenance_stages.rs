@@ -8,7 +8,8 @@ use super::awaited_work::AwaitedWork;
 use super::jobs::{self, Unfinished};
 use super::step::Step;
 use crate::api::{
-    DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeSignal, NodeStage, Then, WaitFor, after, names,
+    DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeSignal, NodeStage, Then, WaitFor, WarningReason, after,
+    names,
 };
 use crate::cluster::{Node, Pod};
 use crate::planner::context::Context;
@@ -112,7 +113,8 @@ impl<'s> Maintenance<'s, '_> {
             Stage::NodePods(event) => (self.await_pods(&mut step.state, &event), Call::Nobody),
             Stage::Finished(event) => (Progress::Over(event), Call::Nobody),
         };
-        if call != Call::Nobody && self.is_too_late(&step.state) {
+        let is_ordered = step.state.maintenance.ordered.is_some() || Order::on(self.node).is_some();
+        if call != Call::Nobody && !is_ordered && self.is_too_late() {
             return Progress::TooLate;
         }
         let (stage, reason, awaited) = match self.after_return(step, progress) {
@@ -139,18 +141,25 @@ impl<'s> Maintenance<'s, '_> {
         )
     }
 
-    /// Whether the wait for the order has used most of the time, so that a healthy machine could miss the deadline. A later deadline
-    /// would let the work outlast its window.
-    fn is_too_late(self, state: &NodeState) -> bool {
+    /// Whether waits have used most of the time, so that a healthy machine could miss the deadline. A later deadline would let the work
+    /// outlast its window.
+    fn is_too_late(self) -> bool {
         let Self { spec, ctx, node, deadline, .. } = self;
-        let is_ordered = state.maintenance.ordered.is_some() || Order::on(node).is_some();
-        if is_ordered || ctx.memory.refused_cordons.contains_key(&node.name) {
+        if ctx.memory.refused_cordons.contains_key(&node.name) {
             return false;
         }
         let for_load_balancers = spec.leave_load_balancers().unwrap_or_default();
         let for_work = spec.maintenance_timeout().value().saturating_sub(for_load_balancers);
         let left = deadline.duration_since(ctx.now);
         for_work.saturating_sub(left) > left.max(USUAL_WAIT)
+    }
+
+    /// Whether the reboot component has an order that it has not acted on. Other tools do not record their start.
+    fn has_unused_order(self, step: &Step) -> bool {
+        step.state.maintenance.ordered == Some(WaitFor::Reboot)
+            && self.node.annotations.contains_key(names::REBOOT_AGENT)
+            && order::begun_in_boot(self.node).is_none()
+            && !has_started_job(step)
     }
 
     /// Whether the node has lost its claim, and can get it back. It does not fail before that, because only a claim leaves a cordon.
@@ -297,6 +306,16 @@ impl<'s> Maintenance<'s, '_> {
             return (Progress::Waiting(stage, reason, awaited), Call::Nobody);
         }
         let obstacle = self.obstacle(arrived);
+        if obstacle.is_none() && self.has_unused_order(step) && self.is_too_late() {
+            // The order holds its slot until the deadline, as if the gate had stayed closed.
+            step.is_gated = true;
+            let warning = messages::started_again(&node.name, &self.spec.maintenance_timeout());
+            step.warning = Some((WarningReason::StartedAgain, warning));
+            return (
+                Progress::Waiting(stage, None, messages::too_late_for_reboot(self.deadline)),
+                Call::Nobody,
+            );
+        }
         step.is_gated = self.is_gated(obstacle.as_ref(), arrived) && order::begun_in_boot(node).is_none();
         let call = if obstacle.is_none() { Call::Tools } else { Call::Nobody };
         let (reason, awaited) = self.explain(obstacle, awaited);

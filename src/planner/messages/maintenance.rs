@@ -221,9 +221,18 @@ pub fn rebooted_again(node: &str) -> String {
 }
 
 /// An empty node could get its order only when most of its time was over.
-pub fn started_again(node: &str) -> String {
+pub fn started_again(node: &str, timeout: &PlanDuration) -> String {
     format!(
-        "node {node} had to start again: it was empty, but over half of timeouts.maintenance passed before its maintenance could be requested"
+        "node {node} needed another attempt: it was empty, but over half of {timeout} (timeouts.maintenance) passed before its \
+         maintenance could begin. Raise the timeout if this happens often"
+    )
+}
+
+/// A request that was taken back does not return shortly before the deadline.
+pub fn too_late_for_reboot(deadline: Timestamp) -> String {
+    format!(
+        "too little of timeouts.maintenance is left for a reboot; the node can start again at {}",
+        instant(deadline)
     )
 }
 

@@ -219,3 +219,28 @@ fn a_delayed_reboot_asks_the_gates_again() {
     world.change("b", |node| node.ready = "True".into());
     assert!(world.announced("a"));
 }
+
+#[test]
+fn a_request_that_a_gate_has_taken_back_returns_only_with_enough_time() {
+    for (closed_for, returns_at_once) in [(120, true), (540, false)] {
+        let mut world = World::new();
+        for name in ["a", "b", "c"] {
+            world.add_label(name, "node-role.kubernetes.io/control-plane", "");
+        }
+        world.apply("p", &reboots());
+        world.change("a", |node| {
+            node.annotations.insert(names::REBOOT_AGENT.into(), "agent-a".into());
+            node.annotations.insert(names::REBOOT_DELAYED.into(), "dpkg".into());
+        });
+        world.change("b", |node| node.ready = "Unknown".into());
+        world.change("a", |node| _ = node.annotations.remove(names::REBOOT_DELAYED));
+        world.after(closed_for);
+        world.change("b", |node| node.ready = "True".into());
+        assert_eq!(world.announced("a"), returns_at_once);
+        assert_eq!(world.has_warning("p", "StartedAgain"), !returns_at_once);
+        world.after(60);
+        world.after(300);
+        assert!(world.announced("a"), "a machine has time for five minutes of reboot: {}", world.state("a"));
+        assert!(!world.cordoned("b") && !world.cordoned("c"));
+    }
+}
