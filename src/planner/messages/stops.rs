@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::maintenance::stays_cordoned;
 use crate::api::words::{instant, list, plural};
-use crate::api::{PlanDuration, names};
+use crate::api::{PlanDuration, StoppingNode, names};
 use crate::cluster::{Pod, Text};
 use crate::planner::node_record::format::Failure;
 
@@ -43,6 +43,15 @@ pub fn stopped_by(node: &str, failure: &Failure, may_retry: bool, may_recover: b
         "the maintenance of node {node} by plan {plan} has failed ({cause}), and might break the next node too.{recovery}{edit} \
          Correct the cause first. Then retry the node (kubectl drainplan retry {plan}), delete it, or accept it as it is \
          (kubectl uncordon {node})"
+    )
+}
+
+/// A node has failed, and its plan has no run.
+pub fn failed_between_runs(node: &StoppingNode) -> String {
+    let StoppingNode { name, plan, cause, .. } = node;
+    format!(
+        "the maintenance of node {name} has failed ({cause}), and might break the next node too, so other nodes wait. Correct the \
+         cause first. Then retry the node (kubectl drainplan retry {plan}), delete it, or accept it as it is (kubectl uncordon {name})"
     )
 }
 

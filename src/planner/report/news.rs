@@ -156,7 +156,33 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
         return Vec::new();
     }
     let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
-    of_plan.filter_map(|event| candidate(plan, status, events, event)).chain(about_next_run(status)).collect()
+    let mut candidates: Vec<_> = of_plan.filter_map(|event| candidate(plan, status, events, event)).collect();
+    candidates.extend(awaiting_retry(plan, status));
+    candidates.extend(about_next_run(status));
+    candidates
+}
+
+/// Returns the nodes that have just failed between two runs without stalling the plan. That happens if the spec was edited during their
+/// watch: the plan then tries them again, but its next window may be a week away.
+fn awaiting_retry(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Candidate> {
+    let is_stalled = status.stalled_reason() == Some(StallReason::NodeNotBack.as_str());
+    if is_stalled || status.phase == Some(PlanPhase::Running) {
+        return Vec::new();
+    }
+    let known = plan.status.as_ref().map_or(&[][..], |old| &old.stopped_by);
+    let mut candidates = Vec::new();
+    for node in &status.stopped_by {
+        let is_own = plan.metadata.name.as_ref() == Some(&node.plan);
+        if is_own && known.iter().all(|old| old.name != node.name) {
+            candidates.push(Candidate {
+                rank: None,
+                notice: Notice { verb: "has a failed node", sentence: messages::failed_between_runs(node) },
+                is_progress: false,
+                problems: vec![(node.name.clone(), NodeReason::FailedAfterReturn.as_str().to_owned())],
+            });
+        }
+    }
+    candidates
 }
 
 /// Returns what the rehearsal has found. Each further cause of blocked nodes is news.

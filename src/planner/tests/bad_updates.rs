@@ -41,6 +41,10 @@ fn without_gpus() -> World {
     world
 }
 
+fn remove_maintenance(plan: &mut DrainPlan) {
+    plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+}
+
 impl World {
     pub fn require_reboot(&mut self, node: &str) {
         self.add_label(node, names::REBOOT_REQUIRED, "true");
@@ -349,7 +353,7 @@ fn a_plan_that_has_lost_its_maintenance_does_not_uncordon_the_failed_node() {
     world.after(1210);
     assert_eq!(world.status("p").stopped_by[0].name, "a");
     world.edit_plan("p", |plan| {
-        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+        remove_maintenance(plan);
         plan.metadata.generation = Some(2);
     });
     world.after(3600);
@@ -404,7 +408,7 @@ fn a_second_order_does_not_hide_a_late_crash() {
 fn an_edit_hides_no_reboot_of_a_node_that_has_registered_again() {
     let mut world = weekly(&json!({}));
     world.edit_plan("p", |plan| {
-        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+        remove_maintenance(plan);
         plan.status.as_mut().unwrap().nodes[0].maintenance.as_mut().unwrap().ordered = None;
     });
     world.change("a", |node| {
@@ -438,7 +442,7 @@ fn an_edit_between_a_failure_and_its_release_ends_no_watch() {
     let after_drain = json!({"waitFor": "Reboot", "leaveLoadBalancers": "30s"});
     world.apply("again", &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": after_drain}));
     world.edit_plan("again", |plan| {
-        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+        remove_maintenance(plan);
         let node = &mut plan.status.as_mut().unwrap().nodes[0];
         node.phase = NodePhase::Failed;
         node.reason = Some("MaintenanceTimedOut".to_owned());
@@ -462,10 +466,43 @@ fn a_single_plan_that_has_lost_its_maintenance_keeps_the_cordon_of_its_unfinishe
     assert!(world.cordoned("a") && !world.claimed("a"));
     world.edit_plan("p", |plan| {
         plan.spec.suspend = false;
-        plan.spec.after_drain = serde_json::from_value(json!({"then": "Uncordon"})).unwrap();
+        remove_maintenance(plan);
     });
     for _ in 0..3 {
         world.after(600);
     }
     assert!(world.cordoned("a") && !world.claimed("a"));
+}
+
+#[test]
+fn a_late_failure_has_one_message_even_if_the_plan_was_edited() {
+    for is_edited in [false, true] {
+        let mut world = watched();
+        if is_edited {
+            let windows = json!([{"schedule": "0 22 * * SAT", "duration": "6h"}]);
+            world.edit_plan("p", |plan| plan.spec.windows = serde_json::from_value(windows).unwrap());
+        }
+        world.chat.clear();
+        world.report_gpus("a", 0);
+        for _ in 0..4 {
+            world.after(1200);
+        }
+        assert_eq!(world.status("p").stopped_by[0].name, "a");
+        assert_eq!(world.status("p").stalled_reason().is_none(), is_edited);
+        let about_failure = world.chat.iter().filter(|said| said.contains("kubectl drainplan retry p"));
+        assert_eq!(about_failure.count(), 1, "{is_edited}: {:#?}", world.chat);
+    }
+}
+
+#[test]
+fn a_plan_that_no_longer_awaits_node_pods_passes_a_crashed_pod_on_its_watched_node() {
+    for awaits_pods in [true, false] {
+        let mut world = watched();
+        world.edit_plan("p", |plan| {
+            plan.spec.after_drain.as_mut().unwrap().await_node_pods = Some(awaits_pods)
+        });
+        world.crash("agent-a");
+        world.require_reboot("b");
+        assert_eq!(world.announced("b"), !awaits_pods);
+    }
 }
