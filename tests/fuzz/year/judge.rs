@@ -48,6 +48,8 @@ pub struct Judge<'f> {
     figures: &'f mut Figures,
     /// By plan and node.
     needs: BTreeMap<(String, Text), Need>,
+    /// The blocking budgets that a message has named, each with the plan that has sent it.
+    named: BTreeSet<(String, String)>,
     /// The boot in which a reboot or an upgrade was asked for, by node.
     asked: BTreeMap<Text, Text>,
     cordoned_since: BTreeMap<Text, Timestamp>,
@@ -62,6 +64,7 @@ impl<'f> Judge<'f> {
         Self {
             figures,
             needs: BTreeMap::new(),
+            named: BTreeSet::new(),
             asked: BTreeMap::new(),
             cordoned_since: BTreeMap::new(),
             sent: BTreeMap::new(),
@@ -149,6 +152,11 @@ impl<'f> Judge<'f> {
         self.figures.status_bytes = self.figures.status_bytes.max(bytes);
         hold(BOUNDED, bytes < 64 << 10, || format!("the status of {name} has {bytes} bytes"))?;
 
+        for budget in year.blocked.keys() {
+            if notice.sentence.contains(&format!("shop/{budget}")) {
+                self.named.insert(((*budget).to_owned(), name.clone()));
+            }
+        }
         // A message can come before the next look has noticed the need that it explains.
         for node in year.world.store().cluster().nodes() {
             if !self.needs.contains_key(&(name.clone(), node.name.clone())) {
@@ -192,6 +200,7 @@ impl<'f> Judge<'f> {
         hold(BAD_UPDATE, year.broken.iter().all(|broken| broken.len() <= 1), || {
             format!("{:?}", year.broken)
         })?;
+        self.named.retain(|(budget, _)| year.blocked.contains_key(budget.as_str()));
         let store = year.world.store();
         for node in store.cluster().nodes() {
             self.look_at_cordon(year, node)?;
@@ -232,13 +241,14 @@ impl<'f> Judge<'f> {
             return Ok(());
         }
         let need = self.needs.entry(key).or_insert(Need { since: now, blamed: BTreeSet::new() });
-        // A budget gets one message. A node that needs the plan later has its explanation when the status names that budget.
-        let is_reported = |budget: &String| year.blocked.get(budget.as_str()) == Some(&true);
+        // A plan names a budget once. A node that needs the plan later has its explanation when the status names that budget.
+        let is_named = |budget: &String| self.named.contains(&(budget.clone(), plan.name_any()));
         let mut nodes = plan.status.iter().flat_map(|status| &status.nodes);
         if let Some(listed) = nodes.find(|listed| *listed.name == *node.name) {
             let budgets = listed.waiting.iter().flat_map(|pod| &pod.budgets);
-            need.blamed.extend(budgets.filter(|budget| is_reported(budget)).cloned());
+            need.blamed.extend(budgets.filter(|budget| is_named(budget)).cloned());
         }
+        let is_reported = |budget: &String| year.blocked.get(budget.as_str()) == Some(&true);
         if spec.suspend || is_kept_by_other || need.blamed.iter().any(is_reported) {
             need.since = now;
         }
