@@ -12,6 +12,7 @@ gitops_up() {
     touch "$GIT/plans/.keep"
     testbed nodes --label pool=workers n1 n2 2>/dev/null
     testbed nodes spare 2>/dev/null
+    kubectl create namespace rook-ceph >/dev/null
     controller_up surge jobs --jobs-namespace=drainplan-jobs
 }
 
@@ -24,6 +25,7 @@ in_scene() {
     push
     kubectl delete --wait=false deployments,pdb --all
     kubectl delete --wait=false -n drainplan-jobs cronjobs,jobs,configmaps --all
+    kubectl delete -n rook-ceph services --all
     kubectl delete pods --all --all-namespaces --force
     kubectl uncordon n1 n2
     kubectl label nodes --all example.com/needs-
@@ -263,8 +265,9 @@ plan_with_jobs_is_pruned() {
     template before 'sim.drainplan.dev/complete-after: 1s'
     template update
     template after 'sim.drainplan.dev/complete-after: 1s'
-    # The script of the sample, with its annotations against pruning.
-    sed '/^---/,$d' manifests/samples/jobs/ceph-noout.yaml >"$GIT/plans/script.yaml"
+    # What the Jobs of the sample need, with its annotations against pruning.
+    kubectl create --dry-run=client --output json -f manifests/samples/jobs/ceph-noout.yaml |
+        jq -r 'select(.kind == "ConfigMap" or .kind == "Service") | "---", .' >"$GIT/plans/script.yaml"
     plan '{jobs: {beforeDrain: "before", maintenance: "update", afterReturn: "after"}}'
     push
     await is Running job_pod maintenance
@@ -277,6 +280,7 @@ plan_with_jobs_is_pruned() {
     is Succeeded job_pod maintenance
     is Succeeded job_pod after-return
     kubectl get configmap ceph-noout -n drainplan-jobs
+    kubectl get service rook-ceph-active-mons -n rook-ceph
 }
 
 # surge_begins [SED]: pushes a Deployment whose budget allows no eviction, and then a plan that moves its pod. The new pod is not
