@@ -371,3 +371,27 @@ fn drains_a_node_while_the_watch_of_pods_is_delayed() {
     let status = world.store().plan("p").unwrap().status.clone().unwrap();
     assert_eq!(status.phase, Some(PlanPhase::Completed), "{status:#?}");
 }
+
+#[test]
+fn a_storage_operator_notices_that_a_migrated_pod_has_finished() {
+    let mut world = world();
+    world.add_node(&NodeSetup::new("a", "old", 8));
+    let operators = [("disk", MoveStrategy::AfterVolumes, 0, 1), ("vm", MoveStrategy::Migrates, 1, 10)];
+    for (name, moves, claims, seconds) in operators {
+        let mut workload = WorkloadSetup::deployment("shop", name, 1);
+        workload.kind = OwnerKind::Custom { has_scale: false };
+        workload.template.claims = claims;
+        workload.operator = Some(OperatorSetup { moves, takes: Delay::After(Duration::from_secs(seconds)) });
+        world.add_workload(workload);
+    }
+    world.run(after(30));
+    world.add_node(&NodeSetup::new("b", "new", 8));
+    world.apply(ScenarioStep::Cordon("a".to_owned()));
+    world.run(after(60));
+    let key = BudgetKey { namespace: "shop".into(), name: "disk".into() };
+    assert!(world.store().cluster().budget(&key).is_some());
+    world.apply(ScenarioStep::EvictPod("shop/vm".to_owned(), 0));
+    world.run(after(180));
+    assert!(world.store().cluster().pods_on("a").any(|pod| pod.finished()));
+    assert!(world.store().cluster().budget(&key).is_none());
+}

@@ -251,11 +251,12 @@ fn pod_changed(world: &mut WorldState, pod: &Arc<Pod>, gone: bool) {
     }
     volumes::pod_changed(world, pod, gone);
     process_start::pod_changed_for_process(world, pod, gone);
+    let frees_volumes = (gone || pod.finished()) && !pod.claims.is_empty();
+    if frees_volumes && world.origin == Origin::Empty {
+        // A storage operator may wait for this pod.
+        operators::wake_all_operators(world);
+    }
     if gone {
-        if world.origin == Origin::Empty && !pod.claims.is_empty() {
-            // A storage operator may wait for this pod.
-            operators::wake_all_operators(world);
-        }
         world.pods.remove(&pod.uid);
         world.assumed.remove(&pod.uid);
         world.room.remove_pod(&pod.uid);
