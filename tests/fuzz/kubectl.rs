@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 
 use super::chance::Chance;
 use super::operators;
-use super::run::{later, run, settled};
+use super::run::{later, run, run_traced, settled};
 use super::scenario::{Scenario, plan};
 
 /// How often kubectl repeats a refused eviction.
@@ -27,8 +27,9 @@ pub fn compare(first: u64, clusters: u64) -> Result<String, String> {
         let scenario = draw(seed);
         let nodes = drain(&scenario).map_err(|why| {
             format!(
-                "{}\nFAILED {why}\nagain: make beside-kubectl CLUSTERS=1 SEED={seed}",
-                scenario.describe()
+                "{}\n{}\nFAILED {why}\nagain: make beside-kubectl CLUSTERS=1 SEED={seed}",
+                scenario.describe(),
+                run_traced(&scenario).trace.join("\n")
             )
         })?;
         emptied += nodes.iter().filter(|node| node.phase == NodePhase::Done).count();
