@@ -148,6 +148,18 @@ fn links_lead_to_files_and_headings_that_exist() {
 }
 
 #[test]
+fn the_site_redirects_only_pages_that_are_gone() {
+    let settings = include_str!("../site/book.toml");
+    let redirects: Vec<&str> = settings.lines().filter_map(|line| line.strip_prefix("\"/")).collect();
+    assert!(!redirects.is_empty());
+    for redirect in redirects {
+        let (page, _) = redirect.split_once(".html").unwrap();
+        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("{page}.md"));
+        assert!(!file.exists(), "mdBook refuses the redirect of {page} in site/book.toml");
+    }
+}
+
+#[test]
 fn docs_explain_every_finding_about_a_budget() {
     let page = include_str!("../docs/commands.md");
     for finding in drainplan::api::Finding::ALL {
