@@ -59,6 +59,8 @@ function run(module, request) {
       return 0;
     },
     environ_get: () => 0,
+    // No directories (EBADF). After any other error, the C library ends the program.
+    fd_prestat_get: () => 8,
     proc_exit: () => {
       throw new Exit();
     },
@@ -77,7 +79,7 @@ function run(module, request) {
 onmessage = ({ data: { module, request } }) => {
   try {
     const [answer, errors] = run(module, request);
-    postMessage(answer || JSON.stringify({ failure: errors }));
+    postMessage(answer || JSON.stringify({ failure: errors || 'it has ended without an answer' }));
   } catch (error) {
     postMessage(JSON.stringify({ failure: String(error) }));
   }

@@ -328,15 +328,19 @@ test('the server of the site refuses other sites', async () => {
 });
 
 test('a failure of the planner is said in words', async () => {
-  const context = await browser.newContext();
-  // A module whose _start does nothing but trap.
-  const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 5, 3, 1, 0, 1, 7, 19, 2, 6, 109, 101, 109, 111, 114, 121, 2, 0, 6, 95, 115, 116, 97, 114, 116, 0, 0, 10, 5, 1, 3, 0, 0, 11];
-  await context.route('**/drainplan.wasm', (route) => route.fulfill({ body: Buffer.from(bytes), contentType: 'application/wasm' }));
-  const page = await context.newPage();
-  await page.goto(new URL('lab/', address).href);
-  await answered(page);
-  assert.match(await page.locator('#verdict').textContent(), /The planner has failed\. This is an error in drainplan.*unreachable/);
-  await context.close();
+  // A module whose _start has one instruction: a trap, or one that does nothing.
+  for (const [instruction, cause] of [[0, /unreachable/], [1, /without an answer/]]) {
+    const context = await browser.newContext();
+    const bytes = [0, 97, 115, 109, 1, 0, 0, 0, 1, 4, 1, 96, 0, 0, 3, 2, 1, 0, 5, 3, 1, 0, 1, 7, 19, 2, 6, 109, 101, 109, 111, 114, 121, 2, 0, 6, 95, 115, 116, 97, 114, 116, 0, 0, 10, 5, 1, 3, 0, instruction, 11];
+    await context.route('**/drainplan.wasm', (route) => route.fulfill({ body: Buffer.from(bytes), contentType: 'application/wasm' }));
+    const page = await context.newPage();
+    await page.goto(new URL('lab/', address).href);
+    await answered(page);
+    const verdict = await page.locator('#verdict').textContent();
+    assert.match(verdict, /The planner has failed\. This is an error in drainplan/);
+    assert.match(verdict, cause);
+    await context.close();
+  }
 });
 
 // Returns when a slow phone has painted something.
