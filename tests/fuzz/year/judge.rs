@@ -187,6 +187,10 @@ impl<'f> Judge<'f> {
         let text = format!("{name} {}: {}", notice.verb, words.collect::<Vec<_>>().join(" "));
         let has_done_work =
             status.run_has_ended() && status.node_counts.as_ref().is_some_and(|counts| counts.done > 0);
+        if has_done_work && notice.verb == "has completed" {
+            // Nodes can become due minutes apart, and the next run then has other nodes.
+            self.sent.retain(|earlier, _| !earlier.starts_with(&format!("{name} has started")));
+        }
         let before = self.sent.insert(text.clone(), now);
         let is_reminder = notice.verb == "has failed"
             && before.is_some_and(|before| now.as_second() - before.as_second() >= (DAY * 6).as_secs());
