@@ -26,6 +26,8 @@ pub struct Owner {
     pub(super) instances: Vec<Arc<Pod>>,
     /// The number of the first pod of a StatefulSet.
     pub(super) first_ordinal: i32,
+    /// The uids of the pods of a Job that have succeeded. They still count after their deletion.
+    pub(super) succeeded: BTreeSet<Text>,
 }
 
 /// What an operator remembers.

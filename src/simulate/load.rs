@@ -1,6 +1,6 @@
 //! Starts a simulation from a copy of a real cluster.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use std::time::Duration;
 
@@ -211,6 +211,7 @@ fn add_owner(
         model: Some(Arc::clone(pod)),
         instances,
         first_ordinal,
+        succeeded: BTreeSet::new(),
     };
     world.owners.insert(key, owner);
 }

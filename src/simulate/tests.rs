@@ -395,3 +395,19 @@ fn a_storage_operator_notices_that_a_migrated_pod_has_finished() {
     assert!(world.store().cluster().pods_on("a").any(|pod| pod.finished()));
     assert!(world.store().cluster().budget(&key).is_none());
 }
+
+#[test]
+fn a_job_replaces_an_evicted_pod_only_if_it_has_not_succeeded() {
+    for (completes, pods_left) in [(Delay::Never, 1), (Delay::After(Duration::from_secs(5)), 0)] {
+        let mut world = world();
+        world.add_node(&NodeSetup::new("a", "old", 8));
+        let mut job = WorkloadSetup::deployment("shop", "report", 1);
+        job.kind = OwnerKind::Job;
+        job.template.completes = completes;
+        world.add_workload(job);
+        world.run(after(30));
+        world.apply(ScenarioStep::EvictPod("shop/report".to_owned(), 0));
+        world.run(after(90));
+        assert_eq!(world.pods_of("shop/report").len(), pods_left);
+    }
+}

@@ -1,5 +1,6 @@
 //! The controllers that create pods: Deployments, ReplicaSets, StatefulSets, Jobs, DaemonSets and custom ones.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use super::components::{Owner, PodState, Roles};
@@ -36,6 +37,7 @@ pub(super) fn add_workload(world: &mut WorldState, setup: WorkloadSetup) {
         model: None,
         instances: Vec::new(),
         first_ordinal: 0,
+        succeeded: BTreeSet::new(),
     };
     world.owners.insert(key.clone(), owner);
     if has_no_controller {
@@ -237,7 +239,11 @@ fn keep_ordinals(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas:
 
 /// Creates pods until enough have succeeded.
 fn keep_job(world: &mut WorldState, key: &str, pods: &[Arc<Pod>], replicas: i32) {
-    let succeeded = pods.iter().filter(|pod| pod.phase == PodPhase::Succeeded).count();
+    let Some(owner) = world.owners.get_mut(key) else { return };
+    for pod in pods.iter().filter(|pod| pod.phase == PodPhase::Succeeded && !pod.terminating()) {
+        owner.succeeded.insert(pod.uid.clone());
+    }
+    let succeeded = owner.succeeded.len();
     let active = pods.iter().filter(|pod| !pod.terminating() && !pod.finished()).count();
     let wanted = usize::try_from(replicas).unwrap_or(0);
     for _ in succeeded + active..wanted {
