@@ -27,8 +27,8 @@ export const presets = [
   },
   {
     name: 'A Job under the selector',
-    text: 'A finished Job has the label that the budget selects. The budget cannot be computed any more, and allows nothing.',
-    scenario: { extra: 'job' },
+    text: 'A running Job has the label that the budget selects. The budget cannot be computed any more, and allows nothing.',
+    scenario: { extra: 'running-job' },
   },
   {
     name: 'No room',

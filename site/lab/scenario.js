@@ -89,10 +89,12 @@ export function objects(scenario, now) {
     list.push(pod(name, nodes[number % nodes.length], now, set, { status, startup: fails ? undefined : scenario.startup }));
   }
   if (scenario.extra === 'budget') list.push(budget('team', scenario));
-  if (scenario.extra === 'job') {
+  if (scenario.extra === 'job' || scenario.extra === 'running-job') {
+    const finished = scenario.extra === 'job';
     const job = { apiVersion: 'batch/v1', kind: 'Job', name: 'report', uid: 'job-report' };
-    list.push({ apiVersion: 'batch/v1', kind: 'Job', metadata: { namespace: names.namespace, name: 'report', uid: job.uid }, spec: {}, status: { succeeded: 1, conditions: [{ type: 'Complete', status: 'True' }] } });
-    list.push(pod('report-x7k2p', nodes[0], now, job, { status: { phase: 'Succeeded' } }));
+    const status = finished ? { succeeded: 1, conditions: [{ type: 'Complete', status: 'True' }] } : { active: 1 };
+    list.push({ apiVersion: 'batch/v1', kind: 'Job', metadata: { namespace: names.namespace, name: 'report', uid: job.uid }, spec: {}, status });
+    list.push(pod('report-x7k2p', nodes[0], now, job, finished ? { status: { phase: 'Succeeded' } } : { status: { phase: 'Running' }, startup: 1 }));
   }
   return { apiVersion: 'v1', kind: 'List', items: list };
 }

@@ -134,6 +134,16 @@ for (const [number, preset] of presets.entries()) {
   });
 }
 
+test('a finished Job under the selector leaves with its node, and the drain ends', async () => {
+  const page = await open('lab/');
+  await answered(page);
+  await page.getByRole('button', { name: 'A Job under the selector' }).click();
+  await page.locator('#verdict.never').waitFor();
+  await page.locator('select[name=extra]').selectOption('job');
+  await page.locator('#verdict', { hasText: 'All 3 nodes are drained' }).waitFor();
+  await close(page);
+});
+
 test('a slider changes the drain with the keyboard alone, and the link keeps it', async () => {
   const page = await open('lab/');
   await answered(page);
