@@ -109,8 +109,8 @@ pub fn no_signal_limit(limit: usize, selected: usize) -> String {
 /// The maintenance has not ended the need of nodes.
 pub fn need_remains(nodes: &[Text]) -> String {
     format!(
-        "{} still {} the plan after the maintenance, and {} tried again 24 hours after it: check that the maintenance removes the \
-         label, and that the version lasts",
+        "{} still {} the plan after the maintenance, and {} tried again 24 hours after it. Unless a new update has arrived, check that \
+         the maintenance removes the label, and that the version lasts",
         list(nodes),
         plural(nodes.len(), "needs", "need"),
         plural(nodes.len(), "is", "are")
