@@ -157,16 +157,17 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
     }
     let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
     let mut candidates: Vec<_> = of_plan.filter_map(|event| candidate(plan, status, events, event)).collect();
-    candidates.extend(awaiting_retry(plan, status));
+    candidates.extend(awaiting_retry(plan, status, events));
     candidates.extend(about_next_run(status));
     candidates
 }
 
 /// Returns the nodes that have just failed between two runs without stalling the plan. That happens if the spec was edited during their
 /// watch: the plan then tries them again, but its next window may be a week away.
-fn awaiting_retry(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Candidate> {
+fn awaiting_retry(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) -> Vec<Candidate> {
     let is_stalled = status.stalled_reason() == Some(StallReason::NodeNotBack.as_str());
-    if is_stalled || status.phase == Some(PlanPhase::Running) {
+    let ends_run = events.iter().any(|event| event.subject == Subject::Plan && event.reason == FAILED);
+    if is_stalled || ends_run || status.phase == Some(PlanPhase::Running) {
         return Vec::new();
     }
     let known = plan.status.as_ref().map_or(&[][..], |old| &old.stopped_by);

@@ -495,6 +495,17 @@ fn a_late_failure_has_one_message_even_if_the_plan_was_edited() {
 }
 
 #[test]
+fn a_late_failure_that_ends_a_run_has_no_message_of_its_own() {
+    let mut world = watched();
+    world.report_gpus("a", 0);
+    world.require_reboot("b");
+    world.after(1200);
+    world.after(60);
+    let count = |verb| world.chat.iter().filter(|said| said.contains(verb)).count();
+    assert_eq!((count("run 2 failed"), count("so other nodes wait")), (1, 0), "{:#?}", world.chat);
+}
+
+#[test]
 fn a_plan_that_no_longer_awaits_node_pods_passes_a_crashed_pod_on_its_watched_node() {
     for awaits_pods in [true, false] {
         let mut world = watched();
