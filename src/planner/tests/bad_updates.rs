@@ -510,7 +510,7 @@ fn a_plan_that_no_longer_awaits_node_pods_passes_a_crashed_pod_on_its_watched_no
     for awaits_pods in [true, false] {
         let mut world = watched();
         world.edit_plan("p", |plan| {
-            plan.spec.after_drain.as_mut().unwrap().await_node_pods = Some(awaits_pods)
+            plan.spec.after_drain.as_mut().unwrap().await_node_pods = Some(awaits_pods);
         });
         world.crash("agent-a");
         world.require_reboot("b");
