@@ -82,13 +82,12 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             drain.empty(step, &pods)
         }
         Some(_) if gates::slots::may_take_over(draft, ctx, node) => drain.cordon(step, &pods),
-        // Another plan was faster. This one has not changed the node. But a command takes over the nodes of a killed one.
-        Some(_)
-            if !ctx.mode.claims_expire
-                || ctx.taken.holders.get(&node.name).is_some_and(|by| by.uid != draft.uid()) =>
-        {
+        // Another plan was faster. This one has not changed the node.
+        Some(_) if ctx.taken.holders.get(&node.name).is_some_and(|by| by.uid != draft.uid()) => {
             Next::Requeue(Requeue::GivenUp)
         }
+        // The claim has no owner any more. The controller releases it first, and a command takes it over.
+        Some(_) if !ctx.mode.claims_expire => drain.await_release(),
         Some(_) | None => drain.cordon(step, &pods),
     };
     step.pods = Some(pods);
@@ -143,6 +142,14 @@ impl Drain<'_, '_> {
         pods.pods.iter().filter_map(|judged| judged.judgement.changes_at).for_each(|at| ctx.wake(at));
         state.evicted = state.evicted.saturating_add(ctx.memory.evictions.count_unreported(&node.name));
         pods
+    }
+
+    /// Waits until the claim of a deleted plan or a killed command is gone. A new start in each decision would write each time.
+    fn await_release(self) -> Next {
+        if self.ctx.now >= self.deadline || self.draft.must_stop_for_window() {
+            return Next::Requeue(Requeue::GivenUp);
+        }
+        Next::Stay(Wait::new(NodeStage::Cordoning, None, None))
     }
 
     /// Advances a node that does not have the plan's claim yet.

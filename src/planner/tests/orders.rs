@@ -402,3 +402,21 @@ fn a_broken_node_that_has_registered_again_unseen_is_left_cordoned() {
     world.after(3600);
     assert_eq!(world.cordon_mark("a", names::LEFT_CORDONED), Some("p"));
 }
+
+#[test]
+fn a_node_does_not_start_again_while_the_claim_of_a_deleted_plan_lingers() {
+    let mut world = World::new().node("a").plan("p", &machines::fleet_plan("Reboot", &json!({})));
+    let mut starts = Vec::new();
+    for _ in 0..6 {
+        let claim = "gone/uid-gone/1/2027-01-15T08:00:00Z";
+        world.set_node("a", |node| _ = node.annotations.insert(names::CLAIM.into(), claim.into()));
+        world.step();
+        world.wait(1);
+        let nodes =
+            world.plans.readable.iter().flat_map(|plan| &plan.status).flat_map(|status| &status.nodes);
+        starts.extend(nodes.filter_map(|node| node.started_at.clone()));
+    }
+    assert!(starts.len() > 2 && starts.first() == starts.last(), "{starts:?}");
+    world.run(None);
+    assert!(world.announced("a"));
+}
