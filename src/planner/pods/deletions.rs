@@ -40,10 +40,11 @@ fn is_deleted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
 }
 
 /// Explains pods that are deleted at the deadline, and why others are not. Such pods do not keep the node from being started.
-pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) {
+pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, pods: &mut EvictablePods) {
     if !deletes(draft) {
         return;
     }
+    let has_started = draft.written.nodes.get(&node.name).is_some_and(NodeState::is_in_progress);
     for judged in &mut pods.pods {
         if judged.pod.terminating() || judged.judgement.treatment != Treatment::Evict {
             continue;
@@ -53,8 +54,11 @@ pub fn explain(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePod
         if let Some(Permission::Denied { user, .. }) =
             ctx.memory.delete_permissions.of(&namespace).filter(|_| is_deleted)
         {
-            let wait = ctx.explainer.deletion_forbidden(&judged.pod, user);
-            judged.set_wait(wait);
+            // This wait stops a start, but no eviction. So it must not replace one that does, such as the wait for earlier pods.
+            let is_evictable = judged.judgement.verdict.code == 201 || judged.is_moved_by_operator();
+            if !has_started || !is_evictable {
+                judged.set_wait(ctx.explainer.deletion_forbidden(&judged.pod, user));
+            }
             continue;
         }
         let held = judged.judgement.wait.clone().filter(|wait| wait.outlook != Outlook::WillClear);

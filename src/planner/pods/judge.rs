@@ -15,7 +15,7 @@ use crate::planner::evictions::controller_pod::{self, is_own};
 pub fn pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> EvictablePods {
     let mut pods = judged_pods_of(node, ctx, draft);
     surge::explain_failures(draft, ctx, &mut pods);
-    deletions::explain(draft, ctx, &mut pods);
+    deletions::explain(draft, ctx, node, &mut pods);
     pods
 }
 

@@ -15,6 +15,13 @@ impl World {
         self.report_budgets();
     }
 
+    fn forbid_deletions(&mut self) {
+        let denied = Permission::Denied { user: "drainer".into(), why: Text::default() };
+        for namespace in [None, Some("shop".into())] {
+            self.memory.delete_permissions.record(namespace, denied.clone(), START);
+        }
+    }
+
     fn steps_until_rest(&mut self) -> Vec<PodDeletion> {
         let done = (0..6).flat_map(|_| self.step()).collect::<Vec<_>>();
         let deleted = done.into_iter().filter_map(|request| match request {
@@ -104,13 +111,24 @@ fn deletes_no_pod_that_the_plan_refuses() {
 #[test]
 fn without_permission_to_delete_no_node_is_touched() {
     let mut world = world("true", &json!({}));
-    let denied = Permission::Denied { user: "drainer".into(), why: Text::default() };
-    for namespace in [None, Some("shop".into())] {
-        world.memory.delete_permissions.record(namespace, denied.clone(), START);
-    }
+    world.forbid_deletions();
     world.steps_until_rest();
     assert!(!world.cordoned("a"));
     let wait = &world.node_status("p", "a").waiting[0];
     assert_eq!(wait.reason, "Forbidden");
     assert!(wait.message.contains("manifests/components/delete-pods"), "{}", wait.message);
+}
+
+#[test]
+fn pods_keep_their_order_when_the_permission_to_delete_is_taken_away() {
+    let web_last = json!({"podSelector": {"matchLabels": {"app": "web"}}, "action": "Evict", "order": 1});
+    let mut world = world("true", &json!({"pods": {"rules": [web_last]}})).service("web", &["a"], None);
+    world.steps_until_rest();
+    assert!(world.cordoned("a"));
+    world.forbid_deletions();
+    world.wait(2);
+    world.steps_until_rest();
+    assert!(world.evicted.is_empty(), "{:?}", world.evicted);
+    let reasons: Vec<_> = world.node_status("p", "a").waiting.iter().map(|wait| &*wait.reason).collect();
+    assert_eq!(reasons, ["Forbidden", "AwaitingOrder"]);
 }
