@@ -87,7 +87,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             Next::Requeue(Requeue::GivenUp)
         }
         // The claim has no owner any more. The controller releases it first, and a command takes it over.
-        Some(_) if !ctx.mode.claims_expire => drain.await_release(),
+        Some(claim) if !ctx.mode.claims_expire => drain.await_release(claim),
         Some(_) | None => drain.cordon(step, &pods),
     };
     step.pods = Some(pods);
@@ -145,11 +145,15 @@ impl Drain<'_, '_> {
     }
 
     /// Waits until the claim of a deleted plan or a killed command is gone. A new start in each decision would write each time.
-    fn await_release(self) -> Next {
-        if self.ctx.now >= self.deadline || self.draft.must_stop_for_window() {
+    fn await_release(self, claim: Claim<'_>) -> Next {
+        let message = messages::claim_remains(claim.plan);
+        if self.ctx.now >= self.deadline {
+            return Next::Fail(NodeReason::TimedOut, message);
+        }
+        if self.draft.must_stop_for_window() {
             return Next::Requeue(Requeue::GivenUp);
         }
-        Next::Stay(Wait::new(NodeStage::Cordoning, None, None))
+        Next::Stay(Wait::new(NodeStage::Cordoning, None, message))
     }
 
     /// Advances a node that does not have the plan's claim yet.

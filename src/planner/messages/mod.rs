@@ -377,6 +377,13 @@ pub fn cordon_refused(why: &str) -> String {
     format!("the node could not be cordoned: {why}")
 }
 
+/// The claim of a deleted plan or of a killed command is still on a node.
+pub fn claim_remains(owner: &str) -> String {
+    format!(
+        "the controller has not yet removed the claim of {owner}, which no longer exists; its log says if the API server refuses that"
+    )
+}
+
 /// Volumes are still attached to a node without pods.
 pub fn volumes_attached(attached: &[String]) -> String {
     format!(

@@ -18,7 +18,7 @@ fn ordered() -> World {
     world
 }
 
-fn members() -> World {
+pub(super) fn members() -> World {
     let mut world = World::new();
     for name in ["a", "b", "c"] {
         world.add_label(name, "node-role.kubernetes.io/control-plane", "true");
@@ -403,14 +403,33 @@ fn a_broken_node_that_has_registered_again_unseen_is_left_cordoned() {
     assert_eq!(world.cordon_mark("a", names::LEFT_CORDONED), Some("p"));
 }
 
+fn step_with_orphaned_claim(world: &mut World) {
+    let claim = "gone/uid-gone/1/2027-01-15T08:00:00Z";
+    world.set_node("a", |node| _ = node.annotations.insert(names::CLAIM.into(), claim.into()));
+    world.step();
+}
+
+#[test]
+fn a_claim_that_cannot_be_removed_is_reported_and_fails_the_node() {
+    let mut world = World::new().node("a").plan("p", &machines::fleet_plan("Reboot", &json!({})));
+    for phase in [NodePhase::Draining, NodePhase::Failed] {
+        for _ in 0..6 {
+            step_with_orphaned_claim(&mut world);
+            world.wait(1);
+        }
+        let node = world.node_status("p", "a");
+        assert_eq!(node.phase, phase);
+        assert!(node.message.as_ref().unwrap().contains("the claim of gone"), "{node:?}");
+        world.wait(900);
+    }
+}
+
 #[test]
 fn a_node_does_not_start_again_while_the_claim_of_a_deleted_plan_lingers() {
     let mut world = World::new().node("a").plan("p", &machines::fleet_plan("Reboot", &json!({})));
     let mut starts = Vec::new();
     for _ in 0..6 {
-        let claim = "gone/uid-gone/1/2027-01-15T08:00:00Z";
-        world.set_node("a", |node| _ = node.annotations.insert(names::CLAIM.into(), claim.into()));
-        world.step();
+        step_with_orphaned_claim(&mut world);
         world.wait(1);
         let nodes =
             world.plans.readable.iter().flat_map(|plan| &plan.status).flat_map(|status| &status.nodes);
