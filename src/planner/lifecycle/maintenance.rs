@@ -97,11 +97,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             }
             Next::Done(Some(how))
         }
-        Progress::TooLate => {
-            let warning = messages::started_again(&step.name, &spec.maintenance_timeout());
-            step.warning = Some((WarningReason::StartedAgain, warning));
-            Next::Requeue(Requeue::GivenUp)
-        }
+        Progress::TooLate => Next::Requeue(Requeue::GivenUp),
         Progress::Failed(stage, why) => fail_by_job(spec, step, stage, &why),
         Progress::Waiting(stage, reason, awaited) if may_wait => {
             Next::Stay(Wait::new(stage, reason, awaited))

@@ -66,6 +66,8 @@ enum Obstacle {
     Gate(Hold),
     /// The node gets its claim and its marks first.
     Unmarked,
+    /// A gate has taken back the label for so long that a reboot could miss the deadline. The order holds its slot until then.
+    TooLate,
 }
 
 /// Who gets an order with the next patch.
@@ -113,8 +115,8 @@ impl<'s> Maintenance<'s, '_> {
             Stage::NodePods(event) => (self.await_pods(&mut step.state, &event), Call::Nobody),
             Stage::Finished(event) => (Progress::Over(event), Call::Nobody),
         };
-        let is_ordered = step.state.maintenance.ordered.is_some() || Order::on(self.node).is_some();
-        if call != Call::Nobody && !is_ordered && self.is_too_late() {
+        if call != Call::Nobody && !self.is_ordered(step) && self.is_too_late() {
+            self.warn_of_new_start(step);
             return Progress::TooLate;
         }
         let (stage, reason, awaited) = match self.after_return(step, progress) {
@@ -141,6 +143,10 @@ impl<'s> Maintenance<'s, '_> {
         )
     }
 
+    fn is_ordered(self, step: &Step) -> bool {
+        step.state.maintenance.ordered.is_some() || Order::on(self.node).is_some()
+    }
+
     /// Whether waits have used most of the time, so that a healthy machine could miss the deadline. A later deadline would let the work
     /// outlast its window.
     fn is_too_late(self) -> bool {
@@ -152,6 +158,11 @@ impl<'s> Maintenance<'s, '_> {
         let for_work = spec.maintenance_timeout().value().saturating_sub(for_load_balancers);
         let left = deadline.duration_since(ctx.now);
         for_work.saturating_sub(left) > left.max(USUAL_WAIT)
+    }
+
+    fn warn_of_new_start(self, step: &mut Step) {
+        let warning = messages::started_again(&self.node.name, &self.spec.maintenance_timeout());
+        step.warning = Some((WarningReason::StartedAgain, warning));
     }
 
     /// Whether the reboot component has an order that it has not acted on. Other tools do not record their start.
@@ -250,7 +261,7 @@ impl<'s> Maintenance<'s, '_> {
     /// Whether the node is `Pending` again at its deadline, because the obstacle says nothing against its machine.
     fn is_gated(self, obstacle: Option<&Obstacle>, arrived: &[String]) -> bool {
         match obstacle {
-            Some(Obstacle::Gate(_)) => true,
+            Some(Obstacle::Gate(_) | Obstacle::TooLate) => true,
             // A failure would stop a standing plan until a person acts, and another drain removes the pods.
             Some(Obstacle::Pods | Obstacle::Unmarked) => self.spec.is_standing() && !arrived.is_empty(),
             Some(Obstacle::Uncordoned | Obstacle::Suspended) | None => false,
@@ -305,16 +316,10 @@ impl<'s> Maintenance<'s, '_> {
         if has_begun || self.keeps_label(&step.state) {
             return (Progress::Waiting(stage, reason, awaited), Call::Nobody);
         }
-        let obstacle = self.obstacle(arrived);
+        let mut obstacle = self.obstacle(arrived);
         if obstacle.is_none() && self.has_unused_order(step) && self.is_too_late() {
-            // The order holds its slot until the deadline, as if the gate had stayed closed.
-            step.is_gated = true;
-            let warning = messages::started_again(&node.name, &self.spec.maintenance_timeout());
-            step.warning = Some((WarningReason::StartedAgain, warning));
-            return (
-                Progress::Waiting(stage, None, messages::too_late_for_reboot(self.deadline)),
-                Call::Nobody,
-            );
+            self.warn_of_new_start(step);
+            obstacle = Some(Obstacle::TooLate);
         }
         step.is_gated = self.is_gated(obstacle.as_ref(), arrived) && order::begun_in_boot(node).is_none();
         let call = if obstacle.is_none() { Call::Tools } else { Call::Nobody };
@@ -333,6 +338,7 @@ impl<'s> Maintenance<'s, '_> {
                 format!("{awaited}: the plan is suspended (kubectl drainplan resume {})", self.draft.name()),
             ),
             Some(Obstacle::Gate(hold)) => (Some(hold.reason), format!("{awaited}: {}", hold.message)),
+            Some(Obstacle::TooLate) => (None, messages::too_late_for_reboot(self.deadline)),
             Some(Obstacle::Pods | Obstacle::Unmarked) | None => (None, awaited),
         }
     }

@@ -40,9 +40,8 @@ pub fn stopped_by(node: &str, failure: &Failure, may_retry: bool, may_recover: b
     let edit =
         if may_retry { " After a change of the spec, the plan may try only this node again." } else { "" };
     format!(
-        "the maintenance of node {node} by plan {plan} has failed ({cause}), and might break the next node too.{recovery}{edit} \
-         Correct the cause first. Then retry the node (kubectl drainplan retry {plan}), delete it, or accept it as it is \
-         (kubectl uncordon {node})"
+        "the maintenance of node {node} by plan {plan} has failed ({cause}), and might break the next node too.{recovery}{edit} {}",
+        end_the_stop(plan, node)
     )
 }
 
@@ -50,8 +49,15 @@ pub fn stopped_by(node: &str, failure: &Failure, may_retry: bool, may_recover: b
 pub fn failed_between_runs(node: &StoppingNode) -> String {
     let StoppingNode { name, plan, cause, .. } = node;
     format!(
-        "the maintenance of node {name} has failed ({cause}), and might break the next node too, so other nodes wait. Correct the \
-         cause first. Then retry the node (kubectl drainplan retry {plan}), delete it, or accept it as it is (kubectl uncordon {name})"
+        "the maintenance of node {name} has failed ({cause}), and might break the next node too, so other nodes wait. {}",
+        end_the_stop(plan, name)
+    )
+}
+
+fn end_the_stop(plan: &str, node: &str) -> String {
+    format!(
+        "Correct the cause first. Then retry the node (kubectl drainplan retry {plan}), delete it, or accept it as it is \
+         (kubectl uncordon {node})"
     )
 }
 

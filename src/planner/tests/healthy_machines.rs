@@ -4,6 +4,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::bad_updates::{watched, weekly};
 use super::machines::*;
+use super::orders::members;
 use super::ownership::{condition, reboots};
 use super::*;
 use crate::api::Reboot;
@@ -204,10 +205,7 @@ fn the_next_cordon_follows_the_uncordon() {
 
 #[test]
 fn a_delayed_reboot_asks_the_gates_again() {
-    let mut world = World::new();
-    for name in ["a", "b", "c"] {
-        world.add_label(name, "node-role.kubernetes.io/control-plane", "");
-    }
+    let mut world = members();
     world.apply("p", &reboots());
     world.change("a", |node| _ = node.annotations.insert(names::REBOOT_DELAYED.into(), "dpkg".into()));
     world.after(300);
@@ -223,10 +221,7 @@ fn a_delayed_reboot_asks_the_gates_again() {
 #[test]
 fn a_request_that_a_gate_has_taken_back_returns_only_with_enough_time() {
     for (closed_for, returns_at_once) in [(120, true), (540, false)] {
-        let mut world = World::new();
-        for name in ["a", "b", "c"] {
-            world.add_label(name, "node-role.kubernetes.io/control-plane", "");
-        }
+        let mut world = members();
         world.apply("p", &reboots());
         world.change("a", |node| {
             node.annotations.insert(names::REBOOT_AGENT.into(), "agent-a".into());
