@@ -227,7 +227,11 @@ fn longest(world: &World, starting: Duration) -> Duration {
     };
     // Windows open every minute, so a plan waits less than a minute for one.
     let waits = |plan: &DrainPlan| Duration::from_mins(u64::from(!plan.spec.windows.is_empty()));
-    world.store().plans().map(|plan| (timeout(plan) + waits(plan) + starting) * nodes).sum()
+    let own: Duration =
+        world.store().plans().map(|plan| (timeout(plan) + waits(plan) + starting) * nodes).sum();
+    // A plan also waits for the last replacements of each other plan, until they are overdue.
+    let others = u32::try_from(world.store().plans().skip(1).count()).unwrap_or(u32::MAX);
+    own + Settings::default().thresholds.starting.unsigned_abs() * others
 }
 
 /// Whether all plans have ended or can do nothing.
@@ -248,10 +252,18 @@ fn at_rest(world: &World) -> bool {
                 !progress && is_stalled(status)
             }
             _ if status.stalled_reason() == Some(StallReason::TooManySignals.as_str()) => !progress,
+            _ if is_stopped_by_other_plan(plan, status) => !progress,
             // The next window opens within a minute.
             Some(PlanPhase::Running | PlanPhase::Scheduled) | None => false,
         }
     })
+}
+
+/// Whether a plan has not started, and calls a person because the maintenance of another plan has failed.
+fn is_stopped_by_other_plan(plan: &DrainPlan, status: &DrainPlanStatus) -> bool {
+    status.started_at.is_none()
+        && status.stalled_reason() == Some(StallReason::NodeNotBack.as_str())
+        && status.stopped_by.iter().any(|node| Some(&node.plan) != plan.metadata.name.as_ref())
 }
 
 fn is_stalled(status: &DrainPlanStatus) -> bool {
@@ -263,7 +275,7 @@ fn waiting(world: &World) -> String {
     for plan in world.store().plans() {
         let status = plan.status.as_ref();
         waiting.push(format!(
-            "plan {} {:?}, deleted {:?}, finalizers {:?}, started {:?}, idle {:?}, {:?}",
+            "plan {} {:?}, deleted {:?}, finalizers {:?}, started {:?}, idle {:?}, {:?}, {:?}",
             plan.metadata.name.as_deref().unwrap_or_default(),
             status.and_then(|status| status.phase),
             plan.metadata.deletion_timestamp.as_ref().map(|time| time.0),
@@ -271,6 +283,7 @@ fn waiting(world: &World) -> String {
             status.and_then(|status| status.started_at.as_ref()).map(|time| time.0),
             status.and_then(|status| status.idle_since.as_ref()).map(|time| time.0),
             status.and_then(|status| status.node_counts.clone()),
+            status.and_then(|status| status.waiting_for.as_ref()),
         ));
     }
     format!("still not at rest: {}", waiting.join("; "))

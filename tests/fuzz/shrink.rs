@@ -1,7 +1,8 @@
 //! Reduces a failing scenario, as long as it still fails in the same way.
 
 use drainplan::api::PodPolicy;
-use drainplan::simulate::Timing;
+use drainplan::simulate::{PlanEdit, ScenarioStep, Timing};
+use kube::ResourceExt as _;
 
 use super::scenario::Scenario;
 
@@ -25,6 +26,18 @@ pub fn shrink(scenario: &Scenario, fails: impl FnMut(&Scenario) -> bool) -> Scen
     }
 }
 
+/// Whether the remaining plans still get the edits that let them end. Without these they fail for a new reason.
+fn keeps_final_edits(before: &Scenario, smaller: &Scenario) -> bool {
+    let is_needed = |act: &ScenarioStep| match act {
+        ScenarioStep::EditPlan(name, PlanEdit::PreflightIsOver | PlanEdit::Repeat(false)) => {
+            smaller.plans.iter().any(|(_, plan)| plan.name_any() == *name)
+        }
+        _ => false,
+    };
+    let count = |scenario: &Scenario| scenario.acts.iter().filter(|(_, act)| is_needed(act)).count();
+    count(smaller) == count(before)
+}
+
 impl<F: FnMut(&Scenario) -> bool> Shrinker<F> {
     fn accept(&mut self, change: impl FnOnce(&mut Scenario)) -> bool {
         if self.tries == 0 {
@@ -33,7 +46,7 @@ impl<F: FnMut(&Scenario) -> bool> Shrinker<F> {
         self.tries -= 1;
         let mut smaller = self.best.clone();
         change(&mut smaller);
-        let fails = (self.fails)(&smaller);
+        let fails = keeps_final_edits(&self.best, &smaller) && (self.fails)(&smaller);
         if fails {
             self.best = smaller;
         }

@@ -83,6 +83,7 @@ impl Gates {
             let moved = plan.status.iter().flat_map(|status| &status.moved);
             for owner in moved.filter(|owner| is_short(cluster, plan, owner)) {
                 let waits = pending_for_us(cluster, plan, &owner.uid)
+                    || is_unready_on_sick_node(cluster, plan, &owner.uid)
                     || fastest::may_pass(cluster, plan, owner, &node.name);
                 hold(REPLACEMENTS, waits, || {
                     format!("{name} starts {} while {owner:?} is short of Ready pods", node.name)
@@ -108,6 +109,14 @@ fn started<'s>(
         old.any(|old| old.uid == node.uid)
     };
     after.nodes.iter().filter(drains).filter(move |node| !known(node))
+}
+
+/// Whether a pod is not Ready on a node whose fault the plan repairs. Only the drain of that node may help the pod.
+fn is_unready_on_sick_node(cluster: &Cluster, plan: &DrainPlan, owner: &str) -> bool {
+    let unready = cluster.pods_of(owner).filter(|pod| !pod.ready && !pod.terminating());
+    let mut nodes = unready.filter_map(|pod| cluster.node(pod.node.as_ref()?));
+    plan.spec.nodes.watches_faults()
+        && nodes.any(|node| node.conditions.iter().any(|condition| &*condition.status == "True"))
 }
 
 /// Whether a replacement has no node, and fits on none that the plan does not hold.

@@ -240,7 +240,11 @@ pub fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
                 .collect();
             let jobs: Vec<_> = status.jobs.iter().map(|job| (&job.name, job.phase)).collect();
             let name = plan.metadata.name.as_deref().unwrap_or_default();
-            format!("process {process} writes the status of {name}: {:?} {nodes:?} {jobs:?}", status.phase)
+            let awaited = status.waiting_for.as_ref().map_or("", |awaited| &awaited.reason);
+            format!(
+                "process {process} writes the status of {name}: {:?} {nodes:?} {jobs:?} {awaited}",
+                status.phase
+            )
         }
         TraceEvent::Leads { process } => format!("process {process} leads"),
     };

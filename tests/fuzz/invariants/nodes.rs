@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use drainplan::api::{DrainPlan, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, Then, names};
+use drainplan::api::{CanaryPhase, DrainPlan, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, Then, names};
 use drainplan::cluster::{Node, Taint, Text};
 use drainplan::planner::{Claim, NodeChange};
 use drainplan::simulate::{ScenarioStep, TraceEvent, World};
@@ -164,7 +164,8 @@ impl Nodes {
                 hold(LEFT_BEHIND, unmarked(after), || format!("{name} is uncordoned as {after:?}"))
             }
             NodeChange::AddPendingTaint => {
-                hold(LEFT_BEHIND, marked(after) && Claim::on(after).is_none(), || {
+                // The claim of a deleted plan stays with its order, which another plan may take over.
+                hold(LEFT_BEHIND, marked(after) && holder_of(world, after).is_none(), || {
                     format!("{name} is to be avoided until its claim, and is {after:?}")
                 })
             }
@@ -239,7 +240,8 @@ impl Nodes {
     pub fn judge_the_end(&self, world: &World) -> Verdict {
         for node in world.store().cluster().nodes() {
             let name = &node.name;
-            hold(LEFT_BEHIND, unmarked(node), || format!("{name} is left as {node:?}"))?;
+            let is_clean = if is_observed(world, node) { unclaimed(node) } else { unmarked(node) };
+            hold(LEFT_BEHIND, is_clean, || format!("{name} is left as {node:?}"))?;
             hold(LEFT_BEHIND, !node.taints.iter().any(|taint| taint.key.starts_with(names::PREFIX)), || {
                 format!("{name} is left with taints {:?}", node.taints)
             })?;
@@ -267,6 +269,14 @@ impl Nodes {
         }
         Ok(())
     }
+}
+
+/// Whether the node is a canary of a run that has not ended, for example because it is stalled.
+fn is_observed(world: &World, node: &Node) -> bool {
+    world.store().plans().any(|plan| {
+        plan.status.as_ref().is_some_and(|status| !status.run_has_ended())
+            && record(plan, node).is_some_and(|record| record.canary == Some(CanaryPhase::Observed))
+    })
 }
 
 /// Whether the node has no claim and no related annotation.

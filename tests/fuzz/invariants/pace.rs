@@ -43,8 +43,7 @@ impl Pace {
         let in_progress: BTreeSet<&str> = world.store().plans().flat_map(|plan| drained(plan)).collect();
         let counts = |node: &Node| {
             let held = Claim::on(node).is_some_and(|claim| lives(world, claim.uid));
-            let kept = node.unschedulable && node.annotations.contains_key(names::KEPT_CORDONED);
-            held || kept || in_progress.contains(&*node.name)
+            held || is_kept(node) || in_progress.contains(&*node.name)
         };
         let nodes = world.store().cluster().nodes().filter(|node| counts(node));
         self.cordoned = nodes
@@ -75,12 +74,15 @@ impl Pace {
                 let useless = started.iter().find(|(node, plan)| has_pods(cluster, plan, node, denied));
                 hold(RIGHT, useless.is_none(), || format!("{useless:?} is started, and that is known"))?;
                 let all = cluster.nodes().count();
+                // A late failure cordons its node also beyond the limit. The start of such a node adds no cordon.
+                let mut started: Vec<&str> = started.iter().map(|(node, _)| node.as_str()).collect();
+                started.retain(|name| !cluster.node(name).is_some_and(|node| is_kept(node)));
                 let limit = self.most.filter(|most| *most < all && !started.is_empty());
                 if let Some(limit) = limit {
                     let known = decider.behind_since(moment.wall);
                     let before = self.cordoned.iter().filter(|(_, since)| **since < known);
                     let mut cordoned: BTreeSet<&str> = before.map(|(name, _)| &**name).collect();
-                    cordoned.extend(started.iter().map(|(node, _)| node.as_str()));
+                    cordoned.extend(&started);
                     hold(CORDONS, cordoned.len() <= limit, || {
                         format!("{started:?} are started, and {cordoned:?} are cordoned then, of {limit}")
                     })?;
@@ -105,6 +107,11 @@ impl Pace {
         }
         Ok(())
     }
+}
+
+fn is_kept(node: &Node) -> bool {
+    let marks = [names::KEPT_CORDONED, names::LEFT_CORDONED];
+    node.unschedulable && marks.iter().any(|mark| node.annotations.contains_key(*mark))
 }
 
 fn lives(world: &World, uid: &str) -> bool {
