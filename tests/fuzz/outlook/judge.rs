@@ -128,8 +128,8 @@ impl Look {
         for (asked, wait) in self.held().filter(|(_, wait)| wait.outlook == Outlook::NeverClears) {
             if let Now::There(pod) = now(world, asked)
                 && evictable(world, pod)
-                // An owner without a scale counts with its present pods. Nobody could know that it will have more.
-                && unscaled(world.store().cluster(), pod).count() <= asked.unscaled
+                // An owner without a scale counts with its present pods. Nobody could know that it will have more, or fewer.
+                && (asked.staying..=asked.unscaled).contains(&unscaled(world.store().cluster(), pod).count())
             {
                 let message = format!("{} may go at {}", said(&asked.key, wait), world.now());
                 return Err(Confused { rule: "NeverClears is refused until the end", message });
@@ -162,7 +162,7 @@ impl Look {
                 Outlook::MayClear if asked.uncertain => continue,
                 Outlook::MayClear => "MayClear clears after all faults",
             };
-            if !free.contains(&asked.uid) && !is_counted_late(world, pod) {
+            if !free.contains(&asked.uid) && !is_counted_late(world, pod) && !is_outdated(world, pod) {
                 let verdict = budget::verdict(world.store().cluster(), pod);
                 let message =
                     format!("{} could never be evicted; at the end: {verdict:?}", said(&asked.key, wait));
@@ -202,7 +202,7 @@ impl Look {
             let held = !evictable(world, pod);
             let (rule, said) = match &judgement.wait {
                 None if held => ("every refused pod has a reason", format!("{}/{}", key.namespace, key.name)),
-                Some(wait) if wait.reason == Reason::BudgetStale && is_outdated(world, pod) => continue,
+                Some(wait) if wait.reason.is_about_budgets() && is_outdated(world, pod) => continue,
                 Some(wait) if !held => ("a pod that can be evicted does not wait", said(&asked.key, wait)),
                 // Its operator moves the pod during the next drain.
                 Some(wait) if wait.reason == Reason::AwaitingOperator => continue,
@@ -279,14 +279,16 @@ fn said(key: &PodKey, wait: &Wait) -> String {
     format!("{}/{} ({reason} {:?}: {})", key.namespace, key.name, wait.outlook, wait.message)
 }
 
-/// Whether a budget of the pod reports a wrong number of allowed evictions, and may select the same pods as another budget.
+/// Whether a budget of the pod reports wrong numbers or a past failure, and may select the same pods as another budget.
 /// The disruption controller updates only one of several budgets of a pod (`disruption.go: getPdbForPod`), so this may last.
 fn is_outdated(world: &World, pod: &Pod) -> bool {
     let cluster = world.store().cluster();
     cluster.budgets_of(pod).any(|budget| {
-        let allowed = budget::recompute(cluster, budget, world.now()).numbers.disruptions_allowed;
+        let computed = budget::recompute(cluster, budget, world.now());
+        let is_wrong = budget.status.disruptions_allowed != computed.numbers.disruptions_allowed
+            || (budget.status.sync_failed.is_some() && computed.sync_error.is_none());
         let mut others = cluster.budgets_in(&budget.namespace).filter(|other| other.name != budget.name);
-        budget.status.disruptions_allowed != allowed && others.any(|other| may_share_pods(budget, other))
+        is_wrong && others.any(|other| may_share_pods(budget, other))
     })
 }
 
