@@ -94,6 +94,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     jobs::follow_up(draft, ctx);
 
     // Record what the gates read.
+    count_nodes(draft);
     checks::count_from(draft, ctx);
     stops::list_late_failures(draft, ctx);
     canary::observe(draft, ctx);
@@ -185,13 +186,18 @@ fn select_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     draft.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
     draft.remaining = ctx.cache.selections.remaining(draft.plan, &draft.state.unlisted);
     needs::narrow(draft);
-    draft.total = draft.state.node_count() + draft.pending_count();
+    count_nodes(draft);
     if draft.total > MAX_NODES {
         draft.stall(StallReason::TooManyNodes, messages::too_many_nodes(draft.total, MAX_NODES));
     }
     if draft.selection.is_empty() && draft.state.node_count() == 0 && !draft.plan.spec.nodes.may_be_none() {
         draft.stall(StallReason::NoNodes, messages::no_nodes(&draft.plan.spec.nodes));
     }
+}
+
+/// Counts the nodes that percentages refer to. A node that is no longer selected counts until its step gives it up.
+fn count_nodes(draft: &mut PlanDraft<'_>) {
+    draft.total = draft.state.node_count() + draft.pending_count();
 }
 
 /// Skips nodes that were deleted before the start of the run.
