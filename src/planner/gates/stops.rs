@@ -92,7 +92,7 @@ fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &F
         Reach::AllPlans => is_own || is_concerned(draft, ctx, node, failure.only_pods),
     };
     let may_recover = is_own && spec.repeats() && !spec.is_standing() && failure.recovers_after.is_some();
-    if !applies || (may_recover && failure.recovers_at().is_some_and(|at| !ctx.is_before(at))) {
+    if !applies || (may_recover && recovers_at(draft, node, failure).is_some_and(|at| !ctx.is_before(at))) {
         return None;
     }
     let is_edited =
@@ -115,6 +115,16 @@ fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &F
         spares_faults: failure.stops == Reach::AllPlans,
         may_be_retried: is_edited || failure.retried,
     })
+}
+
+/// Returns when a failed node has recovered, if it stays healthy. A canary must not get past its soak by failing first.
+fn recovers_at(draft: &PlanDraft<'_>, node: &Node, failure: &Failure) -> Option<jiff::Timestamp> {
+    let recovered = failure.recovers_at()?;
+    let is_canary = draft.state.nodes.get(&node.name).is_some_and(|state| state.canary.is_some());
+    match draft.plan.spec.canary() {
+        Some(canary) if is_canary => Some(recovered.max(after(failure.stable?.since, canary.soak()))),
+        _ => Some(recovered),
+    }
 }
 
 fn of_watch(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, unhealthy: &Unhealthy) -> Option<Stop> {

@@ -6,7 +6,11 @@ use crate::api::condition;
 
 /// The first run has failed at node `a`, and the next window is open.
 fn failed() -> World {
-    let spec = json!({"repeat": "EachWindow", "windows": [{"schedule": "0 * * * *", "duration": "30m"}]});
+    failed_with(&json!({}))
+}
+
+fn failed_with(pace: &Value) -> World {
+    let spec = json!({"repeat": "EachWindow", "pace": pace, "windows": [{"schedule": "0 * * * *", "duration": "30m"}]});
     let mut world = fleet(&["a", "b"], "Reboot", &spec);
     world.run(None);
     world.reboot("a");
@@ -53,4 +57,17 @@ fn the_wait_ends_when_a_person_deletes_or_uncordons_the_node() {
     world.set_node("a", |node| node.unschedulable = false);
     world.run(None);
     assert_eq!((world.status("p").run, world.in_progress().len()), (Some(2), 1));
+}
+
+#[test]
+fn a_failed_canary_has_recovered_only_after_its_soak() {
+    let mut world = failed_with(&json!({"canary": {"soak": "5m"}}));
+    world.restart("agent-a");
+    world.after(200);
+    world.crash("agent-a");
+    world.restart("agent-a");
+    world.after(299);
+    assert_eq!(world.status("p").run, Some(1));
+    world.after(1);
+    assert_eq!(world.status("p").run, Some(2));
 }
