@@ -15,7 +15,7 @@ use crate::api::{NodeReason, WarningReason};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::cache::known_capacity::{Away, Refusals};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
+use crate::planner::cordon::rules::Claimant;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way, would_leave};
@@ -210,7 +210,8 @@ fn held<'c>(draft: &'c PlanDraft<'_>, ctx: &'c Context<'_>) -> impl Iterator<Ite
 
 fn away(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Away {
     let returns = |name: &&Text| {
-        nodes_return(&draft.plan.spec) && ctx.cluster.node(name).is_some_and(|node| !keepers::exist(node))
+        nodes_return(&draft.plan.spec)
+            && ctx.cluster.node(name).is_some_and(|node| Claimant { plan: draft.plan, node }.may_uncordon())
     };
     let returning: Vec<Text> = held(draft, ctx).filter(returns).cloned().collect();
     if returning.is_empty() {

@@ -220,3 +220,15 @@ fn one_pod_stands_in_for_several_that_are_missing() {
     world.run(None);
     assert_eq!((in_progress(&world), world.cluster.pods_of("web").count()), (vec!["a"], 1));
 }
+
+#[test]
+fn waits_for_the_room_of_a_node_whose_earlier_cordon_the_plan_lifts() {
+    let mut world = fleet(&[("a", 4, &[]), ("b", 4, &[1])]);
+    world = world.plan("earlier", &over(&["a"], &json!({"afterDrain": {"then": "KeepCordoned"}})));
+    world.run(None);
+    assert!(world.cordoned("a"));
+    world = world.plan("p", &spec(&["a", "b"], true));
+    world.run(None);
+    assert!(world.announced("a") && !world.cordoned("b"));
+    assert_eq!(world.status("p").waiting_for.as_ref().unwrap().reason, "AwaitingCapacity");
+}
