@@ -60,7 +60,9 @@ pub fn compare(
         }
         for name in &draft.upcoming {
             let Some(node) = ctx.cluster.node(name) else { continue };
-            if wanted.insert(name) && !has_pending_taint(node) && !patched.contains(name) {
+            // An earlier claim ends first, and that patch would remove the taint.
+            let is_busy = patched.contains(name) || Claim::on(node).is_some();
+            if wanted.insert(name) && !has_pending_taint(node) && !is_busy {
                 added.push(node_patch::add_pending_taint(node));
             }
         }
