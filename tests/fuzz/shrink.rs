@@ -57,7 +57,8 @@ impl<F: FnMut(&Scenario) -> bool> Shrinker<F> {
     fn drop_parts(&mut self) -> bool {
         let acts = self.drop_some(|scenario| &mut scenario.acts);
         let plans = self.drop_some(|scenario| &mut scenario.plans);
-        let workloads = self.drop_some(|scenario| &mut scenario.workloads);
+        // Without the pods of its DaemonSet, no plan could notice what an update does.
+        let workloads = self.best.update.is_none() && self.drop_some(|scenario| &mut scenario.workloads);
         let budgets = self.drop_some(|scenario| &mut scenario.budgets);
         let spares = self.drop_some(|scenario| &mut scenario.spares);
         let actors = self.drop_some(|scenario| &mut scenario.actors);

@@ -74,7 +74,9 @@ impl Deadlocks {
                 let changed = [Some(first.1.max(led)), self.newest, last].into_iter().flatten().max();
                 for ((one, other), since) in &self.since {
                     let since = changed.map_or(*since, |changed| changed.max(*since));
-                    let long = known.duration_since(since) > MIN_WAIT;
+                    // An eviction without an answer may have freed a node.
+                    let long = known.duration_since(since) > MIN_WAIT
+                        && !decider.reconciler().memory().evictions.any_in_flight();
                     hold(GIVES_WAY, !(long && goes_on(decisions, one) && goes_on(decisions, other)), || {
                         format!(
                             "{one} and {other} wait on each other since {since}, and both go on at {known}"

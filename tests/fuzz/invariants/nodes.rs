@@ -164,8 +164,7 @@ impl Nodes {
                 hold(LEFT_BEHIND, unmarked(after), || format!("{name} is uncordoned as {after:?}"))
             }
             NodeChange::AddPendingTaint => {
-                // The claim of a deleted plan stays with its order, which another plan may take over.
-                hold(LEFT_BEHIND, marked(after) && holder_of(world, after).is_none(), || {
+                hold(LEFT_BEHIND, marked(after) && Claim::on(after).is_none(), || {
                     format!("{name} is to be avoided until its claim, and is {after:?}")
                 })
             }
@@ -344,6 +343,12 @@ fn may_keep(plan: &DrainPlan, node: &Node) -> bool {
     }
     record(plan, node).is_none_or(|record| match record.phase {
         NodePhase::Done => keeps || because(record, NodeReason::SignalReturned),
+        // The Job after a drain that has timed out may fail while this patch is on its way.
+        NodePhase::Failed
+            if because(record, NodeReason::MaintenanceJobFailed) && record.drained_at.is_none() =>
+        {
+            keeps || plan.spec.on_node_timeout() == OnNodeTimeout::KeepCordoned
+        }
         NodePhase::Failed if has_failed_maintenance(record) || because(record, NodeReason::PodsArrived) => {
             keeps
         }

@@ -67,6 +67,12 @@ impl Operators {
         decision: &Decision,
         now: Timestamp,
     ) -> Verdict {
+        // An injected refusal can look like the denial by an operator's webhook.
+        for silent in self.silent.values_mut() {
+            silent.retain(|_, (uid, ..)| {
+                memory.evictions.refusal(uid).is_none_or(|refusal| refusal.code != 422)
+            });
+        }
         let Some(status) = &decision.status else { return Ok(()) };
         for node in status.nodes.iter().filter(|node| node.phase == NodePhase::Draining) {
             let here = stuck(cluster, &node.name, now);
@@ -166,7 +172,8 @@ fn in_time(
         now.duration_since(since.0) >= plan.spec.operator_timeout().value() * (1 << node.times_unanswered);
     let answered = |uid: &String| memory.evictions.refusal(uid).is_some_and(|of| of.signals_operator);
     let known = node.awaiting_operators.iter().any(answered);
-    hold(BOUNDED, !(claimed && late && known) || stalled || plan.spec.suspend, || {
+    let is_stopped = stalled || plan.spec.suspend || plan.metadata.deletion_timestamp.is_some();
+    hold(BOUNDED, !(claimed && late && known) || is_stopped, || {
         format!("{} waits for the operators of {:?} since {}", node.name, node.awaiting_operators, since.0)
     })
 }
