@@ -22,10 +22,7 @@ pub fn scenario(seed: u64) -> Scenario {
         scenario.acts.clear();
     }
     for workload in scenario.workloads.clone() {
-        // The judge of updates would blame the plan for a machine whose own pod fails after the next one has its order.
-        if scenario.update.is_none() || workload.namespace != "system" {
-            of_workload(&mut chance, &workload, &mut scenario);
-        }
+        of_workload(&mut chance, &workload, &mut scenario);
     }
     for node in scenario.nodes.iter().map(|node| node.name.clone()) {
         let key = || "medik8s.io/drain".to_owned();
@@ -41,6 +38,16 @@ pub fn scenario(seed: u64) -> Scenario {
         scenario.endless.push((period(&mut chance) + Duration::from_secs(40), crash));
     }
     scenario
+}
+
+/// Whether the pods that belong to the machines fail again and again, whatever an update does.
+pub fn breaks_system_pods(scenario: &Scenario) -> bool {
+    scenario.endless.iter().any(|(_, step)| match step {
+        ScenarioStep::DeleteUnreadyPods(workload)
+        | ScenarioStep::DeletePod(workload, _)
+        | ScenarioStep::PodFails(workload, ..) => workload.starts_with("system/"),
+        _ => false,
+    })
 }
 
 fn of_workload(chance: &mut Chance, workload: &WorkloadSetup, scenario: &mut Scenario) {

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 
-use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, names};
+use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase};
 use drainplan::budget::{self, Cause};
 use drainplan::cluster::{Amount, Node, Pdb, Pod, Text};
 use drainplan::planner::Decisions;
@@ -14,6 +14,7 @@ use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
 use super::evictions::holder;
+use super::nodes::is_marked_as_kept;
 use super::seen::Seen;
 use super::verdict::{Verdict, hold};
 
@@ -72,11 +73,15 @@ impl Deadlocks {
                     *first = (led, moment.wall);
                 }
                 let changed = [Some(first.1.max(led)), self.newest, last].into_iter().flatten().max();
+                // An eviction without an answer may have freed its node.
+                let may_be_freed = |node: &Text| {
+                    let mut pods = decider.reconciler().cluster().pods_on(node);
+                    pods.any(|pod| decider.reconciler().memory().evictions.is_in_flight(&pod.uid))
+                };
                 for ((one, other), since) in &self.since {
                     let since = changed.map_or(*since, |changed| changed.max(*since));
-                    // An eviction without an answer may have freed a node.
-                    let long = known.duration_since(since) > MIN_WAIT
-                        && !decider.reconciler().memory().evictions.any_in_flight();
+                    let long =
+                        known.duration_since(since) > MIN_WAIT && !may_be_freed(one) && !may_be_freed(other);
                     hold(GIVES_WAY, !(long && goes_on(decisions, one) && goes_on(decisions, other)), || {
                         format!(
                             "{one} and {other} wait on each other since {since}, and both go on at {known}"
@@ -168,10 +173,7 @@ fn is_plain(world: &World, budget: &Pdb, pod: &Pod) -> bool {
 
 /// Whether one of the pods fits on the node when that is uncordoned.
 fn helps(node: &Node, lacking: &[&Pod]) -> bool {
-    let ours = !node.is_cordoned_by_others()
-        && [names::KEPT_CORDONED, names::LEFT_CORDONED]
-            .iter()
-            .all(|key| !node.annotations.contains_key(*key));
+    let ours = !node.is_cordoned_by_others() && !is_marked_as_kept(node);
     let may = |pod: &&Pod| pod.placement.as_ref().is_none_or(|placement| placement.admits(node));
     ours && &*node.ready == "True" && lacking.iter().any(may)
 }

@@ -10,7 +10,7 @@ use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 
 use super::fastest;
-use super::moved::is_short;
+use super::moved::{is_short, missing_pods};
 use super::verdict::{Verdict, hold};
 
 const REPLACEMENTS: &str = "no node is started before evicted pods are replaced";
@@ -83,7 +83,7 @@ impl Gates {
             let moved = plan.status.iter().flat_map(|status| &status.moved);
             for owner in moved.filter(|owner| is_short(cluster, plan, owner)) {
                 let waits = pending_for_us(cluster, plan, &owner.uid)
-                    || is_unready_on_sick_node(cluster, plan, &owner.uid)
+                    || unready_on_sick_nodes(cluster, plan, &owner.uid) >= missing_pods(cluster, plan, owner)
                     || fastest::may_pass(cluster, plan, owner, &node.name);
                 hold(REPLACEMENTS, waits, || {
                     format!("{name} starts {} while {owner:?} is short of Ready pods", node.name)
@@ -111,12 +111,16 @@ fn started<'s>(
     after.nodes.iter().filter(drains).filter(move |node| !known(node))
 }
 
-/// Whether a pod is not Ready on a node whose fault the plan repairs. Only the drain of that node may help the pod.
-fn is_unready_on_sick_node(cluster: &Cluster, plan: &DrainPlan, owner: &str) -> bool {
+/// Counts the pods that are not Ready on nodes whose fault the plan repairs. Only the drain of its node may help such a pod.
+fn unready_on_sick_nodes(cluster: &Cluster, plan: &DrainPlan, owner: &str) -> usize {
+    let is_signal =
+        |kind: &str| plan.spec.nodes.when.iter().any(|signal| signal.condition.as_deref() == Some(kind));
+    let is_sick = |node: &Node| {
+        node.conditions.iter().any(|condition| &*condition.status == "True" && is_signal(&condition.kind))
+    };
     let unready = cluster.pods_of(owner).filter(|pod| !pod.ready && !pod.terminating());
-    let mut nodes = unready.filter_map(|pod| cluster.node(pod.node.as_ref()?));
-    plan.spec.nodes.watches_faults()
-        && nodes.any(|node| node.conditions.iter().any(|condition| &*condition.status == "True"))
+    let nodes = unready.filter_map(|pod| cluster.node(pod.node.as_ref()?));
+    nodes.filter(|node| is_sick(node)).count()
 }
 
 /// Whether a replacement has no node, and fits on none that the plan does not hold.

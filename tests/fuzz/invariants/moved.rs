@@ -140,22 +140,29 @@ fn ready(cluster: &Cluster, owner: &str) -> i32 {
     i32::try_from(ready).unwrap_or(i32::MAX)
 }
 
-/// Whether an existing owner has fewer Ready pods than before and than it wants. False when all its pods are older
-/// than the plan, because none was evicted then.
 pub fn is_short(cluster: &Cluster, plan: &DrainPlan, owner: &MovedOwner) -> bool {
+    missing_pods(cluster, plan, owner) > 0
+}
+
+/// Returns how many Ready pods an existing owner lacks of those that it had before and still wants. It lacks none when
+/// all its pods are older than the plan, because none was evicted then.
+pub fn missing_pods(cluster: &Cluster, plan: &DrainPlan, owner: &MovedOwner) -> usize {
     use drainplan::cluster::Scale;
     let wants = match (cluster.workload(&owner.uid), cluster.scale(&owner.uid)) {
         (Some(workload), _) => workload.replicas,
         (None, Some(Scale::Replicas { uid, replicas })) if **uid == *owner.uid => *replicas,
         (None, None | Some(Scale::Unreadable(_))) if owner.kind == "Fleet" => i32::MAX,
-        _ => return false,
+        _ => return 0,
     };
     let started = plan.status.as_ref().and_then(|status| status.started_at.as_ref()).map(|at| at.0);
     let alive: Vec<_> = cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself()).collect();
     let untouched = owner.evicted == 0
         && alive.iter().all(|pod| !pod.terminating() && pod.created < started)
         && i32::try_from(alive.len()).unwrap_or(i32::MAX) >= wants;
-    ready(cluster, &owner.uid) < wants.min(owner.ready_before) && !untouched
+    if untouched {
+        return 0;
+    }
+    usize::try_from(wants.min(owner.ready_before) - ready(cluster, &owner.uid)).unwrap_or(0)
 }
 
 /// Checks that the budget allows the eviction when owners without pods are counted too.

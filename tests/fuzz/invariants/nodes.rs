@@ -249,9 +249,7 @@ impl Nodes {
                 format!("{name} is left as {node:?}")
             })?;
             let by = self.cordoned.get(&node.uid).copied();
-            let told = [names::KEPT_CORDONED, names::LEFT_CORDONED];
-            let kept = told.iter().any(|mark| node.annotations.contains_key(*mark));
-            hold(LEFT_BEHIND, by != Some(By::Us) || kept, || {
+            hold(LEFT_BEHIND, by != Some(By::Us) || is_marked_as_kept(node), || {
                 format!("{name} was cordoned by us and is left so, without a word: {node:?}")
             })?;
             hold(FOREIGN, node.unschedulable || by.is_none(), || {
@@ -358,4 +356,9 @@ fn may_keep(plan: &DrainPlan, node: &Node) -> bool {
         }
         _ => false,
     })
+}
+
+/// Whether the node has an annotation that says why it stays cordoned.
+pub fn is_marked_as_kept(node: &Node) -> bool {
+    [names::KEPT_CORDONED, names::LEFT_CORDONED].iter().any(|mark| node.annotations.contains_key(*mark))
 }

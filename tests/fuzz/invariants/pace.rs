@@ -4,12 +4,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, names};
+use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase};
 use drainplan::cluster::{Cluster, Node, Pod, Text};
 use drainplan::planner::{Claim, Decisions, Plans};
 use drainplan::simulate::{CallKind, ScenarioStep, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
+use super::nodes::is_marked_as_kept;
 use super::verdict::{Verdict, hold};
 
 const DOMAIN: &str = "1 all nodes in progress have the same value of pace.topologyKey";
@@ -110,8 +111,7 @@ impl Pace {
 }
 
 fn is_kept(node: &Node) -> bool {
-    let marks = [names::KEPT_CORDONED, names::LEFT_CORDONED];
-    node.unschedulable && marks.iter().any(|mark| node.annotations.contains_key(*mark))
+    node.unschedulable && is_marked_as_kept(node)
 }
 
 fn lives(world: &World, uid: &str) -> bool {
