@@ -375,17 +375,9 @@ fn a_percentage_leaves_out_the_nodes_that_an_edit_has_given_up() {
     let half = json!({"pace": {"maxConcurrentNodes": "50%"}});
     let world = ["a", "b", "c", "d", "e", "f"].into_iter().fold(World::new(), World::node);
     let mut world = world.plan("p", &over(&["a", "b", "c", "d"], &half));
-    let draining = |world: &World| {
-        let nodes =
-            world.plans.readable.iter().flat_map(|plan| &plan.status).flat_map(|status| &status.nodes);
-        nodes
-            .filter(|node| node.phase == NodePhase::Draining)
-            .map(|node| node.name.clone())
-            .collect::<Vec<_>>()
-    };
     world.step();
-    assert_eq!(draining(&world), ["a", "b"]);
+    assert_eq!(world.in_progress(), ["a", "b"]);
     world.edit_plan("p", |plan| plan.spec.nodes.names = vec!["e".into(), "f".into()]);
     world.step();
-    assert_eq!(draining(&world), ["e"]);
+    assert_eq!(world.in_progress(), ["e"]);
 }
