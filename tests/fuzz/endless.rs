@@ -40,16 +40,6 @@ pub fn scenario(seed: u64) -> Scenario {
     scenario
 }
 
-/// Whether the pods that belong to the machines fail again and again, whatever an update does.
-pub fn breaks_system_pods(scenario: &Scenario) -> bool {
-    scenario.endless.iter().any(|(_, step)| match step {
-        ScenarioStep::DeleteUnreadyPods(workload)
-        | ScenarioStep::DeletePod(workload, _)
-        | ScenarioStep::PodFails(workload, ..) => workload.starts_with("system/"),
-        _ => false,
-    })
-}
-
 fn of_workload(chance: &mut Chance, workload: &WorkloadSetup, scenario: &mut Scenario) {
     let key = workload.key();
     let step = match chance.number(0, 9) {

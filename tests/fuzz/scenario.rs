@@ -49,6 +49,16 @@ pub fn plan(name: &str, spec: &Value) -> DrainPlan {
 }
 
 impl Scenario {
+    /// Whether the pods that belong to the machines fail again and again, whatever an update does.
+    pub fn breaks_system_pods(&self) -> bool {
+        self.endless.iter().any(|(_, step)| match step {
+            ScenarioStep::DeleteUnreadyPods(workload)
+            | ScenarioStep::DeletePod(workload, _)
+            | ScenarioStep::PodFails(workload, ..) => workload.starts_with("system/"),
+            _ => false,
+        })
+    }
+
     /// Describes the size of the scenario.
     pub fn size(&self) -> String {
         format!(
