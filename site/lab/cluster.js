@@ -31,7 +31,7 @@ const prepared = new Map();
 // How many answers people have asked for.
 let asked = 0;
 
-// A forecast that takes longer (in milliseconds) is not prepared.
+// Forecasts that take longer on average (in milliseconds) are not prepared.
 const QUICK = 2000;
 // How many moves of the sliders are prepared.
 const MOST_PREPARED = 100;
@@ -87,13 +87,14 @@ async function prepare(present) {
   const next = new Map(moves().slice(0, MOST_PREPARED).map((budgets) => [JSON.stringify(budgets), budgets]));
   [...prepared.keys()].filter((key) => !next.has(key)).forEach((key) => prepared.delete(key));
   for (const slider of sliders) prepared.set(JSON.stringify(moved(slider, slider.input.valueAsNumber)), present);
+  let deadline = performance.now();
   for (const [key, budgets] of next) {
     if (prepared.has(key)) continue;
-    const since = performance.now();
+    deadline += QUICK;
     const answer = await planner.ask(about(budgets, 'forecast'), 0).catch(() => undefined);
     if (asked !== mine || !answer) return;
     prepared.set(key, answer);
-    if (performance.now() - since > QUICK) return;
+    if (performance.now() > deadline) return;
   }
 }
 

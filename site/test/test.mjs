@@ -37,12 +37,14 @@ async function open(path, options = {}) {
   // Keeps what the planner answers, and the changed budgets that each answer is about.
   await context.addInitScript(() => {
     window.answers = [];
+    window.requests = 0;
     window.Worker = class extends Worker {
       constructor(...options) {
         super(...options);
         this.addEventListener('message', ({ data }) => window.answers.push({ ...JSON.parse(data), budgets: this.budgets }));
       }
       postMessage(message) {
+        window.requests += 1;
         this.budgets = JSON.parse(message.request).budgets;
         super.postMessage(message);
       }
@@ -204,9 +206,13 @@ test('a slider move is answered at once', async () => {
 });
 
 const manifestOf = (page) => page.locator('#manifest-of-plan').inputValue();
-async function compare(nodes, podsPerNode) {
+async function compare(nodes, podsPerNode, answerMilliseconds = []) {
   const objects = JSON.stringify(dump(nodes, podsPerNode));
   const page = await open('lab/#cluster');
+  // The page's clock advances only by the given time of each answer, so the speed of the machine decides nothing.
+  await page.evaluate((times) => {
+    performance.now = () => times.slice(0, window.answers.length).reduce((sum, time) => sum + time, 0);
+  }, answerMilliseconds);
   await page.locator('#files').setInputFiles({ name: 'cluster.json', mimeType: 'application/json', buffer: Buffer.from(objects) });
   await answered(page, '#forecast');
   const expected = forecast(objects, await manifestOf(page));
@@ -275,18 +281,31 @@ test('a link holds the chosen plan of the files', async () => {
   await close(page);
 });
 
+// Waits until the lab asks nothing more, and returns how many moves of the sliders it has prepared.
+async function preparedMoves(page) {
+  for (;;) {
+    const [requests, answers] = await page.evaluate(() => [window.requests, window.answers.length]);
+    // The first two answers are the forecast, and what would save time.
+    if (requests === answers) return answers - 2;
+    assert.ok(answers < 2 + 100, 'the lab prepares more than 100 moves');
+    await until(() => page.evaluate((before) => window.answers.length > before, answers), 300_000);
+  }
+}
+
+test('the lab stops preparing moves of the sliders when they take more than 2 s on average', async () => {
+  const { page } = await compare(10, 12, [0, 0, 1000, 2500, 3000]);
+  assert.equal(await preparedMoves(page), 3);
+  await close(page);
+});
+
 test('small moves of the sliders of a cluster with 50 nodes are answered at once', async () => {
   const { page, expected } = await compare(50, 30);
   // A budget that a blocked node has only waited for in passing does not block it.
   const blocking = new Set(expected.nodes.flatMap(({ waits }) => waits).filter(({ reason }) => reason === 'BudgetNeverAllows').map(({ budget }) => budget));
   assert.equal(await page.locator('#sliders input').count(), blocking.size + Math.min(5, expected.budgets.length));
-  // The first answer, what would save time, and one answer for each possible move, up to 100.
-  const prepared = () => page.evaluate(() => {
-    const moves = [...document.querySelectorAll('#sliders input')].map(({ max }) => Number(max));
-    return moves.length && window.answers.length === 2 + Math.min(100, moves.reduce((sum, of) => sum + of));
-  });
+  const moves = await page.locator('#sliders input').evaluateAll((inputs) => inputs.reduce((sum, { max }) => sum + Number(max), 0));
   const since = performance.now();
-  await until(prepared, 180_000);
+  assert.equal(await preparedMoves(page), Math.min(100, moves));
   console.log(`the moves of the sliders are prepared after ${((performance.now() - since) / 1000).toFixed(1)} s`);
   const [answers, milliseconds] = await page.evaluate(async () => {
     const [slider] = [...document.querySelectorAll('#sliders input')].sort((one, other) => one.max - other.max);
@@ -294,11 +313,11 @@ test('small moves of the sliders of a cluster with 50 nodes are answered at once
     const took = [];
     for (let unavailable = 0; unavailable <= Number(slider.max); unavailable += 1) {
       const last = place.querySelector('.difference');
-      const start = performance.now();
+      const start = Date.now();
       slider.value = unavailable;
       slider.dispatchEvent(new Event('input'));
       while ((place.querySelector('.difference') ?? last) === last) await new Promise(requestAnimationFrame);
-      took.push(performance.now() - start);
+      took.push(Date.now() - start);
     }
     return [window.answers.length - before, Math.max(...took)];
   });
