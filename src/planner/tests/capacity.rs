@@ -1,6 +1,6 @@
 //! `pace.awaitCapacity`.
 
-use super::fastest::{in_progress, ready_message};
+use super::fastest::ready_message;
 use super::*;
 use crate::cluster::{NodeTerm, PersistentVolume, Placement, PodKey, Resources};
 
@@ -63,7 +63,7 @@ fn starts_as_many_nodes_as_the_others_can_take_in() {
     let mut world = half_full().plan("p", &spec(&ALL, true));
     for _ in 0..6 {
         world.step();
-        assert_eq!(in_progress(&world), ["a", "b"]);
+        assert_eq!(world.in_progress(), ["a", "b"]);
     }
     assert_eq!(world.evicted.len(), 4, "their replacements do not exist yet, and still count");
     assert!(
@@ -75,25 +75,25 @@ fn starts_as_many_nodes_as_the_others_can_take_in() {
 
     world.set_node("new", |node| node.allocatable = cpus(4));
     world.step();
-    assert_eq!(in_progress(&world), ["a", "b", "c"]);
+    assert_eq!(world.in_progress(), ["a", "b", "c"]);
 }
 
 #[test]
 fn a_node_starts_if_waiting_would_not_help() {
     let mut alone = fleet(&[("a", 4, &[4]), ("b", 4, &[4])]).plan("p", &spec(&["a", "b"], true));
     alone.step();
-    assert_eq!(in_progress(&alone), ["a"], "an autoscaler needs Pending pods");
+    assert_eq!(alone.in_progress(), ["a"], "an autoscaler needs Pending pods");
 
     let mut large =
         fleet(&[("a", 4, &[1]), ("b", 8, &[8]), ("c", 4, &[])]).plan("p", &spec(&["a", "b"], true));
     large.step();
-    assert_eq!(in_progress(&large), ["a", "b"], "the pod does not fit a either");
+    assert_eq!(large.in_progress(), ["a", "b"], "the pod does not fit a either");
 
     let mut kept = spec(&ALL, true);
     kept["afterDrain"]["then"] = json!("KeepCordoned");
     let mut kept = half_full().plan("p", &kept);
     kept.step();
-    assert_eq!(in_progress(&kept), ALL, "no node comes back");
+    assert_eq!(kept.in_progress(), ALL, "no node comes back");
 }
 
 #[test]
@@ -101,7 +101,7 @@ fn a_large_pod_must_fit_after_the_small_ones_have_spread() {
     let nodes = [("a", 4, &[3][..]), ("b", 4, &[1, 1]), ("c", 4, &[1]), ("d", 4, &[1])];
     let mut world = fleet(&nodes).plan("p", &spec(&["a", "b"], true));
     world.step();
-    assert_eq!(in_progress(&world), ["a"]);
+    assert_eq!(world.in_progress(), ["a"]);
     let said = &world.status("p").waiting_for.as_ref().unwrap().message;
     let amounts = "pod shop/a0 might find no node: it requests cpu 3, other pods that move request 2, and the nodes that it can use have 6 free";
     assert!(said.contains(amounts) && said.contains("add a node"), "{said}");
@@ -136,7 +136,7 @@ fn without_the_field_a_plan_and_its_preflight_warn() {
             let mut world = half_full().plan("p", &spec);
             world.step();
             world.step();
-            assert_eq!(in_progress(&world).len(), if preflight { 0 } else { at_once });
+            assert_eq!(world.in_progress().len(), if preflight { 0 } else { at_once });
             assert_eq!(world.status("p").warnings.len(), warnings, "{preflight} {at_once}");
             for warning in &world.status("p").warnings {
                 assert!(warning.message.starts_with("with 3 nodes in progress"), "{warning:?}");
@@ -186,7 +186,7 @@ fn a_large_pod_is_not_hidden_by_one_of_its_size_that_goes_elsewhere() {
             }
         }
         world.step();
-        assert_eq!(in_progress(&world), ["a"], "by volume: {by_volume}");
+        assert_eq!(world.in_progress(), ["a"], "by volume: {by_volume}");
         assert!(
             ready_message(&world).contains("pod shop/a0 might find no node"),
             "{}",
@@ -200,13 +200,13 @@ fn an_owner_without_any_pod_still_needs_room() {
     let mut world =
         fleet(&[("a", 4, &[3]), ("b", 4, &[3]), ("c", 4, &[])]).plan("p", &spec(&["a", "b"], true));
     world.run(None);
-    assert_eq!((in_progress(&world), world.cluster.pods_of("a0").count()), (vec!["a"], 0));
+    assert_eq!((world.in_progress(), world.cluster.pods_of("a0").count()), (vec!["a"], 0));
     let said = "b: waits until ReplicaSet shop/a0 has a pod again";
     assert!(ready_message(&world).contains(said), "{}", ready_message(&world));
 
     world.cluster.apply_pod(Pod { ready: false, ..pod("small", "a0", Some("c")) });
     world.step();
-    assert_eq!(in_progress(&world), ["a", "b"]);
+    assert_eq!(world.in_progress(), ["a", "b"]);
 }
 
 #[test]
@@ -218,7 +218,7 @@ fn one_pod_stands_in_for_several_that_are_missing() {
         edit_pod(&mut world, name, |pod| pod.owner = Some(Arc::new(owner("web"))));
     }
     world.run(None);
-    assert_eq!((in_progress(&world), world.cluster.pods_of("web").count()), (vec!["a"], 1));
+    assert_eq!((world.in_progress(), world.cluster.pods_of("web").count()), (vec!["a"], 1));
 }
 
 #[test]

@@ -4,13 +4,6 @@ use super::*;
 use crate::cluster::ContainerTrouble;
 
 /// Returns the nodes that the plan `p` has in progress.
-pub fn in_progress(world: &World) -> Vec<&str> {
-    let nodes = world.status("p").nodes.iter().filter(|node| node.phase.is_in_progress());
-    let mut names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
-    names.sort_unstable();
-    names
-}
-
 pub fn ready_message(world: &World) -> &str {
     &world.status("p").conditions.iter().find(|condition| condition.type_ == "Ready").unwrap().message
 }
@@ -62,10 +55,10 @@ fn drains_nodes_together_that_share_no_budget_and_begins_with_the_longest_way() 
     let services = [("web", &["a", "b"][..], 10, Some(1)), ("db", &["c", "d", "e"], 200, Some(1))];
     let mut world = fleet(&["a", "b", "c", "d", "e"], &services, 1);
     world.step();
-    assert_eq!(in_progress(&world), ["c"]);
+    assert_eq!(world.in_progress(), ["c"]);
     let mut world = fleet(&["a", "b", "c", "d", "e"], &services, 2);
     world.step();
-    assert_eq!(in_progress(&world), ["a", "c"]);
+    assert_eq!(world.in_progress(), ["a", "c"]);
 }
 
 #[test]
@@ -73,7 +66,7 @@ fn starts_no_node_that_would_spend_its_time_behind_others() {
     let nodes = ["a", "b", "c", "d", "e"];
     let mut world = fleet(&nodes, &[("db", &nodes, 300, Some(1))], 5);
     world.step();
-    assert_eq!(in_progress(&world), ["a", "b"]);
+    assert_eq!(world.in_progress(), ["a", "b"]);
     assert!(ready_message(&world).contains("will need budget shop/db"), "{}", ready_message(&world));
 }
 
@@ -90,7 +83,7 @@ fn a_starting_replacement_holds_back_only_the_nodes_of_its_owner() {
     let mut world = after_the_first_node();
     world.run(Some("spare"));
     assert_eq!(world.evicted, ["web-0", "other-0"]);
-    assert!(in_progress(&world).is_empty() && world.status("p").idle_since.is_none());
+    assert!(world.in_progress().is_empty() && world.status("p").idle_since.is_none());
     assert!(
         ready_message(&world).contains("b and c: pods that this plan moved"),
         "{}",
@@ -125,7 +118,7 @@ fn after_a_good_replacement_the_next_node_starts_early_and_keeps_that_pod() {
     world.cluster.apply_workload(workload("late", 1));
     world.cluster.apply_pod(pod("late-0", "late", Some("c")));
     world.run(Some("spare"));
-    assert_eq!(in_progress(&world), ["c"]);
+    assert_eq!(world.in_progress(), ["c"]);
     assert_eq!(world.evicted, ["web-0", "other-0", "web-1", "late-0"]);
     assert_eq!(world.node_status("p", "c").waiting[0].reason, "AwaitingReplacement");
 

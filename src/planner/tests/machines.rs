@@ -138,7 +138,9 @@ impl World {
     /// Returns the nodes in progress.
     pub fn in_progress(&self) -> Vec<&str> {
         let nodes = self.status("p").nodes.iter().filter(|node| node.phase.is_in_progress());
-        nodes.map(|node| node.name.as_str()).collect()
+        let mut names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
+        names.sort_unstable();
+        names
     }
 
     /// Returns phase and reason of a node.

@@ -1,7 +1,7 @@
 //! `pace.awaitCapacity` for pods with another scheduler, or with counted devices.
 
 use super::capacity::{edit_pod, fleet, spec};
-use super::fastest::{in_progress, ready_message};
+use super::fastest::ready_message;
 use super::*;
 use crate::cluster::{Devices, Resources, Unmodelled};
 
@@ -38,7 +38,7 @@ fn after_first_eviction(world: World) -> World {
     }
     replace_with_pending(&mut world, Pod { placement, ..pod("new", "a0", None) });
     world.run(None);
-    assert_eq!(in_progress(&world), ["a"]);
+    assert_eq!(world.in_progress(), ["a"]);
     world
 }
 
@@ -58,7 +58,7 @@ fn refuse(world: &mut World) {
 
 #[track_caller]
 fn assert_state(world: &World, nodes: &[&str], words: &str) {
-    assert!(in_progress(world) == nodes && ready_message(world).contains(words), "{}", ready_message(world));
+    assert!(world.in_progress() == nodes && ready_message(world).contains(words), "{}", ready_message(world));
 }
 
 #[test]
@@ -81,7 +81,7 @@ fn the_first_wrong_prediction_ends_the_trust() {
         world.wait(seconds);
         world.step();
         bind(&mut world);
-        assert_eq!(in_progress(&world).len(), nodes, "{is_refused} {seconds}");
+        assert_eq!(world.in_progress().len(), nodes, "{is_refused} {seconds}");
         let has_warned =
             world.status("p").warnings.iter().any(|warning| warning.message.contains("has found no node"));
         assert_eq!(has_warned, nodes == 1);
@@ -133,7 +133,7 @@ fn a_node_that_starts_beside_another_plan_makes_no_prediction() {
     for _ in 0..10 {
         world.step();
     }
-    assert_eq!(in_progress(&world), ["b"]);
+    assert_eq!(world.in_progress(), ["b"]);
     replace_with_pending(&mut world, Pod { placement, ..pod("late", "b0", None) });
     world.wait(61);
     world.step();

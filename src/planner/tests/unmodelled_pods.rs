@@ -1,7 +1,7 @@
 //! `pace.awaitCapacity` for pods that the model of the scheduler cannot place.
 
 use super::capacity::{claim, edit_pod, fleet, in_zone, set_zone, spec};
-use super::fastest::{in_progress, ready_message};
+use super::fastest::ready_message;
 use super::*;
 use crate::cluster::{NodeTerm, PersistentVolume, Placement, Unmodelled};
 
@@ -56,7 +56,7 @@ fn a_node_with_claims_waits_until_the_last_one_is_back() {
     let mut world = gpus(&["a", "b", "c"]).plan("p", &spec(&["a", "b", "c"], true));
     evict_first(&mut world);
     bind(&mut world, "d");
-    assert_eq!(in_progress(&world), ["a"]);
+    assert_eq!(world.in_progress(), ["a"]);
     assert_says(
         &world,
         "b: waits until node a is back (pace.awaitCapacity): pod shop/b0 uses resource claims",
@@ -64,7 +64,7 @@ fn a_node_with_claims_waits_until_the_last_one_is_back() {
 
     release(&mut world, "a", "p");
     world.run(None);
-    assert_eq!((in_progress(&world), world.cordoned("a")), (vec!["b"], false));
+    assert_eq!((world.in_progress(), world.cordoned("a")), (vec!["b"], false));
     assert_eq!(warnings(&world).len(), 1);
 }
 
@@ -72,13 +72,13 @@ fn a_node_with_claims_waits_until_the_last_one_is_back() {
 fn other_nodes_wait_only_until_the_replacement_is_bound() {
     let mut world = gpus(&["a"]).plan("p", &spec(&["a", "b", "c"], true));
     evict_first(&mut world);
-    assert_eq!(in_progress(&world), ["a"], "b or c may have the free GPU");
+    assert_eq!(world.in_progress(), ["a"], "b or c may have the free GPU");
     assert_says(
         &world,
         "b and c: waits until a replacement pod is scheduled (pace.awaitCapacity): pod shop/new uses",
     );
     bind(&mut world, "d");
-    assert_eq!(in_progress(&world), ["a", "b", "c"]);
+    assert_eq!(world.in_progress(), ["a", "b", "c"]);
 }
 
 #[test]
@@ -87,7 +87,7 @@ fn a_pod_that_finds_no_node_holds_back_only_its_like() {
     evict_first(&mut world);
     edit_pod(&mut world, "new", |pod| pod.unschedulable = Some("0/4 nodes are available".into()));
     world.step();
-    assert_eq!(in_progress(&world), ["a", "c"]);
+    assert_eq!(world.in_progress(), ["a", "c"]);
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn nodes_that_the_pod_does_not_select_go_with_its_node() {
         set_zone(&mut world, gpu, "gpu");
         set_zone(&mut world, "d", "gpu");
         world.step();
-        assert_eq!(in_progress(&world), ["a", "b", "c"]);
+        assert_eq!(world.in_progress(), ["a", "b", "c"]);
     }
 }
 
@@ -111,10 +111,10 @@ fn such_nodes_take_turns_even_if_none_comes_back() {
     for is_bound in [true, false] {
         let mut world = gpus(&["a", "b"]).plan("p", &kept);
         evict_first(&mut world);
-        assert_eq!((in_progress(&world).len(), world.evicted.len()), (0, 1));
+        assert_eq!((world.in_progress().len(), world.evicted.len()), (0, 1));
         if is_bound {
             bind(&mut world, "d");
-            assert_eq!(in_progress(&world), ["b"]);
+            assert_eq!(world.in_progress(), ["b"]);
         } else {
             world.wait(60);
             world.run(None);
@@ -133,10 +133,10 @@ fn a_plan_waits_for_the_node_and_the_replacement_of_another() {
 
     release(&mut world, "a", "older");
     world.run(None);
-    assert_eq!((world.phase("older"), in_progress(&world).len()), (PlanPhase::Completed, 0));
+    assert_eq!((world.phase("older"), world.in_progress().len()), (PlanPhase::Completed, 0));
     assert_says(&world, "b: waits until a replacement pod is scheduled (pace.awaitCapacity): pod shop/new");
     bind(&mut world, "a");
-    assert_eq!(in_progress(&world), ["b"]);
+    assert_eq!(world.in_progress(), ["b"]);
 }
 
 #[test]
@@ -179,7 +179,7 @@ fn disks(pods: &[usize], edit: impl Fn(usize, &mut PersistentVolume)) -> World {
 
 fn at_once(mut world: World) -> usize {
     world.step();
-    in_progress(&world).len()
+    world.in_progress().len()
 }
 
 /// Examples of the attach limits that docs/limits.md describes.
@@ -209,7 +209,7 @@ fn only_volumes_of_the_same_zone_compete() {
         set_zone(&mut world, &format!("n{node:02}-"), zone(node));
     }
     world.step();
-    assert_eq!(in_progress(&world), ["n00-", "n01-"]);
+    assert_eq!(world.in_progress(), ["n00-", "n01-"]);
     assert_says(&world, "pod shop/n02-0 has a volume that may exceed the attach limits of other nodes");
 }
 
