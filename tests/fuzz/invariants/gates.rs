@@ -10,7 +10,7 @@ use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 
 use super::fastest;
-use super::moved::{is_short, missing_pods};
+use super::moved::missing_pods;
 use super::verdict::{Verdict, hold};
 
 const REPLACEMENTS: &str = "no node is started before evicted pods are replaced";
@@ -81,9 +81,13 @@ impl Gates {
         }
         if plan.spec.awaits_replacements() {
             let moved = plan.status.iter().flat_map(|status| &status.moved);
-            for owner in moved.filter(|owner| is_short(cluster, plan, owner)) {
+            for owner in moved {
+                let missing = missing_pods(cluster, plan, owner);
+                if missing == 0 {
+                    continue;
+                }
                 let waits = pending_for_us(cluster, plan, &owner.uid)
-                    || unready_on_sick_nodes(cluster, plan, &owner.uid) >= missing_pods(cluster, plan, owner)
+                    || unready_on_sick_nodes(cluster, plan, &owner.uid) >= missing
                     || fastest::may_pass(cluster, plan, owner, &node.name);
                 hold(REPLACEMENTS, waits, || {
                     format!("{name} starts {} while {owner:?} is short of Ready pods", node.name)
