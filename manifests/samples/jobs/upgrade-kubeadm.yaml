@@ -82,6 +82,7 @@ spec:
                       --key $keys/healthcheck-client.key snapshot save "$data/snapshot.db"
                   mv "$data/snapshot.db" "$backup/etcd.part"
                   mv "$backup/etcd.part" "$backup/etcd.db"
+                  echo "The snapshot is now at $backup/etcd.db on $NODE_NAME."
               fi
               install_and_hold kubeadm
               if [ -e "$backup" ]; then kubeadm upgrade apply --yes "v$version"; else kubeadm upgrade node; fi
