@@ -138,9 +138,7 @@ impl World {
     /// Returns the nodes in progress.
     pub fn in_progress(&self) -> Vec<&str> {
         let nodes = self.status("p").nodes.iter().filter(|node| node.phase.is_in_progress());
-        let mut names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
-        names.sort_unstable();
-        names
+        nodes.map(|node| node.name.as_str()).collect()
     }
 
     /// Returns phase and reason of a node.
