@@ -38,7 +38,13 @@ pub(super) fn comes_back(world: &mut WorldState, node: &Node, upgraded: bool, we
     let at_once = well == Delay::After(Duration::ZERO);
     let version =
         upgraded.then(|| target_version(world, &node.name).unwrap_or_else(|| format!("v1.38.0-{boot}")));
+    #[cfg(feature = "faults")]
+    let kernel = world.faults.kernels.remove(&*node.name);
     revive_as(world, &node.name, |node| {
+        #[cfg(feature = "faults")]
+        if let Some(kernel) = kernel {
+            node.kernel_version = kernel.into();
+        }
         node.boot_id = boot.as_str().into();
         if let Some(version) = version {
             node.kubelet_version = version.into();

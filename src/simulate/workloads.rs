@@ -274,6 +274,8 @@ fn keep_on_nodes(world: &mut WorldState, key: &str, pods: &[Arc<Pod>]) {
             create_pod(world, key, None, Some(node.name.clone()));
         }
     }
+    #[cfg(feature = "faults")]
+    super::faults::replace_old_pods(world, key);
 }
 
 fn create_pod(world: &mut WorldState, key: &str, name: Option<&str>, node: Option<Text>) {

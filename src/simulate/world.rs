@@ -123,7 +123,13 @@ impl World {
     #[cfg(feature = "faults")]
     #[must_use]
     pub fn is_in_service(&self, node: &str) -> bool {
-        self.state.is_in_service(node)
+        self.state.is_in_service(node, |_| true)
+    }
+    /// Whether a machine really runs with those of its own pods that count.
+    #[cfg(feature = "faults")]
+    #[must_use]
+    pub fn is_in_service_with(&self, node: &str, counts: impl Fn(&Pod) -> bool) -> bool {
+        self.state.is_in_service(node, counts)
     }
     /// Returns the time of the simulated clock.
     #[must_use]

@@ -17,6 +17,7 @@ const INTERVAL: Duration = Duration::from_secs(5);
 /// How long a machine stays up after the agent has asked for its reboot, and how long it is down then.
 const SHUTDOWN: Duration = Duration::from_secs(10);
 const BOOT: Duration = Duration::from_secs(15);
+const LOCK: &str = "apt-get holds /var/lib/dpkg/lock-frontend";
 
 /// Lets a machine need a reboot until it has another boot ID.
 pub(super) fn require_reboot(world: &mut WorldState, name: &str) {
@@ -52,11 +53,21 @@ pub(super) fn look(world: &mut WorldState, name: &Text) {
     let Some(node) = world.store.cluster().node(name).cloned() else { return };
     let machine = Machine { needs_reboot: node.boot_id == reboot.boot_id, boot_id: &node.boot_id };
     let plan = Claim::on(&node).and_then(|claim| world.store.plan(claim.plan));
-    let step = if world.is_silent(name) {
+    let mut step = if world.is_silent(name) {
         Step::Wait
     } else {
         agent::next(&node, plan.map(AsRef::as_ref), &machine)
     };
+    let is_delayed = matches!(step, Step::Record(_)) && world.faults.locked.contains(&**name);
+    if is_delayed {
+        step = Step::Wait;
+    }
+    if is_delayed != node.annotations.contains_key(names::REBOOT_DELAYED) && !world.is_silent(name) {
+        world.store.edit_node(name, |node| {
+            node.annotations.remove(names::REBOOT_DELAYED);
+            node.annotations.extend(is_delayed.then(|| (names::REBOOT_DELAYED.into(), LOCK.into())));
+        });
+    }
     if step != Step::Wait {
         world.store.edit_node(name, |node| match &step {
             Step::Label(wanted) => {

@@ -9,7 +9,7 @@ use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
 use super::watches::{break_watch, fail_watch, repeat_watch, restart_server, resume_watch, stall_watch};
-use super::{agent, command, hooks};
+use super::{agent, autoscaler, command, hooks, rollout};
 use crate::api::{
     DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
 };
@@ -38,6 +38,7 @@ pub fn handle(world: &mut WorldState, event: FaultEvent) {
         FaultEvent::Heal { process, life } => heal(world, process, life),
         FaultEvent::Resume { process, life, stream } => resume_watch(world, process, life, stream),
         FaultEvent::Register { node, upgraded, well } => register(world, &node, upgraded, well),
+        FaultEvent::Autoscaler(state) => autoscaler::scan(world, state),
         FaultEvent::Agent(node) => agent::look(world, &node),
         FaultEvent::Command { plan, memory, killed_at } => command::step(world, plan, memory, killed_at),
         FaultEvent::Detach(volume) => {
@@ -48,6 +49,7 @@ pub fn handle(world: &mut WorldState, event: FaultEvent) {
 }
 
 /// Applies one step now.
+#[allow(clippy::too_many_lines, reason = "one short arm for each step")]
 pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
     world.count_step();
     world.record(TraceEvent::StepApplied(step.clone()));
@@ -99,7 +101,17 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::CreatePlan(plan) => create_plan(world, *plan),
         ScenarioStep::EditPlan(plan, edit) => edit_plan(world, &plan, edit),
         ScenarioStep::DeletePlan(plan) => delete_plan(world, &plan),
-        ScenarioStep::RollOut { workload, node, revision } => roll_out(world, &workload, &node, revision),
+        ScenarioStep::RollOut { workload, node, revision } => {
+            rollout::replace_on(world, &workload, &node, revision)
+        }
+        ScenarioStep::UpdateDaemonSet { workload, revision, ready } => {
+            rollout::begin(world, &workload, revision, ready)
+        }
+        ScenarioStep::StartAutoscaler(template) => autoscaler::start(world, template),
+        ScenarioStep::SetImageMissing(is_missing) => world.faults.hooks.is_image_missing = is_missing,
+        ScenarioStep::SetLocked(node, true) => _ = world.faults.locked.insert(node),
+        ScenarioStep::SetLocked(node, false) => _ = world.faults.locked.remove(&node),
+        ScenarioStep::InstallKernel(node, kernel) => _ = world.faults.kernels.insert(node, kernel),
         ScenarioStep::RequireNoReboot(node) => agent::require_no_reboot(world, &node),
         ScenarioStep::SetNodePodsBroken(node, broken) => set_node_pods_broken(world, &node, broken),
         ScenarioStep::KubeletDies(node) => silence(world, &node),
@@ -299,20 +311,14 @@ fn break_new_pods(world: &mut WorldState, workload: &str) {
     }
 }
 
-fn roll_out(world: &mut WorldState, workload: &str, node: &str, revision: String) {
-    const REVISION: &str = "controller-revision-hash";
-    let Some(owner) = world.owners.get_mut(workload) else { return };
-    let labels = &mut Arc::make_mut(&mut owner.template).labels;
-    labels.retain(|(key, _)| key != REVISION);
-    labels.push((REVISION.to_owned(), revision));
-    for pod in world.pods_of(workload).iter().filter(|pod| pod.node.as_deref() == Some(node)) {
-        remove_pod(world, pod);
-    }
-}
-
 fn evict_pod_by_hand(world: &mut WorldState, workload: &str, number: usize) {
     let Some((pod, uid)) = nth_pod(world, workload, number) else { return };
     world.count_fault("pod evicted by hand");
+    evict(world, pod, uid);
+}
+
+/// Asks the Eviction API as another program does.
+pub(super) fn evict(world: &mut WorldState, pod: PodKey, uid: Text) {
     let grace = world.pods.get(&uid).map_or(30, |state| state.template.grace_seconds);
     let node = world.pod(&pod, &uid).and_then(|pod| pod.node.clone()).unwrap_or_default();
     let eviction = Evict {

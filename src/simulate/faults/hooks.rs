@@ -15,6 +15,8 @@ use crate::simulate::kubelet::work_later;
 use crate::simulate::state::WorldState;
 use crate::simulate::trace::TraceEvent;
 
+const NO_IMAGE: &str = "its pod waits (ImagePullBackOff)";
+
 /// Answers the query of a check.
 pub fn answer(world: &WorldState, probe: &CheckQuery) -> CheckAnswer {
     match probe {
@@ -51,6 +53,9 @@ pub fn step_job(world: &mut WorldState, request: &JobRequest) -> JobView {
             let has_undo = undo.is_none_or(|(name, template)| create(world, name, template).is_some());
             let uid = has_undo.then(|| create(world, &listed.name, &listed.template)).flatten();
             uid.map_or_else(|| JobView::Unknown("no template".to_owned()), created)
+        }
+        (JobAction::Run, Some((.., None))) if hooks.is_image_missing => {
+            JobView::Running(Some(NO_IMAGE.to_owned()))
         }
         (JobAction::Run, Some((_, template, None))) => start(world, plan, listed, &template),
         (JobAction::Run, Some((_, template, Some(end)))) if end <= world.now => match template.as_str() {

@@ -5,12 +5,14 @@
 
 mod agent;
 mod apply_step;
+mod autoscaler;
 mod calls;
 mod command;
 mod crash_loop;
 mod hooks;
 mod pending;
 mod processes;
+mod rollout;
 mod scenario;
 mod updates;
 mod watches;
@@ -21,5 +23,6 @@ pub(super) use calls::{disturb_request, disturb_response};
 pub(super) use crash_loop::recover_pod;
 pub(super) use hooks::{answer, step_job};
 pub(super) use pending::{FaultEvent, PendingFaults};
+pub(super) use rollout::replace_old_pods;
 pub use scenario::{CallFault, PlanEdit, ScenarioStep, Update};
 pub(super) use updates::{crash_pod, pod_is_ready, update_machine};

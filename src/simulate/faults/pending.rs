@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use super::autoscaler::Autoscaler;
 use super::scenario::{CallFault, ScenarioStep, Update};
 use crate::api::DrainPlan;
 use crate::cluster::Text;
@@ -30,6 +31,8 @@ pub enum FaultEvent {
     },
     /// The reboot agent looks at its node.
     Agent(Text),
+    /// The autoscaler looks at the cluster.
+    Autoscaler(Box<Autoscaler>),
     /// A command decides.
     Command {
         plan: Box<DrainPlan>,
@@ -61,6 +64,12 @@ pub struct PendingFaults {
     pub(super) broken: BTreeMap<Text, Duration>,
     /// The reboots that machines need, by node.
     pub(super) reboots: BTreeMap<Text, Reboot>,
+    /// The machines on which a package manager holds its lock.
+    pub(super) locked: BTreeSet<String>,
+    /// The kernel of the next boot, by node.
+    pub(in crate::simulate) kernels: BTreeMap<String, String>,
+    /// The revision of each DaemonSet with a rolling update.
+    pub(super) rollouts: BTreeMap<String, String>,
     pub(super) hooks: Hooks,
 }
 
@@ -80,6 +89,7 @@ pub struct Reboot {
 pub struct Hooks {
     /// Queries that return something, and templates that are missing.
     pub(super) failing: BTreeSet<String>,
+    pub(super) is_image_missing: bool,
     pub(super) jobs: BTreeMap<String, Job>,
 }
 

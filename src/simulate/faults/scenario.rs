@@ -44,6 +44,16 @@ pub enum ScenarioStep {
         node: String,
         revision: String,
     },
+    /// A DaemonSet begins the rolling update to a revision, whose pods take so long to become Ready.
+    UpdateDaemonSet {
+        workload: String,
+        revision: String,
+        ready: Delay,
+    },
+    /// An autoscaler begins to remove nodes, and to add nodes like this one.
+    StartAutoscaler(NodeSetup),
+    /// The images of Jobs cannot be pulled (true), or that ends.
+    SetImageMissing(bool),
     /// Evicts the n-th pod of a workload.
     EvictPod(String, usize),
     /// Creates a budget, or changes the spec of the budget with this name.
@@ -66,6 +76,10 @@ pub enum ScenarioStep {
     RequireReboot(String),
     /// The machine needs no reboot any more, as after a reboot by hand. Its node may still have the label.
     RequireNoReboot(String),
+    /// A package manager holds its lock on a machine (true), or releases it.
+    SetLocked(String, bool),
+    /// The next boot of a machine has this kernel.
+    InstallKernel(String, String),
     /// The DaemonSet pods and static pods of a node stop working (true), or work again.
     SetNodePodsBroken(String, bool),
     /// The machine reboots: it is down for `away`, and Ready `well` later.

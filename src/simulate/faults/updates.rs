@@ -20,12 +20,12 @@ impl WorldState {
         self.faults.broken.contains_key(node)
     }
 
-    pub(in crate::simulate) fn is_in_service(&self, node: &str) -> bool {
+    pub(in crate::simulate) fn is_in_service(&self, node: &str, counts: impl Fn(&Pod) -> bool) -> bool {
         let cluster = self.store.cluster();
         let runs = |pod: &Pod| pod.ready && self.pods.get(&pod.uid).is_some_and(|state| !state.rebooted);
         cluster.node(node).is_some_and(|node| node.is_ready())
             && !self.is_silent(node)
-            && cluster.pods_on(node).filter(|pod| pod.stays()).all(|pod| runs(pod))
+            && cluster.pods_on(node).filter(|pod| pod.stays() && counts(pod)).all(|pod| runs(pod))
     }
 }
 

@@ -1,0 +1,85 @@
+//! An imitation of cluster-autoscaler with its default times. It respects PDBs and its annotation, but no cordon and no rule of a plan.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+use std::time::Duration;
+
+use jiff::{SignedDuration, Timestamp};
+
+use super::apply_step::{apply_step, evict};
+use super::pending::FaultEvent;
+use super::scenario::ScenarioStep;
+use crate::api::names;
+use crate::cluster::{Cluster, Node, Pod, REMOVAL_TAINTS, Text};
+use crate::simulate::setup::NodeSetup;
+use crate::simulate::state::{Event, WorldState};
+
+const TAINT: &str = REMOVAL_TAINTS[0];
+const SCAN: Duration = Duration::from_mins(1);
+const UNNEEDED: SignedDuration = SignedDuration::from_mins(10);
+const UNREADY: SignedDuration = SignedDuration::from_mins(20);
+
+/// What the autoscaler remembers between two scans.
+#[derive(Debug)]
+pub struct Autoscaler {
+    /// The model of new nodes. They get its name with a number.
+    template: NodeSetup,
+    added: usize,
+    unneeded_since: BTreeMap<Text, Timestamp>,
+}
+
+pub(super) fn start(world: &mut WorldState, template: NodeSetup) {
+    scan(world, Box::new(Autoscaler { template, added: 0, unneeded_since: BTreeMap::new() }));
+}
+
+/// Adds a node for Pending pods, or removes one that is not needed.
+pub(super) fn scan(world: &mut WorldState, mut autoscaler: Box<Autoscaler>) {
+    let cluster = world.store.cluster();
+    let since = |name| autoscaler.unneeded_since.get(name).copied().unwrap_or(world.now);
+    let unneeded = cluster.nodes().filter(|node| is_unneeded(cluster, node));
+    autoscaler.unneeded_since = unneeded.map(|node| (node.name.clone(), since(&node.name))).collect();
+    let due = cluster.nodes().find(|node| {
+        let time = if node.is_ready() { UNNEEDED } else { UNREADY };
+        autoscaler.unneeded_since.get(&node.name).is_some_and(|at| world.now.duration_since(*at) >= time)
+    });
+    let tainted = cluster.nodes().find(|node| node.taints.iter().any(|taint| *taint.key == *TAINT));
+    if cluster.pods().any(|pod| pod.finds_no_node()) {
+        autoscaler.added += 1;
+        let name = format!("{}-{}", autoscaler.template.name, autoscaler.added);
+        apply_step(world, ScenarioStep::AddNode(NodeSetup { name, ..autoscaler.template.clone() }));
+    } else if let Some(node) = tainted.cloned() {
+        remove(world, &node);
+    } else if let Some(node) = due {
+        apply_step(world, ScenarioStep::Taint(node.name.to_string(), TAINT.to_owned()));
+    }
+    world.after(SCAN, Event::Fault(FaultEvent::Autoscaler(autoscaler)));
+}
+
+fn movable<'c>(cluster: &'c Cluster, node: &'c Node) -> impl Iterator<Item = &'c Arc<Pod>> {
+    cluster.pods_on(&node.name).filter(|pod| !pod.stays() && !pod.finished() && !pod.terminating())
+}
+
+/// Whether a node is less than half full, and the other nodes together have room for its pods.
+fn is_unneeded(cluster: &Cluster, node: &Node) -> bool {
+    let used = |node: &Node| {
+        movable(cluster, node)
+            .filter_map(|pod| pod.placement.as_ref())
+            .map(|it| it.requests.amount("cpu"))
+            .sum::<i64>()
+    };
+    let others = cluster.nodes().filter(|it| it.name != node.name && it.is_ready() && !it.unschedulable);
+    let room: i64 = others.map(|other| other.allocatable.amount("cpu") - used(other)).sum();
+    !node.annotations.contains_key(names::SCALE_DOWN_DISABLED)
+        && 2 * used(node) < node.allocatable.amount("cpu")
+        && used(node) <= room
+}
+
+fn remove(world: &mut WorldState, node: &Node) {
+    let pods: Vec<Arc<Pod>> = movable(world.store.cluster(), node).cloned().collect();
+    if pods.is_empty() {
+        apply_step(world, ScenarioStep::DeleteNode(node.name.to_string()));
+    }
+    for pod in pods {
+        evict(world, pod.key(), pod.uid.clone());
+    }
+}
