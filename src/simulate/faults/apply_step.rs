@@ -38,7 +38,14 @@ pub fn handle(world: &mut WorldState, event: FaultEvent) {
         FaultEvent::Heal { process, life } => heal(world, process, life),
         FaultEvent::Resume { process, life, stream } => resume_watch(world, process, life, stream),
         FaultEvent::Register { node, upgraded, well } => register(world, &node, upgraded, well),
-        FaultEvent::Autoscaler(state) => autoscaler::scan(world, state),
+        FaultEvent::Autoscaler(state) => {
+            for deed in autoscaler::scan(world, state) {
+                match deed {
+                    autoscaler::Deed::Step(step) => apply_step(world, *step),
+                    autoscaler::Deed::Evict(pod) => evict(world, pod.key(), pod.uid.clone()),
+                }
+            }
+        }
         FaultEvent::Agent(node) => agent::look(world, &node),
         FaultEvent::Command { plan, memory, killed_at } => command::step(world, plan, memory, killed_at),
         FaultEvent::Detach(volume) => {
@@ -102,10 +109,10 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::EditPlan(plan, edit) => edit_plan(world, &plan, edit),
         ScenarioStep::DeletePlan(plan) => delete_plan(world, &plan),
         ScenarioStep::RollOut { workload, node, revision } => {
-            rollout::replace_on(world, &workload, &node, revision)
+            rollout::replace_on(world, &workload, &node, revision);
         }
         ScenarioStep::UpdateDaemonSet { workload, revision, ready } => {
-            rollout::begin(world, &workload, revision, ready)
+            rollout::begin(world, &workload, revision, ready);
         }
         ScenarioStep::StartAutoscaler(template) => autoscaler::start(world, template),
         ScenarioStep::SetImageMissing(is_missing) => world.faults.hooks.is_image_missing = is_missing,
@@ -318,7 +325,7 @@ fn evict_pod_by_hand(world: &mut WorldState, workload: &str, number: usize) {
 }
 
 /// Asks the Eviction API as another program does.
-pub(super) fn evict(world: &mut WorldState, pod: PodKey, uid: Text) {
+fn evict(world: &mut WorldState, pod: PodKey, uid: Text) {
     let grace = world.pods.get(&uid).map_or(30, |state| state.template.grace_seconds);
     let node = world.pod(&pod, &uid).and_then(|pod| pod.node.clone()).unwrap_or_default();
     let eviction = Evict {

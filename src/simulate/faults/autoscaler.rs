@@ -4,13 +4,12 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use std::time::Duration;
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::SignedDuration;
 
-use super::apply_step::{apply_step, evict};
-use super::pending::FaultEvent;
+use super::pending::{Autoscaler, FaultEvent};
 use super::scenario::ScenarioStep;
 use crate::api::names;
-use crate::cluster::{Cluster, Node, Pod, REMOVAL_TAINTS, Text};
+use crate::cluster::{Cluster, Node, Pod, REMOVAL_TAINTS};
 use crate::simulate::setup::NodeSetup;
 use crate::simulate::state::{Event, WorldState};
 
@@ -19,21 +18,19 @@ const SCAN: Duration = Duration::from_mins(1);
 const UNNEEDED: SignedDuration = SignedDuration::from_mins(10);
 const UNREADY: SignedDuration = SignedDuration::from_mins(20);
 
-/// What the autoscaler remembers between two scans.
-#[derive(Debug)]
-pub struct Autoscaler {
-    /// The model of new nodes. They get its name with a number.
-    template: NodeSetup,
-    added: usize,
-    unneeded_since: BTreeMap<Text, Timestamp>,
+/// What the autoscaler does after a scan.
+pub(super) enum Deed {
+    Step(Box<ScenarioStep>),
+    Evict(Arc<Pod>),
 }
 
 pub(super) fn start(world: &mut WorldState, template: NodeSetup) {
-    scan(world, Box::new(Autoscaler { template, added: 0, unneeded_since: BTreeMap::new() }));
+    let autoscaler = Box::new(Autoscaler { template, added: 0, unneeded_since: BTreeMap::new() });
+    world.after(Duration::ZERO, Event::Fault(FaultEvent::Autoscaler(autoscaler)));
 }
 
 /// Adds a node for Pending pods, or removes one that is not needed.
-pub(super) fn scan(world: &mut WorldState, mut autoscaler: Box<Autoscaler>) {
+pub(super) fn scan(world: &mut WorldState, mut autoscaler: Box<Autoscaler>) -> Vec<Deed> {
     let cluster = world.store.cluster();
     let since = |name| autoscaler.unneeded_since.get(name).copied().unwrap_or(world.now);
     let unneeded = cluster.nodes().filter(|node| is_unneeded(cluster, node));
@@ -43,16 +40,21 @@ pub(super) fn scan(world: &mut WorldState, mut autoscaler: Box<Autoscaler>) {
         autoscaler.unneeded_since.get(&node.name).is_some_and(|at| world.now.duration_since(*at) >= time)
     });
     let tainted = cluster.nodes().find(|node| node.taints.iter().any(|taint| *taint.key == *TAINT));
-    if cluster.pods().any(|pod| pod.finds_no_node()) {
+    let only = |step| vec![Deed::Step(Box::new(step))];
+    let deeds = if cluster.pods().any(|pod| pod.finds_no_node()) {
         autoscaler.added += 1;
         let name = format!("{}-{}", autoscaler.template.name, autoscaler.added);
-        apply_step(world, ScenarioStep::AddNode(NodeSetup { name, ..autoscaler.template.clone() }));
-    } else if let Some(node) = tainted.cloned() {
-        remove(world, &node);
+        only(ScenarioStep::AddNode(NodeSetup { name, ..autoscaler.template.clone() }))
+    } else if let Some(node) = tainted {
+        let evictions: Vec<Deed> = movable(cluster, node).cloned().map(Deed::Evict).collect();
+        if evictions.is_empty() { only(ScenarioStep::DeleteNode(node.name.to_string())) } else { evictions }
     } else if let Some(node) = due {
-        apply_step(world, ScenarioStep::Taint(node.name.to_string(), TAINT.to_owned()));
-    }
+        only(ScenarioStep::Taint(node.name.to_string(), TAINT.to_owned()))
+    } else {
+        Vec::new()
+    };
     world.after(SCAN, Event::Fault(FaultEvent::Autoscaler(autoscaler)));
+    deeds
 }
 
 fn movable<'c>(cluster: &'c Cluster, node: &'c Node) -> impl Iterator<Item = &'c Arc<Pod>> {
@@ -72,14 +74,4 @@ fn is_unneeded(cluster: &Cluster, node: &Node) -> bool {
     !node.annotations.contains_key(names::SCALE_DOWN_DISABLED)
         && 2 * used(node) < node.allocatable.amount("cpu")
         && used(node) <= room
-}
-
-fn remove(world: &mut WorldState, node: &Node) {
-    let pods: Vec<Arc<Pod>> = movable(world.store.cluster(), node).cloned().collect();
-    if pods.is_empty() {
-        apply_step(world, ScenarioStep::DeleteNode(node.name.to_string()));
-    }
-    for pod in pods {
-        evict(world, pod.key(), pod.uid.clone());
-    }
 }

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use super::autoscaler::Autoscaler;
 use super::scenario::{CallFault, ScenarioStep, Update};
 use crate::api::DrainPlan;
 use crate::cluster::Text;
@@ -13,6 +12,15 @@ use crate::memory::Memory;
 use crate::simulate::call::CallKind;
 use crate::simulate::process::Stream;
 use crate::simulate::setup::{Delay, NodeSetup};
+
+/// What the autoscaler remembers between two scans.
+#[derive(Debug)]
+pub struct Autoscaler {
+    /// The model of new nodes. They get its name with a number.
+    pub template: NodeSetup,
+    pub added: usize,
+    pub unneeded_since: BTreeMap<Text, Timestamp>,
+}
 
 /// An event that only a scenario causes.
 #[derive(Debug)]
