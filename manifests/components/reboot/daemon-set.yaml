@@ -26,11 +26,11 @@ spec:
       nodeSelector:
         kubernetes.io/os: linux
       hostPID: true
-      # An agent that starts during an order must wait until the container `machine` has looked at the locks.
+      # A new agent must wait until the container `machine` has looked at the locks and at the sentinel.
       initContainers:
       - name: prepare
         image: busybox:1.37
-        command: [touch, /shared/busy]
+        command: [touch, /shared/busy, /shared/unknown]
         resources:
           requests: {cpu: 1m, memory: 8Mi}
           limits: {memory: 64Mi}
@@ -112,13 +112,13 @@ spec:
               fi
               if [ "$REBOOT" = "systemctl reboot" ] && [ -e /proc/1/root/run/ostree/staged-deployment-locked ]; then
                   echo "a plain reboot would discard the update that Zincati has staged; let rpm-ostree stage updates, or set reboot.rebootCommand"
-                  rm -f /shared/required
+                  rm -f /shared/required /shared/unknown
                   return
               fi
               on_machine "${IS_REBOOT_REQUIRED:-test -e /var/run/reboot-required}"
               case $? in
-                  0) touch /shared/required 2>&1 ;;
-                  1) rm -f /shared/required; [ "$asked" = no ] || touch /shared/declined ;;
+                  0) touch /shared/required 2>&1 && rm -f /shared/unknown ;;
+                  1) rm -f /shared/required /shared/unknown; [ "$asked" = no ] || touch /shared/declined ;;
                   *) failed "the sentinel command" $? ;;
               esac
           }

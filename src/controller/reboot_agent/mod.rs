@@ -166,8 +166,11 @@ async fn step(
     }
     // Without the file, only the boot ID of the Node shows a reboot.
     let boot_id = std::fs::read_to_string(BOOT_ID).unwrap_or_default();
-    let step =
+    let mut step =
         next(&node, plan.as_ref(), &Machine { needs_reboot: host.needs_reboot, boot_id: boot_id.trim() });
+    if matches!(step, Step::Label(_)) && !host.has_answered {
+        step = Step::Wait;
+    }
     follow_order(&nodes, &node, agent, host, &step).await?;
     match step {
         Step::Wait if tries_label => {
@@ -299,6 +302,23 @@ async fn patch(nodes: &Api<Node>, node: &str, metadata: Value, dry_run: bool) ->
 mod tests {
     use super::*;
     use crate::controller::transport::fake::FakeApi;
+
+    #[tokio::test]
+    async fn keeps_the_label_until_the_sentinel_has_answered() {
+        let directory = std::env::temp_dir().join(format!("drainplan-new-agent-{}", std::process::id()));
+        std::fs::create_dir_all(&directory).unwrap();
+        let agent = RebootAgent { access: Access::default(), node: "a".to_owned(), directory };
+        let api = FakeApi::default();
+        let annotations = json!({REBOOT_AGENT: "", REBOOT_REQUIRED_SINCE: "2026-12-01T00:00:00Z"});
+        let metadata = json!({"name": "a", "resourceVersion": "5", "labels": {REBOOT_REQUIRED: "true"}, "annotations": annotations});
+        api.restore("/api/v1/nodes/a", json!({"metadata": metadata}));
+        for is_unknown in [true, false] {
+            shared::set(&agent.directory, shared::UNKNOWN, is_unknown).unwrap();
+            step(&api.client().0, &agent, &Host::read(&agent.directory), false, &mut 0).await.unwrap();
+            assert_eq!(api.take_log().iter().any(|request| request.starts_with("PATCH")), !is_unknown);
+        }
+        std::fs::remove_dir_all(&agent.directory).unwrap();
+    }
 
     #[tokio::test(start_paused = true)]
     async fn sets_a_label_that_does_not_stay_three_times() {

@@ -2,6 +2,7 @@
 //!
 //! | file | writer | meaning |
 //! | --- | --- | --- |
+//! | `unknown` | prepare | The sentinel has not answered yet. The container `machine` removes the file. |
 //! | `required` | machine | The machine needs a reboot. |
 //! | `ordered` | agent | A reboot is ordered, so the locks of the machine matter. |
 //! | `busy` | machine | No reboot may begin. The file says why, and is empty until the locks are checked. |
@@ -13,6 +14,7 @@
 use std::io::{ErrorKind, Result};
 use std::path::Path;
 
+pub const UNKNOWN: &str = "unknown";
 pub const REQUIRED: &str = "required";
 pub const ORDERED: &str = "ordered";
 pub const BUSY: &str = "busy";
@@ -26,6 +28,7 @@ const MAX_REASON: usize = 400;
 /// What the other container says about the machine.
 #[derive(PartialEq, Eq)]
 pub struct Host {
+    pub has_answered: bool,
     pub needs_reboot: bool,
     pub has_declined: bool,
     pub busy: Option<String>,
@@ -42,6 +45,8 @@ impl Host {
             Err(error) => Some(format!("the agent cannot read the file {BUSY}: {error}")),
         };
         Self {
+            // This file is read first, because it is removed last.
+            has_answered: !directory.join(UNKNOWN).exists(),
             needs_reboot: directory.join(REQUIRED).exists(),
             has_declined: directory.join(DECLINED).exists(),
             busy,
