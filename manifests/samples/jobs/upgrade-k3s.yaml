@@ -4,7 +4,7 @@
 #   kubectl apply -f manifests/samples/jobs/upgrade-k3s.yaml
 #   kubectl get drainplans --watch
 # The plans start at once, on all nodes, and delete the data in emptyDir volumes. A node that has the version already is not touched.
-# If a Job fails, its node stays cordoned, and its plan fails. The plans start no node if the version is more than one minor
+# If an upgrade fails, its node stays cordoned, and its plan fails. The plans start no node if the version is more than one minor
 # version ahead of a server. For the next version, delete both plans and apply this file again.
 #
 # For RKE2, change only these three places: the image is rancher/rke2-upgrade:v1.35.2-rke2r1, and the version is v1.35.2+rke2r1.
@@ -33,14 +33,6 @@ spec:
           # the version of the kubelet decides.
           hostPID: true
           hostNetwork: true
-          # Rancher keeps its own record of the version, so upgrade its clusters in Rancher.
-          initContainers:
-          - name: refuse-rancher
-            image: busybox:1.37
-            command: [sh, -c, 'if [ -e /host/etc/rancher/agent ]; then echo "Rancher manages this node: upgrade it there"; exit 1; fi']
-            terminationMessagePolicy: FallbackToLogsOnError
-            volumeMounts:
-            - {name: host, mountPath: /host, readOnly: true}
           containers:
           - name: upgrade
             # The image contains the new k3s, and does not read KUBELET_VERSION. Its tag is the version with - instead of +.
@@ -50,6 +42,34 @@ spec:
               privileged: true
             volumeMounts:
             - {name: host, mountPath: /host}
+          volumes:
+          - {name: host, hostPath: {path: /, type: Directory}}
+---
+# Rancher keeps its own record of the version, so upgrade its clusters in Rancher. This Job refuses such a node before its cordon.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  name: refuse-rancher
+  namespace: drainplan-jobs
+  annotations:
+    drainplan.dev/on-node: "true"
+spec:
+  suspend: true
+  schedule: "@yearly"
+  jobTemplate:
+    spec:
+      template:
+        spec:
+          restartPolicy: Never
+          automountServiceAccountToken: false
+          nodeSelector: {kubernetes.io/os: linux}
+          containers:
+          - name: refuse-rancher
+            image: busybox:1.37
+            command: [sh, -c, 'if [ -e /host/etc/rancher/agent ]; then echo "Rancher manages this node: upgrade it there"; exit 1; fi']
+            terminationMessagePolicy: FallbackToLogsOnError
+            volumeMounts:
+            - {name: host, mountPath: /host, readOnly: true}
           volumes:
           - {name: host, hostPath: {path: /, type: Directory}}
 ---
@@ -75,6 +95,7 @@ spec:
     node: 15m
     maintenance: 20m
   jobs:
+    beforeDrain: refuse-rancher
     maintenance: upgrade-k3s
   afterDrain:
     waitFor: Upgrade
@@ -101,6 +122,7 @@ spec:
     node: 15m
     maintenance: 20m
   jobs:
+    beforeDrain: refuse-rancher
     maintenance: upgrade-k3s
   afterDrain:
     waitFor: Upgrade
