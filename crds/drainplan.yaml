@@ -1773,6 +1773,9 @@ spec:
                     node:
                       description: Name of the node.
                       type: string
+                    notStarted:
+                      description: Whether the Job has failed before any of its containers had started.
+                      type: boolean
                     phase:
                       description: |-
                         Phase of the Job.
@@ -2296,10 +2299,20 @@ spec:
                     maintenance:
                       description: The progress of the node's maintenance.
                       properties:
+                        bootedAgain:
+                          description: >-
+                            Whether the node was unhealthy after its reboot, and has booted again without a
+                            request.
+                          type: boolean
                         checksum:
                           description: "Internal: checksum of the pods in nodePods at the time wellSince. The checksum changes with each restart."
                           format: int64
                           type: integer
+                        conditions:
+                          description: "Internal: the types of the conditions that the node had before its maintenance. They do not count against it."
+                          items:
+                            type: string
+                          type: array
                         devices:
                           additionalProperties:
                             format: int64
@@ -2396,6 +2409,11 @@ spec:
                           description: "Internal: since when the node and the pods in nodePods have been Ready without a restart."
                           format: date-time
                           type: string
+                        workDone:
+                          description: >-
+                            Whether the work had been done when the maintenance timed out, so that only the
+                            health of the node was missing.
+                          type: boolean
                       type: object
                     message:
                       description: Why the node is in this phase, as a sentence.
@@ -2710,10 +2728,13 @@ spec:
               stoppedBy:
                 description: Up to 10 nodes whose failed maintenance stops the plan.
                 items:
-                  description: A node whose failed maintenance stops the plan until a person acts.
+                  description: A node whose failed maintenance stops the plan.
                   properties:
                     cause:
                       description: Why the node has failed.
+                      type: string
+                    endsBy:
+                      description: "What ends the stop: Recovery if the node only has to stay healthy, Retry, or Acceptance (kubectl drainplan resume --accept)."
                       type: string
                     failedAt:
                       description: When the node has failed.
@@ -2722,6 +2743,9 @@ spec:
                     name:
                       description: Name of the node.
                       type: string
+                    outlook:
+                      description: How the stop ends, or why it needs a person, as a sentence.
+                      type: string
                     plan:
                       description: The plan that has maintained the node.
                       type: string
@@ -2729,6 +2753,10 @@ spec:
                       description: >-
                         What is wrong with the node now. The field is absent if the node is healthy
                         again.
+                      type: string
+                    recoversAt:
+                      description: When the node has recovered, if it stays healthy.
+                      format: date-time
                       type: string
                     retriedBy:
                       description: The plan that works on the node again, such as a retry.
@@ -2898,6 +2926,36 @@ spec:
                   required:
                   - message
                   - reason
+                  type: object
+                type: array
+              worseNodes:
+                description: "Internal: up to 10 nodes that are unhealthy after their maintenance, and the last such node that was deleted."
+                items:
+                  description: A node that lacks something since the plan has maintained it.
+                  properties:
+                    lostAt:
+                      description: When the plan saw that the Node object was deleted.
+                      format: date-time
+                      type: string
+                    name:
+                      description: Name of the node.
+                      type: string
+                    orderedAt:
+                      description: When its maintenance began.
+                      format: date-time
+                      type: string
+                    stops:
+                      description: >-
+                        Whether this loss stops the plan, because the maintenance before it also failed
+                        or lost its node.
+                      type: boolean
+                    uid:
+                      description: UID of the node.
+                      type: string
+                  required:
+                  - name
+                  - orderedAt
+                  - uid
                   type: object
                 type: array
               wouldBlock:

@@ -151,6 +151,7 @@ fn the_component_for_jobs_has_permissions_in_the_namespace_of_its_flag() {
     let rules = json!([
         {"apiGroups": ["batch"], "resources": ["cronjobs"], "verbs": ["get"]},
         {"apiGroups": ["batch"], "resources": ["jobs"], "verbs": ["get", "create", "patch", "delete"]},
+        {"apiGroups": [""], "resources": ["pods"], "verbs": ["patch"]},
     ]);
     assert_eq!(role["rules"], rules);
     let namespace = role["metadata"]["namespace"].as_str().unwrap();

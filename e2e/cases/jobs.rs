@@ -229,17 +229,18 @@ async fn hangs(jobs: &Jobs) -> Result<()> {
     Ok(())
 }
 
-/// The machine is shutting down for another reason, and its kubelet rejects the pod.
+/// The machine reboots for another reason, and its kubelet has rejected the pod.
 async fn never_starts(jobs: &Jobs) -> Result<()> {
     let plan = jobs.plan_until("Reboot", "rejected", json!({"maintenance": "pending"})).await?;
     let job = jobs.runs(&plan, JobStep::Maintenance).await?;
     let pods: Api<Pod> = Api::namespaced(jobs.env.client(), NAMESPACE);
+    nodes::tells(jobs.env.client(), &plan.name, json!({"bootID": "second-boot"})).await?;
     let rejected = Patch::Merge(json!({"status": {"phase": "Failed", "reason": "NodeShutdown"}}));
     for pod in pods.list(&ListParams::default().labels(&format!("job-name={}", job.name))).await? {
         pods.patch_status(&pod.name_any(), &PatchParams::default(), &rejected).await?;
     }
-    nodes::tells(jobs.env.client(), &plan.name, json!({"bootID": "second-boot"})).await?;
-    ends_with(&plan, "MaintenanceJobFailed", "its container never started (NodeShutdown)").await
+    ends_with(&plan, "MaintenanceJobFailed", "never started: the kubelet has ended its pod (NodeShutdown)")
+        .await
 }
 
 /// The Job reboots the machine, and its pod is removed meanwhile.

@@ -247,7 +247,7 @@ async fn others_wait_until_the_canary_has_stayed_well(env: CaseEnv) -> Result<()
     let plan = env.plan("plan", maintaining(&all, "Release", &json!({"pace": pace}))).await?;
     env.node_in_maintenance(a).await?;
     env.annotate_node(a, names::RELEASE, Some(&plan.name)).await?;
-    says(&plan, &[&format!("{b} and {c}: waits for the canary"), "must stay Ready for 1h"]).await?;
+    says(&plan, &[&format!("{b} and {c}: waits for the canary"), "it is observed until"]).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
     says(&plan, &["waits for the canary", &format!("{pod} is not Ready")]).await?;
     apply_change(&plan, json!({"pace": {"canary": {"soak": "3s"}}})).await?;

@@ -36,7 +36,7 @@ async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
     let [b, c] = env.nodes(["b", "c"], 10).await?;
     answers(&env, &format!("reboot {a} --yes"), 1, &["the reboot component does not work on"]).await?;
     answers(&env, "reboot typo --yes", 1, &["there is no node typo"]).await?;
-    answers(&env, "nodes", 0, &["unknown", "For 3 nodes, no reboot component"]).await?;
+    answers(&env, "nodes", 0, &["unknown", "For 3 nodes, no working reboot component"]).await?;
 
     kubectl(&env, &format!("annotate nodes --all {}=", names::REBOOT_AGENT)).await?;
     kubectl(&env, "label nodes --all pool=workers").await?;

@@ -107,6 +107,9 @@ pub struct JobStatus {
     /// no reboot and no upgrade.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub complete: bool,
+    /// Whether the Job has failed before any of its containers had started.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub not_started: bool,
     /// Internal: whether the node has failed because of this Job, so that its message names the Job already.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub reported: bool,

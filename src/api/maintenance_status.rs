@@ -72,6 +72,15 @@ pub struct MaintenanceStatus {
     /// Internal: the keys of the start-up taints that the node had before its maintenance. They do not delay its return.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub startup_taints: Vec<String>,
+    /// Internal: the types of the conditions that the node had before its maintenance. They do not count against it.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub conditions: Option<Vec<String>>,
+    /// Whether the work had been done when the maintenance timed out, so that only the health of the node was missing.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub work_done: bool,
+    /// Whether the node was unhealthy after its reboot, and has booted again without a request.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub booted_again: bool,
     /// Internal: the boot ID after the maintenance. Another one shows a reboot that nobody has requested.
     #[serde(
         default,
@@ -145,7 +154,7 @@ impl PlanWarning {
     }
 }
 
-/// A node whose failed maintenance stops the plan until a person acts.
+/// A node whose failed maintenance stops the plan.
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct StoppingNode {
@@ -163,4 +172,31 @@ pub struct StoppingNode {
     /// The plan that works on the node again, such as a retry.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub retried_by: Option<String>,
+    /// What ends the stop: Recovery if the node only has to stay healthy, Retry, or Acceptance (kubectl drainplan resume --accept).
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub ends_by: String,
+    /// How the stop ends, or why it needs a person, as a sentence.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub outlook: String,
+    /// When the node has recovered, if it stays healthy.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recovers_at: Option<Time>,
+}
+
+/// A node that lacks something since the plan has maintained it.
+#[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct WorseNode {
+    /// Name of the node.
+    pub name: String,
+    /// UID of the node.
+    pub uid: String,
+    /// When its maintenance began.
+    pub ordered_at: Time,
+    /// When the plan saw that the Node object was deleted.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lost_at: Option<Time>,
+    /// Whether this loss stops the plan, because the maintenance before it also failed or lost its node.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub stops: bool,
 }

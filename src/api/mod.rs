@@ -52,7 +52,9 @@ pub use duration::{DurationOrZero, PlanDuration};
 pub use history::{LastRun, LongestWait, PlanPhase, ReportedProblem};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
-pub use maintenance_status::{CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning, StoppingNode};
+pub use maintenance_status::{
+    CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning, StoppingNode, WorseNode,
+};
 pub use needs::{NeedState, Needs, NodeNeed};
 pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
@@ -63,7 +65,9 @@ pub use pods::{
     Unbudgeted, WhenBlocked,
 };
 pub use predictions::Predictions;
-pub use reasons::{Finding, ImpactKind, NodeReason, Outlook, Reason, RemedyKind, StallReason, WarningReason};
+pub use reasons::{
+    Finding, ImpactKind, NodeReason, Outlook, Reason, RemedyKind, StallReason, StopEnd, WarningReason,
+};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenCordoned, WhenNone};
 pub use signals::NodeSignal;
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};

@@ -26,6 +26,10 @@ pub const KEPT_CORDONED: &str = "drainplan.dev/kept-cordoned";
 pub const LEFT_CORDONED: &str = "drainplan.dev/left-cordoned";
 /// Annotation beside `KEPT_CORDONED` or `LEFT_CORDONED`: since when the node is kept cordoned, and for which signals, as JSON.
 pub const CORDON_DETAILS: &str = "drainplan.dev/cordon-details";
+/// Annotation on a node that a plan keeps cordoned while it has the taint of an autoscaler; the value is true.
+pub const REMOVAL_SEEN: &str = "drainplan.dev/removal-seen";
+/// Annotation on a plan by which a person accepts the loss of its nodes up to a time.
+pub const LOSSES_ACCEPTED: &str = "drainplan.dev/losses-accepted";
 /// Annotation on a node whose maintenance a plan has requested: the kind, the boot ID, the version and the deadline, as JSON.
 pub const ORDER: &str = "drainplan.dev/order";
 /// Annotation by which the reboot agent records that it carries out an order: `<claim>/<boot ID of the kernel>`.
@@ -51,7 +55,7 @@ pub const READ_ONLY: &str = "drainplan.dev/read-only";
 pub const LAST_RESULT: &str = "drainplan.dev/last-result";
 /// Annotation that ends the maintenance of a node; the value is the plan's name.
 pub const RELEASE: &str = "drainplan.dev/release";
-/// Annotation on a node in maintenance, and on a canary: the keys of the next four marks that the plan has set, with commas between them.
+/// Annotation on a node in progress, a canary or a worse node: the keys of the next four marks that the plan has set, with commas between them.
 pub const MARKS: &str = "drainplan.dev/marks";
 /// Annotation that keeps cluster-autoscaler from removing a node.
 pub const SCALE_DOWN_DISABLED: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
@@ -91,6 +95,8 @@ pub const ON_NODE: &str = "drainplan.dev/on-node";
 pub const JOB_STARTED: &str = "drainplan.dev/started";
 /// Annotation on a Job whose containers the controller has seen running. It outlasts the pod, which goes with a deleted Node.
 pub const JOB_RAN: &str = "drainplan.dev/ran";
+/// Annotation on a Job that the controller ends because no container has started. The value says why none has.
+pub const JOB_WITHDRAWN: &str = "drainplan.dev/withdrawn";
 /// Termination message of a Job whose update needs no reboot and no upgrade.
 pub const JOB_COMPLETE: &str = "complete";
 /// Prefix of all these names.

@@ -233,7 +233,7 @@ reasons! {
         AwaitingRecovery,
         /// The node has reached its deadline, and the pods that are left are being deleted.
         DeletingPods,
-        /// The kubelet had afterDrain.kubeletVersion already, or a newer version.
+        /// The kubelet had afterDrain.kubeletVersion already, or a newer version. Or a retry has found the node healthy, with nothing to do.
         UpToDate,
         /// The condition or taint of the node has come back after its repair, so the node was drained and stays cordoned.
         SignalReturned,
@@ -257,8 +257,10 @@ reasons! {
         AwaitingEarlierNode,
         /// The reboot component has declined the order, because the machine needs no reboot.
         RebootDeclined,
-        /// The node was back, and then unhealthy for timeouts.maintenance.
+        /// The node was back, and then unhealthy for timeouts.maintenance. Or it was unhealthy, and booted again without a request.
         FailedAfterReturn,
+        /// The plan has withdrawn its request, because a lock held the reboot or no container of the Job started.
+        MaintenanceNotBegun,
     }
 }
 
@@ -295,7 +297,7 @@ impl NodeReason {
             | PodsArrived | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone
             | UncordonedByHand | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed
             | CanaryFailed | AwaitingSignal | SignalReturned | PlanEnded | AwaitingEarlierNode
-            | RebootDeclined | FailedAfterReturn | AwaitingMembers | ClockSkew => false,
+            | RebootDeclined | FailedAfterReturn | AwaitingMembers | ClockSkew | MaintenanceNotBegun => false,
         }
     }
 }
@@ -395,6 +397,20 @@ reasons! {
         UnknownTopologyKey,
         /// An empty node starts again, because a wait has left too little time for its maintenance.
         StartedAgain,
+        /// A node was deleted while it was unhealthy after its maintenance.
+        NodeLost,
+    }
+}
+
+reasons! {
+    /// What usually ends the stop of a plan.
+    StopEnd {
+        /// The node stays healthy for ten minutes.
+        Recovery,
+        /// A person retries or uncordons the node.
+        Retry,
+        /// A person runs `kubectl drainplan resume --accept`.
+        Acceptance,
     }
 }
 

@@ -11,7 +11,7 @@ use super::predictions::Predictions;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, NeedState,
     Needs, NodeCounts, NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind,
-    ReportedProblem, StoppingNode, WaitingFor, condition, enum_values, lenient, shared,
+    ReportedProblem, StoppingNode, WaitingFor, WorseNode, condition, enum_values, lenient, shared,
 };
 
 /// What the controller has done, and what it waits for.
@@ -91,6 +91,9 @@ pub struct DrainPlanStatus {
     /// Up to 10 nodes whose failed maintenance stops the plan.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub stopped_by: Vec<StoppingNode>,
+    /// Internal: up to 10 nodes that are unhealthy after their maintenance, and the last such node that was deleted.
+    #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
+    pub worse_nodes: Vec<WorseNode>,
     /// The last result of each check.
     #[serde(default, deserialize_with = "lenient::list", skip_serializing_if = "Vec::is_empty")]
     pub checks: Vec<CheckStatus>,

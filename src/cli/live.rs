@@ -120,6 +120,13 @@ impl Live {
         Ok(cluster)
     }
 
+    /// Adds the pods of one namespace.
+    pub(super) async fn read_pods(&self, namespace: &str, cluster: &mut Cluster) -> anyhow::Result<()> {
+        let mut lists = Lists::new(self.client.clone(), &self.server, &Scope::One(namespace.to_owned()));
+        lists.read::<kinds::Pod>();
+        lists.add_to(cluster).await
+    }
+
     /// Adds the PersistentVolumes, which may tie pods to some nodes, and their attachments. Continues without them if they may not be listed.
     pub(super) async fn read_volumes(&self, cluster: &mut Cluster) -> anyhow::Result<()> {
         // The scope allows it to go on without permission.

@@ -12,12 +12,14 @@ use super::output::{Exit, Outcome, warn};
 use super::source::Source;
 use super::status::cause;
 use super::table::{self, Table, paragraph, with_local_times};
-use crate::api::DrainPlan;
 use crate::api::words::{count, list, local_instant, plural, span};
+use crate::api::{DrainPlan, names};
+use crate::cluster::Cluster;
 use crate::planner::{Audit, NodeBlocker, NodeReport};
 
 /// How many different blockers the text explains.
 const MAX_BLOCKERS: usize = 10;
+const REBOOT_NAMESPACE: &str = "drainplan-reboot";
 const UNKNOWN: &str = "unknown";
 
 /// The report. Scripts read its JSON, so its keys stay.
@@ -28,13 +30,14 @@ struct NodesReport<'a> {
 
 pub(super) async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Outcome> {
     let source = Source::open_unchecked(global).await?;
-    let (cluster, plans) = tokio::try_join!(source.read_nodes(), read_plans(&source))?;
+    let (mut cluster, plans) = tokio::try_join!(source.read_nodes(), read_plans(&source))?;
     ensure!(
         cluster.node_count() > 0,
-        "there are no nodes; a file for --from needs the output of kubectl get nodes,drainplans -o json"
+        "there are no nodes; a file for --from needs the output of kubectl get nodes,drainplans,pods -n drainplan-reboot -o json"
     );
+    read_agents(&source, &mut cluster).await;
     let now = Timestamp::now();
-    let audit = Audit::new(plans.as_deref(), now);
+    let audit = Audit::new(plans.as_deref(), now).with_agents(&cluster);
     for name in &arguments.names {
         ensure!(cluster.node(name).is_some(), "there is no node {name}");
     }
@@ -67,6 +70,29 @@ pub(super) async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Ou
             sentences.iter().map(|sentence| paragraph(sentence, table::width())).collect();
         format!("{}\n{sentences}", rows(&nodes, plans, now)).trim_start().to_owned()
     })
+}
+
+/// Adds the pods of the reboot component, or says why they are unknown.
+async fn read_agents(source: &Source, cluster: &mut Cluster) {
+    if !cluster
+        .nodes()
+        .any(|node| node.annotations.get(names::REBOOT_AGENT).is_some_and(|pod| !pod.is_empty()))
+    {
+        return;
+    }
+    let problem = match source {
+        Source::Live(live) => {
+            live.read_pods(REBOOT_NAMESPACE, cluster).await.err().map(|error| format!("{error:#}"))
+        }
+        Source::Files { .. } => cluster
+            .pods()
+            .next()
+            .is_none()
+            .then(|| format!("the files have no pods; add those of the namespace {REBOOT_NAMESPACE}")),
+    };
+    if let Some(problem) = problem {
+        warn(&format!("it is not known whether the reboot component works: {problem}"));
+    }
 }
 
 /// Returns the plans, and says what is not known about them.
@@ -113,7 +139,7 @@ fn summary(nodes: &[NodeReport]) -> String {
         text.extend([
             " For ",
             &count(unknown, "node"),
-            ", no reboot component and no plan tells whether one is needed.",
+            ", no working reboot component and no plan tells whether one is needed.",
         ]);
     }
     text

@@ -58,6 +58,18 @@ pub(super) async fn get(live: &Live, name: &str) -> anyhow::Result<DrainPlan> {
     Api::all(live.once()).get(&segment(name)?).await.map_err(|error| missing(name, error))
 }
 
+/// Merges a patch into a plan.
+pub(super) async fn change(live: &Live, name: &str, patch: &serde_json::Value) -> anyhow::Result<()> {
+    let changed =
+        Api::<DrainPlan>::all(live.once()).patch(&segment(name)?, &as_command(), &Patch::Merge(patch)).await;
+    changed.map(drop).with_context(|| format!("cannot change plan {name}"))
+}
+
+/// Returns the parameters with the field manager of the plugin.
+pub(super) fn as_command() -> PatchParams {
+    PatchParams { field_manager: Some(COMMAND_FIELD_MANAGER.into()), ..PatchParams::default() }
+}
+
 /// Lists the plans.
 pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
@@ -99,20 +111,13 @@ pub(super) fn table(plans: &[Plan], width: usize) -> String {
 pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
     say(global.output, &live.context_line());
-    let plans: Api<DrainPlan> = Api::all(live.once());
-    let escaped = segment(name)?;
-    let plan = plans.get(&escaped).await.map_err(|error| missing(name, error))?;
+    let plan = get(&live, name).await?;
     if plan.has_ended() {
         anyhow::bail!(
             "plan {name} has ended: delete it, or create a new plan; `kubectl drainplan retry {name}` does that for failed nodes"
         );
     }
-    let params = PatchParams { field_manager: Some(COMMAND_FIELD_MANAGER.into()), ..PatchParams::default() };
-    let patch = json!({"spec": {"suspend": suspend}});
-    plans
-        .patch(&escaped, &params, &Patch::Merge(&patch))
-        .await
-        .with_context(|| format!("cannot change plan {name}"))?;
+    change(&live, name, &json!({"spec": {"suspend": suspend}})).await?;
     let flags = global.connection.cluster_flags();
     Ok(Outcome::success(if suspend {
         let ordered = work_may_go_on(&plan).unwrap_or_default();
@@ -128,6 +133,13 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
         format!(
             "plan {name} is not suspended, but the failed node {} still stops it: `kubectl drainplan status {name}{flags}` says what to do\n",
             crate::api::visible_line(&failed.name)
+        )
+    } else if let Some(worse) =
+        plan.status.iter().flat_map(|status| &status.worse_nodes).find(|node| node.lost_at.is_none())
+    {
+        format!(
+            "plan {name} is not suspended, but waits until node {} has recovered: `kubectl drainplan status {name}{flags}` says more\n",
+            crate::api::visible_line(&worse.name)
         )
     } else {
         format!(

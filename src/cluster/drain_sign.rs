@@ -54,6 +54,12 @@ impl DrainSign {
 }
 
 impl Node {
+    /// Whether an autoscaler has announced that it removes the node.
+    #[must_use]
+    pub fn has_removal_taint(&self) -> bool {
+        self.taints.iter().any(|taint| REMOVAL_TAINTS.contains(&&*taint.key))
+    }
+
     /// Whether a taint announces that an autoscaler, a cloud or another tool takes the machine away.
     #[must_use]
     pub fn is_being_removed(&self) -> bool {

@@ -23,6 +23,8 @@ pub enum JobView {
         how: String,
         is_cut_off: bool,
     },
+    /// It has ended for good, and none of its containers has ever started. The text says why.
+    NotStarted(String),
     /// Somebody has deleted the Job.
     Deleted,
     /// The Job is gone, or has ended and will be removed.

@@ -5,10 +5,11 @@ use std::sync::Arc;
 use super::context::Context;
 use super::draft::{PlanDraft, Stall};
 use super::gates::health::NodeHealth;
-use super::gates::{canary, check_queries, checks, control_plane, predictions, stops, window};
+use super::gates::{canary, check_queries, checks, control_plane, losses, predictions, stops, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
-    in_progress, job_requests, jobs, plan_end, preflight, rehearsal, release, start, versions, warnings,
+    in_progress, job_requests, jobs, plan_end, preflight, rehearsal, release, retry, start, versions,
+    warnings,
 };
 use super::messages;
 use super::needs::{self, standing};
@@ -39,6 +40,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         }
         needs::observe(&mut draft, ctx);
         stops::find(&mut draft, ctx);
+        losses::follow(&mut draft, ctx);
         stops::stall(&mut draft, ctx);
         standing::record_failures(&mut draft, ctx);
         draft.standby = draft.stands_by().then(|| standing::standby(&draft, ctx)).flatten();
@@ -48,6 +50,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
             work(&mut draft, ctx);
         }
         warnings::check_spec(&mut draft, ctx);
+        losses::warn(&mut draft, ctx);
         needs::warn(&mut draft);
         rehearsal::warn(&mut draft, ctx);
     }
@@ -64,6 +67,7 @@ fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         preflight::check_nodes(draft, ctx);
         return;
     }
+    retry::finish_healthy(draft, ctx);
     if draft.state.started_at.is_none()
         && draft.stalled.is_none()
         && !draft.plan.spec.suspend
@@ -172,10 +176,18 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     if draft.is_next_run_due() && draft.state.finished.is_some() && !holds_nodes && draft.stalled.is_none() {
         let warning = standing::outdated_image(draft, ctx);
         let number = draft.state.run.checked_add(1).unwrap_or(1);
-        let PlanState { last, missing, moved, job_attempts, maintained, .. } =
+        let PlanState { last, missing, moved, job_attempts, maintained, worse_nodes, .. } =
             std::mem::take(&mut draft.state);
-        draft.state =
-            PlanState { run: number, last, missing, moved, job_attempts, maintained, ..PlanState::default() };
+        draft.state = PlanState {
+            run: number,
+            last,
+            missing,
+            moved,
+            job_attempts,
+            maintained,
+            worse_nodes,
+            ..PlanState::default()
+        };
         if let Some(warning) = warning {
             draft.state.warn(WarningReason::NewNodesNeedPlan, warning);
         }

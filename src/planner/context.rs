@@ -21,6 +21,7 @@ use super::needs::known::KnownNeeds;
 use super::node_record::format::Failure;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
+use crate::api::DrainPlan;
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
@@ -65,6 +66,17 @@ pub struct Found {
     pub failures: BTreeMap<Text, Failure>,
     /// The watched nodes that are not healthy.
     pub unhealthy: BTreeMap<Text, Unhealthy>,
+    /// How far the soak of each canary has come, by the name of its plan and by node.
+    pub soaks: BTreeMap<String, BTreeMap<Text, SoakEnd>>,
+}
+
+/// When a canary passes.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum SoakEnd {
+    Passed,
+    At(Timestamp),
+    /// It is worse, or a plan works on it.
+    Unknown,
 }
 
 /// The problem of a watched node.
@@ -73,6 +85,8 @@ pub struct Unhealthy {
     pub cause: String,
     /// Whether only pods and devices are broken.
     pub only_pods: bool,
+    /// Whether only DaemonSet pods are broken. Their cause is often outside of the node.
+    pub only_daemon_sets: bool,
     pub since: Timestamp,
     pub fails_at: Timestamp,
 }
@@ -110,8 +124,6 @@ pub struct Cached {
     /// The pods of budgets over DaemonSet pods, as far as this decision has counted them.
     pub daemon_budgets: RefCell<HashMap<BudgetKey, Rc<BudgetPods>>>,
     pub records: KnownRecords,
-    /// Whether a revision of a DaemonSet is broken on untouched nodes, as far as this decision has asked.
-    pub broken_daemon_sets: RefCell<HashMap<(Text, String), bool>>,
 }
 
 /// The plan or command that holds a node.
@@ -170,7 +182,6 @@ impl<'a> Context<'a> {
                 needs: take(&mut cache.needs),
                 daemon_budgets: RefCell::default(),
                 records: take(&mut cache.records),
-                broken_daemon_sets: RefCell::default(),
             },
             wake_at: Cell::new(memory.evictions.next_expiry()),
         }
@@ -186,6 +197,11 @@ impl<'a> Context<'a> {
         cache.rehearsals = self.cache.rehearsals;
         cache.needs = self.cache.needs;
         cache.records = self.cache.records;
+    }
+
+    /// Returns all plans.
+    pub fn all_plans(&self) -> impl Iterator<Item = &DrainPlan> {
+        self.plans.iter().map(|known| &*known.plan)
     }
 
     /// Returns all plans but the one with this uid.

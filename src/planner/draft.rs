@@ -17,7 +17,8 @@ use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
 use crate::api::{
-    CheckStatus, DrainPlan, DrainPlanStatus, JobStep, PodPolicy, StallReason, after, except, names,
+    CheckStatus, DrainPlan, DrainPlanStatus, JobStep, PodPolicy, StallReason, StoppingNode, after, except,
+    names,
 };
 use crate::cluster::{Cluster, Text};
 use crate::memory::{Sample, Template, WatchGaps};
@@ -103,12 +104,19 @@ pub struct HookResults {
 pub struct Stop {
     pub node: Text,
     pub hold: Hold,
-    /// Whether only a person can end the wait.
-    pub needs_person: bool,
+    /// The failure, as the status lists it. Without one the plan only waits.
+    pub failed: Option<StoppingNode>,
     /// Whether work for a fault goes on.
     pub spares_faults: bool,
     /// Whether the plan may try failed nodes again.
     pub may_be_retried: bool,
+}
+
+impl Stop {
+    /// Whether it ends the run, and stalls the plan.
+    pub fn stalls(&self) -> bool {
+        self.failed.is_some()
+    }
 }
 
 /// A node to empty.

@@ -42,6 +42,7 @@ pub use input::{Plans, Settings, UnreadablePlan};
 pub use lifecycle::set_up::has_agent as has_reboot_agent;
 pub use lifecycle::warnings::of_spec as warnings_of_spec;
 pub use messages::pod_message;
+pub use node_record::accept::Acceptance;
 pub use pods::impact::of_nodes as impact_of;
 pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};

@@ -121,6 +121,8 @@ pub enum JobAction {
     Create,
     /// Start it, unless it was started before, and read its state.
     Run,
+    /// As `Run`, but end it if none of its containers has started.
+    Withdraw,
     /// Give it a time to live if it has ended, and delete it if not.
     Settle,
 }
@@ -198,6 +200,8 @@ pub enum NodeChange {
     ClaimAgain { claim: String },
     /// Uncordon a node in maintenance, and remove its label. The claim and the marks stay.
     UncordonEarly,
+    /// Note that an autoscaler has tainted a cordoned node, or restore the cordon that it has lifted.
+    GuardCordon,
     /// Remove the claim and uncordon the node.
     Uncordon,
     /// Remove the claim and leave the node cordoned, as the plan says. An annotation names the plan.

@@ -13,6 +13,10 @@ rules:
   resources: [jobs]
   # patch: start a Job, and let it expire when the plan has its result. delete: end a Job at its deadline.
   verbs: [get, create, patch, delete]
+# Set activeDeadlineSeconds on a pod whose containers never start, so that its node can be uncordoned. This rule is optional.
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

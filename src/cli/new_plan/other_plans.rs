@@ -20,7 +20,7 @@ pub fn warning(other: &DrainPlan, reboot: &DrainPlanSpec, now: Timestamp) -> Opt
         && waiting.reason == NodeReason::AwaitingEarlierNode.as_str()
     {
         states.push("waits for a node that may have a bad update".to_owned());
-        consequence = "This reboot may wait too if it includes that node, and otherwise goes ahead";
+        consequence = "If this reboot includes that node, its other nodes wait until that node is healthy";
     }
     for check in other.spec.checks.iter().filter(|check| !reboot.checks.contains(check)) {
         states.push(format!("awaits the check {} between nodes", check.name));
@@ -66,6 +66,6 @@ mod tests {
     fn an_unhealthy_watched_node_may_hold_the_reboot() {
         let status = json!({"waitingFor": {"reason": "AwaitingEarlierNode", "message": "a is not Ready", "since": "1970-01-01T00:00:00Z"}});
         let warning = about(false, &status).unwrap();
-        assert!(warning.contains("may wait too if it includes that node"), "{warning}");
+        assert!(warning.contains("its other nodes wait"), "{warning}");
     }
 }

@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::create;
 use super::flags::Retry;
 use crate::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE};
-use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase};
+use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd};
 use crate::cli::args::Global;
 use crate::cli::live::Live;
 use crate::cli::output::{Outcome, say, warn};
@@ -28,6 +28,12 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
     let Some(status) = plan.status.as_ref().filter(|status| status.run_has_ended()) else {
         bail!("plan {name} has not ended; `kubectl drainplan status {name}{flags}` says what it waits for")
     };
+    let stops = if plan.spec.repeats() { status.stopped_by.as_slice() } else { &[] };
+    ensure!(
+        stops.is_empty() || stops.iter().any(|node| node.ends_by != StopEnd::Acceptance.as_str()),
+        "no retry can end the stop of plan {name}, because its failed node was rolled back or deleted. Remove or correct the update on \
+         the other nodes, then run: kubectl drainplan resume {name} --accept{flags}"
+    );
     let ended = status.ended_run().map(|run| run.phase).or(status.phase);
     let (failed, unstarted) = nodes(&live, &plan, status).await?;
     ensure!(
@@ -41,10 +47,17 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         !names.is_empty(),
         "plan {name} has no failed node that still exists, so there is nothing to retry"
     );
-    if plan.spec.repeats() && !status.stopped_by.is_empty() {
+    if !stops.is_empty() && arguments.unstarted && !unstarted.is_empty() {
+        warn(&format!(
+            "--unstarted also gives the update to {}, although a node has failed with it",
+            count(&unstarted)
+        ));
+    } else if !stops.is_empty() {
         say(
             global.output,
-            &format!("plan {name} goes on ten healthy minutes after the retry has succeeded\n"),
+            &format!(
+                "plan {name} goes on ten healthy minutes after the retry has succeeded, unless the node is back on an earlier version\n"
+            ),
         );
     } else if !arguments.unstarted && !unstarted.is_empty() {
         warn(&hint);
@@ -72,7 +85,7 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         json_patch::merge(&mut new, &json!({"metadata": {"annotations": {IF_REQUIRED: "true"}}}));
     }
     let window = if spec.get("windows").is_some() {
-        ", in the next window; --set windows=null starts at once"
+        "; work that is left waits for the next window, unless you add --set windows=null"
     } else {
         ""
     };

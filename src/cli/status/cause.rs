@@ -6,8 +6,8 @@ use kube::ResourceExt as _;
 use super::waiting::WaitingGroup;
 use crate::api::words::{instant, list};
 use crate::api::{
-    CheckStatus, DrainPlan, DrainPlanStatus, Outlook, PlanWarning, StallReason, StoppingNode, WaitingPod,
-    WarningReason, condition, shell_word,
+    CheckStatus, DrainPlan, DrainPlanStatus, Outlook, PlanWarning, StallReason, StopEnd, StoppingNode,
+    WaitingPod, WarningReason, condition, shell_word,
 };
 use crate::planner::Calendar;
 
@@ -61,13 +61,32 @@ impl<'a> Cause<'a> {
             Some(problem) => message.extend(["Now ", problem, "."]),
             None => message.extend(["At that time, ", cause, ". Now the node is healthy."]),
         }
+        if !node.outlook.is_empty() {
+            message.extend([" ", &node.outlook]);
+        }
+        if let Some(at) = &node.recovers_at {
+            message.extend([" That is at ", &instant(at.0), "."]);
+        }
         if !others.is_empty() {
             let names: Vec<&String> = others.iter().map(|other| &other.name).collect();
             message.extend([" The plan also waits for ", &list(&names), "."]);
         }
         let first = if node.problem.is_some() { "Repair the node" } else { "Correct the cause" };
+        let end = StopEnd::parse(&node.ends_by);
         let remedy = if let Some(retry) = &node.retried_by {
             format!("Wait for its retry: kubectl drainplan status {}", shell_word(retry))
+        } else if end == Some(StopEnd::Acceptance) {
+            format!(
+                "Remove or correct the update on the other nodes, then run: kubectl drainplan resume {} --accept",
+                shell_word(&plan.name_any())
+            )
+        } else if end == Some(StopEnd::Recovery) {
+            let first = if node.problem.is_some() {
+                "If you reboot the node to repair it, then run"
+            } else {
+                "To return the node now"
+            };
+            format!("{first}: kubectl drainplan retry {}", shell_word(&node.plan))
         } else if is_own {
             format!("{first}, then run: kubectl drainplan retry {}", shell_word(&node.plan))
         } else {

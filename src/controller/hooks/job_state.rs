@@ -24,6 +24,9 @@ pub fn view(job: &Job, pod: Option<&Pod>) -> JobView {
         None => JobView::Running(problem(job, pod)),
         Some(_) if has_succeeded(job) && pod.is_some_and(says_complete) => JobView::Complete,
         Some(_) if has_succeeded(job) => JobView::Succeeded,
+        Some(_) if is_untouched(job, pod) && pod.is_none_or(was_ended_by_kubelet) => JobView::NotStarted(
+            job.annotations().get(names::JOB_WITHDRAWN).cloned().unwrap_or_else(|| why_not_started(job, pod)),
+        ),
         Some(ending) if ending.reason.as_deref() == Some("DeadlineExceeded") => JobView::Failed {
             how: "it ran longer than its activeDeadlineSeconds".to_owned(),
             is_cut_off: false,
@@ -52,21 +55,47 @@ pub fn has_run(job: &Job) -> bool {
 }
 
 /// Whether all containers of a pod have started, and not only its init containers.
-///
+pub fn has_started(pod: &Pod) -> bool {
+    let containers = pod.status.as_ref().and_then(|status| status.container_statuses.as_deref());
+    containers.is_some_and(|containers| !containers.is_empty() && containers.iter().all(was_started))
+}
+
 /// The kubelet reports a container that never started like one that it has lost: as `ContainerStatusUnknown`, with the exit code 137.
 /// Only for the lost one it also counts a restart, or keeps a last state (`kubelet_pods.go: convertToAPIContainerStatuses`).
-pub fn has_started(pod: &Pod) -> bool {
-    let has_started = |container: &ContainerStatus| {
-        let state = container.state.as_ref();
-        let last = container.last_state.as_ref();
-        let since = state.and_then(|state| state.terminated.as_ref()?.started_at.as_ref());
-        state.is_some_and(|state| state.running.is_some())
-            || since.is_some_and(|since| since.0.as_second() > 0)
-            || last.is_some_and(|last| last.terminated.is_some())
-            || container.restart_count > 0
-    };
-    let containers = pod.status.as_ref().and_then(|status| status.container_statuses.as_deref());
-    containers.is_some_and(|containers| !containers.is_empty() && containers.iter().all(has_started))
+fn was_started(container: &ContainerStatus) -> bool {
+    let state = container.state.as_ref();
+    let since = state.and_then(|state| state.terminated.as_ref()?.started_at.as_ref());
+    state.is_some_and(|state| state.running.is_some())
+        || since.is_some_and(|since| since.0.as_second() > 0)
+        || container.last_state.as_ref().is_some_and(|last| last.terminated.is_some())
+        || container.restart_count > 0
+}
+
+/// Whether no container of a Job has started so far, not even an init container. A Job without a pod must never have had one.
+pub fn is_untouched(job: &Job, pod: Option<&Pod>) -> bool {
+    let Some(status) = job.status.as_ref().filter(|_| !has_run(job)) else { return false };
+    if let Some(pod) = pod {
+        return !pod.status.iter().flat_map(containers).any(was_started);
+    }
+    // The Job controller counts no pod that a suspension has removed.
+    let is_suspended = job.spec.as_ref().is_some_and(|spec| spec.suspend == Some(true));
+    let counts = [status.active, status.terminating, status.failed, status.succeeded];
+    status.start_time.is_some() && !is_suspended && counts.into_iter().flatten().all(|pods| pods == 0)
+}
+
+/// The garbage collector also fails the pods of a dead node, but it knows nothing about their containers, and gives no reason.
+fn was_ended_by_kubelet(pod: &Pod) -> bool {
+    let status = pod.status.as_ref();
+    status.is_some_and(|status| status.phase.as_deref() == Some("Failed") && status.reason.is_some())
+        && pod.metadata.deletion_timestamp.is_none()
+}
+
+/// Says why no container has started.
+pub fn why_not_started(job: &Job, pod: Option<&Pod>) -> String {
+    if let Some(reason) = pod.and_then(|pod| pod.status.as_ref()?.reason.as_ref()) {
+        return format!("the kubelet has ended its pod ({reason})");
+    }
+    problem(job, pod).or_else(|| waiting_pod(pod?, "ContainerCreating")).unwrap_or_default()
 }
 
 /// A Job that has not done its work has failed, whatever happens to its node.
@@ -145,6 +174,10 @@ fn problem(job: &Job, pod: Option<&Pod>) -> Option<String> {
     let mut conditions = status.conditions.iter().flatten();
     let unscheduled = conditions.find(|found| found.type_ == "PodScheduled" && found.status == "False");
     let reason = waiting.or(unscheduled.and_then(|found| found.reason.as_deref()))?;
+    waiting_pod(pod, reason)
+}
+
+fn waiting_pod(pod: &Pod, reason: &str) -> Option<String> {
     Some(format!(
         "its pod waits ({reason}); see `kubectl events -n {} --for pod/{}`",
         pod.namespace()?,
@@ -217,6 +250,32 @@ mod tests {
             json_patch::merge(&mut lost[0], &sign);
             let view = seen(&failed, Some(json!({"containerStatuses": lost})));
             assert!(matches!(view, JobView::Failed { is_cut_off: true, .. }), "{view:?}");
+        }
+    }
+
+    #[test]
+    fn only_the_kubelet_can_say_that_no_container_has_started() {
+        let failed = json!([{"type": "Failed", "status": "True"}]);
+        let made_up =
+            container(&json!({"terminated": {"exitCode": 137, "reason": "ContainerStatusUnknown"}}));
+        let ran = container(&json!({"terminated": {"exitCode": 0, "startedAt": "2027-01-15T08:00:00Z"}}));
+        for (changes, is_proven) in [
+            (json!({}), true),
+            (json!({"initContainerStatuses": ran}), false),
+            (json!({"reason": null}), false),
+            (json!({"phase": "Pending"}), false),
+        ] {
+            let mut pod =
+                json!({"phase": "Failed", "reason": "DeadlineExceeded", "containerStatuses": made_up});
+            json_patch::merge(&mut pod, &changes);
+            assert_eq!(matches!(seen(&failed, Some(pod)), JobView::NotStarted(_)), is_proven, "{changes}");
+        }
+        for pods in [0, 1] {
+            let job = json!({"status": {"startTime": "2027-01-15T08:00:00Z", "failed": pods, "conditions": failed}});
+            assert_eq!(
+                matches!(view(&serde_json::from_value(job).unwrap(), None), JobView::NotStarted(_)),
+                pods == 0
+            );
         }
     }
 

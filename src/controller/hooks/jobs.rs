@@ -57,8 +57,8 @@ pub async fn carry_out(
     match (action, found) {
         (JobAction::Create, Some(found)) => Ok(created(&found)),
         (JobAction::Create, None) => create_with_undo(client, &jobs, namespace, request).await,
-        (JobAction::Run, Some(found)) => run(client, &jobs, &found, request).await,
-        (JobAction::Run, None) => Ok(JobView::Deleted),
+        (JobAction::Run | JobAction::Withdraw, Some(found)) => run(client, &jobs, &found, request).await,
+        (JobAction::Run | JobAction::Withdraw, None) => Ok(JobView::Deleted),
         (JobAction::Settle, found) => {
             // A Job that was never started needs no undo.
             let unneeded = request.undo.as_ref().filter(|_| job.uid.is_none());
@@ -161,14 +161,40 @@ async fn run(
     }
     let pods: Api<Pod> = Api::namespaced(client.clone(), &job.namespace().unwrap_or_default());
     let of_job = format!("batch.kubernetes.io/controller-uid={}", job.uid().unwrap_or_default());
-    let pods = pods.list(&ListParams::default().labels(&of_job)).await?;
-    let pod = pods.items.last();
+    let listed = pods.list(&ListParams::default().labels(&of_job)).await?;
+    let pod = listed.items.last();
+    if request.action == JobAction::Withdraw
+        && job_state::ending(job).is_none()
+        && job_state::is_untouched(job, pod)
+    {
+        withdraw(jobs, &pods, job, pod).await?;
+    }
     if job_state::ending(job).is_none() && !job_state::has_run(job) && pod.is_some_and(job_state::has_started)
     {
         let metadata = json!({"uid": job.metadata.uid, "annotations": {names::JOB_RAN: "true"}});
         patch(jobs, job, &json!({"metadata": metadata})).await?;
     }
     Ok(job_state::view(job, pod))
+}
+
+/// Ends a Job by a deadline that has passed. Its pod gets that deadline itself: the kubelet then ends it, and the pod stays to show
+/// whether a container has started after all. The Job controller would delete it.
+async fn withdraw(jobs: &Api<Job>, pods: &Api<Pod>, job: &Job, pod: Option<&Pod>) -> Result<(), kube::Error> {
+    let expired = json!({"activeDeadlineSeconds": 1});
+    if !job.annotations().contains_key(names::JOB_WITHDRAWN) {
+        let why = job_state::why_not_started(job, pod);
+        let metadata = json!({"uid": job.metadata.uid, "annotations": {names::JOB_WITHDRAWN: why}});
+        let spec = if pod.is_none() { &expired } else { &json!({}) };
+        patch(jobs, job, &json!({"metadata": metadata, "spec": spec})).await?;
+    }
+    let has_time = |pod: &&Pod| pod.spec.as_ref().is_some_and(|spec| spec.active_deadline_seconds != Some(1));
+    let Some(pod) = pod.filter(has_time) else { return Ok(()) };
+    let change = json!({"metadata": {"resourceVersion": pod.metadata.resource_version}, "spec": expired});
+    match patch(pods, pod, &change).await {
+        // The right is optional. Without it, the maintenance fails at its deadline.
+        Err(kube::Error::Api(status)) if [403, 409].contains(&status.code) => Ok(()),
+        result => result,
+    }
 }
 
 async fn settle(jobs: &Api<Job>, listed: &JobStatus, job: &Job) -> Result<JobView, kube::Error> {
@@ -194,8 +220,11 @@ async fn delete(jobs: &Api<Job>, job: &Job) -> Result<(), kube::Error> {
 }
 
 /// The API server refuses a patch with another UID.
-async fn patch(jobs: &Api<Job>, job: &Job, change: &Value) -> Result<(), kube::Error> {
+async fn patch<K>(api: &Api<K>, object: &K, change: &Value) -> Result<(), kube::Error>
+where
+    K: kube::Resource + Clone + serde::de::DeserializeOwned + std::fmt::Debug,
+{
     let params =
         PatchParams { field_manager: Some(names::FIELD_MANAGER.to_owned()), ..PatchParams::default() };
-    jobs.patch_metadata(&job.name_any(), &params, &Patch::Merge(change)).await.map(drop)
+    api.patch_metadata(&object.name_any(), &params, &Patch::Merge(change)).await.map(drop)
 }

@@ -6,14 +6,19 @@ use std::sync::Arc;
 use foldhash::HashMap;
 use jiff::Timestamp;
 
+use crate::api::Nodes;
 use crate::cluster::{Cluster, Text};
 use crate::planner::node_record::format::{NodeRecord, Unreadable};
+use crate::planner::state::plan_state::KnownPlan;
+use crate::planner::state::selection::watched_faults;
 
 /// The records as they are stored.
 #[derive(Debug, Default)]
 pub struct KnownRecords {
     /// The number of the last change of a node that was read.
     read: Option<u64>,
+    /// The nodes and signals of the plans that watch for faults. They count for the health of a node.
+    faults: Vec<Nodes>,
     pub all: HashMap<Text, Arc<NodeRecord>>,
     pub unreadable: BTreeSet<Text>,
     /// The nodes that the next decision has to look at.
@@ -26,8 +31,13 @@ pub struct KnownRecords {
 
 impl KnownRecords {
     /// Makes the nodes due that have changed, or whose rest has ended.
-    pub fn update(&mut self, cluster: &Cluster, now: Timestamp) {
+    pub fn update(&mut self, cluster: &Cluster, plans: &[KnownPlan], now: Timestamp) {
         self.read_changes(cluster);
+        let faults = plans.iter().filter_map(|known| watched_faults(&known.plan));
+        if faults.clone().ne(&self.faults) {
+            self.faults = faults.cloned().collect();
+            self.due.extend(self.resting.drain().map(|(name, _)| name));
+        }
         if now >= self.first_end {
             self.due.extend(self.resting.extract_if(|_, until| *until <= now).map(|(name, _)| name));
             self.first_end = self.resting.values().copied().min().unwrap_or(Timestamp::MAX);

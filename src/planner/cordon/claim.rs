@@ -21,7 +21,7 @@ pub fn was_stripped(mode: Mode, node: &Node) -> bool {
 }
 
 /// Claims and cordons a node, or renews the claim of a command.
-pub fn take(mode: Mode, node: &Node, state: &NodeState, claim: String) -> Request {
+pub fn take(mode: Mode, node: &Node, state: &NodeState, claim: String, expects_return: bool) -> Request {
     let mut patch = Patch::of(node);
     patch.annotate(names::CLAIM, &claim);
     if !node.unschedulable {
@@ -35,7 +35,14 @@ pub fn take(mode: Mode, node: &Node, state: &NodeState, claim: String) -> Reques
     } else {
         mark_keepers(&mut patch, node);
     }
-    patch.remove_work(if format::stops_a_plan(node) { &marks::FOR_AUTOSCALERS } else { &[] });
+    patch.remove_work(if expects_return || format::holds_plans(node) {
+        &marks::FOR_AUTOSCALERS
+    } else {
+        &[]
+    });
+    if expects_return {
+        patch.keep_autoscalers_away();
+    }
     if let Some(order) = Order::on(node).filter(|order| Claim::on(node).is_some() && order.claim != claim) {
         patch.annotate_json(names::ORDER, &Order { claim: claim.clone(), inherited: true, ..order });
     }

@@ -1,14 +1,14 @@
 //! How the work of a claim has ended. That decides whether the claim still needs its cordon.
 
-use super::order::Order;
-use crate::api::{
-    DrainPlan, DrainPlanSpec, JobPhase, JobStatus, NodeReason, OnNodeTimeout, Then, WaitFor, names,
-};
+use super::keepers;
+use super::order::{self, Order};
+use crate::api::{DrainPlan, DrainPlanSpec, JobPhase, JobStatus, NodeReason, OnNodeTimeout, Then, WaitFor};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::node_record::format::NodeRecord;
 use crate::planner::node_record::health::is_healthy;
 use crate::planner::node_record::work::baseline_of_failure;
+use crate::planner::state::marks;
 use crate::planner::state::node_patch::has_drained_label;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::selection::fault_on;
@@ -44,6 +44,8 @@ enum Course {
     NotOrdered,
     /// It was ordered, and no status has its result. Earlier releases have given the order by the label alone.
     Open(Option<Order>),
+    /// The plan takes the order back. That patch tests the resourceVersion, so the reboot component can no longer record that it acts.
+    Withdrawn(Option<Order>),
     Succeeded,
     Failed {
         was_ordered: bool,
@@ -59,16 +61,23 @@ impl Work<'_> {
         }
         let keeps = self.keeps_cordon(ctx, node);
         let is_in_doubt = match self.course(node) {
-            Course::NotOrdered => node.annotations.contains_key(names::MARKS) && !node.is_ready(),
+            Course::NotOrdered => marks::show_maintenance(node) && !node.is_ready(),
             Course::Open(_) if Order::outstanding(node, ctx.now).is_some() => return Ending::Outstanding,
             Course::Open(Some(order)) => !self.has_ended_well(ctx, node, &order),
             Course::Open(None) => true,
+            Course::Withdrawn(order) => {
+                order::begun_in_boot(node).is_some()
+                    || !node.is_ready()
+                    || order.is_some_and(|it| it.has_restarted(node))
+            }
             Course::Succeeded => self.plan.spec.has_maintenance() && !keeps && !node.is_ready(),
             Course::Failed { was_ordered } => keeps || was_ordered || !node.is_ready(),
         };
-        if self.state.maintenance.left_cordoned || job == Some(JobPhase::Failed) {
+        if self.state.maintenance.left_cordoned
+            || (job == Some(JobPhase::Failed) && !self.state.is_withdrawn())
+        {
             Ending::Failed
-        } else if !node.unschedulable {
+        } else if !keepers::is_cordoned(node) {
             Ending::Over
         } else if is_in_doubt {
             Ending::Failed
@@ -85,6 +94,9 @@ impl Work<'_> {
         let state = self.state;
         let is_unstarted = self.job.is_some_and(|job| job.uid.is_none());
         let order = Order::on(node).filter(|order| !(order.by_job && is_unstarted));
+        if state.is_withdrawn() {
+            return Course::Withdrawn(order);
+        }
         if state.maintenance_failed() {
             return Course::Failed { was_ordered: order.is_some() };
         }
@@ -114,19 +126,22 @@ impl Work<'_> {
     /// Whether all works on the node that worked before its failure, or else before its last maintenance.
     pub fn is_repaired(&self, ctx: &Context<'_>, node: &Node) -> bool {
         let Ok(record) = NodeRecord::on(node) else { return false };
-        is_healthy(ctx.cluster, &self.plan.spec, node, baseline_of_failure(record.as_ref()))
+        is_healthy(ctx, &self.plan.spec, node, baseline_of_failure(record.as_ref()))
     }
 
     /// Whether the plan wants the node to stay cordoned.
     fn keeps_cordon(&self, ctx: &Context<'_>, node: &Node) -> bool {
         let spec = &self.plan.spec;
         let state = self.state;
-        if self.plan.metadata.deletion_timestamp.is_some() && fault_on(spec, node).is_some() {
+        if (self.plan.metadata.deletion_timestamp.is_some() || state.is_withdrawn())
+            && fault_on(spec, node).is_some()
+        {
             return true;
         }
         let command_ends =
             !ctx.mode.annotates_cordons && (self.is_over || state.ended_by(NodeReason::Blocked));
-        if state.ended_by(NodeReason::TimedOut) && reached_its_deadline(spec, state) {
+        if state.is_withdrawn() || (state.ended_by(NodeReason::TimedOut) && reached_its_deadline(spec, state))
+        {
             spec.on_node_timeout() == OnNodeTimeout::KeepCordoned
         } else if state.was_done() && state.maintenance.signal_returned {
             true

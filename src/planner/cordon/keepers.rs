@@ -51,10 +51,30 @@ impl Details {
     }
 }
 
+/// Whether a node is cordoned, or is about to get back the cordon that an autoscaler has lifted.
+pub fn is_cordoned(node: &Node) -> bool {
+    node.unschedulable || has_lost_cordon(node)
+}
+
+/// Whether the cordon of a plan has gone together with the taint of an autoscaler.
+pub fn has_lost_cordon(node: &Node) -> bool {
+    !node.unschedulable
+        && node.annotations.contains_key(names::REMOVAL_SEEN)
+        && !node.has_removal_taint()
+        && has_plan(node)
+}
+
+/// Whether the marks of a node name a plan that works on it, or that keeps it cordoned.
+pub(super) fn has_plan(node: &Node) -> bool {
+    [names::CLAIM, names::KEPT_CORDONED, names::LEFT_CORDONED]
+        .iter()
+        .any(|key| node.annotations.contains_key(*key))
+}
+
 /// Returns the keepers of a node's cordon, the most telling one first.
 pub fn of(node: &Node) -> Vec<Keeper<'_>> {
     let mut keepers = Vec::new();
-    if !node.unschedulable {
+    if !is_cordoned(node) {
         return keepers;
     }
     if let Some(plan) = node.annotations.get(names::LEFT_CORDONED) {
@@ -131,21 +151,21 @@ pub fn was_cordoned_anew(node: &Node) -> bool {
 
 /// Whether a plan has kept or left the node cordoned.
 pub fn include_a_plan(node: &Node) -> bool {
-    is_left(node) || (node.unschedulable && node.annotations.contains_key(names::KEPT_CORDONED))
+    is_left(node) || (is_cordoned(node) && node.annotations.contains_key(names::KEPT_CORDONED))
 }
 
 /// Whether a plan has left the node cordoned after a maintenance that has not succeeded.
 pub fn is_left(node: &Node) -> bool {
-    node.unschedulable && node.annotations.contains_key(names::LEFT_CORDONED)
+    is_cordoned(node) && node.annotations.contains_key(names::LEFT_CORDONED)
 }
 
 /// Returns the plan that has left the node cordoned without having seen its maintenance succeed or fail.
 pub fn unfinished_by(node: &Node) -> Option<&str> {
-    let plan = node.annotations.get(names::LEFT_CORDONED).filter(|_| node.unschedulable)?;
+    let plan = node.annotations.get(names::LEFT_CORDONED).filter(|_| is_cordoned(node))?;
     Details::on(node)?.unfinished.then_some(&**plan)
 }
 
 /// Whether a plan keeps the node cordoned, as its spec says.
 pub fn is_kept_by(node: &Node, plan: &str) -> bool {
-    node.unschedulable && node.annotations.get(names::KEPT_CORDONED).is_some_and(|by| **by == *plan)
+    is_cordoned(node) && node.annotations.get(names::KEPT_CORDONED).is_some_and(|by| **by == *plan)
 }

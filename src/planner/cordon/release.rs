@@ -15,7 +15,7 @@ use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::marks::{self, Mark};
 use crate::planner::state::node_patch::{Patch, has_drained_label};
-use crate::planner::state::record::{self, Outcome, Record};
+use crate::planner::state::record;
 use crate::planner::state::seconds::as_stored;
 use crate::planner::state::selection::shows;
 
@@ -69,7 +69,7 @@ fn next_record(
 }
 
 /// Whether the agent has asked for a reboot that has not come, under this claim or under one that has failed.
-fn is_about_to_reboot(node: &Node) -> bool {
+pub fn is_about_to_reboot(node: &Node) -> bool {
     let earlier = Details::on(node).and_then(|details| details.rebooting_from);
     earlier.as_deref() == Some(&*node.boot_id) || order::is_rebooting(node)
 }
@@ -92,7 +92,7 @@ impl<'a> Release<'a> {
             Keeper::Plan { .. } | Keeper::Command | Keeper::Foreign => true,
         });
         let name = plan.metadata.name.as_deref().unwrap_or_default();
-        let has_result = state.maintenance_failed() || state.was_done();
+        let has_result = state.maintenance_failed() || state.is_withdrawn() || state.was_done();
         Self {
             node,
             name,
@@ -109,9 +109,8 @@ impl<'a> Release<'a> {
     pub fn of_orphan(ctx: &Context<'_>, node: &'a Node, claim: Claim<'a>) -> Self {
         let now = ctx.now;
         // Earlier releases have stored no order, and only the marks tell of their Jobs.
-        let was_in_maintenance = Order::on(node).is_some()
-            || has_drained_label(node)
-            || node.annotations.contains_key(names::MARKS);
+        let was_in_maintenance =
+            Order::on(node).is_some() || has_drained_label(node) || marks::show_maintenance(node);
         let ending = if Order::outstanding(node, now).is_some() {
             Ending::Outstanding
         } else if claim.expires.is_some() {
@@ -178,7 +177,10 @@ impl<'a> Release<'a> {
         let node = self.node;
         let mut patch = Patch::of(node);
         patch.remove(&[names::CLAIM]);
-        let stops = self.record.as_ref().map_or_else(|| format::stops_a_plan(node), NodeRecord::stops_a_plan);
+        if self.ending == Ending::Over && remaining.is_empty() {
+            patch.remove(&[names::REMOVAL_SEEN]);
+        }
+        let stops = self.record.as_ref().map_or_else(|| format::holds_plans(node), NodeRecord::holds_plans);
         // An autoscaler that removed the empty node would end the stop.
         patch.remove_work(if stops { &marks::FOR_AUTOSCALERS } else { kept });
         if let Some(record) = &self.record {
@@ -188,10 +190,7 @@ impl<'a> Release<'a> {
             // The next plan could claim the node before the agent looks, and wait for a reboot that the machine no longer needs.
             patch.set_label(names::REBOOT_REQUIRED, None);
         }
-        let needed: Vec<&str> = remaining.iter().flat_map(|keeper| marks_of(keeper, node)).copied().collect();
-        for key in keepers::MARKS.into_iter().filter(|key| !needed.contains(key)) {
-            patch.remove(&[key]);
-        }
+        drop_other_keepers(&mut patch, node, remaining);
         patch
     }
 
@@ -218,6 +217,14 @@ impl<'a> Release<'a> {
     }
 }
 
+/// Removes the marks of all keepers but these.
+pub(super) fn drop_other_keepers(patch: &mut Patch<'_>, node: &Node, remaining: &[Keeper<'_>]) {
+    let needed: Vec<&str> = remaining.iter().flat_map(|keeper| marks_of(keeper, node)).copied().collect();
+    for key in keepers::MARKS.into_iter().filter(|key| !needed.contains(key)) {
+        patch.remove(&[key]);
+    }
+}
+
 /// Returns the annotations that say who keeps a node cordoned.
 fn marks_of(keeper: &Keeper<'_>, node: &Node) -> &'static [&'static str] {
     match keeper {
@@ -233,7 +240,7 @@ fn marks_of(keeper: &Keeper<'_>, node: &Node) -> &'static [&'static str] {
 }
 
 /// Stores since when a node is kept out, and adds signals to those of an earlier keeper.
-fn store_details(
+pub(super) fn store_details(
     patch: &mut Patch<'_>,
     node: &Node,
     earlier: &[Keeper<'_>],
@@ -263,38 +270,6 @@ fn withdraw_label(node: &Node) -> Option<Request> {
     let mut patch = Patch::of(node);
     patch.set_label(names::STATE, None);
     if patch.is_empty() { None } else { Some(patch.into_request(NodeChange::WithdrawLabel)) }
-}
-
-/// Cordons a node that has broken after its claim had ended. The claim of another plan stays, and inherits this cordon.
-pub fn leave_cordoned(ctx: &Context<'_>, node: &Node, record: &NodeRecord) -> Request {
-    let plan = record.failure.as_ref().map_or(&record.plan, |failure| &failure.plan);
-    let earlier = keepers::of(node);
-    let mut patch = Patch::of(node);
-    if earlier.is_empty() {
-        patch.remove(&keepers::MARKS);
-    }
-    if Claim::on(node).is_none() {
-        patch.remove_work(&marks::FOR_AUTOSCALERS);
-    }
-    if record.stops_a_plan() {
-        let mut missing = marks::FOR_AUTOSCALERS.to_vec();
-        missing.retain(|mark| mark.on(node).is_none());
-        patch.add_marks(&missing);
-    }
-    if let Some(failure) = &record.failure
-        && ctx.plan_named(plan).is_some_and(|known| known.plan.spec.is_standing())
-    {
-        let result = Record {
-            spec: failure.spec.clone(),
-            ..Record::new(Outcome::MaintenanceFailed, as_stored(ctx.now).0)
-        };
-        patch.annotate(names::LAST_RESULT, &result.beside_others(node, plan));
-    }
-    patch.annotate_json(names::MAINTENANCE, record);
-    patch.annotate_if_absent(names::LEFT_CORDONED, plan);
-    store_details(&mut patch, node, &earlier, ctx.now, Vec::new(), false);
-    patch.set_cordon(true);
-    patch.into_request(NodeChange::LeaveCordoned { plan: plan.to_owned() })
 }
 
 /// Removes the marks of a cordon from an unclaimed node that somebody has uncordoned.

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use super::keepers::{self, Keeper};
-use crate::api::{DrainPlan, NodeSignal, WhenCordoned};
+use crate::api::{DrainPlan, NodeSignal, Then, WhenCordoned};
 use crate::cluster::Node;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::record;
@@ -32,6 +32,13 @@ impl<'a> Claimant<'a> {
             }
             Keeper::Failure { plan, since } => self.tries_again(plan) || self.is_retry_after(*since),
         }
+    }
+
+    /// Whether a person has created the plan for this node after its failure.
+    pub(in crate::planner) fn retries_failure(self) -> bool {
+        let is_retried =
+            |keeper| matches!(keeper, Keeper::Failure { since, .. } if self.is_retry_after(since));
+        self.plan.spec.then() == Some(Then::Uncordon) && keepers::of(self.node).into_iter().any(is_retried)
     }
 
     /// Whether its success can uncordon the node.

@@ -1,5 +1,7 @@
 //! `pace.canary`: the first nodes go alone, and the others start when these have stayed well for a time.
 //!
+//! A canary is a watched node that the others wait for. `node_record/soak.rs` keeps its time.
+//!
 //! In an upgrade the control plane goes before all workers, and shows little about them. So it has one canary of its own.
 
 use jiff::{SignedDuration, Timestamp};
@@ -8,17 +10,12 @@ use super::control_plane;
 use super::hold::{Ends, Hold, Scope};
 use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodePhase, NodeReason, WarningReason, after};
 use crate::cluster::{Node, Text};
-use crate::planner::context::{Context, Unhealthy};
-use crate::planner::cordon::keepers;
+use crate::planner::context::{Context, SoakEnd};
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::transition::{self, Next};
 use crate::planner::lifecycle::vanished;
 use crate::planner::messages;
-use crate::planner::node_record::format::{NodeRecord, State, WorkResult};
-use crate::planner::node_record::health::Health;
-use crate::planner::node_record::work::Work;
-use crate::planner::node_record::{follow, watch};
-use crate::planner::pods::daemon_pods::{self, NotHealthy};
+use crate::planner::node_record::format::QUIET;
 use crate::planner::state::plan_state::NodeState;
 
 /// After so many canaries that were deleted, the plan tries no other. It would update all nodes as canaries, and observe none.
@@ -85,33 +82,51 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
         });
     }
     let observed: Vec<&Text> = in_phase(draft, CanaryPhase::Observed).map(|(name, _)| name).collect();
+    if observed.is_empty() {
+        return of_earlier_run(draft, ctx);
+    }
     let joins = || !are_started(draft, ctx) && !control_plane::goes_first(draft, ctx, &node.name);
-    let waits = !observed.is_empty() && !joins();
-    let message = waits.then(|| messages::awaiting_canary(&observed, draft.canary.as_deref()))?;
+    let message = (!joins()).then(|| messages::awaiting_canary(&observed, draft.canary.as_deref()))?;
     // A worker is the canary if no member of the control plane could be started. The other workers then do not wait for the members.
     let delays_workers = observed.iter().any(|name| ctx.cluster.is_control_plane(name));
-    let passes_at = |(name, state)| passes_at(&draft.plan.spec, ctx, name, state).unwrap_or(Timestamp::MAX);
-    let ends = match in_phase(draft, CanaryPhase::Observed).map(passes_at).max() {
-        Some(at) if ctx.now < at && at < Timestamp::MAX && are_started(draft, ctx) => Ends::At(at),
+    let ends = match in_phase(draft, CanaryPhase::Observed)
+        .map(|(name, state)| end_of(draft, ctx, name, state))
+        .max()
+    {
+        Some(SoakEnd::At(at)) if are_started(draft, ctx) => Ends::At(at),
         _ => Ends::by_itself_if(are_started(draft, ctx)),
     };
     Some(Hold { delays_workers, ..Hold::new(NodeReason::AwaitingCanary, Scope::Plan, ends, message) })
 }
 
-/// Returns when a canary passes if it stays well; `None` while it is in progress or not well.
-fn passes_at(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &NodeState) -> Option<Timestamp> {
-    let earliest = state.finished_at.map(|_| soaked_at(spec, state))?;
-    if !spec.expects_return() {
-        return Some(earliest);
-    }
-    let well_since = state.maintenance.well_since.as_ref()?.0;
-    Some(earliest.max(after(well_since, soak(spec, ctx.cluster.node(name)?, state))))
+/// Holds a node for a canary that no status lists: it has recovered after its run, or its plan was created again.
+fn of_earlier_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
+    ctx.found.soaks.get(draft.name())?.iter().find_map(|(name, end)| {
+        let SoakEnd::At(at) = *end else { return None };
+        let why = format!("{name}: {}", messages::canary_soaks(at));
+        Some(Hold::new(
+            NodeReason::AwaitingCanary,
+            Scope::Plan,
+            Ends::At(at),
+            messages::awaiting_canary(&[], Some(&why)),
+        ))
+    })
 }
 
-/// Returns how long a canary must stay well.
-fn soak(spec: &DrainPlanSpec, node: &Node, state: &NodeState) -> SignedDuration {
-    let soak = spec.canary().map_or(SignedDuration::ZERO, Canary::soak);
-    soak.max(daemon_pods::settling(node, state))
+/// Returns when a canary of this run passes.
+fn end_of(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &NodeState) -> SoakEnd {
+    let spec = &draft.plan.spec;
+    if state.is_in_progress() {
+        return SoakEnd::Unknown;
+    }
+    if !spec.expects_return() {
+        // The machine may be off or gone as planned, so only the time counts.
+        let at = soaked_at(spec, state);
+        return if ctx.is_before(at) { SoakEnd::At(at) } else { SoakEnd::Passed };
+    }
+    let is_watched = draft.written.nodes.get(name).is_some_and(NodeState::was_done);
+    let end = ctx.found.soaks.get(draft.name()).and_then(|soaks| soaks.get(name));
+    end.filter(|_| is_watched && !ctx.found.unhealthy.contains_key(name)).copied().unwrap_or(SoakEnd::Unknown)
 }
 
 /// Observes the canaries that are done. They pass together, or one fails at its deadline.
@@ -131,15 +146,27 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             all_pass = false;
             continue;
         }
-        if let Err(why) = check(&draft.plan.spec, ctx, &name, &mut state) {
+        let spec = &draft.plan.spec;
+        let is_gone = vanished::follow(spec, ctx, &name, &mut state).is_none();
+        if is_gone && state.maintenance.removal_announced {
+            // An autoscaler has removed the empty node. The next one becomes a canary.
+            state.canary = None;
+            lose(draft, &name);
+        } else if let Some((why, deadline)) = awaited(draft, ctx, &name, &state) {
             all_pass = false;
-            if let Some(failure) = wait_or_fail(draft, ctx, &name, &mut state, &why) {
-                transition::apply(&mut draft.state, &name, state, failure, ctx.now);
+            draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
+            if deadline.is_some_and(|at| !ctx.is_before(at)) {
+                state.maintenance.left_cordoned = ctx.found.failures.get(&name).is_some_and(|it| !it.retried);
+                let message = messages::canary_failed(&name, state.maintenance.left_cordoned, &why);
+                transition::apply(
+                    &mut draft.state,
+                    &name,
+                    state,
+                    Next::Fail(NodeReason::CanaryFailed, message),
+                    ctx.now,
+                );
                 continue;
             }
-        }
-        if state.canary.is_none() {
-            lose(draft, &name);
         }
         draft.state.nodes.insert(name, state);
     }
@@ -174,95 +201,35 @@ fn lose(draft: &mut PlanDraft<'_>, name: &str) {
     draft.state.warn(WarningReason::CanaryLost, messages::canary_lost(name));
 }
 
-/// Returns why a canary that is done has not passed.
-fn check(spec: &DrainPlanSpec, ctx: &Context<'_>, name: &Text, state: &mut NodeState) -> Result<(), String> {
-    let until = soaked_at(spec, state);
-    let soaked = || if ctx.is_before(until) { Err(messages::canary_soaks(until)) } else { Ok(()) };
-    if !spec.expects_return() {
-        // The machine may be off or gone as planned, so only the time counts.
-        return soaked();
-    }
-    let Some(node) = vanished::follow(spec, ctx, name, state) else {
-        if state.maintenance.removal_announced {
-            // An autoscaler has removed the empty node. The next one becomes a canary.
-            state.canary = None;
-            return Ok(());
+/// Says why a canary that is done has not passed. Usually its watch fails it. The deadline is for a Node that is gone, or cannot be changed.
+fn awaited(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    name: &Text,
+    state: &NodeState,
+) -> Option<(String, Option<Timestamp>)> {
+    let spec = &draft.plan.spec;
+    let latest = after(soaked_at(spec, state), spec.maintenance_timeout().value());
+    let (why, deadline) = match end_of(draft, ctx, name, state) {
+        SoakEnd::Passed => return None,
+        SoakEnd::At(at) => return Some((messages::canary_soaks(at), None)),
+        _ if let Some(failure) =
+            ctx.found.failures.get(name).filter(|it| !it.retried && Some(it.at) >= state.finished_at) =>
+        {
+            (failure.cause.as_str(), ctx.now)
         }
-        state.maintenance.well_since = None;
-        return Err("its Node object was deleted".to_owned());
+        _ if let Some(worse) = ctx.found.unhealthy.get(name) => {
+            (worse.cause.as_str(), after(worse.fails_at, QUIET + CORDON_TIME))
+        }
+        _ if ctx.cluster.node(name).is_none() => ("its Node object was deleted", latest),
+        _ if ctx.will_be_released(name) => return Some(("a plan works on it".to_owned(), None)),
+        SoakEnd::Unknown => ("its watch has not begun", latest),
     };
-    if ctx.now >= deadline(spec, state) && is_blameless(ctx, name) {
-        return Ok(());
-    }
-    let time = soak(spec, &node, state);
-    daemon_pods::check_stable(ctx, &node, state, time).map_err(|mut problem| {
-        if let NotHealthy::Settling { until: well_at, .. } = &mut problem {
-            *well_at = until.max(*well_at);
-        }
-        problem.describe(time)
-    })?;
-    // The pods were Ready for some seconds before the node was done.
-    soaked()
+    Some((why.to_owned(), Some(deadline)))
 }
 
 /// Returns when a canary passes at the earliest.
 fn soaked_at(spec: &DrainPlanSpec, state: &NodeState) -> Timestamp {
     let soak = spec.canary().map_or(SignedDuration::ZERO, Canary::soak);
     after(state.finished_at.unwrap_or_default(), soak)
-}
-
-fn deadline(spec: &DrainPlanSpec, state: &NodeState) -> Timestamp {
-    after(soaked_at(spec, state), spec.maintenance_timeout().value())
-}
-
-/// Whether the watch holds nothing against a node. The rollout of a DaemonSet begins its soak anew, but must not fail it.
-fn is_blameless(ctx: &Context<'_>, name: &Text) -> bool {
-    let Some(record) = ctx.cache.records.all.get(name) else { return false };
-    matches!(&record.state, State::Watched(watch) if watch::crashes(watch) == 0)
-        && !ctx.found.unhealthy.contains_key(name)
-}
-
-/// Fails the record of a canary that has reached its deadline, and the status follows the record. Returns the failure for the status
-/// if the Node cannot be changed.
-fn wait_or_fail(
-    draft: &mut PlanDraft<'_>,
-    ctx: &Context<'_>,
-    name: &Text,
-    state: &mut NodeState,
-    why: &str,
-) -> Option<Next> {
-    let deadline = deadline(&draft.plan.spec, state);
-    draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
-    if ctx.is_before(deadline) {
-        return None;
-    }
-    if let Some(node) = ctx.cluster.node(name).filter(|node| *node.uid == *state.uid) {
-        if keepers::is_left(node) {
-            state.maintenance.left_cordoned = true;
-            return Some(failure(&draft.plan.spec, name, state, why));
-        }
-        let known = ctx.plan_named(draft.name())?;
-        // The canary of an earlier release has no record, and neither has a Node that has registered again.
-        let work = Work { spec: &draft.plan.spec, state, claim: &known.claim_for(state) };
-        let stored = NodeRecord::on(node).ok().flatten();
-        let record = match stored {
-            Some(record) if record.claim == work.claim => record,
-            other => work.record(ctx, node, other),
-        };
-        let only_pods = Health::of(ctx.cluster, node, &record.baseline).machine.is_none();
-        let unhealthy = Unhealthy { cause: why.to_owned(), only_pods, since: deadline, fails_at: deadline };
-        // A controller that was away at the deadline still tries once.
-        draft.requests.push(follow::fail(ctx, node, record, WorkResult::FailedLater, &unhealthy));
-        if ctx.is_before(after(deadline, CORDON_TIME)) {
-            return None;
-        }
-        state.maintenance.left_cordoned = node.unschedulable;
-    }
-    Some(failure(&draft.plan.spec, name, state, why))
-}
-
-fn failure(spec: &DrainPlanSpec, name: &str, state: &NodeState, why: &str) -> Next {
-    let message =
-        messages::canary_failed(&spec.maintenance_timeout(), name, state.maintenance.left_cordoned, why);
-    Next::Fail(NodeReason::CanaryFailed, message)
 }

@@ -15,6 +15,7 @@ mod earlier_jobs;
 pub mod health;
 pub mod hold;
 mod load_balancers;
+pub mod losses;
 mod members;
 mod other_plans;
 pub mod predictions;
@@ -71,7 +72,7 @@ struct Case<'c, 'a> {
 #[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
 pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("signal", &[Choice], EachNode(|c| needs::hold(c.draft, c.node))),
-    Gate("claim", &[Preflight, Choice], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node))),
+    Gate("claim", &[Preflight, Choice, Maintenance], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node, c.moment))),
     Gate("foreign cordon", &[Choice], EachNode(|c| unavailable::cordoned(c.draft, c.node))),
     Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),
     Gate("unreadable record", &[Preflight, Choice], EachNode(|c| stops::unreadable(c.draft, c.ctx, c.node))),
@@ -90,7 +91,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
     Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.ctx, c.node))),
     Gate("nodes kept cordoned", &[Queue, Start], EachNode(|c| slots::kept_out(c.draft, c.ctx, c.node, &c.round.in_progress))),
-    Gate("node health", &[Queue, Start], EachNode(|c| c.draft.health.hold(c.node))),
+    Gate("node health", &[Queue, Start], EachNode(|c| c.draft.health.hold(c.node).filter(|_| !stops::is_repair(c.draft, c.ctx, c.node)))),
     Gate("replacements", &[Queue, Start], EachNode(|c| c.round.replacements.hold(c.draft, c.ctx, c.node))),
     Gate("space for owners", &[Start], EachNode(|c| c.round.space_for_owners(c.draft, c.ctx, c.node))),
     Gate("DaemonSet budgets", &[Preflight, Start, Maintenance], EachNode(|c| daemon_budgets::hold(c.draft, c.ctx, c.node, c.moment))),

@@ -1,20 +1,24 @@
-//! Once a node shows a bad update, no further node starts. This file says which plans wait for which nodes.
+//! Routine work waits while a node is worse than before its maintenance. This file says which plans wait for which nodes.
 
 use jiff::SignedDuration;
 
 use super::canary;
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{NodePhase, NodeReason, StallReason, WarningReason, after};
+use crate::api::{
+    DrainPlan, NodePhase, NodeReason, StallReason, StopEnd, StoppingNode, WarningReason, after,
+};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::{PlanDraft, Stop};
 use crate::planner::lifecycle::transition::{self, Next};
 use crate::planner::messages;
-use crate::planner::node_record::format::{Failure, QUIET, Reach, WorkResult};
-use crate::planner::node_record::work::has_routine_work;
+use crate::planner::node_record::format::{Failure, FailureKind, NodeRecord, QUIET, Reach, WorkResult};
+use crate::planner::node_record::work::{MAX_CAUSE, has_routine_work};
+use crate::planner::node_record::{recovery, released};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::record::{self, Outcome, Record};
+use crate::planner::state::seconds::as_stored;
 use crate::planner::state::selection::{fault_on, selects};
 
 /// A node that is unhealthy for less, as during the rollout of a DaemonSet, is not worth a warning.
@@ -29,11 +33,11 @@ pub fn find(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         match of_failure(draft, ctx, node, failure) {
             Some(_) if is_answer_to(draft, failure.at) => older.push(name),
             Some(stop) => draft.stops.push(stop),
-            None if failure.stops == Reach::NoPlan && failure.plan == draft.name() => tolerated.push(name),
+            None if is_tolerated(failure) && failure.plan == draft.name() => tolerated.push(name),
             None => {}
         }
     }
-    draft.stops.sort_by_key(|stop| !stop.needs_person);
+    draft.stops.sort_by_key(|stop| !stop.stalls());
     let mut lasting = Vec::new();
     for (name, unhealthy) in &ctx.found.unhealthy {
         let Some(stop) = ctx.cluster.node(name).and_then(|node| of_watch(draft, ctx, node, unhealthy)) else {
@@ -57,6 +61,13 @@ pub fn find(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     draft.state.set_warning(WarningReason::RecordUnreadable, messages::records_unreadable(&unreadable));
 }
 
+fn is_tolerated(failure: &Failure) -> bool {
+    failure.stops == Reach::NoPlan
+        && !failure.retried
+        && failure.stable.is_none()
+        && failure.kind != Some(FailureKind::Accepted)
+}
+
 fn is_selected(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &str) -> bool {
     ctx.cluster.node(name).is_some_and(|node| selects(&draft.plan.spec.nodes, node))
 }
@@ -68,68 +79,106 @@ fn is_answer_to(draft: &PlanDraft<'_>, event: jiff::Timestamp) -> bool {
 }
 
 /// Whether the routine work of a plan could do to other nodes what somebody has done to this one.
-fn is_concerned(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, only_pods: bool) -> bool {
-    let spec = &draft.plan.spec;
+pub fn is_concerned(plan: &DrainPlan, node: &Node, record: Option<&NodeRecord>, only_pods: bool) -> bool {
+    let spec = &plan.spec;
     let is_ignored = only_pods && node.is_ready() && spec.ignores_node_pods();
-    let record = ctx.cache.records.all.get(&node.name);
     // The maintenance may have removed the label by which its plan has selected the node.
-    let has_worked_on_it = record.is_some_and(|record| record.has_work_of(draft.name()));
+    let has_worked_on_it =
+        record.zip(plan.metadata.name.as_ref()).is_some_and(|(it, name)| it.has_work_of(name));
     has_routine_work(spec) && (selects(&spec.nodes, node) || has_worked_on_it) && !is_ignored
+}
+
+/// Whether a failure stops a plan.
+pub fn applies(plan: &DrainPlan, node: &Node, record: Option<&NodeRecord>, failure: &Failure) -> bool {
+    let is_own = failed_spec(plan, node, failure).is_some();
+    match failure.stops {
+        Reach::NoPlan => false,
+        Reach::OwnPlan => is_own,
+        Reach::AllPlans => is_own || is_concerned(plan, node, record, failure.only_pods),
+    }
+}
+
+/// Returns the digest of the spec with which a plan has failed on a node, if it has.
+fn failed_spec(plan: &DrainPlan, node: &Node, failure: &Failure) -> Option<String> {
+    let name = plan.metadata.name.as_deref()?;
+    // The record has only the first failure of a node, and earlier releases have stored the spec with the last result.
+    match Record::on(node, name) {
+        Some(last) if last.result == Outcome::MaintenanceFailed => Some(last.spec),
+        _ => (failure.plan == name).then(|| failure.spec.clone()),
+    }
 }
 
 fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Failure) -> Option<Stop> {
     let spec = &draft.plan.spec;
-    // The record has only the first failure of a node, and earlier releases have stored the spec with the last result.
-    let failed_spec = match Record::on(node, draft.name()) {
-        Some(last) if last.result == Outcome::MaintenanceFailed => Some(last.spec),
-        _ if failure.plan == draft.name() => Some(failure.spec.clone()),
-        _ => None,
-    };
-    let is_own = failed_spec.is_some();
-    let applies = match failure.stops {
-        Reach::NoPlan => false,
-        Reach::OwnPlan => is_own,
-        Reach::AllPlans => is_own || is_concerned(draft, ctx, node, failure.only_pods),
-    };
-    let may_recover = is_own && spec.repeats() && !spec.is_standing() && failure.recovers_after.is_some();
-    if !applies || (may_recover && recovers_at(draft, node, failure).is_some_and(|at| !ctx.is_before(at))) {
+    let record = ctx.cache.records.all.get(&node.name).map(AsRef::as_ref);
+    let failed_spec = failed_spec(draft.plan, node, failure);
+    let has_recovered =
+        failed_spec.is_some() && released::recovers_at(spec, failure).is_some_and(|at| !ctx.is_before(at));
+    if has_recovered || !applies(draft.plan, node, record, failure) {
         return None;
     }
     let is_edited =
         spec.repeats() && failed_spec.is_some_and(|old| !old.is_empty() && old != record::digest(spec));
     let is_being_retried = is_edited && Claim::on(node).is_some_and(|claim| claim.uid == draft.uid());
-    let needs_person = !failure.retried && !is_being_retried;
-    let until = failure.healthy_since.map(|since| after(since, QUIET));
-    let message = if needs_person {
-        messages::stopped_by(&node.name, failure, is_own && spec.repeats(), may_recover)
+    let stop = if failure.is_on_trial() || is_being_retried {
+        let until = failure.healthy_since.map(|since| after(since, QUIET));
+        waiting(
+            &node.name,
+            until.map_or(Ends::ByItself, Ends::At),
+            messages::awaiting_retried(&node.name, until),
+        )
     } else {
-        messages::awaiting_retried(&node.name, until)
+        stalling(draft, describe(draft, ctx, node, record, failure))
     };
-    Some(Stop {
-        node: node.name.clone(),
-        hold: waiting(
-            if needs_person { Ends::ByChange } else { until.map_or(Ends::ByItself, Ends::At) },
-            message,
-        ),
-        needs_person,
-        spares_faults: failure.stops == Reach::AllPlans,
-        may_be_retried: is_edited || failure.retried,
-    })
+    Some(Stop { spares_faults: failure.stops == Reach::AllPlans, may_be_retried: is_edited, ..stop })
 }
 
-/// Returns when a failed node has recovered, if it stays healthy. A canary must not get past its soak by failing first.
-fn recovers_at(draft: &PlanDraft<'_>, node: &Node, failure: &Failure) -> Option<jiff::Timestamp> {
-    let recovered = failure.recovers_at()?;
-    let is_canary = draft.state.nodes.get(&node.name).is_some_and(|state| state.canary.is_some());
-    match draft.plan.spec.canary() {
-        Some(canary) if is_canary => Some(recovered.max(after(failure.stable?.since, canary.soak()))),
-        _ => Some(recovered),
+/// Says what has failed, and how its stop ends.
+fn describe(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    record: Option<&NodeRecord>,
+    failure: &Failure,
+) -> StoppingNode {
+    let spec = &draft.plan.spec;
+    let may_end = recovery::may_end_by_itself(ctx, failure);
+    let (end, recovers_at) = if may_end && failure.work_done {
+        (StopEnd::Recovery, recovery::recovers_at(failure))
+    } else if failure.plan == draft.name() && released::may_recover(spec, failure) {
+        (StopEnd::Recovery, released::recovers_at(spec, failure))
+    } else if failure.retried {
+        (StopEnd::Acceptance, None)
+    } else {
+        (StopEnd::Retry, None)
+    };
+    let last = record.and_then(|record| record.last_failure.as_deref());
+    StoppingNode {
+        name: node.name.to_string(),
+        plan: messages::bounded(failure.plan.clone(), MAX_CAUSE),
+        failed_at: as_stored(failure.at),
+        cause: messages::bounded(failure.cause.clone(), MAX_CAUSE),
+        problem: None,
+        retried_by: None,
+        ends_by: end.to_string(),
+        outlook: messages::bounded(messages::outlook(failure, last, end, may_end), 2 * MAX_CAUSE),
+        recovers_at: recovers_at.map(as_stored),
     }
+}
+
+/// Returns the stop for a node that has failed.
+pub fn stalling(draft: &PlanDraft<'_>, failed: StoppingNode) -> Stop {
+    let stop = waiting(
+        &failed.name,
+        Ends::ByChange,
+        messages::stopped_by(draft.name(), &failed, draft.repeats() || draft.state.started_at.is_none()),
+    );
+    Stop { failed: Some(failed), ..stop }
 }
 
 fn of_watch(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, unhealthy: &Unhealthy) -> Option<Stop> {
     let record = ctx.cache.records.all.get(&node.name)?;
-    if !is_concerned(draft, ctx, node, unhealthy.only_pods) {
+    if !is_concerned(draft.plan, node, Some(record), unhealthy.only_pods) {
         return None;
     }
     // A node stays unhealthy beyond its deadline if too many others have failed to cordon it too.
@@ -137,34 +186,43 @@ fn of_watch(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, unhealthy: &U
         return None;
     }
     let ends = Ends::by_itself_if(ctx.is_before(after(unhealthy.fails_at, QUIET)));
-    let message = messages::awaiting_watched(&node.name, &record.plan, &unhealthy.cause, unhealthy.fails_at);
-    Some(Stop {
-        node: node.name.clone(),
-        hold: waiting(ends, message),
-        needs_person: false,
-        spares_faults: true,
-        may_be_retried: false,
-    })
+    let fails_at = Some(unhealthy.fails_at).filter(|at| ctx.now < *at);
+    Some(waiting(
+        &node.name,
+        ends,
+        messages::awaiting_watched(&node.name, &record.plan, &unhealthy.cause, fails_at),
+    ))
 }
 
-fn waiting(ends: Ends, message: String) -> Hold {
-    Hold {
+fn waiting(node: &str, ends: Ends, message: String) -> Stop {
+    let hold = Hold {
         is_upcoming: false,
         delays_workers: false,
         ..Hold::new(NodeReason::AwaitingEarlierNode, Scope::Plan, ends, message)
-    }
+    };
+    Stop { node: node.into(), hold, failed: None, spares_faults: true, may_be_retried: false }
+}
+
+/// Whether a person has ordered this work on a node that was worse already.
+pub fn is_repair(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool {
+    let is_worse =
+        ctx.found.failures.contains_key(&node.name) || ctx.found.unhealthy.contains_key(&node.name);
+    let record = ctx.cache.records.all.get(&node.name).filter(|_| is_worse);
+    record.is_some_and(|record| {
+        is_answer_to(draft, record.failure.as_ref().map_or(record.ordered_at, |it| it.at))
+    })
 }
 
 /// Returns the first stop that a node has to wait for.
 fn stop_of<'d>(draft: &'d PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<&'d Stop> {
-    if draft.stops.is_empty() {
+    if draft.stops.is_empty() || is_repair(draft, ctx, node) {
         return None;
     }
     let has_fault = fault_on(&draft.plan.spec, node).is_some();
     // A node that has failed has the update already, so trying it again spreads nothing.
     let has_failed = ctx.found.failures.contains_key(&node.name);
     draft.stops.iter().find(|stop| {
-        let allows_retry = stop.may_be_retried || !stop.needs_person;
+        let allows_retry = stop.may_be_retried || !stop.stalls();
         let is_spared = (has_fault && stop.spares_faults) || (has_failed && allows_retry);
         !is_spared
     })
@@ -192,19 +250,19 @@ pub fn unreadable(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Opti
     Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
 }
 
-/// Says why none of these nodes can start before a person acts, if that is so.
+/// Says why none of these nodes can start before a failure has ended, if that is so.
 fn stops_all<'n>(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     names: impl Iterator<Item = &'n Text>,
 ) -> Option<String> {
-    let first = draft.stops.first().filter(|stop| stop.needs_person)?;
+    let first = draft.stops.first().filter(|stop| stop.stalls())?;
     let mut nodes = names.filter_map(|name| ctx.cluster.node(name));
-    if nodes.any(|node| stop_of(draft, ctx, node).is_none_or(|stop| !stop.needs_person)) {
+    if nodes.any(|node| stop_of(draft, ctx, node).is_none_or(|stop| !stop.stalls())) {
         return None;
     }
     let others: Vec<&Text> =
-        draft.stops.iter().skip(1).filter(|stop| stop.needs_person).map(|stop| &stop.node).collect();
+        draft.stops.iter().skip(1).filter(|stop| stop.stalls()).map(|stop| &stop.node).collect();
     Some(messages::with_more_failures(&first.hold.message, &others))
 }
 
@@ -237,33 +295,30 @@ pub fn ends_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
     stops_all(draft, ctx, left)
 }
 
+/// Whether the present run of a plan has ordered the work of a record.
+pub fn is_of_run(draft: &PlanDraft<'_>, record: &NodeRecord) -> bool {
+    Claim::parse(&record.claim)
+        .is_some_and(|claim| claim.uid == draft.uid() && claim.run.parse() == Ok(draft.state.run))
+}
+
 /// Shows in the status which nodes of this run have failed after they were done.
 pub fn list_late_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     for (name, failure) in &ctx.found.failures {
         let Some(record) = ctx.cache.records.all.get(name) else { continue };
-        let is_of_run = Claim::parse(&record.claim)
-            .is_some_and(|claim| claim.uid == draft.uid() && claim.run.parse() == Ok(draft.state.run));
         let Some(state) = draft.state.node(name).filter(|state| state.phase == NodePhase::Done) else {
             continue;
         };
-        if !is_of_run || failure.retried || failure.stops == Reach::NoPlan {
+        if !is_of_run(draft, record) || failure.retried || failure.stops == Reach::NoPlan {
             continue;
         }
-        let timeout = draft.plan.spec.maintenance_timeout();
         let next = if record.result == Some(WorkResult::RebootedLater) {
             Next::Fail(NodeReason::MaintenanceJobFailed, messages::rebooted_after_job(name, true))
         } else if record.result != Some(WorkResult::FailedLater) {
             continue;
         } else if state.is_observed() {
-            Next::Fail(
-                NodeReason::CanaryFailed,
-                messages::canary_failed(&timeout, name, true, &failure.cause),
-            )
+            Next::Fail(NodeReason::CanaryFailed, messages::canary_failed(name, true, &failure.cause))
         } else {
-            Next::Fail(
-                NodeReason::FailedAfterReturn,
-                messages::failed_after_return(&timeout, name, &failure.cause),
-            )
+            Next::Fail(NodeReason::FailedAfterReturn, messages::failed_after_return(name, &failure.cause))
         };
         let mut state = state.into_owned();
         state.maintenance.left_cordoned = true;

@@ -1,6 +1,6 @@
 //! Nodes that a plan cannot take: somebody else works on them, their machine is dead, or its Jobs cannot run there.
 
-use super::hold::{Ends, Hold, Scope};
+use super::hold::{Ends, Hold, Moment, Scope};
 use super::slots;
 use crate::api::NodeReason;
 use crate::cluster::{FOREIGN_DRAIN, Node, REMOVAL_TAINTS};
@@ -14,8 +14,9 @@ use crate::planner::messages;
 const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 
 /// Holds a node that another plan has claimed, or that another tool removes or maintains.
-pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
     let message = match ctx.taken.holders.get(&node.name) {
+        _ if moment == Moment::Maintenance => removal(node).filter(|_| draft.plan.spec.expects_return())?,
         Some(_) if slots::may_take_over(draft, ctx, node) => work_of_others(draft, node)?,
         // The plan of such an order may be deleted, and this plan may have its name.
         Some(by) if by.uid != draft.uid() && ctx.found.abandoned_orders.contains(&node.name) => {
@@ -29,10 +30,14 @@ pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
     Some(Hold::new(NodeReason::ClaimedByOther, Scope::Unavailable, ends, message))
 }
 
-fn work_of_others(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
+fn removal(node: &Node) -> Option<String> {
     let mut taints = node.taints.iter().map(|taint| &*taint.key);
-    if let Some(taint) = taints.find(|key| REMOVAL_TAINTS.contains(key) || *key == FOREIGN_DRAIN) {
-        return Some(messages::taken_away(taint));
+    taints.find(|key| REMOVAL_TAINTS.contains(key) || *key == FOREIGN_DRAIN).map(messages::taken_away)
+}
+
+fn work_of_others(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
+    if let Some(message) = removal(node) {
+        return Some(message);
     }
     let is_signal = draft
         .plan

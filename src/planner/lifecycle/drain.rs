@@ -10,7 +10,7 @@ use super::{command_end, maintenance, volumes};
 use crate::api::{JobStep, NodeReason, NodeStage};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::cordon::claim;
+use crate::planner::cordon::{claim, keepers};
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::gates::{self, replacements};
@@ -188,12 +188,15 @@ impl Drain<'_, '_> {
         let Self { draft, ctx, node, since, .. } = self;
         let renewed = ctx.mode.claims_expire.then_some(ctx.now);
         let claim = Claim::value(draft.name(), draft.uid(), draft.state.run, since, renewed);
-        step.patch(draft, claim::take(ctx.mode, node, &step.state, claim));
+        step.patch(draft, claim::take(ctx.mode, node, &step.state, claim, draft.plan.spec.expects_return()));
     }
 
     /// Advances a node that has the plan's claim.
     fn empty(self, step: &mut Step, pods: &EvictablePods) -> Next {
         let Self { draft, ctx, node, since, deadline } = self;
+        if keepers::has_lost_cordon(node) && ctx.now < deadline {
+            return Next::Stay(Wait::new(NodeStage::Cordoning, None, None));
+        }
         if !node.unschedulable {
             return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name));
         }

@@ -39,7 +39,7 @@ pub fn step(
         let since = state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now)).0;
         let (awaited, until) = match spec.nodes.when.iter().find(|signal| shows(node, signal)) {
             Some(signal) => (format!("the {signal} has cleared"), after(since, DETECTION).min(deadline)),
-            None if is_healthy(ctx.cluster, spec, node, Baseline::unknown()) => {
+            None if is_healthy(ctx, spec, node, Baseline::unknown()) => {
                 // The node has shown nothing about the maintenance of this plan.
                 state.drained_at = Some(ctx.now);
                 state.canary = None;

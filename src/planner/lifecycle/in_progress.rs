@@ -8,9 +8,11 @@ use super::{drain, maintenance, repeated};
 use crate::api::{NodePhase, NodeReason};
 use crate::cluster::Text;
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
+use crate::planner::cordon::{autoscaler, keepers};
 use crate::planner::draft::PlanDraft;
+use crate::planner::gates::losses;
 use crate::planner::pods::returning_pods::Refilled;
+use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
 
@@ -25,9 +27,9 @@ pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         let Some(state) = draft.state.nodes.remove(&name) else { continue };
         let jobs = draft.state.jobs.iter().filter(|job| *job.node == *name).cloned().collect();
         let mut step = Step { name, state, jobs, job_attempts: draft.state.job_attempts, ..Step::default() };
-        if let Some(node) = ctx.cluster.node(&step.name)
-            && Claim::on(node).is_some_and(|claim| claim.uid == draft.uid())
-        {
+        let is_ours = |claim: Claim<'_>| claim.uid == draft.uid();
+        let claimed = ctx.cluster.node(&step.name).filter(|node| Claim::on(node).is_some_and(is_ours));
+        if let Some(node) = claimed {
             step.state.maintenance.inherited_cordon = keepers::as_annotations(node);
         }
         let next = if step.state.phase == NodePhase::Maintenance {
@@ -35,6 +37,16 @@ pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         } else {
             drain::step(draft, ctx, &mut step)
         };
+        if ctx.mode.annotates_cordons
+            && let Some(patch) = claimed.and_then(|node| autoscaler::guard_cordon(node))
+        {
+            // Only one patch of a node can succeed.
+            step.requests.retain(|request| !matches!(request, Request::PatchNode { .. }));
+            step.requests.push(patch);
+        }
+        if matches!(next, Next::Skip(..) | Next::Fail(..)) && ctx.cluster.node(&step.name).is_none() {
+            losses::lose_in_maintenance(draft, ctx, &step.name);
+        }
         if matches!(next, Next::Maintain(_)) {
             ctx.taken.in_maintenance.insert(step.name.clone());
             repeated::record(draft, &step.name, ctx.now);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use jiff::SignedDuration;
 
 use super::jobs;
-use crate::api::{JobPhase, JobStatus, after};
+use crate::api::{JobPhase, JobStatus, JobStep, after};
 use crate::memory::JobView;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -16,6 +16,8 @@ const SHORTEST_PAUSE: SignedDuration = SignedDuration::from_secs(1);
 const LONGEST_PAUSE: SignedDuration = SignedDuration::from_secs(10);
 /// The pause grows by this for each Job of the plan, so that a plan sends about 20 requests a second at most.
 const PAUSE_PER_JOB: SignedDuration = SignedDuration::from_millis(100);
+/// The time in which a kubelet can end a pod, and the plan can see that.
+const WITHDRAWAL: SignedDuration = SignedDuration::from_mins(1);
 
 /// Adds the requests that are due.
 pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
@@ -34,6 +36,11 @@ pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         let due = last.map_or(ctx.now, |at| after(at, pause.max(shared_pause)));
         ctx.wake(due);
         if due <= ctx.now {
+            let action = if action == JobAction::Run && is_running_out(job, ctx) {
+                JobAction::Withdraw
+            } else {
+                action
+            };
             let may_start = action == JobAction::Run
                 && !matches!(ctx.memory.jobs.get(&job.name), Some(JobView::Running(_)));
             let request = JobRequest {
@@ -47,6 +54,14 @@ pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             draft.requests.push(Request::Job(Box::new(request)));
         }
     }
+}
+
+/// Whether the Job of a maintenance has to be withdrawn now, unless it has started, so that this is confirmed before its deadline.
+fn is_running_out(job: &JobStatus, ctx: &Context<'_>) -> bool {
+    let left = ctx.now.duration_until(job.deadline.0);
+    job.step == JobStep::Maintenance
+        && matches!(ctx.memory.jobs.get(&job.name), Some(JobView::Running(_)))
+        && left <= WITHDRAWAL.min(ctx.now.duration_since(job.since.0))
 }
 
 /// Returns what to do for a Job, and whether the last request was the same.

@@ -57,12 +57,14 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             || ctx.cluster.node(&job.node).is_none();
         let view = ctx.memory.jobs.get(&job.name);
         job.complete = view == Some(&JobView::Complete);
+        job.not_started = matches!(view, Some(JobView::NotStarted(_)));
         let (phase, message) = match view {
             Some(JobView::Succeeded | JobView::Complete) => (JobPhase::Succeeded, String::new()),
             Some(JobView::Failed { how, is_cut_off: true }) if may_be_cut_off => {
                 (JobPhase::Interrupted, messages::job_interrupted(job, how, spec))
             }
             Some(JobView::Failed { how, .. }) => (JobPhase::Failed, messages::job_failed(job, how)),
+            Some(JobView::NotStarted(why)) => (JobPhase::Failed, messages::job_not_started(job, why)),
             Some(JobView::Deleted) => (JobPhase::Failed, messages::job_deleted(job)),
             _ => continue,
         };
@@ -160,6 +162,7 @@ fn entry(
         deadline: next_second(deadline),
         message: String::new(),
         complete: false,
+        not_started: false,
         reported: false,
     }
 }

@@ -8,17 +8,20 @@ use std::borrow::Cow;
 use jiff::{SignedDuration, Timestamp};
 
 use super::awaited_work::AwaitedWork;
-use super::maintenance_stages::{Maintenance, Progress, has_started_job, is_job_to_come};
+use super::maintenance_stages::{Maintenance, Progress, has_started_job, is_job_to_come, reboot_delay};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
 use super::vanished;
-use crate::api::{DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeStage, WaitFor, WarningReason};
+use crate::api::{
+    DrainPlanSpec, JobPhase, JobStatus, JobStep, NodeReason, NodeStage, WaitFor, WarningReason,
+};
 use crate::cluster::Node;
 use crate::planner::context::Context;
+use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
-use crate::planner::node_record::health::{Health, is_broken_elsewhere};
+use crate::planner::node_record::health::Health;
 use crate::planner::pods::daemon_pods;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch::has_drained_label;
@@ -42,7 +45,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
         return Next::Done(None);
     }
     remember(spec, state, node);
-    daemon_pods::store_baseline(spec, ctx.cluster, node, state);
+    daemon_pods::store_baseline(spec, ctx, node, state);
     let (stage, awaited) = if spec.leave_load_balancers().is_some() {
         (NodeStage::LeavingLoadBalancers, messages::leaving_load_balancers(None))
     } else if spec.job(JobStep::Maintenance).is_some() {
@@ -90,7 +93,15 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         let message = messages::awaiting_return(&spec.nodes);
         Progress::Waiting(NodeStage::AwaitingRegistration, Some(NodeReason::NodeGone), message)
     };
+    let is_untouched = node.as_ref().is_some_and(|node| is_untouched(node, step));
     match progress {
+        Progress::Over(_) if step.state.maintenance.booted_again => {
+            step.state.maintenance.left_cordoned = true;
+            Next::Fail(
+                NodeReason::FailedAfterReturn,
+                messages::failed_after_return(&step.name, messages::MAY_BE_UNDONE),
+            )
+        }
         Progress::Over(how) => {
             if spec.may_miss_reboot() {
                 step.state.maintenance.last_boot_id = node.map(|node| node.boot_id.to_string());
@@ -98,6 +109,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             Next::Done(Some(how))
         }
         Progress::TooLate => Next::Requeue(Requeue::GivenUp),
+        Progress::Failed(NodeStage::MaintenanceJob, why) if is_untouched => withdraw(step, &why),
         Progress::Failed(stage, why) => fail_by_job(spec, step, stage, &why),
         Progress::Waiting(stage, reason, awaited) if may_wait => {
             Next::Stay(Wait::new(stage, reason, awaited))
@@ -105,12 +117,40 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         Progress::Waiting(..) if step.state.maintenance.paused || step.is_gated => {
             Next::Requeue(Requeue::GivenUp)
         }
+        Progress::Waiting(NodeStage::MaintenanceJob, Some(NodeReason::AwaitingJob), why)
+            if is_untouched && node.as_ref().is_some_and(|node| node.unschedulable) =>
+        {
+            withdraw(step, &why)
+        }
+        Progress::Waiting(NodeStage::AwaitingReboot, ..)
+            if is_untouched && let Some(why) = node.as_deref().and_then(reboot_delay) =>
+        {
+            withdraw(step, &why)
+        }
         Progress::Waiting(stage, _, awaited) => time_out(spec, ctx, node.as_deref(), step, stage, &awaited),
     }
 }
 
-/// Gives a node its time once more if it is healthy at its deadline, and the delay was not its fault: no controller has looked, or a
-/// DaemonSet is broken everywhere.
+/// Whether neither the reboot component nor a container of a Job has begun any work on the machine.
+fn is_untouched(node: &Node, step: &Step) -> bool {
+    let has_run = |job: &JobStatus| job.step != JobStep::BeforeDrain && job.uid.is_some() && !job.not_started;
+    node.is_ready()
+        && order::begun_in_boot(node).is_none()
+        && !step.state.has_rebooted(node)
+        && !step.state.was_upgraded(node)
+        && !step.jobs.iter().any(has_run)
+}
+
+/// Takes back a request. That counts as a failed drain.
+fn withdraw(step: &mut Step, why: &str) -> Next {
+    for job in &mut step.jobs {
+        job.reported = job.step == JobStep::Maintenance;
+    }
+    step.state.drained_at = None;
+    Next::Fail(NodeReason::MaintenanceNotBegun, messages::not_begun(why))
+}
+
+/// Gives a node its time once more if it is healthy at its deadline, and no controller has looked in time.
 fn extend_deadline(
     draft: &PlanDraft<'_>,
     spec: &DrainPlanSpec,
@@ -126,21 +166,18 @@ fn extend_deadline(
     if was_extended || !spec.expects_return() || (has_open_job && !is_late) {
         return;
     }
-    let mut health = Health::of(ctx.cluster, node, &daemon_pods::baseline(&step.state));
-    let was_good = health.is_good();
-    health.pods.retain(|_, pod| !pod.is_some_and(|pod| !pod.ready && is_broken_elsewhere(ctx, pod)));
     let is_excused = if course.ordered.is_none() {
         is_late && node.unschedulable && !spec.suspend
     } else if AwaitedWork::on(draft.name(), spec, node, &step.state, false).is_done() {
         let is_just_seen =
             course.ready_since.as_ref().is_none_or(|at| ctx.now.duration_since(at.0) < JUST_SEEN);
-        (is_late || is_just_seen || !was_good) && fault_on(spec, node).is_none()
+        (is_late || is_just_seen) && fault_on(spec, node).is_none()
     } else {
         is_late && was_reboot_held(draft, spec, node, step)
     };
     // A reboot that was held may have begun only now, so the node may be down.
-    if is_excused && (health.is_good() || order::is_rebooting(node)) {
-        step.state.maintenance.node_pods.retain(|key, _| health.pods.contains_key(key));
+    let is_healthy = Health::of(ctx, node, &daemon_pods::baseline(&step.state)).is_good();
+    if is_excused && (is_healthy || order::is_rebooting(node)) {
         step.state.maintenance.resumed_at = Some(as_stored(ctx.now));
     }
 }
@@ -210,13 +247,17 @@ fn follow_boots(spec: &DrainPlanSpec, step: &mut Step, node: &Node) {
     if spec.wait_for() == WaitFor::Reboot && step.state.has_rebooted(node) {
         let last = step.state.maintenance.last_boot_id.replace(node.boot_id.to_string());
         if has_changed(last.as_deref(), &node.boot_id) {
+            // A Job may reboot its machine as often as it likes.
+            let has_open_job = step.jobs.iter().any(|job| !job.phase.has_ended());
+            step.state.maintenance.booted_again |=
+                step.state.maintenance.well_since.is_none() && !has_open_job;
             step.warning = Some((WarningReason::RebootedAgain, messages::rebooted_again(&node.name)));
         }
     }
 }
 
 /// Fails a node at its deadline. It stays cordoned if it is broken, or if the ordered work may still come. A standing plan always leaves
-/// it cordoned: the uncordon is how a person lets the plan go on.
+/// it cordoned, because an uncordon ends the stop.
 fn time_out(
     spec: &DrainPlanSpec,
     ctx: &Context<'_>,
@@ -235,6 +276,8 @@ fn time_out(
         return Next::KeepOut(message);
     }
     let timeout = spec.maintenance_timeout();
+    step.state.maintenance.work_done =
+        matches!(stage, NodeStage::AwaitingReady | NodeStage::AwaitingNodePods);
     let is_ordered = step.state.maintenance.ordered.is_some();
     let is_broken = node.is_some_and(|node| {
         let time = daemon_pods::settling(node, &step.state);
@@ -242,8 +285,8 @@ fn time_out(
     });
     // Other work than a reboot can fail without a trace, and its tool may have uncordoned the node.
     let has_begun = has_started_job(step) || node.and_then(order::begun_in_boot).is_some();
-    let is_untouched = !is_ordered || (stage == NodeStage::AwaitingReboot && !has_begun);
-    if is_untouched && !is_broken && node.is_some_and(|node| is_uncordoned_by_hand(node, &step.state)) {
+    let may_cancel = !is_ordered || (stage == NodeStage::AwaitingReboot && !has_begun);
+    if may_cancel && !is_broken && node.is_some_and(|node| is_uncordoned_by_hand(node, &step.state)) {
         return Next::Fail(NodeReason::UncordonedByHand, messages::maintenance_cancelled(&step.name));
     }
     // A Job that the reboot or the upgrade has cut off counts as finished.
@@ -287,7 +330,7 @@ fn fail_by_job(spec: &DrainPlanSpec, step: &mut Step, stage: NodeStage, why: &st
 }
 
 fn is_uncordoned_by_hand(node: &Node, state: &NodeState) -> bool {
-    !node.unschedulable && Claim::on(node).is_some() && !state.maintenance.uncordoned_early
+    !keepers::is_cordoned(node) && Claim::on(node).is_some() && !state.maintenance.uncordoned_early
 }
 
 /// Whether another plan has claimed the node, this plan no longer selects it, or a person has uncordoned it for a deleted plan.

@@ -302,11 +302,8 @@ impl<'s> Maintenance<'s, '_> {
                 reason = Some(NodeReason::RebootDeclined);
             }
             awaited = messages::reboot_declined(&awaited);
-        } else if let Some(why) = node.annotations.get(names::REBOOT_DELAYED) {
-            awaited = format!(
-                "{awaited}; the reboot is delayed: {}",
-                messages::bounded(why.to_string(), MAX_DELAY)
-            );
+        } else if let Some(why) = reboot_delay(node) {
+            awaited = format!("{awaited}; the reboot is delayed: {why}");
         } else if order::begun_in_boot(node).is_some() {
             awaited = format!("{awaited}; the reboot agent has asked the machine to reboot");
         }
@@ -474,6 +471,10 @@ impl<'s> Maintenance<'s, '_> {
             return Progress::Waiting(NodeStage::AwaitingRegistration, None, message);
         }
         state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now));
+        if ctx.cache.records.all.get(&node.name).is_some_and(|record| record.is_in_work() && record.accepted)
+        {
+            daemon_pods::accept(node, state);
+        }
         if !spec.awaits_node_pods() {
             // The field may have been switched off to get past a pod.
             state.maintenance.node_pods.clear();
@@ -492,6 +493,11 @@ impl<'s> Maintenance<'s, '_> {
             messages::awaiting_node_pods(event, &problem.describe(time), state.maintenance.uncordoned_early);
         Progress::Waiting(NodeStage::AwaitingNodePods, Some(NodeReason::AwaitingNodePods), message)
     }
+}
+
+/// Returns what the reboot component waits for, such as a lock.
+pub fn reboot_delay(node: &Node) -> Option<String> {
+    Some(messages::bounded(node.annotations.get(names::REBOOT_DELAYED)?.to_string(), MAX_DELAY))
 }
 
 /// Whether the plan has a Job for the maintenance that has not started.

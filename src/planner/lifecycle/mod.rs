@@ -22,6 +22,7 @@ pub mod preflight;
 pub mod rehearsal;
 pub mod release;
 pub mod repeated;
+pub mod retry;
 pub mod set_up;
 pub mod start;
 pub mod step;

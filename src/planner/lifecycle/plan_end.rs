@@ -3,8 +3,8 @@
 //! A plan that ends early releases the nodes that it drains. Somebody works on the nodes in maintenance: these keep their own
 //! deadlines, and the plan ends with the last of them.
 
-use super::jobs;
 use super::transition::{self, Next, Requeue};
+use super::{jobs, retry};
 use crate::api::{NodePhase, NodeReason, PlanPhase, StallReason, after};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
@@ -87,7 +87,7 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let awaits_canary = draft.plan.spec.is_standing() && draft.canary.is_some();
     let is_busy = draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() || awaits_canary;
     let failed = draft.state.count(NodePhase::Failed);
-    let completes_next = !has_pending && !is_busy && failed == 0 && draft.state.node_count() > 0;
+    let completes_next = !has_pending && !is_busy && failed == 0 && !retry::had_no_work(draft, ctx);
     checks::record_wait(draft, ctx, completes_next);
     if end_early(draft, ctx) {
         return;

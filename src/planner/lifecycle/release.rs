@@ -12,7 +12,7 @@ use crate::planner::cordon::ending::{Ending, Work};
 use crate::planner::cordon::release::Release;
 use crate::planner::draft::PlanDraft;
 use crate::planner::needs::standing;
-use crate::planner::node_record::format::stops_a_plan;
+use crate::planner::node_record::format::holds_plans;
 use crate::planner::pods::surge;
 use crate::planner::request::Request;
 use crate::planner::state::marks;
@@ -53,7 +53,7 @@ pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         node.is_some_and(|node| {
             !ctx.taken.holders.contains_key(name)
                 && !ctx.plans.iter().any(|other| other.observes(node))
-                && !stops_a_plan(node)
+                && !holds_plans(node)
         })
     };
     let holds = || {

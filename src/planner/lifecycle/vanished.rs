@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::transition::Next;
 use crate::api::{DrainPlanSpec, NodeReason, WaitFor};
-use crate::cluster::{Node, REMOVAL_TAINTS, Text};
+use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::state::plan_state::NodeState;
@@ -28,8 +28,7 @@ pub fn follow(
         state.uid = node.uid.to_string();
         state.maintenance.registered_again = true;
     }
-    let is_removed = node.taints.iter().any(|taint| REMOVAL_TAINTS.contains(&&*taint.key));
-    state.maintenance.removal_announced = is_removed && spec.expects_return();
+    state.maintenance.removal_announced = node.has_removal_taint() && spec.expects_return();
     Some(Arc::clone(node))
 }
 

@@ -93,6 +93,11 @@ pub fn job_failed(job: &JobStatus, how: &str) -> String {
     format!("{} failed: {how}; see `{}`", the_job(job), logs(job))
 }
 
+/// A Job has ended without a started container.
+pub fn job_not_started(job: &JobStatus, why: &str) -> String {
+    format!("{} never started: {why}", the_job(job))
+}
+
 /// A reboot or an upgrade may have ended a Job.
 pub fn job_interrupted(job: &JobStatus, how: &str, spec: &DrainPlanSpec) -> String {
     let missing = match (spec.target_version(), spec.wait_for()) {

@@ -37,10 +37,15 @@ pub fn maintenance_timed_out(timeout: &PlanDuration, node: &str, stays: bool, aw
     )
 }
 
+/// The plan has withdrawn its request.
+pub fn not_begun(why: &str) -> String {
+    format!("the maintenance could not begin, so the plan has withdrawn its request: {why}")
+}
+
 /// Returns one more sentence if a failed node stays cordoned.
 pub(super) fn stays_cordoned(node: &str, stays: bool) -> String {
     if stays {
-        format!(". The node stays cordoned until somebody runs `kubectl uncordon {node}`")
+        format!(". The node was left cordoned; `kubectl uncordon {node}` accepts it as it is")
     } else {
         String::new()
     }
@@ -171,7 +176,8 @@ pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
         _ => format!("it is not Ready (condition Ready is {ready})"),
     };
     format!(
-        "node {node} stays cordoned after maintenance by plan {plan}, because {why}. When it is healthy: kubectl uncordon {node}"
+        "node {node} stays cordoned after maintenance by plan {plan}, because {why}. To see how it returns: kubectl drainplan nodes. \
+         To accept it, and let the other nodes get the same update: kubectl uncordon {node}"
     )
 }
 

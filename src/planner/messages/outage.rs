@@ -3,7 +3,6 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::maintenance::stays_cordoned;
-use crate::api::PlanDuration;
 use crate::api::words::{count, instant, list};
 use crate::cluster::{Pdb, Pod, Text};
 
@@ -184,11 +183,10 @@ pub fn canary_soaks(until: Timestamp) -> String {
     format!("it is observed until {}", instant(until))
 }
 
-/// A canary has not passed at its deadline.
-pub fn canary_failed(timeout: &PlanDuration, node: &str, stays: bool, why: &str) -> String {
+/// A canary has failed.
+pub fn canary_failed(node: &str, stays: bool, why: &str) -> String {
     format!(
-        "the canary has not stayed healthy for the whole of pace.canary.soak, although the plan waited {timeout} for it \
-         (timeouts.maintenance): {why}{}",
+        "the canary has not stayed healthy for the whole of pace.canary.soak: {why}{}",
         stays_cordoned(node, stays)
     )
 }

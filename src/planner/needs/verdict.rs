@@ -5,6 +5,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::watched::WatchedNode;
 use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after, names};
 use crate::cluster::Node;
+use crate::planner::cordon::keepers;
 use crate::planner::messages;
 use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
 use crate::planner::state::claims::Claim;
@@ -206,7 +207,7 @@ impl Judge<'_> {
             Outcome::DrainFailed | Outcome::KeptOut
                 if record.spec.is_empty() || record.spec == self.digest =>
             {
-                (NeedState::AwaitingRetry, Some(after(record.at, RETRY)))
+                (NeedState::AwaitingRetry, Some(after(record.at, pause_after(record))))
             }
             _ => (NeedState::AwaitingRetry, remains.map(|back| after(back, DAY))),
         };
@@ -240,6 +241,11 @@ impl Verdict {
     }
 }
 
+/// Returns the pause after a failed drain. A withdrawn request has moved all pods in vain, so each further one doubles the pause.
+fn pause_after(record: &Record) -> SignedDuration {
+    RETRY.saturating_mul(2_i32.saturating_pow(record.withdrawn.saturating_sub(1).into())).min(DAY)
+}
+
 /// Whether a node is not Ready, although no plan reboots it.
 fn is_dead(node: &Node) -> bool {
     !node.is_ready() && Claim::on(node).is_none()
@@ -248,7 +254,7 @@ fn is_dead(node: &Node) -> bool {
 /// Whether the plan has left the node cordoned, and nobody has uncordoned it. The record is written before the claim ends.
 fn is_kept(WatchedNode { node, record, .. }: &WatchedNode) -> bool {
     record.as_ref().is_some_and(|record| record.result.keeps_out())
-        && (node.unschedulable || Claim::on(node).is_some())
+        && (keepers::is_cordoned(node) || Claim::on(node).is_some())
 }
 
 /// Whether the status lists the node for this cause, without a break since.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::{SignedDuration, Timestamp};
 use serde::{Deserialize, Serialize};
 
-use crate::api::{WaitFor, after, names, syntax};
+use crate::api::{WaitFor, names, syntax};
 use crate::cluster::Node;
 use crate::planner::cordon::keepers::{self, Keeper};
 
@@ -55,6 +55,36 @@ pub struct NodeRecord {
     /// The first failure that nothing has ended yet. It may be that of earlier work.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub failure: Option<Failure>,
+    /// The last failure, also after its end. It stops nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_failure: Option<Box<LastFailure>>,
+    /// The soak of a canary, by the name of the plan that waits for it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub soaks: BTreeMap<String, Soak>,
+    /// Whether a person has accepted the node as this work has left it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub accepted: bool,
+}
+
+/// The time for which a canary must stay healthy.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Soak {
+    pub since: Timestamp,
+    pub time: SignedDuration,
+    pub passed: bool,
+}
+
+/// What a record remembers of a failure.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LastFailure {
+    pub plan: String,
+    pub ordered_at: Timestamp,
+    pub at: Timestamp,
+    pub cause: String,
+    pub before: Versions,
+    /// `None` if the machine went down, and was not seen with its update.
+    pub after: Option<Versions>,
 }
 
 /// How far a maintenance has come.
@@ -107,6 +137,9 @@ pub struct Baseline {
     /// The start-up taints that it had already.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub startup_taints: Vec<String>,
+    /// The types of the conditions that it had already. If they are unknown, no condition counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub conditions: Option<Vec<String>>,
 }
 
 /// What the watch of a node has seen so far.
@@ -127,6 +160,15 @@ pub struct Watch {
     /// The boot ID after a Job from which the plan has expected no reboot.
     #[serde(rename = "bootID", skip_serializing_if = "Option::is_none")]
     pub boot_id: Option<String>,
+    /// The boot ID as last seen, unless an ordered reboot may still come.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_boot: Option<String>,
+    /// When the machine has last booted without an order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub booted_at: Option<Timestamp>,
+    /// Whether somebody may have undone the update.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub undone: bool,
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub pods: BTreeMap<String, WatchedPod>,
 }
@@ -135,8 +177,6 @@ pub struct Watch {
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", default)]
 pub struct WatchedPod {
-    /// The revision of its DaemonSet when the watch began.
-    pub revision: String,
     /// Its restart count as last seen.
     pub restarts: i32,
     /// How many of these restarts count against the node.
@@ -158,22 +198,48 @@ pub struct Failure {
     pub baseline: Baseline,
     /// Whether only pods and devices were broken.
     pub only_pods: bool,
-    /// Whether later work may have repaired the node. Its watch then decides, and not its cordon.
+    /// Whether the node has recovered, or later work may have repaired it. Its watch then decides, and not its cordon.
     pub retried: bool,
-    /// Since when the node is healthy after that retry.
+    /// Since when the node is healthy in that watch.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub healthy_since: Option<Timestamp>,
-    /// For so long the node must be healthy to have recovered by itself. After a failed Job only a person can tell.
+    /// `None` in the failures of earlier releases, which keep their rules.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kind: Option<FailureKind>,
+    /// Whether the node has shown that the ordered work was done.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub work_done: bool,
+    /// The boot in which the node has failed, or has shown that work.
+    #[serde(default, rename = "bootID", skip_serializing_if = "String::is_empty")]
+    pub boot_id: String,
+    /// Only earlier releases write this: see [`super::released::recovers_at`].
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recovers_after: Option<SignedDuration>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub stable: Option<Stable>,
 }
 
+/// What has failed. Only the first kind can end by itself.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FailureKind {
+    /// The node was worse at its deadline, or its work was late.
+    Health,
+    /// A Job has failed, or the last Job could not check the node.
+    Job,
+    /// The maintenance before this one has failed too, or this one has failed again.
+    Repeated,
+    /// Somebody may have undone the update, so the health of the node says nothing about it.
+    Undone,
+    /// The node is in service with its earlier kernel or kubelet. The other nodes still have the update.
+    RolledBack,
+    /// A person has accepted a node that must stay cordoned.
+    Accepted,
+}
+
 /// Which plans a failure stops.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Reach {
-    /// So many nodes have passed the same work that the cause is probably another one.
+    /// So many nodes have passed the same work that the cause is probably another one. Or only the cordon of the failure is left.
     NoPlan,
     #[default]
     OwnPlan,
@@ -275,26 +341,28 @@ impl NodeRecord {
             stops: self.reach(),
             spec: self.spec.clone(),
             baseline: self.baseline.clone(),
-            recovers_after: Some(QUIET),
+            kind: Some(FailureKind::Health),
+            work_done: true,
             ..Failure::default()
         }
     }
 
-    /// Adds a failure. An earlier one keeps its plan, time, cause and baseline.
-    pub fn fail(&mut self, new: Failure) {
-        let Some(first) = &mut self.failure else {
-            self.failure = Some(new);
-            return;
-        };
-        first.stops = first.stops.max(new.stops);
-        first.only_pods &= new.only_pods;
-        first.retried = false;
-        first.healthy_since = None;
-        first.recovers_after = new.recovers_after;
-        first.stable = None;
-        if first.plan == new.plan {
-            first.spec = new.spec;
-        }
+    /// Returns the watch, if the node is watched.
+    pub fn watch(&self) -> Option<&Watch> {
+        if let State::Watched(watch) = &self.state { Some(watch) } else { None }
+    }
+
+    /// Whether plans wait for the node. An autoscaler that removed it would end their wait.
+    pub fn holds_plans(&self) -> bool {
+        self.stops_a_plan() || self.watch().is_some_and(|watch| watch.unhealthy_since.is_some())
+    }
+
+    /// Whether the node runs the kernel or the kubelet again that it had before its last failure.
+    pub fn is_rolled_back(&self, node: &Node) -> bool {
+        self.last_failure.as_ref().is_some_and(|last| match &last.after {
+            Some(after) => last.before.are_back(after, node),
+            None => !last.before.kernel.is_empty() && last.before.kernel == short(&node.kernel_version),
+        })
     }
 }
 
@@ -304,10 +372,10 @@ pub fn reboot_required_since(node: &Node) -> Option<Timestamp> {
     node.annotations.get(names::REBOOT_REQUIRED_SINCE)?.parse().ok()
 }
 
-/// Whether the failure of a node stops a plan. An unreadable record of a node that was left cordoned may say so.
-pub fn stops_a_plan(node: &Node) -> bool {
+/// Whether plans wait for a node. An unreadable record of a node that was left cordoned may say so.
+pub fn holds_plans(node: &Node) -> bool {
     match NodeRecord::on(node) {
-        Ok(record) => record.is_some_and(|record| record.stops_a_plan()),
+        Ok(record) => record.is_some_and(|record| record.holds_plans()),
         Err(Unreadable) => keepers::is_left(node),
     }
 }
@@ -328,15 +396,22 @@ impl Failure {
         })
     }
 
-    /// Returns when the node has recovered by itself, if it stays healthy.
-    pub fn recovers_at(&self) -> Option<Timestamp> {
-        Some(after(self.stable?.since, self.recovers_after?))
+    /// Whether the node is in service again, and only has to stay healthy.
+    pub fn is_on_trial(&self) -> bool {
+        self.retried && self.kind != Some(FailureKind::RolledBack)
     }
 }
 
 impl Versions {
     pub fn of(node: &Node) -> Self {
         Self { kernel: short(&node.kernel_version), kubelet: short(&node.kubelet_version) }
+    }
+
+    /// Whether a node has one of these versions again, although an update had replaced it.
+    pub fn are_back(&self, updated: &Self, node: &Node) -> bool {
+        let now = Self::of(node);
+        (self.kernel != updated.kernel && self.kernel == now.kernel)
+            || (self.kubelet != updated.kubelet && self.kubelet == now.kubelet)
     }
 }
 

@@ -1,19 +1,22 @@
-//! Is a node healthy? [`Health::of`] is the only answer: for the return, the watch, the canary and the retry.
+//! Does a node lack something that worked before its maintenance? [`Health::of`] is the only answer, and does not ask for the cause.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::Timestamp;
 
 use super::devices;
-use super::format::{Baseline, QUIET, Stable, State};
-use crate::api::{DrainPlanSpec, after};
+use super::format::{Baseline, QUIET, Stable, short};
+use crate::api::{DrainPlan, DrainPlanSpec};
 use crate::cluster::{Cluster, Node, Pod};
-use crate::planner::context::Context;
+use crate::planner::context::{Context, Unhealthy};
 use crate::planner::messages;
 use crate::planner::state::seconds::next_second;
+use crate::planner::state::selection::{selects, shows, watched_faults};
 
-/// A node whose maintenance is older shows how a DaemonSet does without the present update.
-const UNTOUCHED_AFTER: SignedDuration = SignedDuration::from_hours(12);
+/// The conditions of node-problem-detector that a bad kernel can cause.
+const FAULTS: [&str; 2] = ["ReadonlyFilesystem", "KernelDeadlock"];
+/// How many conditions of a node a baseline remembers.
+const MAX_CONDITIONS: usize = 16;
 
 /// How a node compares with its baseline.
 pub struct Health<'a> {
@@ -26,7 +29,8 @@ pub struct Health<'a> {
 }
 
 impl<'a> Health<'a> {
-    pub fn of(cluster: &'a Cluster, node: &Node, baseline: &Baseline) -> Self {
+    pub fn of(ctx: &Context<'a>, node: &Node, baseline: &Baseline) -> Self {
+        let cluster = ctx.cluster;
         if !node.is_ready() {
             let machine = Some(messages::node_not_ready(&node.ready));
             return Self { machine, pods: BTreeMap::new(), devices: Vec::new() };
@@ -40,11 +44,20 @@ impl<'a> Health<'a> {
         }
         pods.retain(|key, pod| is_ready(*pod) || is_wanted(cluster, node, key, pod.is_some()));
         let devices = devices::missing(cluster, node, &baseline.devices).collect();
-        Self { machine: unusable(node, baseline), pods, devices }
+        Self { machine: unusable(node, baseline).or_else(|| new_fault(ctx, node, baseline)), pods, devices }
     }
 
     pub fn is_good(&self) -> bool {
         self.machine.is_none() && self.devices.is_empty() && self.pods.values().all(|pod| is_ready(*pod))
+    }
+
+    /// Returns the problem for the plans that wait.
+    pub fn unhealthy(&self, cause: String, since: Timestamp, fails_at: Timestamp) -> Unhealthy {
+        let only_pods = self.machine.is_none();
+        let has_static_pods =
+            self.pods.iter().all(|(key, pod)| is_ready(*pod) || key.contains("/daemonset/"));
+        let only_daemon_sets = only_pods && self.devices.is_empty() && has_static_pods;
+        Unhealthy { cause, only_pods, only_daemon_sets, since, fails_at }
     }
 
     /// Says what is wrong, if anything is.
@@ -83,11 +96,11 @@ impl<'a> Health<'a> {
 }
 
 /// Whether a node is healthy in the eyes of a plan.
-pub fn is_healthy(cluster: &Cluster, spec: &DrainPlanSpec, node: &Node, mut baseline: Baseline) -> bool {
+pub fn is_healthy(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node, mut baseline: Baseline) -> bool {
     if spec.ignores_node_pods() {
         baseline.ignore_pods();
     }
-    Health::of(cluster, node, &baseline).is_good()
+    Health::of(ctx, node, &baseline).is_good()
 }
 
 fn is_ready(pod: Option<&Pod>) -> bool {
@@ -135,41 +148,33 @@ fn is_wanted(cluster: &Cluster, node: &Node, key: &str, has_pod: bool) -> bool {
     cluster.daemon_set_named(namespace, name).is_some_and(|set| set.wants(node, has_pod))
 }
 
-/// Returns the revision of its DaemonSet that a pod runs.
-pub fn revision(pod: &Pod) -> &str {
-    pod.labels.get("controller-revision-hash").map_or("", AsRef::as_ref)
+/// Whether a pod is Ready, and is not between two crashes.
+pub fn works_steadily(pod: &Pod, now: Timestamp) -> bool {
+    pod.ready && (pod.restarts() < 2 || now.as_second() - i64::from(pod.running.since) >= QUIET.as_secs())
 }
 
-/// Whether most pods of the same DaemonSet and revision are broken on the nodes that no plan has maintained lately.
-pub fn is_broken_elsewhere(ctx: &Context<'_>, pod: &Pod) -> bool {
-    let Some(owner) = pod.daemon_set() else { return false };
-    let mut known = ctx.cache.broken_daemon_sets.borrow_mut();
-    *known.entry((owner.uid.clone(), revision(pod).to_owned())).or_insert_with(|| {
-        let peers: Vec<_> = ctx
-            .cluster
-            .pods_of(&owner.uid)
-            .filter(|peer| revision(peer) == revision(pod) && !peer.terminating() && is_untouched(ctx, peer))
-            .collect();
-        2 * peers.iter().filter(|peer| is_broken(peer, ctx.now)).count() > peers.len()
-    })
-}
-
-fn is_untouched(ctx: &Context<'_>, pod: &Pod) -> bool {
-    let Some(node) = pod.node.as_ref().and_then(|name| ctx.cluster.node(name)) else { return false };
-    if !node.is_ready() || ctx.taken.in_maintenance.contains(&node.name) {
-        return false;
+/// Returns the types of the conditions that show a fault of a node: to everybody, or to one of these plans.
+pub fn faults<'p>(plans: impl Iterator<Item = &'p DrainPlan>, node: &'p Node) -> Vec<&'p str> {
+    let mut faults: Vec<&str> = true_conditions(node).filter(|kind| FAULTS.contains(kind)).collect();
+    for nodes in plans.filter_map(watched_faults) {
+        let shown = nodes.when.iter().filter(|signal| shows(node, signal) && selects(nodes, node));
+        faults.extend(shown.filter_map(|signal| signal.condition.as_deref()));
     }
-    ctx.cache.records.all.get(&node.name).is_none_or(|record| {
-        record.state == State::Ended
-            && record.failure.is_none()
-            && ctx.now >= after(record.ordered_at, UNTOUCHED_AFTER)
-    })
+    faults
 }
 
-fn is_broken(pod: &Pod, now: Timestamp) -> bool {
-    if pod.ready {
-        pod.restarts() >= 2 && now.as_second() - i64::from(pod.running.since) < QUIET.as_secs()
-    } else {
-        !pod.just_starting(now)
-    }
+fn true_conditions(node: &Node) -> impl Iterator<Item = &str> {
+    node.conditions.iter().filter(|found| &*found.status == "True").map(|found| &*found.kind)
+}
+
+/// Returns the conditions for a baseline. A later plan may treat any that is True as its fault.
+pub fn present_conditions(ctx: &Context<'_>, node: &Node) -> Vec<String> {
+    let all = faults(ctx.all_plans(), node).into_iter().chain(true_conditions(node));
+    all.take(MAX_CONDITIONS).map(short).collect::<BTreeSet<_>>().into_iter().collect()
+}
+
+fn new_fault(ctx: &Context<'_>, node: &Node, baseline: &Baseline) -> Option<String> {
+    let old = baseline.conditions.as_ref()?;
+    let new = faults(ctx.all_plans(), node).into_iter().find(|kind| !old.contains(&short(kind)))?;
+    Some(format!("the node has the condition {new}"))
 }

@@ -2,7 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::format::{Baseline, NodeRecord, QUIET, Watch, WatchedPod};
+use super::format::{Baseline, NodeRecord, QUIET, Watch, WatchedPod, short};
 use super::health::{self, Health};
 use crate::api::after;
 use crate::cluster::{Cluster, Node, Pod};
@@ -10,14 +10,12 @@ use crate::planner::context::{Context, Unhealthy};
 use crate::planner::messages;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::has_changed;
-use crate::planner::state::seconds::as_stored;
+use crate::planner::state::seconds::{as_stored, next_second};
 
 /// How long a node is watched after a reboot or an upgrade.
 pub const AFTER_RESTART: SignedDuration = SignedDuration::from_hours(1);
 /// For so long after its uncordon, the reboot of a node counts as the work of its Job.
 pub const AFTER_JOB: SignedDuration = SignedDuration::from_mins(10);
-/// How long the pod of a new revision may take to work.
-const ROLLOUT: SignedDuration = SignedDuration::from_mins(10);
 
 /// What one look at a watched node finds.
 pub enum Finding {
@@ -28,7 +26,9 @@ pub enum Finding {
     Unhealthy(Unhealthy),
     /// Its unhealthy times have added up to the timeout.
     Overdue(Unhealthy),
-    RebootedAfterJob,
+    /// It was worse, and has booted again without an order. Or it runs its earlier software again.
+    Undone(Unhealthy),
+    RebootedAfterJob(Unhealthy),
 }
 
 /// Begins a watch with the pods as they are now.
@@ -43,32 +43,37 @@ pub fn begin(cluster: &Cluster, node: &Node, baseline: &Baseline) -> Watch {
 }
 
 fn first_sight(pod: &Pod) -> WatchedPod {
-    WatchedPod {
-        revision: health::revision(pod).to_owned(),
-        restarts: pod.restarts(),
-        ..WatchedPod::default()
-    }
+    WatchedPod { restarts: pod.restarts(), ..WatchedPod::default() }
 }
 
 /// Looks at a node, and adds to its watch what has happened.
 pub fn look(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Watch) -> Finding {
+    let now = as_stored(ctx.now).0;
+    let at_once =
+        |cause, since| Unhealthy { cause, only_pods: false, only_daemon_sets: false, since, fails_at: since };
     if has_rebooted_after_job(ctx, node, record, watch) {
-        return Finding::RebootedAfterJob;
+        return Finding::RebootedAfterJob(at_once(messages::rebooted_after_job(&node.name, false), now));
     }
     if node.is_being_removed() && watch.unhealthy_since.is_none() {
         return Finding::Healthy;
     }
-    let mut health = Health::of(ctx.cluster, node, &record.baseline);
+    let just_booted = look_at_boot(ctx, node, record, watch);
+    if watch.undone {
+        return Finding::Undone(at_once(
+            messages::MAY_BE_UNDONE.to_owned(),
+            *watch.unhealthy_since.get_or_insert(now),
+        ));
+    }
+    let health = Health::of(ctx, node, &record.baseline);
     let crashes_before = crashes(watch);
-    let restless = look_at_pods(ctx, &record.baseline, watch, &mut health);
-    let now = as_stored(ctx.now).0;
+    let restless = look_at_pods(ctx, &record.baseline, watch, &health).or(just_booted);
     let was_unhealthy = watch.unhealthy_since.is_some();
     let since = watch.unhealthy_since.take().unwrap_or(now);
     let fails_at = after(since, record.timeout.saturating_sub(watch.unhealthy_before));
 
     let Some(cause) = health.problem(ctx).or(restless) else {
         if was_unhealthy {
-            watch.recovered_at = Some(now);
+            watch.recovered_at = Some(next_second(ctx.now).0);
         }
         // After the deadline nobody knows for how long the node has been healthy again.
         if now < fails_at {
@@ -79,8 +84,8 @@ pub fn look(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Wat
         return if has_all_pods && !has_slices { Finding::Healthy } else { Finding::HealthyForNow };
     };
     watch.unhealthy_since = Some(since);
-    let unhealthy = Unhealthy { cause, only_pods: health.machine.is_none(), since, fails_at };
-    // A pod that only has to stay quiet gets the time for that.
+    let unhealthy = health.unhealthy(cause, since, fails_at);
+    // A pod or a machine that only has to stay quiet gets the time for that.
     let is_broken_now = !health.is_good() || crashes(watch) > crashes_before;
     if ctx.is_before(fails_at) || !is_broken_now {
         Finding::Unhealthy(unhealthy)
@@ -103,12 +108,25 @@ fn has_rebooted_after_job(ctx: &Context<'_>, node: &Node, record: &NodeRecord, w
         && record.finished_at.is_some_and(|at| ctx.now < after(at, AFTER_JOB))
 }
 
-/// Counts the restarts, and takes the pods out of `health` whose problem is not the node's. Describes a pod that has to stay quiet.
+/// Notes a boot that nobody has ordered. Describes a machine that has to stay quiet.
+fn look_at_boot(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Watch) -> Option<String> {
+    let boot = short(&node.boot_id);
+    if has_changed(watch.last_boot.as_deref(), &boot) {
+        watch.last_boot = Some(boot);
+        watch.booted_at = Some(as_stored(ctx.now).0);
+        watch.undone |= watch.unhealthy_since.is_some();
+    }
+    watch.undone |= record.after.as_ref().is_some_and(|after| record.before.are_back(after, node));
+    let until = after(watch.booted_at?, QUIET);
+    ctx.is_before(until).then(|| messages::machine_must_stay_quiet(until))
+}
+
+/// Counts the restarts. Describes a pod that has to stay quiet.
 fn look_at_pods(
     ctx: &Context<'_>,
     baseline: &Baseline,
     watch: &mut Watch,
-    health: &mut Health<'_>,
+    health: &Health<'_>,
 ) -> Option<String> {
     let mut restless = None;
     for key in &baseline.pods {
@@ -116,13 +134,6 @@ fn look_at_pods(
         let seen = watch.pods.entry(key.clone()).or_insert_with(|| first_sight(pod));
         let new_restarts = pod.restarts().saturating_sub(seen.restarts);
         seen.restarts = pod.restarts();
-        if pod.ready && new_restarts <= 0 && quiet_until(ctx, seen).is_none() {
-            continue;
-        }
-        if is_rolled_out(ctx, seen, pod) || health::is_broken_elsewhere(ctx, pod) {
-            health.pods.remove(key);
-            continue;
-        }
         if new_restarts > 0 {
             seen.crashes = seen.crashes.saturating_add(new_restarts);
             seen.crashed_at = Some(as_stored(ctx.now).0);
@@ -138,9 +149,4 @@ fn look_at_pods(
 fn quiet_until(ctx: &Context<'_>, seen: &WatchedPod) -> Option<Timestamp> {
     let until = after(seen.crashed_at?, QUIET);
     if seen.crashes >= 2 && ctx.is_before(until) { Some(until) } else { None }
-}
-
-/// Whether a new revision has just replaced the pod.
-fn is_rolled_out(ctx: &Context<'_>, seen: &WatchedPod, pod: &Pod) -> bool {
-    health::revision(pod) != seen.revision && pod.created.is_some_and(|at| ctx.is_before(after(at, ROLLOUT)))
 }

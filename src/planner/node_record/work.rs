@@ -3,11 +3,11 @@
 use jiff::SignedDuration;
 
 use super::format::{
-    Baseline, Failure, NodeRecord, QUIET, Reach, SETTLING, State, Versions, WorkResult,
+    Baseline, Failure, FailureKind, NodeRecord, QUIET, Reach, Soak, State, Versions, WorkResult,
     reboot_required_since, short,
 };
 use super::health::Health;
-use super::watch;
+use super::{failure, watch};
 use crate::api::{DrainPlanSpec, JobStep, NodeReason, WaitFor, after, syntax};
 use crate::cluster::Node;
 use crate::planner::context::Context;
@@ -54,6 +54,12 @@ impl Work<'_> {
         if order::begun_in_boot(node).is_some() || !node.is_ready() || self.has_restarted(node) {
             record.state = State::Begun;
         }
+        if self.has_restarted(node)
+            && !self.state.maintenance.booted_again
+            && Versions::of(node) != record.before
+        {
+            record.after = Some(Versions::of(node));
+        }
         record
     }
 
@@ -86,11 +92,15 @@ impl Work<'_> {
         let Some(earlier) = earlier else { return record };
         record.needed_since = earlier.unmet_need().or(record.needed_since);
         record.earlier_success = earlier.last_success();
-        record.failure = earlier.failure.clone().map(|failure| Failure { healthy_since: None, ..failure });
+        record.failure =
+            earlier.failure.clone().map(|failure| Failure { healthy_since: None, stable: None, ..failure });
+        record.last_failure.clone_from(&earlier.last_failure);
         let may_stay_off = spec.has_maintenance() && !spec.expects_return();
         if matches!(earlier.state, State::Watched(_)) && !may_stay_off {
             record.watched_until = earlier.watched_until;
             record.routine |= earlier.routine;
+            let soaks = earlier.soaks.clone().into_iter().filter(|(plan, _)| *plan != record.plan);
+            record.soaks = soaks.take(MAX_EARLIER_PLANS).collect();
         }
         if record.watched_until.is_some() || record.failure.is_some() {
             let plans = std::iter::once(&earlier.plan).chain(&earlier.earlier_plans);
@@ -101,6 +111,9 @@ impl Work<'_> {
         if let Some(unhealthy) = ctx.found.unhealthy.get(&node.name) {
             let cause = messages::bounded(unhealthy.cause.clone(), MAX_CAUSE);
             let failure = earlier.new_failure(unhealthy.since, cause);
+            if record.failure.is_none() {
+                record.last_failure = Some(Box::new(failure::to_remember(node, &earlier, &failure)));
+            }
             let first = record.failure.get_or_insert(Failure {
                 retried: true,
                 only_pods: unhealthy.only_pods,
@@ -123,11 +136,24 @@ impl Work<'_> {
         let mut record = self.record(ctx, node, stored);
         record.spec = digest(self.spec);
         record.finished_at = Some(as_stored(state.finished_at.unwrap_or(ctx.now)).0);
-        if !state.was_done() && !state.maintenance_failed() {
+        if state.is_withdrawn() && !is_left {
+            record.result = Some(WorkResult::Unfinished);
+            watch_for(ctx, node, &mut record, SignedDuration::ZERO);
+            expect_no_boot(node, &mut record);
+            return record;
+        }
+        if !state.was_done() && !state.maintenance_failed() && !state.is_withdrawn() {
             abandon(ctx, node, &mut record);
             return record;
         }
-        record.after = Some(Versions::of(node));
+        // The soak for another plan begins anew, because nothing has watched the node during this work.
+        for soak in record.soaks.values_mut().filter(|soak| !soak.passed) {
+            soak.since = as_stored(ctx.now).0;
+        }
+        record.soaks.extend(soak_of(self.spec, state).map(|soak| (record.plan.clone(), soak)));
+        if !is_left || record.after.is_none() {
+            record.after = Some(Versions::of(node));
+        }
         if is_left {
             self.fail(ctx, node, &mut record);
         } else if state.maintenance_failed() {
@@ -150,10 +176,11 @@ impl Work<'_> {
             self.has_restarted(node) || Order::on(node).is_some_and(|order| order.has_restarted(node));
         let is_declined = order::is_declined(node) && !has_restarted;
         record.result = Some(if is_declined { WorkResult::NotNeeded } else { WorkResult::Succeeded });
-        let mut time = SignedDuration::ZERO;
-        if self.spec.expects_return() && self.state.is_observed() {
-            time = self.spec.canary().map_or(time, |canary| canary.soak().max(SETTLING));
+        if let Some(failure) = record.failure.as_mut().filter(|it| it.retried && it.plan == record.plan) {
+            // Each edit of the spec allows one more attempt.
+            failure.spec.clone_from(&record.spec);
         }
+        let mut time = record.soaks.get(&record.plan).map_or(SignedDuration::ZERO, |soak| soak.time);
         if self.spec.may_miss_reboot() {
             time = time.max(watch::AFTER_JOB);
         }
@@ -161,6 +188,7 @@ impl Work<'_> {
             time = time.max(watch::AFTER_RESTART);
         }
         watch_for(ctx, node, record, time);
+        expect_no_boot(node, record);
         if let State::Watched(watch) = &mut record.state
             && self.spec.may_miss_reboot()
         {
@@ -171,7 +199,7 @@ impl Work<'_> {
 
     fn fail(self, ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
         let state = self.state;
-        let health = Health::of(ctx.cluster, node, &record.baseline);
+        let health = Health::of(ctx, node, &record.baseline);
         let is_of_job = state.ended_by(NodeReason::MaintenanceJobFailed);
         // A node that has timed out after its restart was never stable, although it may be between two crashes now.
         let is_unstable = self.has_restarted(node) && state.has_restarted(self.spec, node) && !is_of_job;
@@ -182,6 +210,7 @@ impl Work<'_> {
         let cause = match health.problem(ctx) {
             Some(problem) => problem,
             None if is_of_job => messages::failed_job_of(&node.name, state.message.as_deref()),
+            None if state.maintenance.booted_again => messages::MAY_BE_UNDONE.to_owned(),
             None if is_unstable => "its pods did not stay Ready".to_owned(),
             None if ordered == Some(WaitFor::Reboot) => {
                 "the machine had not rebooted within timeouts.maintenance".to_owned()
@@ -190,12 +219,27 @@ impl Work<'_> {
         };
         let at = record.finished_at.unwrap_or_default();
         record.result = Some(WorkResult::Failed);
-        record.fail(Failure {
+        let kind = if state.maintenance.booted_again {
+            FailureKind::Undone
+        } else if is_of_job || self.spec.job(JobStep::AfterReturn).is_some() {
+            FailureKind::Job
+        } else {
+            FailureKind::Health
+        };
+        // The order counts, because an edited spec may wait for something else.
+        let has_restarted = match ordered {
+            Some(WaitFor::Reboot) => state.has_rebooted(node),
+            Some(WaitFor::Upgrade) => state.was_upgraded(node) && state.has_restarted(self.spec, node),
+            _ => false,
+        };
+        let new = Failure {
             stops: if is_broken { record.reach() } else { Reach::OwnPlan },
             only_pods: health.machine.is_none(),
-            recovers_after: if is_of_job { None } else { Some(daemon_pods::settling(node, state)) },
+            kind: Some(kind),
+            work_done: has_restarted || state.maintenance.work_done,
             ..record.new_failure(at, messages::bounded(cause, MAX_CAUSE))
-        });
+        };
+        failure::add(ctx, node, record, new);
         if (ordered.is_some_and(WaitFor::restarts) || inherits_watch) && !is_broken {
             // The reboot may still come, and break the node.
             watch_for(ctx, node, record, watch::AFTER_RESTART);
@@ -205,18 +249,42 @@ impl Work<'_> {
     }
 }
 
+/// Returns the soak that begins when the work on a node has ended, if the node is a canary.
+pub fn soak_of(spec: &DrainPlanSpec, state: &NodeState) -> Option<Soak> {
+    let canary = spec.canary().filter(|_| state.canary.is_some() && spec.expects_return())?;
+    Some(Soak { since: as_stored(state.finished_at?).0, time: canary.soak(), passed: false })
+}
+
 /// Ends work whose result nobody has seen. The watch shows whether it has broken the node.
 pub fn abandon(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {
     record.result = Some(WorkResult::Unfinished);
     record.finished_at = Some(as_stored(ctx.now).0);
     let may_restart = record.kind.is_some_and(WaitFor::restarts);
     watch_for(ctx, node, record, if may_restart { watch::AFTER_RESTART } else { SignedDuration::ZERO });
+    let has_restarted = Order::on(node).is_some_and(|order| order.has_restarted(node));
+    if has_restarted {
+        expect_no_boot(node, record);
+    }
+    if let Some(failure) = &mut record.failure {
+        failure.work_done = has_restarted;
+    }
+}
+
+/// Lets the watch count each further boot as one that nobody has ordered.
+fn expect_no_boot(node: &Node, record: &mut NodeRecord) {
+    if let State::Watched(watch) = &mut record.state {
+        watch.last_boot = Some(short(&node.boot_id));
+    }
 }
 
 /// Records that a plan lifts the cordon of a failure. The failure itself ends when the node has stayed healthy.
 pub fn mark_retried(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node, record: &mut NodeRecord) {
     let Some(failure) = &mut record.failure else { return };
     failure.retried = true;
+    failure.stable = None;
+    if record.plan == failure.plan {
+        failure.spec.clone_from(&record.spec);
+    }
     if !record.baseline.pods.is_superset(&failure.baseline.pods) {
         record.baseline = failure.baseline.clone();
     }
@@ -229,10 +297,12 @@ pub fn mark_retried(ctx: &Context<'_>, spec: &DrainPlanSpec, node: &Node, record
         State::Watched(watch) => watch.left_in_boot = None,
         _ => watch_for(ctx, node, record, QUIET),
     }
+    record.after = Some(Versions::of(node));
+    expect_no_boot(node, record);
 }
 
 /// Ends the work. The node is watched for at least this time, and until a retried failure has ended.
-fn watch_for(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord, time: SignedDuration) {
+pub fn watch_for(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord, time: SignedDuration) {
     let now = as_stored(ctx.now).0;
     let until = after(now, time).max(record.watched_until.unwrap_or(now));
     if until > now || record.failure.as_ref().is_some_and(|failure| failure.retried) {

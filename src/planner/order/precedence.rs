@@ -61,7 +61,8 @@ impl Precedence {
     pub fn class(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> Class {
         let spec = &draft.plan.spec;
         Class {
-            follows_retry: draft.stops.is_empty() || !ctx.found.failures.contains_key(node),
+            follows_retry: draft.stops.is_empty()
+                || !(ctx.found.failures.contains_key(node) || ctx.found.unhealthy.contains_key(node)),
             follows_control_plane: !control_plane::goes_first(draft, ctx, node),
             is_doubtful_canary: self.chooses_canary && canary::is_doubtful(ctx, node),
             is_routine: spec.nodes.watches_faults()

@@ -28,26 +28,38 @@ fn containers(pod: &Pod) -> String {
     format!("{uid_end}/{}/{}", pod.running.since, pod.restarts())
 }
 
-/// Returns the pods that a node must have again after its maintenance.
-fn record(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node) -> BTreeMap<String, String> {
+/// Returns the Ready pods that stay on a node, as far as they count.
+fn record(
+    spec: &DrainPlanSpec,
+    cluster: &Cluster,
+    node: &Node,
+    counts: impl Fn(&str, &Pod) -> bool,
+) -> BTreeMap<String, String> {
     if !spec.awaits_node_pods() {
         return BTreeMap::new();
     }
-    let ready = health::staying_pods(cluster, node).into_iter().filter(|(_, pod)| pod.ready);
+    let ready =
+        health::staying_pods(cluster, node).into_iter().filter(|(key, pod)| pod.ready && counts(key, pod));
     ready.map(|(key, pod)| (key, containers(pod))).collect()
 }
 
-/// Stores what must work again after the maintenance: what works now, and what earlier work may have broken.
-pub fn store_baseline(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, state: &mut NodeState) {
-    let stored = &mut state.maintenance;
-    stored.node_pods = record(spec, cluster, node);
-    stored.devices = devices::record(spec, cluster, node);
-    stored.startup_taints = node.startup_taints().take(MAX_TAINTS).map(ToString::to_string).collect();
+/// Stores what must work again after the maintenance: what works steadily now, and the baseline of a watched or failed node.
+pub fn store_baseline(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
     let earlier = match NodeRecord::on(node) {
-        Ok(Some(NodeRecord { failure: Some(failure), .. })) => failure.baseline,
-        Ok(Some(record)) if record.state != State::Ended => record.baseline,
-        _ => return,
+        Ok(Some(NodeRecord { failure: Some(failure), .. })) => Some(failure.baseline),
+        Ok(Some(record)) if record.state != State::Ended => Some(record.baseline),
+        _ => None,
     };
+    let stored = &mut state.maintenance;
+    stored.node_pods = record(spec, ctx.cluster, node, |key, pod| {
+        health::works_steadily(pod, ctx.now)
+            || earlier.as_ref().is_some_and(|it| it.all_pods || it.pods.contains(key))
+    });
+    stored.devices = devices::record(spec, ctx.cluster, node);
+    stored.startup_taints = startup_taints(node);
+    let conditions = stored.conditions.insert(health::present_conditions(ctx, node));
+    let Some(earlier) = earlier else { return };
+    conditions.retain(|kind| earlier.conditions.as_ref().is_none_or(|old| old.contains(kind)));
     stored.startup_taints.retain(|key| earlier.startup_taints.contains(key));
     if !spec.awaits_node_pods() {
         return;
@@ -62,6 +74,20 @@ pub fn store_baseline(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, stat
     }
 }
 
+/// Asks nothing of a node that it lacks now.
+pub fn accept(node: &Node, state: &mut NodeState) {
+    let stored = &mut state.maintenance;
+    stored.node_pods.clear();
+    stored.devices.clear();
+    stored.startup_taints = startup_taints(node);
+    stored.conditions = None;
+    stored.booted_again = false;
+}
+
+fn startup_taints(node: &Node) -> Vec<String> {
+    node.startup_taints().take(MAX_TAINTS).map(ToString::to_string).collect()
+}
+
 /// Returns the baseline that a status has.
 pub fn baseline(state: &NodeState) -> Baseline {
     Baseline {
@@ -69,6 +95,7 @@ pub fn baseline(state: &NodeState) -> Baseline {
         all_pods: false,
         devices: state.maintenance.devices.clone(),
         startup_taints: state.maintenance.startup_taints.clone(),
+        conditions: state.maintenance.conditions.clone(),
     }
 }
 
@@ -79,7 +106,7 @@ pub fn size(pods: &BTreeMap<String, String>) -> usize {
 
 /// Whether the pods of one more node like this fit into the status. The first node always fits.
 pub fn fit(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, in_progress: usize) -> bool {
-    in_progress == 0 || size(&record(spec, cluster, node)) * (in_progress + 1) <= MAX_BYTES
+    in_progress == 0 || size(&record(spec, cluster, node, |_, _| true)) * (in_progress + 1) <= MAX_BYTES
 }
 
 /// Returns how long the pods of a node must stay Ready before the node is back.
@@ -113,7 +140,7 @@ pub fn check_stable(
     state: &mut NodeState,
     time: SignedDuration,
 ) -> Result<(), NotHealthy> {
-    let health = Health::of(ctx.cluster, node, &baseline(state));
+    let health = Health::of(ctx, node, &baseline(state));
     let before = state.maintenance.well_since.as_ref().zip(state.maintenance.checksum);
     let before = before.map(|(since, checksum)| Stable { since: since.0, checksum });
     if let Some(why) = health.problem(ctx).or_else(|| outdated_pod(node, state, &health)) {

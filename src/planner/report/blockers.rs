@@ -8,7 +8,6 @@ use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::node_record::health::Health;
 use crate::planner::node_record::work::MAX_CAUSE;
-use crate::planner::state::seconds::as_stored;
 
 const MAX_STOPPING: usize = 10;
 
@@ -17,23 +16,21 @@ pub fn stopped_by(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<StoppingNode>
     if !draft.continues() {
         return Vec::new();
     }
-    let stops = draft.stops.iter().filter(|stop| stop.needs_person);
-    stops.filter_map(|stop| stopping_node(ctx, &stop.node)).take(MAX_STOPPING).collect()
+    let failed = draft.stops.iter().filter_map(|stop| stop.failed.clone());
+    failed.take(MAX_STOPPING).map(|node| with_present_state(ctx, node)).collect()
 }
 
-fn stopping_node(ctx: &Context<'_>, name: &str) -> Option<StoppingNode> {
-    let failure = ctx.found.failures.get(name)?;
-    let problem = Health::of(ctx.cluster, ctx.cluster.node(name)?, &failure.baseline).problem(ctx);
+fn with_present_state(ctx: &Context<'_>, mut listed: StoppingNode) -> StoppingNode {
+    let name = listed.name.as_str();
+    let Some((node, failure)) = ctx.cluster.node(name).zip(ctx.found.failures.get(name)) else {
+        return listed;
+    };
     let holder =
         ctx.taken.holders.get(name).filter(|holder| !holder.is_command && holder.name != failure.plan);
-    Some(StoppingNode {
-        name: name.to_owned(),
-        plan: messages::bounded(failure.plan.clone(), MAX_CAUSE),
-        failed_at: as_stored(failure.at),
-        cause: messages::bounded(failure.cause.clone(), MAX_CAUSE),
-        problem: problem.map(|problem| messages::bounded(problem, MAX_CAUSE)),
-        retried_by: holder.map(|holder| messages::bounded(holder.name.clone(), MAX_CAUSE)),
-    })
+    listed.retried_by = holder.map(|holder| messages::bounded(holder.name.clone(), MAX_CAUSE));
+    let problem = Health::of(ctx, node, &failure.baseline).problem(ctx);
+    listed.problem = problem.map(|problem| messages::bounded(problem, MAX_CAUSE));
+    listed
 }
 
 /// Returns the node that stops the plan, what blocks the waiting pods, or else what would block the next run.

@@ -80,7 +80,9 @@ fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, 
     if StallReason::parse(&problem.cause).is_some_and(|stall| stall != StallReason::AllBlocked) {
         // A run that cannot start its failed node interrupts the stall, but not the stop.
         let is_stopped = problem.cause == StallReason::NodeNotBack.as_str() && !status.stopped_by.is_empty();
-        return is_recent || is_stopped || status.stalled_reason() == Some(&problem.cause);
+        // Whoever was told that a stop has ended must hear of the next one.
+        let may_flap = problem.cause != StallReason::NodeNotBack.as_str();
+        return (is_recent && may_flap) || is_stopped || status.stalled_reason() == Some(&problem.cause);
     }
     if WarningReason::parse(&problem.cause).is_some_and(WarningReason::is_of_rehearsal) {
         return is_recent || status.warnings.iter().any(|warning| warning.reason == problem.cause);
@@ -158,6 +160,7 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
     let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
     let mut candidates: Vec<_> = of_plan.filter_map(|event| candidate(plan, status, events, event)).collect();
     candidates.extend(awaiting_retry(plan, status, events));
+    candidates.extend(about_worse_nodes(plan, status));
     candidates.extend(about_next_run(status));
     candidates
 }
@@ -177,13 +180,38 @@ fn awaiting_retry(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEven
         if is_own && known.iter().all(|old| old.name != node.name) {
             candidates.push(Candidate {
                 rank: None,
-                notice: Notice { verb: "has a failed node", sentence: messages::failed_between_runs(node) },
+                notice: Notice {
+                    verb: "has a failed node",
+                    sentence: messages::stopped_by(&node.plan, node, true),
+                },
                 is_progress: false,
                 problems: vec![(node.name.clone(), NodeReason::FailedAfterReturn.as_str().to_owned())],
             });
         }
     }
     candidates
+}
+
+/// Returns the failed nodes that have just recovered, and a loss after which the plan goes on.
+fn about_worse_nodes(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Candidate> {
+    let Some(old) = &plan.status else { return Vec::new() };
+    let mut notices = Vec::new();
+    let lost =
+        status.worse_nodes.iter().find(|node| node.lost_at.is_some() && !old.worse_nodes.contains(node));
+    if let Some(node) = lost.filter(|node| !node.stops) {
+        notices.push(Notice { verb: "has lost a node", sentence: messages::node_lost(&node.name, false) });
+    }
+    for node in old.stopped_by.iter().filter(|node| node.recovers_at.is_some()) {
+        if status.stopped_by.iter().all(|other| other.name != node.name)
+            && lost.is_none_or(|lost| lost.name != node.name)
+        {
+            notices.push(Notice { verb: "has a node back", sentence: messages::stop_has_ended(&node.name) });
+        }
+    }
+    notices
+        .into_iter()
+        .map(|notice| Candidate { rank: None, notice, is_progress: true, problems: Vec::new() })
+        .collect()
 }
 
 /// Returns what the rehearsal has found. Each further cause of blocked nodes is news.
@@ -253,7 +281,7 @@ fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<
         let has_broken_node = reasons().any(NodeReason::is_failed_maintenance);
         if has_broken_node && plan.spec.repeats() {
             sentence.extend([
-                "; correct the cause, and then run: kubectl drainplan retry ",
+                "; to see how the plan goes on, run: kubectl drainplan status ",
                 plan.metadata.name.as_deref()?,
             ]);
         } else {

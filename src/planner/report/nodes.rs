@@ -8,10 +8,11 @@ use crate::api::{
     DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, StallReason, WaitFor,
     condition, names, shell_word,
 };
-use crate::cluster::Node;
+use crate::cluster::{Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
 use crate::planner::messages;
-use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
+use crate::planner::node_record::format::{FailureKind, NodeRecord, reboot_required_since};
+use crate::planner::node_record::recovery;
 use crate::planner::pods::evictable_pods::rank_in_status;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::record;
@@ -92,6 +93,8 @@ pub struct Audit<'a> {
     /// The plan that opens first comes first.
     plans: Vec<ComingPlan<'a>>,
     knows_plans: bool,
+    /// The pods of the reboot component, if they were read.
+    agents: Option<&'a Cluster>,
 }
 
 impl<'a> Audit<'a> {
@@ -116,7 +119,34 @@ impl<'a> Audit<'a> {
             coming.push(ComingPlan { plan, selects: Box::new(matcher(&plan.spec.nodes)), opens });
         }
         coming.sort_by_key(|it| (it.plan.spec.suspend, it.opens));
-        Self { plans: coming, knows_plans: plans.is_some() }
+        Self { plans: coming, knows_plans: plans.is_some(), agents: None }
+    }
+
+    /// Adds the pods of the reboot component. Without them, nothing says whether a node lacks its label because it needs no reboot.
+    #[must_use]
+    pub fn with_agents(self, cluster: &'a Cluster) -> Self {
+        Self { agents: Some(cluster), ..self }
+    }
+
+    /// Whether the reboot component has looked at the machine, and still works. An agent outside of a pod signs with no name.
+    fn has_answer(&self, node: &Node) -> bool {
+        let Some(sign) = node.annotations.get(names::REBOOT_AGENT).filter(|_| node.is_ready()) else {
+            return false;
+        };
+        sign.is_empty()
+            || self
+                .agents
+                .is_some_and(|all| all.pods_on(&node.name).any(|pod| pod.name == *sign && pod.ready))
+    }
+
+    /// Whether a node needs no maintenance. A plan for upgrades does not answer in place of a reboot component that is broken.
+    fn needs_nothing(&self, node: &Node, plans: &[&ComingPlan<'_>]) -> bool {
+        if node.annotations.contains_key(names::REBOOT_AGENT)
+            || plans.iter().any(|it| it.plan.spec.reboots_if_required())
+        {
+            return self.has_answer(node);
+        }
+        plans.iter().any(|it| it.watches_updates())
     }
 
     #[must_use]
@@ -126,16 +156,13 @@ impl<'a> Audit<'a> {
         let record = record.ok().flatten();
         let plans: Vec<&ComingPlan<'_>> = self.plans.iter().filter(|it| (it.selects)(node)).collect();
         let next = plans.iter().find(|it| it.would_take(node));
-        let failure = record.as_ref().and_then(failure_of);
+        let failure = record.as_ref().and_then(|record| failure_of(record, &self.plans));
         let needed = if failure.is_some()
             || node.labels.get(names::REBOOT_REQUIRED).is_some()
             || plans.iter().any(|it| it.is_needed_by(node))
         {
             Some(true)
-        } else if next.is_none()
-            && (node.annotations.contains_key(names::REBOOT_AGENT)
-                || plans.iter().any(|it| it.watches_updates()))
-        {
+        } else if next.is_none() && self.needs_nothing(node, &plans) {
             Some(false)
         } else {
             None
@@ -147,6 +174,12 @@ impl<'a> Audit<'a> {
                 .map(|message| Blocker::new("RecordUnreadable", message))
         } else if failure.is_some() && Claim::on(node).is_none() {
             failure
+        } else if let Some(since) = record.as_ref().and_then(|record| record.watch()?.unhealthy_since) {
+            let message = format!(
+                "the node has been unhealthy since {}, soon after its maintenance, so routine work waits",
+                messages::instant(since)
+            );
+            Some(Blocker::new("Unhealthy", message))
         } else if let Some(next) = next {
             next.blocker(node)
         } else if needed == Some(true) && self.knows_plans {
@@ -185,13 +218,23 @@ fn last_maintenance(record: &NodeRecord) -> Option<LastMaintenance> {
     })
 }
 
-fn failure_of(record: &NodeRecord) -> Option<Blocker> {
+fn failure_of(record: &NodeRecord, plans: &[ComingPlan<'_>]) -> Option<Blocker> {
     let failure = record.failure.as_ref().filter(|failure| !failure.retried)?;
-    let message = format!(
-        "the maintenance failed ({}); repair the node, then uncordon it or run: kubectl drainplan retry {}",
-        failure.cause,
-        shell_word(&failure.plan)
-    );
+    let repeats = plans.iter().any(|it| it.name() == failure.plan && it.plan.spec.repeats());
+    let may_recover = repeats && failure.kind == Some(FailureKind::Health) && failure.work_done;
+    if let Some(at) = recovery::recovers_at(failure).filter(|_| may_recover) {
+        let message = format!(
+            "the node is healthy again after its failed maintenance, and returns at {}",
+            messages::instant(at)
+        );
+        return Some(Blocker::new("Recovering", message));
+    }
+    let remedy = if may_recover {
+        "the node returns by itself when it has been healthy for ten minutes".to_owned()
+    } else {
+        format!("when the node is repaired, run: kubectl drainplan retry {}", shell_word(&failure.plan))
+    };
+    let message = format!("the maintenance failed ({}); {remedy}", failure.cause);
     Some(Blocker::new("NeedsRepair", message))
 }
 
@@ -287,7 +330,18 @@ impl ComingPlan<'_> {
             && need.state > NeedState::Observed
             && need.state != NeedState::KeptOut
         {
-            return Some(Blocker::new(&format!("{:?}", need.state), messages::need_is_held(need)));
+            let withdrawn =
+                listed.filter(|it| it.reason.as_deref() == Some(NodeReason::MaintenanceNotBegun.as_str()));
+            let was_done =
+                need.state == NeedState::AwaitingRetry && record::failed_drain(node, self.name()).is_none();
+            let cause = match withdrawn.and_then(|it| it.message.as_ref()) {
+                Some(why) => format!("; {why}"),
+                None if was_done => {
+                    ", because a standing plan maintains a node at most once in 24 hours".to_owned()
+                }
+                None => String::new(),
+            };
+            return Some(Blocker::new(&format!("{:?}", need.state), messages::need_is_held(need) + &cause));
         }
         if let Some(cordoned) = CordonedNode::of(node).filter(|_| self.plan.spec.repeats()) {
             return Some(Blocker::new(cordoned.reason, cordoned.message));

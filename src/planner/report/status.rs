@@ -20,7 +20,7 @@ use crate::cluster::Text;
 use crate::explain::Wait;
 use crate::memory::ExpectedCourse;
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, Preflight, Stall};
+use crate::planner::draft::{PlanDraft, Preflight, Stall, Stop};
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::{Ends, Hold, Scope};
 use crate::planner::lifecycle::jobs;
@@ -140,6 +140,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         impact: draft.foreseen.impact.clone(),
         would_block: draft.foreseen.causes.clone(),
         stopped_by: blockers::stopped_by(draft, ctx),
+        worse_nodes: draft.state.worse_nodes.clone(),
         checks: check_results(draft),
         checks_from: draft.state.checks_from.map(Time),
         awaiting_checks_since: draft.state.awaiting_checks_since.map(Time),
@@ -279,6 +280,7 @@ fn between_runs(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.phase = Some(phase(draft));
     status.impact.clone_from(&draft.foreseen.impact);
     status.would_block.clone_from(&draft.foreseen.causes);
+    status.worse_nodes.clone_from(&draft.state.worse_nodes);
     status.stopped_by = blockers::stopped_by(draft, ctx);
     status.blocked_on = blockers::blocked_on(draft, ctx, &status);
     status.finished_at = draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at));
@@ -299,7 +301,7 @@ fn ended_run(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<LastRun>
         phase,
         node_counts: status.node_counts.clone().unwrap_or_default(),
         pods_evicted: status.pod_counts.as_ref().map_or(0, |counts| counts.evicted),
-        stopped: draft.stops.iter().any(|stop| stop.needs_person),
+        stopped: draft.stops.iter().any(Stop::stalls),
         message: conditions::result_message(draft, status, phase == PlanPhase::Completed),
     })
 }

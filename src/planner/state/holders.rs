@@ -13,12 +13,12 @@ use crate::api::{NodePhase, names};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Holder, PastDrain};
 use crate::planner::cordon::ending::Ending;
-use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::Order;
 use crate::planner::cordon::release::{self, Release};
+use crate::planner::cordon::{autoscaler, keepers};
 use crate::planner::decision::Decision;
 use crate::planner::input::{Plans, UnreadablePlan};
-use crate::planner::node_record::format::stops_a_plan;
+use crate::planner::node_record::format::holds_plans;
 use crate::planner::request::Request;
 
 /// How long the release of a node may take, with retries.
@@ -133,9 +133,12 @@ fn clean_up(ctx: &mut Context<'_>, plans: &[KnownPlan], node: &Node) -> Option<R
     {
         return release_orphan(ctx, node, claim);
     }
+    if let Some(patch) = autoscaler::guard_cordon(node) {
+        return Some(patch);
+    }
     let has_stale_marks = node.annotations.contains_key(names::MARKS)
         && !plans.iter().any(|known| known.observes(node))
-        && !stops_a_plan(node);
+        && !holds_plans(node);
     if has_stale_marks || node_patch::has_drained_label(node) {
         return Some(node_patch::drop_stale_label(node));
     }

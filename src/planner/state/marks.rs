@@ -15,7 +15,7 @@ pub enum Mark {
     Annotation(&'static str),
 }
 
-/// These keep cluster-autoscaler and Karpenter away from an empty node. A canary keeps them until it has passed.
+/// These keep cluster-autoscaler and Karpenter away from the cordon on, and while other nodes wait for this one.
 pub const FOR_AUTOSCALERS: [Mark; 2] =
     [Mark::Annotation(names::SCALE_DOWN_DISABLED), Mark::Annotation(names::DO_NOT_DISRUPT)];
 /// The last one keeps medik8s away from a node that is not Ready.
@@ -43,9 +43,18 @@ impl Mark {
 
 /// Returns the marks that a plan has set on a node. Somebody may have removed or changed them since.
 pub fn ours(node: &Node) -> impl Iterator<Item = Mark> {
-    let listed = node.annotations.get(names::MARKS).map_or("", AsRef::as_ref);
+    listed(node.annotations.get(names::MARKS).map_or("", AsRef::as_ref))
+}
+
+/// Whether a node has marks that only its maintenance brings.
+pub fn show_maintenance(node: &Node) -> bool {
+    ours(node).any(|mark| !FOR_AUTOSCALERS.contains(&mark))
+}
+
+/// Returns the marks in a value of the annotation.
+pub fn listed(keys: &str) -> impl Iterator<Item = Mark> {
     let all = PROTECTIONS.into_iter().chain([NO_LOAD_BALANCERS]);
-    all.filter(move |mark| listed.split(',').any(|key| key == mark.key()))
+    all.filter(move |mark| keys.split(',').any(|key| key == mark.key()))
 }
 
 /// Returns the marks that a node in maintenance still needs. Each is set once, so the plan never fights over one.

@@ -63,7 +63,10 @@ impl<'a> Patch<'a> {
             (false, true) => {
                 self.spec.push(json!({"op": "add", "path": "/spec/unschedulable", "value": true}));
             }
-            (true, false) => self.spec.push(json!({"op": "remove", "path": "/spec/unschedulable"})),
+            (true, false) => {
+                self.remove(&[names::REMOVAL_SEEN]);
+                self.spec.push(json!({"op": "remove", "path": "/spec/unschedulable"}));
+            }
             _ => {}
         }
     }
@@ -74,8 +77,21 @@ impl<'a> Patch<'a> {
             self.set_mark(*mark, Some(marks::VALUE));
         }
         if !new.is_empty() {
-            self.list_marks(marks::ours(self.node).chain(new.iter().copied()).collect());
+            self.list_marks(self.listed_marks().chain(new.iter().copied()).collect());
         }
+    }
+
+    /// Sets the marks for autoscalers. Each is set once, so the controller never fights over one.
+    pub fn keep_autoscalers_away(&mut self) {
+        let mut missing = marks::FOR_AUTOSCALERS.to_vec();
+        missing.retain(|mark| mark.on(self.node).is_none() && self.listed_marks().all(|set| set != *mark));
+        self.add_marks(&missing);
+    }
+
+    /// Returns our marks after the changes so far.
+    fn listed_marks(&self) -> impl Iterator<Item = Mark> {
+        let stored = self.node.annotations.get(names::MARKS).map(AsRef::as_ref);
+        marks::listed(self.annotations.get(names::MARKS).map_or(stored, Option::as_deref).unwrap_or_default())
     }
 
     /// Removes all that a node has only while a plan works on it, except the claim and the marks in `kept`.
@@ -145,6 +161,10 @@ impl<'a> Patch<'a> {
 
     /// Returns the request. `change` says what the patch is for.
     pub fn into_request(self, change: NodeChange) -> Request {
+        Request::PatchNode { node: self.node.name.clone(), change, patch: self.into_json() }
+    }
+
+    pub fn into_json(self) -> Value {
         let Self { node, annotations, labels, spec } = self;
         let mut ops = vec![
             json!({"op": "test", "path": "/metadata/resourceVersion", "value": &*node.resource_version}),
@@ -165,7 +185,7 @@ impl<'a> Patch<'a> {
             }
         }
         ops.extend(spec);
-        Request::PatchNode { node: node.name.clone(), change, patch: Value::Array(ops) }
+        Value::Array(ops)
     }
 }
 

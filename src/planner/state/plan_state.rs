@@ -12,7 +12,7 @@ use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
     MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus,
     PlanPhase, PlanWarning, Predictions, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
-    WarningReason, YieldedNode,
+    WarningReason, WorseNode, YieldedNode,
 };
 use crate::cluster::{Node, Text};
 
@@ -46,6 +46,8 @@ pub struct PlanState {
     pub awaiting_turn_since: Option<Timestamp>,
     /// The canaries that were deleted before they had passed.
     pub lost_canaries: Vec<String>,
+    /// The nodes that are worse after their maintenance, and the last one that was deleted, in all runs.
+    pub worse_nodes: Vec<WorseNode>,
     /// `None` until a node with predictable pods starts.
     pub predictions: Option<Predictions>,
     /// Nodes that were maintained within a day, in all runs.
@@ -178,6 +180,7 @@ impl Default for PlanState {
             awaited_checks_seconds: 0,
             awaiting_turn_since: None,
             lost_canaries: Vec::new(),
+            worse_nodes: Vec::new(),
             predictions: None,
             maintained: Vec::new(),
             jobs: Vec::new(),
@@ -241,6 +244,7 @@ impl PlanState {
             awaiting_turn_since: status.awaiting_turn_since.as_ref().map(|time| time.0),
             predictions: status.predictions.clone(),
             lost_canaries: status.lost_canaries.clone(),
+            worse_nodes: status.worse_nodes.clone(),
             maintained: status.maintained.clone(),
             jobs: status.jobs.clone(),
             job_attempts: status.job_attempts,
@@ -467,6 +471,11 @@ impl NodeState {
         self.reason.as_deref().and_then(NodeReason::parse).is_some_and(NodeReason::is_failed_maintenance)
     }
 
+    /// Whether the plan has withdrawn its request, because the work had not begun.
+    pub fn is_withdrawn(&self) -> bool {
+        self.ended_by(NodeReason::MaintenanceNotBegun)
+    }
+
     /// Whether the plan has ordered a reboot or an upgrade of the node.
     pub fn has_restart_order(&self) -> bool {
         self.maintenance.ordered.is_some_and(WaitFor::restarts)
@@ -506,6 +515,7 @@ impl NodeState {
             status.node_pods.clear();
             status.devices.clear();
             status.startup_taints.clear();
+            status.conditions = None;
             status.well_since = None;
             status.checksum = None;
         }

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use super::node_patch::Patch;
 use super::plan_state::NodeState;
 use crate::api::{DrainPlanSpec, NodePhase, NodeReason, names};
-use crate::cluster::Node;
+use crate::cluster::{Node, Text};
 use crate::planner::request::{NodeChange, Request};
 
 /// How many plans a node remembers.
@@ -33,6 +33,13 @@ pub struct Record {
     /// Whether the node is kept out with pods on it, because its drain has failed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub undrained: bool,
+    /// How many requests in a row the plan has withdrawn.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub withdrawn: u8,
+}
+
+fn is_default<T: Default + PartialEq>(value: &T) -> bool {
+    *value == T::default()
 }
 
 /// How the work on a node has ended.
@@ -69,7 +76,19 @@ impl Record {
 
     /// Returns a record with only a result.
     pub fn new(result: Outcome, at: Timestamp) -> Self {
-        Self { result, at, back: None, version: String::new(), spec: String::new(), undrained: false }
+        Self {
+            result,
+            at,
+            back: None,
+            version: String::new(),
+            spec: String::new(),
+            undrained: false,
+            withdrawn: 0,
+        }
+    }
+
+    fn done(node: &Node, at: Timestamp) -> Self {
+        Self { back: Some(at), version: node.kubelet_version.to_string(), ..Self::new(Outcome::Done, at) }
     }
 
     /// Returns the record for a node that has ended at a time; `None` if the plan has given it up without a result.
@@ -80,6 +99,8 @@ impl Record {
         stays_cordoned: bool,
         before: Option<Self>,
     ) -> Option<Self> {
+        let earlier = before.as_ref().map_or(0, |before| before.withdrawn);
+        let withdrawn = if state.is_withdrawn() { earlier.saturating_add(1) } else { 0 };
         Some(if state.maintenance_failed() {
             Self { spec: digest(spec), ..Self::new(Outcome::MaintenanceFailed, at) }
         } else if state.ended_by(NodeReason::UncordonedByHand) {
@@ -87,6 +108,7 @@ impl Record {
         } else if stays_cordoned && state.phase == NodePhase::Failed {
             Self {
                 undrained: true,
+                withdrawn,
                 spec: digest(spec),
                 back: before.and_then(|before| before.back),
                 ..Self::new(Outcome::KeptOut, at)
@@ -94,10 +116,11 @@ impl Record {
         } else if stays_cordoned {
             Self::new(Outcome::KeptOut, at)
         } else if state.was_done() {
-            Self { back: Some(at), version: node.kubelet_version.to_string(), ..Self::new(Outcome::Done, at) }
+            Self::done(node, at)
         } else if state.phase == NodePhase::Failed {
             Self {
                 result: Outcome::DrainFailed,
+                withdrawn,
                 at,
                 spec: digest(spec),
                 ..before.unwrap_or(Self::new(Outcome::DrainFailed, at))
@@ -150,6 +173,26 @@ pub fn end_keeping_out(patch: &mut Patch<'_>, node: &Node) {
     let mut records = all(node);
     for record in records.values_mut().filter(|record| record.result.keeps_out()) {
         *record = Record::new(Outcome::Done, record.at);
+    }
+    if !records.is_empty() {
+        patch.annotate_json(names::LAST_RESULT, &records);
+    }
+}
+
+/// Ends the records of failed maintenances. A plan that keeps the node cordoned by its spec goes on doing that.
+pub fn end_failures(patch: &mut Patch<'_>, node: &Node, now: Timestamp) {
+    let mut records = all(node);
+    for (plan, record) in &mut records {
+        let names_plan = |key| node.annotations.get(key).is_some_and(|by: &Text| **by == **plan);
+        if record.result == Outcome::MaintenanceFailed
+            || (record.result.keeps_out() && names_plan(names::LEFT_CORDONED))
+        {
+            *record = if names_plan(names::KEPT_CORDONED) {
+                Record::new(Outcome::KeptOut, now)
+            } else {
+                Record::done(node, now)
+            };
+        }
     }
     if !records.is_empty() {
         patch.annotate_json(names::LAST_RESULT, &records);

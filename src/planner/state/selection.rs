@@ -270,6 +270,11 @@ pub fn fault_on<'s>(spec: &'s DrainPlanSpec, node: &Node) -> Option<&'s NodeSign
     spec.nodes.when.iter().find(|signal| signal.is_fault() && shows(node, signal))
 }
 
+/// Returns the nodes and signals of a plan that still reacts to faults.
+pub fn watched_faults(plan: &DrainPlan) -> Option<&Nodes> {
+    (plan.spec.nodes.watches_faults() && !plan.has_ended()).then_some(&plan.spec.nodes)
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;

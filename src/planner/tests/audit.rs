@@ -6,9 +6,9 @@ use crate::planner::{Audit, NodeReport};
 
 const DAY: i64 = 24 * 3600;
 
-fn report(world: &World, node: &str) -> NodeReport {
+pub(super) fn report(world: &World, node: &str) -> NodeReport {
     let plans: Vec<DrainPlan> = world.plans.readable.iter().map(|plan| DrainPlan::clone(plan)).collect();
-    Audit::new(Some(&plans), world.now).report(world.cluster.node(node).unwrap())
+    Audit::new(Some(&plans), world.now).with_agents(&world.cluster).report(world.cluster.node(node).unwrap())
 }
 
 fn needing(nodes: &[&str], changes: &Value) -> World {
@@ -72,4 +72,16 @@ fn a_new_plan_takes_the_age_of_a_need_from_the_agent() {
     world.add_label("a", names::REBOOT_REQUIRED, "true");
     world.run(None);
     assert_eq!(world.status("p").needs.as_ref().unwrap().nodes[0].since.0, since);
+}
+
+#[test]
+fn a_component_that_does_not_work_gives_no_answer() {
+    let mut world = weekly(&json!({}));
+    world.apply(
+        "upgrade",
+        &json!({"repeat": "WhenNeeded", "afterDrain": {"waitFor": "Upgrade", "kubeletVersion": "v1.37.2"}}),
+    );
+    world.crash("agent-a");
+    world.change("b", |node| node.ready = "Unknown".into());
+    assert_eq!(["a", "b", "c"].map(|node| report(&world, node).needed), [None, None, Some(false)]);
 }

@@ -31,7 +31,7 @@ pub fn watched() -> World {
 }
 
 /// `a` has failed without its GPUs, and `b` waits.
-fn without_gpus() -> World {
+pub fn without_gpus() -> World {
     let mut world = weekly(&json!({}));
     world.require_reboot("b");
     world.report_gpus("a", 0);
@@ -51,7 +51,7 @@ impl World {
         self.run(None);
     }
 
-    fn report_gpus(&mut self, node: &str, amount: i64) {
+    pub fn report_gpus(&mut self, node: &str, amount: i64) {
         self.change(node, |node| {
             node.allocatable = Resources::new([("nvidia.com/gpu".into(), amount * 1000)]);
         });
@@ -69,7 +69,7 @@ impl World {
         self.run(None);
     }
 
-    fn retry(&mut self) {
+    pub fn retry(&mut self) {
         self.apply(
             "retry",
             &json!({"nodes": {"selector": null, "names": ["a"]}, "afterDrain": {"waitFor": "Reboot"}}),
@@ -77,7 +77,7 @@ impl World {
     }
 
     #[track_caller]
-    fn assert_stopped(&self) {
+    pub fn assert_stopped(&self) {
         assert_eq!(
             self.status("p").stalled_reason(),
             Some("NodeNotBack"),
@@ -304,7 +304,13 @@ fn a_failure_of_an_earlier_release_gets_its_baseline_from_the_status() {
     let mut world = without_gpus();
     let failure = world.record_of("a")["failure"].take();
     world.change("a", |node| _ = node.annotations.remove(names::MAINTENANCE));
-    assert_eq!(world.record_of("a")["failure"], failure);
+    for field in ["plan", "at", "cause", "stops", "spec", "baseline", "onlyPods"] {
+        assert_eq!(world.record_of("a")["failure"][field], failure[field]);
+    }
+    world.report_gpus("a", 4);
+    world.after(600);
+    world.after(600);
+    world.assert_stopped();
 }
 
 #[test]

@@ -30,6 +30,7 @@ fn a_restart_begins_the_soak_anew() {
     let mut world = with_canary("Reboot", 1);
     world.maintain("a");
     world.wait(300);
+    world.crash("agent-a");
     world.restart("agent-a");
     world.after(3599);
     assert!(world.in_progress().is_empty());
@@ -43,7 +44,7 @@ fn a_canary_that_does_not_stay_well_ends_the_plan() {
     world.maintain("a");
     world.wait(1800);
     world.crash("agent-a");
-    world.after(2400);
+    world.after(600);
     assert_eq!((world.phase("p"), world.state("a").as_str()), (PlanPhase::Failed, "Failed CanaryFailed"));
     world.assert_says("pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)");
     assert!(world.cordoned("a") && world.marks("a").contains_key(names::LEFT_CORDONED));
@@ -85,16 +86,15 @@ fn a_node_with_a_broken_pod_is_no_canary_while_there_are_others() {
 }
 
 #[test]
-fn a_short_soak_ends_no_sooner_than_the_pods_have_settled() {
-    let mut world = fleet(&["a", "b"], "Reboot", &json!({"pace": {"canary": {"soak": "3s"}}}));
-    world.run(None);
+fn a_canary_without_a_record_keeps_its_time() {
+    let mut world = with_canary("Reboot", 1);
     world.maintain("a");
-    world.restart("agent-a");
-    let until = world.status("p").waiting_for.as_ref().unwrap().until.as_ref().unwrap().0;
-    world.after(world.now.duration_until(until).as_secs() - 1);
+    world.wait(1800);
+    world.change("a", |node| _ = node.annotations.remove(names::MAINTENANCE));
+    world.after(1799);
     assert!(world.in_progress().is_empty());
     world.after(1);
-    assert_eq!(world.in_progress(), ["b"]);
+    assert_eq!(world.in_progress(), ["b", "c", "d"]);
 }
 
 #[test]

@@ -233,5 +233,7 @@ fn uncordons_a_node_that_an_earlier_plan_left_cordoned() {
     world.set_node("a", |node| (node.cordon.ours, node.cordon.foreign) = (true, false));
     world.run(None);
     assert_eq!(world.phase("p"), PlanPhase::Completed);
+    // Autoscalers stay away for its ten healthy minutes.
+    world.after(600);
     assert!(!world.cordoned("a") && world.marks("a").is_empty(), "{:?}", world.marks("a"));
 }

@@ -99,14 +99,13 @@ fn a_reboot_that_an_outdated_count_of_pods_has_held_gets_its_time() {
 }
 
 #[test]
-fn a_new_revision_has_ten_minutes() {
-    for (seconds, starts) in [(599, true), (600, false)] {
-        let mut world = watched();
-        roll_out(&mut world);
-        world.after(seconds);
-        world.require_reboot("b");
-        assert_eq!(world.announced("b"), starts);
-    }
+fn a_rollout_holds_the_next_node_only_until_the_new_pod_is_ready() {
+    let mut world = watched();
+    roll_out(&mut world);
+    world.require_reboot("b");
+    assert!(!world.cordoned("b"));
+    world.restart("agent-a");
+    assert!(world.announced("b"));
 }
 
 #[test]
@@ -122,7 +121,7 @@ fn a_rollout_fails_no_canary() {
 }
 
 #[test]
-fn a_daemon_set_that_is_broken_everywhere_fails_no_node() {
+fn a_daemon_set_that_is_broken_everywhere_for_a_while_needs_no_person() {
     let mut returning = weekly(&json!({}));
     returning.reboot("a");
     for mut world in [watched(), returning] {
@@ -130,8 +129,13 @@ fn a_daemon_set_that_is_broken_everywhere_fails_no_node() {
             world.crash(pod);
         }
         world.after(1200);
-        world.after(1200);
         world.require_reboot("b");
+        world.assert_stopped();
+        for pod in ["agent-a", "agent-b", "agent-c"] {
+            world.restart(pod);
+        }
+        world.after(600);
+        world.after(600);
         assert!(world.announced("b") && !world.cordoned("a"));
     }
 }

@@ -28,7 +28,7 @@ impl World {
                 uid: format!("uid-{}", job.name),
                 is_on_node: true,
             },
-            JobAction::Run => JobView::Running(None),
+            JobAction::Run | JobAction::Withdraw => JobView::Running(None),
             JobAction::Settle => JobView::Settled,
         };
         self.memory.jobs.record(job.name.clone(), view, self.now);
@@ -106,7 +106,7 @@ fn a_failed_maintenance_is_undone_and_ends_the_plan() {
     assert_eq!(
         world.message_of("a"),
         "Job a-maintenance-uidp-1 (jobs.maintenance) failed: exit code 100; see `kubectl logs -n jobs job/a-maintenance-uidp-1 \
-         --all-containers`. The node stays cordoned until somebody runs `kubectl uncordon a`"
+         --all-containers`. The node was left cordoned; `kubectl uncordon a` accepts it as it is"
     );
     assert_eq!(
         (world.phase("p"), world.cordoned("a"), world.cordoned("b")),

@@ -176,7 +176,7 @@ fn failed_maintenance_ends_the_plan() {
     world.wait(600);
     let told = told(&mut world);
     let text = "maintenance took longer than 10m (timeouts.maintenance): waits for a reboot; the boot ID is still boot. \
-                The node stays cordoned until somebody runs `kubectl uncordon a`";
+                The node was left cordoned; `kubectl uncordon a` accepts it as it is";
     let node = world.node_status("p", "a");
     assert_eq!((node.reason.as_deref(), node.message.as_deref()), (Some("MaintenanceTimedOut"), Some(text)));
     assert!(told.iter().any(|it| it.reason == "NodeFailed" && it.note.contains(text)), "{told:#?}");
@@ -352,7 +352,8 @@ fn failed_maintenance_ends_only_its_run() {
     let last = world.status("p").last_run.clone().unwrap();
     assert_eq!((last.phase, last.node_counts.failed, last.node_counts.pending), (PlanPhase::Failed, 1, 1));
     assert!(world.cordoned("a") && !world.cordoned("b"), "b was not taken in the same window");
-    world.wait(86_400 - 120);
-    world.run(None);
+    world.after(86_400 - 120);
+    assert_eq!(world.status("p").stalled_reason(), Some("NodeNotBack"), "the reboot may still come");
+    world.change("a", |node| node.unschedulable = false);
     assert_eq!((phase(&world, "a"), world.cordoned("a")), (NodePhase::Maintenance, true));
 }

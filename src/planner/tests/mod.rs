@@ -3,6 +3,7 @@
 //! [`World`] is the obedient server: it takes every decision's status and requests at their word.
 
 mod audit;
+mod autoscalers;
 mod bad_updates;
 mod canary;
 mod capacity;
@@ -37,6 +38,7 @@ mod missing_names;
 mod moved_owners;
 mod node_pods;
 mod not_back;
+mod not_begun;
 mod operators;
 mod orders;
 mod ownership;
@@ -45,6 +47,7 @@ mod pending_taint;
 mod permissions;
 mod predictions;
 mod preflight;
+mod recovery;
 mod rehearsal;
 mod repeat;
 mod results;
@@ -65,6 +68,7 @@ mod volumes;
 mod waiting_for;
 mod webhooks;
 mod windows;
+mod worse;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -27,9 +27,8 @@ fn the_message_names_the_pod_and_the_ways_out() {
     assert_eq!(
         failed().condition_message(condition::STALLED),
         "the maintenance of node a by plan p has failed (pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)), and might \
-         break the next node too. The plan also goes on if the node recovers by itself. After a change of the spec, the plan may try \
-         only this node again. Correct the cause first. Then retry the node (kubectl drainplan retry p), delete it, or accept it as \
-         it is (kubectl uncordon a)"
+         break the next node too. The node failed with kubelet v1.38.0 (before: v1.37.2). The stop ends by itself when the node has \
+         been healthy for ten minutes. If you reboot the node to repair it, then run: kubectl drainplan retry p"
     );
 }
 
@@ -40,7 +39,7 @@ fn the_wait_ends_when_the_node_is_back_and_not_between_two_crashes() {
     world.after(5);
     world.crash("agent-a");
     world.restart("agent-a");
-    world.after(9);
+    world.after(599);
     assert_eq!(world.status("p").run, Some(1));
     world.after(1);
     assert_eq!(world.status("p").run, Some(2));
@@ -60,8 +59,15 @@ fn the_wait_ends_when_a_person_deletes_or_uncordons_the_node() {
 }
 
 #[test]
-fn a_failed_canary_has_recovered_only_after_its_soak() {
+fn the_failure_of_an_earlier_release_ends_by_its_own_rule() {
     let mut world = failed_with(&json!({"canary": {"soak": "5m"}}));
+    let mut record = world.record_of("a");
+    let released = json!({"lastFailure": null, "soaks": null,
+        "failure": {"kind": null, "workDone": null, "bootID": null, "recoversAfter": "PT10S"}});
+    json_patch::merge(&mut record, &released);
+    world.change("a", |node| {
+        node.annotations.insert(names::MAINTENANCE.into(), record.to_string().into());
+    });
     world.restart("agent-a");
     world.after(200);
     world.crash("agent-a");

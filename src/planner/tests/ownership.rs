@@ -265,7 +265,7 @@ fn a_killed_command_leaves_its_cordon() {
 }
 
 #[test]
-fn a_canary_that_fails_under_another_claim_stays_cordoned() {
+fn the_soak_of_a_canary_begins_anew_after_the_work_of_another_plan() {
     let mut world = World::new().node("a").node("b");
     world.apply("p", &json!({"afterDrain": {"waitFor": "Reboot"}, "pace": {"canary": {"soak": "1m"}}}));
     world.change("a", new_boot);
@@ -275,13 +275,13 @@ fn a_canary_that_fails_under_another_claim_stays_cordoned() {
     );
     world.change("a", |node| node.ready = "False".into());
     world.after(660);
-    assert!(world.phase("p") == PlanPhase::Failed && world.announced("a"));
+    assert!(!world.cordoned("b") && world.announced("a"));
     world.set_node("a", |node| node.ready = "True".into());
     world.change("a", |node| _ = node.annotations.insert(names::RELEASE.into(), "other".into()));
-    assert_eq!(
-        (world.phase("other"), world.cordon_mark("a", names::LEFT_CORDONED)),
-        (PlanPhase::Completed, Some("p"))
-    );
+    world.after(59);
+    assert!(world.phase("other") == PlanPhase::Completed && !world.cordoned("b"));
+    world.after(1);
+    assert!(world.announced("b"));
 }
 
 #[test]

@@ -209,7 +209,7 @@ fn a_stopped_plan_names_its_node_as_it_is_now() {
     world.after(3601);
     assert_eq!(world.status("p").blocked_on.as_deref(), Some("node a"));
     assert!(world.status("p").stopped_by[0].problem.is_some());
-    assert!(world.chat.iter().any(|said| said.ends_with("kubectl drainplan retry p")), "{:#?}", world.chat);
+    assert!(world.chat.iter().any(|said| said.contains("(kubectl drainplan retry p)")), "{:#?}", world.chat);
     world.set_node("a", |node| node.ready = "True".into());
     world.after(10);
     assert_eq!(world.status("p").stopped_by[0].problem, None);

@@ -238,8 +238,8 @@ fn publishes_an_event_about_a_cordoned_node_of_a_deleted_plan() {
         assert_eq!(told.plan.is_some(), there);
         let notes: Vec<&str> = told.events.iter().map(|notice| notice.note.as_str()).collect();
         let note = format!(
-            "node a stays cordoned after maintenance by plan {plan}, because it is not Ready (condition Ready is Unknown). When it \
-             is healthy: kubectl uncordon a"
+            "node a stays cordoned after maintenance by plan {plan}, because it is not Ready (condition Ready is Unknown). To see \
+             how it returns: kubectl drainplan nodes. To accept it, and let the other nodes get the same update: kubectl uncordon a"
         );
         assert_eq!(notes, [note.as_str(); 2], "on the plan and on the node");
     }

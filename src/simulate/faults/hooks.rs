@@ -15,6 +15,8 @@ use crate::simulate::kubelet::work_later;
 use crate::simulate::state::WorldState;
 use crate::simulate::trace::TraceEvent;
 
+/// Takes the place of the template in a Job whose pod was ended before its start.
+const WITHDRAWN: &str = "withdrawn";
 const NO_IMAGE: &str = "its pod waits (ImagePullBackOff)";
 
 /// Answers the query of a check.
@@ -54,18 +56,34 @@ pub fn step_job(world: &mut WorldState, request: &JobRequest) -> JobView {
             let uid = has_undo.then(|| create(world, &listed.name, &listed.template)).flatten();
             uid.map_or_else(|| JobView::Unknown("no template".to_owned()), created)
         }
+        (JobAction::Run | JobAction::Withdraw, Some((_, template, _))) if template == WITHDRAWN => {
+            JobView::NotStarted(NO_IMAGE.to_owned())
+        }
+        (JobAction::Withdraw, Some((.., None))) if hooks.is_image_missing => {
+            world
+                .faults
+                .hooks
+                .jobs
+                .entry(listed.name.clone())
+                .and_modify(|job| WITHDRAWN.clone_into(&mut job.template));
+            JobView::Running(Some(NO_IMAGE.to_owned()))
+        }
         (JobAction::Run, Some((.., None))) if hooks.is_image_missing => {
             JobView::Running(Some(NO_IMAGE.to_owned()))
         }
-        (JobAction::Run, Some((_, template, None))) => start(world, plan, listed, &template),
-        (JobAction::Run, Some((_, template, Some(end)))) if end <= world.now => match template.as_str() {
-            "fails" => JobView::Failed { how: "exit code 1".to_owned(), is_cut_off: false },
-            "works" => JobView::Failed { how: "exit code 143".to_owned(), is_cut_off: true },
-            "completes" => JobView::Complete,
-            _ => JobView::Succeeded,
-        },
-        (JobAction::Run, Some(_)) => JobView::Running(None),
-        (JobAction::Run, None) => JobView::Deleted,
+        (JobAction::Run | JobAction::Withdraw, Some((_, template, None))) => {
+            start(world, plan, listed, &template)
+        }
+        (JobAction::Run | JobAction::Withdraw, Some((_, template, Some(end)))) if end <= world.now => {
+            match template.as_str() {
+                "fails" => JobView::Failed { how: "exit code 1".to_owned(), is_cut_off: false },
+                "works" => JobView::Failed { how: "exit code 143".to_owned(), is_cut_off: true },
+                "completes" => JobView::Complete,
+                _ => JobView::Succeeded,
+            }
+        }
+        (JobAction::Run | JobAction::Withdraw, Some(_)) => JobView::Running(None),
+        (JobAction::Run | JobAction::Withdraw, None) => JobView::Deleted,
         // The worst case: the Job is removed as soon as that is allowed.
         (JobAction::Settle, found) => {
             if found.is_some() {

@@ -1,0 +1,70 @@
+//! The cordon of a failure that begins or ends without a claim.
+
+use jiff::Timestamp;
+
+use super::keepers::{self, Keeper};
+use super::release::{drop_other_keepers, store_details};
+use crate::api::names;
+use crate::cluster::Node;
+use crate::planner::context::Context;
+use crate::planner::node_record::format::NodeRecord;
+use crate::planner::request::{NodeChange, Request};
+use crate::planner::state::claims::Claim;
+use crate::planner::state::marks;
+use crate::planner::state::node_patch::Patch;
+use crate::planner::state::record::{self, Outcome, Record};
+use crate::planner::state::seconds::as_stored;
+
+/// Cordons a node that has broken after its claim had ended. The claim of another plan stays, and inherits this cordon.
+pub fn leave_cordoned(ctx: &Context<'_>, node: &Node, record: &NodeRecord) -> Request {
+    let plan = record.failure.as_ref().map_or(&record.plan, |failure| &failure.plan);
+    let earlier = keepers::of(node);
+    let mut patch = Patch::of(node);
+    if earlier.is_empty() {
+        patch.remove(&keepers::MARKS);
+    }
+    if Claim::on(node).is_none() {
+        patch.remove_work(&marks::FOR_AUTOSCALERS);
+    }
+    if record.holds_plans() {
+        patch.keep_autoscalers_away();
+    }
+    if let Some(failure) = &record.failure
+        && ctx.plan_named(plan).is_some_and(|known| known.plan.spec.is_standing())
+    {
+        let result = Record {
+            spec: failure.spec.clone(),
+            ..Record::new(Outcome::MaintenanceFailed, as_stored(ctx.now).0)
+        };
+        patch.annotate(names::LAST_RESULT, &result.beside_others(node, plan));
+    }
+    patch.annotate_json(names::MAINTENANCE, record);
+    patch.annotate_if_absent(names::LEFT_CORDONED, plan);
+    store_details(&mut patch, node, &earlier, ctx.now, Vec::new(), false);
+    patch.set_cordon(true);
+    patch.into_request(NodeChange::LeaveCordoned { plan: plan.to_owned() })
+}
+
+/// Lifts the cordon of a node that has recovered, unless it has another keeper.
+pub fn lift(node: &Node, record: &NodeRecord, now: Timestamp) -> Request {
+    let change = if other_keepers(node).is_empty() { NodeChange::Uncordon } else { NodeChange::Release };
+    without_failure(node, record, now).into_request(change)
+}
+
+/// Returns the patch that takes the failure from the keepers of a cordon, and stores a record.
+pub fn without_failure<'n>(node: &'n Node, record: &NodeRecord, now: Timestamp) -> Patch<'n> {
+    let remaining = other_keepers(node);
+    let mut patch = Patch::of(node);
+    patch.remove_work(if record.holds_plans() { &marks::FOR_AUTOSCALERS } else { &[] });
+    drop_other_keepers(&mut patch, node, &remaining);
+    record::end_failures(&mut patch, node, as_stored(now).0);
+    patch.annotate_json(names::MAINTENANCE, record);
+    patch.set_cordon(!remaining.is_empty());
+    patch
+}
+
+fn other_keepers(node: &Node) -> Vec<Keeper<'_>> {
+    let mut all = keepers::of(node);
+    all.retain(|keeper| !matches!(keeper, Keeper::Failure { .. }));
+    all
+}

@@ -1,0 +1,120 @@
+//! Worse nodes that are deleted. A Node takes its record along, so the status of the plan remembers them.
+//!
+//! The first loss ends the wait for that node. The second in a row stops the plan: otherwise a tool that replaces broken machines would
+//! let a bad update reach all of them.
+
+use jiff::{SignedDuration, Timestamp};
+use kube::ResourceExt as _;
+
+use super::stops;
+use crate::api::{NodePhase, StopEnd, StoppingNode, WaitFor, WarningReason, WorseNode, after, names};
+use crate::cluster::Text;
+use crate::planner::context::Context;
+use crate::planner::draft::{PlanDraft, Stop};
+use crate::planner::messages;
+use crate::planner::node_record::failure;
+use crate::planner::node_record::format::Reach;
+use crate::planner::node_record::work::has_routine_work;
+use crate::planner::state::seconds::as_stored;
+
+/// How many worse nodes a status remembers.
+const MAX_NODES: usize = 10;
+/// How long a loss that stops nothing is a warning.
+const WARNING: SignedDuration = SignedDuration::from_hours(24);
+
+/// Lists the nodes that are worse now, and finds those that are gone.
+pub fn follow(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let accepted: Option<Timestamp> =
+        draft.plan.annotations().get(names::LOSSES_ACCEPTED).and_then(|at| at.parse().ok());
+    let listed = &mut draft.state.worse_nodes;
+    let earlier: Vec<WorseNode> = listed.extract_if(.., |node| node.lost_at.is_none()).collect();
+    listed.retain(|node| node.lost_at.as_ref().map(|at| at.0) > accepted);
+    for node in earlier {
+        let is_gone = ctx.cluster.node(&node.name).is_none_or(|now| *now.uid != *node.uid);
+        // The plan that has a node in maintenance waits for it to register again.
+        if is_gone && !ctx.taken.in_maintenance.contains(node.name.as_str()) {
+            lose(draft, ctx, node);
+        }
+    }
+    let failed = ctx
+        .found
+        .failures
+        .iter()
+        .filter(|(name, it)| it.stops == Reach::AllPlans && !ctx.found.unhealthy.contains_key(*name));
+    let worse = failed.map(|(name, _)| name).chain(ctx.found.unhealthy.keys());
+    let worse: Vec<WorseNode> = worse.filter_map(|name| entry(draft, ctx, name)).take(MAX_NODES).collect();
+    draft.state.worse_nodes.extend(worse);
+    add_stop(draft);
+}
+
+fn entry(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<WorseNode> {
+    let record = ctx.cache.records.all.get(name).filter(|it| it.routine && it.has_work_of(draft.name()))?;
+    Some(new_entry(name, &ctx.cluster.node(name)?.uid, record.ordered_at))
+}
+
+fn new_entry(name: &str, uid: &str, ordered_at: Timestamp) -> WorseNode {
+    WorseNode {
+        name: name.to_owned(),
+        uid: uid.to_owned(),
+        ordered_at: as_stored(ordered_at),
+        lost_at: None,
+        stops: false,
+    }
+}
+
+/// Counts a node whose maintenance ends without its Node object. Other work than a reboot may replace the machine on purpose.
+pub fn lose_in_maintenance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text) {
+    let Some(state) = draft.written.nodes.get(name).filter(|it| it.phase == NodePhase::Maintenance) else {
+        return;
+    };
+    let course = &state.maintenance;
+    let was_worse = course.well_since.is_none()
+        && (course.ordered == Some(WaitFor::Reboot) || course.ready_since.is_some());
+    if was_worse && has_routine_work(&draft.plan.spec) {
+        let node = new_entry(name, &state.uid, state.drained_at.unwrap_or(ctx.now));
+        lose(draft, ctx, node);
+        add_stop(draft);
+    }
+}
+
+/// Remembers a loss in place of the last one.
+fn lose(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: WorseNode) {
+    let listed = &draft.state.worse_nodes;
+    let is_second = failure::is_second_in_a_row(ctx, draft.name(), listed, node.ordered_at.0, ctx.now)
+        && failure::tolerance(ctx, |record| stops::is_of_run(draft, record)) < 2;
+    let stops = is_second || listed.iter().any(|other| other.stops);
+    let listed = &mut draft.state.worse_nodes;
+    listed.retain(|other| other.lost_at.is_none());
+    listed.insert(0, WorseNode { lost_at: Some(as_stored(ctx.now)), stops, ..node });
+}
+
+fn add_stop(draft: &mut PlanDraft<'_>) {
+    let Some(WorseNode { name, lost_at: Some(at), stops: true, .. }) = draft.state.worse_nodes.first() else {
+        return;
+    };
+    if draft.stops.iter().any(|stop| *stop.node == **name) {
+        return;
+    }
+    let failed = StoppingNode {
+        name: name.clone(),
+        plan: draft.name().to_owned(),
+        failed_at: at.clone(),
+        cause: "the node was unhealthy, and was deleted".to_owned(),
+        problem: Some("its Node object is gone".to_owned()),
+        retried_by: None,
+        ends_by: StopEnd::Acceptance.to_string(),
+        outlook: messages::SECOND_IN_A_ROW.to_owned(),
+        recovers_at: None,
+    };
+    draft.stops.insert(0, stops::stalling(draft, failed));
+}
+
+/// Warns of the last loss.
+pub fn warn(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let lost = draft.state.worse_nodes.first();
+    let recent =
+        lost.filter(|node| node.lost_at.as_ref().is_some_and(|at| ctx.is_before(after(at.0, WARNING))));
+    let has_stopped = draft.stops.iter().any(Stop::stalls);
+    let message = recent.map(|node| messages::node_lost(&node.name, has_stopped));
+    draft.state.set_warning(WarningReason::NodeLost, message);
+}

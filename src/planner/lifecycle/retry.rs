@@ -1,0 +1,46 @@
+//! A retry that finds its node healthy, with no work to do. It disturbs nothing, so it needs no window and no check.
+//!
+//! The status says first that the node is done. `node_record/recovery.rs` then lifts the cordon.
+
+use super::transition::{self, Next};
+use crate::api::{JobStep, NodeReason, names};
+use crate::cluster::Node;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::node_record::recovery;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::selection::is_up_to_date;
+
+/// Makes such nodes Done.
+pub fn finish_healthy(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    if draft.stalled.is_some() || draft.plan.spec.suspend {
+        return;
+    }
+    for (name, failure) in &ctx.found.failures {
+        let Some(node) = ctx.cluster.node(name).filter(|_| draft.is_pending(name)) else { continue };
+        if !ctx.taken.holders.contains_key(name)
+            && !has_work(draft, node)
+            && recovery::is_ready_for(ctx, draft.plan, node, failure)
+        {
+            draft.state.started_at.get_or_insert(ctx.now);
+            let next = Next::UpToDate("the node is healthy, and needs no more work".to_owned());
+            transition::apply(&mut draft.state, name, NodeState::pending(&node.uid), next, ctx.now);
+        }
+    }
+}
+
+fn has_work(draft: &PlanDraft<'_>, node: &Node) -> bool {
+    let spec = &draft.plan.spec;
+    let needs_no_reboot =
+        draft.plan.reboots_if_required() && node.labels.get(names::REBOOT_REQUIRED).is_none();
+    spec.job(JobStep::AfterReturn).is_some() || !(needs_no_reboot || is_up_to_date(spec, node))
+}
+
+/// Whether a run has had only such nodes.
+pub fn had_no_work(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    let nodes = draft.state.nodes.iter();
+    let idle = nodes.filter(|(name, state)| {
+        state.ended_by(NodeReason::UpToDate) && ctx.found.failures.contains_key(*name)
+    });
+    idle.count() == draft.state.node_count()
+}

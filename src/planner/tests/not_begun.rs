@@ -1,0 +1,78 @@
+//! Work that has not begun is no failed maintenance.
+
+use super::bad_updates::weekly;
+use super::ownership::condition;
+use super::*;
+use crate::api::JobStep;
+use crate::memory::JobView;
+use crate::planner::JobAction;
+
+fn lock(world: &mut World) {
+    assert!(world.announced("a"));
+    world.change("a", |node| {
+        node.annotations.insert(names::REBOOT_DELAYED.into(), "apt holds a lock".into());
+    });
+}
+
+#[test]
+fn a_lock_at_the_deadline_fails_only_the_drain() {
+    let mut world = weekly(&json!({}));
+    world.require_reboot("b");
+    lock(&mut world);
+    world.after(1200);
+    assert_eq!(world.state("a"), "Failed MaintenanceNotBegun");
+    assert!(world.message_of("a").contains("apt holds a lock"));
+    assert!(!world.cordoned("a") && !world.announced("a") && world.announced("b"));
+}
+
+#[test]
+fn the_attempts_back_off_to_one_a_day() {
+    let mut world = weekly(&json!({}));
+    for hours in [1, 2, 4, 8, 16, 24, 24] {
+        lock(&mut world);
+        world.after(1200);
+        world.after(hours * 3600 - 1);
+        assert!(!world.cordoned("a"), "{hours}");
+        world.after(1);
+    }
+}
+
+#[test]
+fn a_reboot_that_begins_before_the_label_is_gone_keeps_the_cordon() {
+    let mut world = weekly(&json!({}));
+    world.require_reboot("b");
+    lock(&mut world);
+    world.wait(1200);
+    world.step();
+    assert_eq!(world.state("a"), "Failed MaintenanceNotBegun");
+    let begun = format!("{}/boot", world.marks("a")[names::CLAIM]);
+    world.change("a", |node| _ = node.annotations.insert(names::REBOOTING.into(), begun.into()));
+    world.assert_stopped();
+}
+
+#[test]
+fn a_node_with_a_fault_stays_cordoned() {
+    let mut world = weekly(&json!({"nodes": {"when": [{"condition": "Hung", "for": "0s"}]}}));
+    world.change("a", condition("Hung", "True"));
+    lock(&mut world);
+    world.after(1200);
+    assert!(world.cordoned("a") && world.status("p").stopped_by.is_empty());
+    world.after(3600);
+    assert!(world.announced("a"));
+}
+
+#[test]
+fn a_job_is_withdrawn_in_its_last_minute_and_only_a_proof_lifts_the_cordon() {
+    for is_proven in [true, false] {
+        let mut world = weekly(&json!({"jobs": {"maintenance": "update"}}));
+        for (seconds, action) in [(1130, JobAction::Run), (10, JobAction::Withdraw)] {
+            world.wait(seconds);
+            assert!(world.step().iter().any(|it| matches!(it, Request::Job(job) if job.action == action)));
+        }
+        if is_proven {
+            world.ends(JobStep::Maintenance, JobView::NotStarted("no image".to_owned()));
+        }
+        world.after(60);
+        assert_eq!([world.cordoned("a"), !world.status("p").stopped_by.is_empty()], [!is_proven; 2]);
+    }
+}
