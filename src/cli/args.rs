@@ -128,12 +128,18 @@ pub enum Command {
         #[arg(value_name = "PLAN")]
         plan: String,
     },
-    /// Continue a DrainPlan that was paused with `stop`.
+    /// Continue a DrainPlan that was paused with `stop`, or that waits for unhealthy nodes.
     #[command(after_help = help::RESUME)]
     Resume {
         /// Name of the DrainPlan.
         #[arg(value_name = "PLAN")]
         plan: String,
+        /// Accept the nodes that hold the plan as they are. The command lists them, and asks first.
+        #[arg(long)]
+        accept: bool,
+        /// Do not ask.
+        #[arg(short, long, requires = "accept")]
+        yes: bool,
     },
     /// Show when the maintenance windows of a DrainPlan open and close.
     #[command(after_help = help::WINDOWS)]

@@ -208,7 +208,10 @@ Examples:
 pub const RESUME: &str = "\
 Examples:
   # Let the plan kernel start nodes and evict pods again.
-  kubectl drainplan resume kernel";
+  kubectl drainplan resume kernel
+
+  # Go on although nodes are unhealthy after their maintenance, or were rolled back.
+  kubectl drainplan resume kernel --accept";
 
 pub const WINDOWS: &str = "\
 With -f, the command needs no cluster.

@@ -1,5 +1,6 @@
 //! The commands of `kubectl drainplan`.
 
+mod accept;
 mod args;
 mod budgets;
 mod clean_nodes;
@@ -83,7 +84,8 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::CleanNodes(arguments) => wait_for(clean_nodes::run(global, arguments)),
         Command::List => wait_for(plans::list(global)),
         Command::Stop { plan } => wait_for(plans::suspend(global, plan, true)),
-        Command::Resume { plan } => wait_for(plans::suspend(global, plan, false)),
+        Command::Resume { plan, accept: true, yes } => wait_for(accept::run(global, plan, *yes)),
+        Command::Resume { plan, .. } => wait_for(plans::suspend(global, plan, false)),
         Command::Completion { shell } => Ok(match shell {
             CompletionFor::Kubectl => completion::kubectl_script(),
             CompletionFor::Bash => completion::script(Shell::Bash),
