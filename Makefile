@@ -21,7 +21,7 @@ PLANTED_E2E := hack/planted/run cargo test --locked --test e2e --features plante
 ON_PLANES := $(if $(PLANES),--test-threads $(PLANES))
 # The parts of test-slow. `make evidence` and the nightly workflow run the same ones.
 # Fidelity is first, because it needs an idle machine.
-SLOW := fidelity first-tier test-extended bench-budgets site-check monitoring-check testbed-check install-check release-rehearsal plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted year search search-planted parity parity-errors e2e-slow
+SLOW := fidelity first-tier test-extended bench-budgets site-check monitoring-check testbed-check install-check release-rehearsal plugin-check cross-check demo-selfcheck unit-random fuzz-long fuzz-planted incidents year search search-planted parity parity-errors e2e-slow
 
 # ── Commands: a comment after ## is shown by `make help`
 
@@ -38,7 +38,7 @@ test: ## Runs the unit tests, a short fuzz run and search, and one case for each
 test-extended: ## Runs the other cases, the situations, the demo and the tutorial. For a change that touches them. [PLANES=5]
 	@start=$$(date +%s); $(MAKE) disk-space download-check second-tier tutorial-check && echo && echo "make test-extended: all passed in $$(($$(date +%s) - start)) s"
 
-test-nodes: ## Runs the image, the chart and the reboot component on real kubelets; needs root. [ONLY=word CLUSTERS=3]
+test-nodes: ## Runs the image, the chart and the reboot component on real kubelets; needs root. [ONLY=word|--slow CLUSTERS=3]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
 	@$(STAGE) "cases on real nodes" cargo test --locked --test nodes -- $(ONLY) $(if $(CLUSTERS),--test-threads $(CLUSTERS))
@@ -147,11 +147,15 @@ fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters and bes
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
 	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" hack/planted/run $(LONG_FUZZ) --features planted
 
-.PHONY: year season
+.PHONY: incidents year season
+incidents: # Simulates patch days on which one thing goes wrong, and judges their outcome. [DAYS=30 SEED=n ONLY=word TRACE=chat]
+	@$(STAGE) "incidents" env INCIDENTS=$(or $(DAYS),30) $(LONG_FUZZ)
+
 year: # Simulates years in which the shipped plans share a cluster, from a random seed on. [YEARS=100 WEEKS=52 SEED=n TRACE=chat|all]
 	@$(STAGE) "years" env YEARS=$(or $(YEARS),100) $(LONG_FUZZ)
 
-season: # Runs year for eight weeks.
+season: # Runs year for eight weeks, and each incident once.
+	@$(STAGE) "each incident once" env INCIDENTS=1 SEED=1 ONLY= $(FUZZ)
 	@$(STAGE) "a season of eight weeks" env YEARS=1 WEEKS=8 SEED=1 $(FUZZ)
 
 .PHONY: search search-quick search-planted

@@ -70,6 +70,16 @@ jobs:
     - uses: mamba-org/setup-micromamba@v2.0.5
     - run: sudo --preserve-env env "PATH=$PATH" make test-databases
 
+  recovery:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+    - uses: actions/checkout@v6
+    - uses: actions/setup-go@v6
+      with: {go-version-file: hack/monitoring/go.mod, cache: false}
+    - uses: mamba-org/setup-micromamba@v2.0.5
+    - run: sudo --preserve-env env "PATH=$PATH" make test-nodes ONLY=--slow
+
   kubeadm:
     runs-on: ubuntu-24.04
     timeout-minutes: 120

@@ -12,10 +12,12 @@
 )]
 
 mod chance;
+mod coverage;
 mod draw;
 mod endless;
 mod fuzz;
 mod hooks;
+mod incidents;
 mod invariants;
 mod kubectl;
 mod maintenance;
@@ -41,6 +43,9 @@ use std::process::ExitCode;
 
 use fuzz::Fuzz;
 use outlook::Outlooks;
+
+/// A run with so many steps must have tested each rule.
+const LONG_RUN: u64 = 1_000_000;
 
 /// Returns a number from an environment variable.
 fn number(name: &str) -> Option<u64> {
@@ -77,16 +82,23 @@ fn invariants_hold(steps: u64) -> bool {
     let failure =
         by_seeds("seeds", |seed, more| fuzz.run(if more { steps + steps / 5 } else { steps }, seed));
     fuzz.report();
+    let is_long = steps >= LONG_RUN && failure.is_none();
+    let is_covered = report(&coverage::table(&invariants::all_rules(), is_long)) == ExitCode::SUCCESS;
     if let Some(failure) = &failure {
         println!("\nseed {} violates {}", failure.seed, failure.violation);
         println!("looking for a smaller scenario, which may take minutes");
         println!("{}", failure.explain());
     }
-    failure.is_none()
+    failure.is_none() && is_covered
 }
 
 fn random() -> u64 {
     RandomState::new().build_hasher().finish() >> 32
+}
+
+fn report(result: &Result<String, String>) -> ExitCode {
+    println!("{}", result.as_ref().unwrap_or_else(|failure| failure));
+    if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
 fn main() -> ExitCode {
@@ -94,15 +106,15 @@ fn main() -> ExitCode {
     if let Ok(which) = std::env::var("PLANTED") {
         return if planted::are_noticed(&which) { ExitCode::SUCCESS } else { ExitCode::FAILURE };
     }
+    let seed = number("SEED").unwrap_or_else(random);
     if let Some(years) = number("YEARS") {
-        let result = year::run(number("SEED").unwrap_or_else(random), years, number("WEEKS").unwrap_or(52));
-        println!("{}", result.as_ref().unwrap_or_else(|failure| failure));
-        return if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+        return report(&year::run(seed, years, number("WEEKS").unwrap_or(52)));
+    }
+    if let Some(days) = number("INCIDENTS") {
+        return report(&incidents::run(seed, days));
     }
     if let Some(clusters) = number("BESIDE_KUBECTL") {
-        let result = kubectl::compare(number("SEED").unwrap_or_else(random), clusters);
-        println!("{}", result.as_ref().unwrap_or_else(|failure| failure));
-        return if result.is_ok() { ExitCode::SUCCESS } else { ExitCode::FAILURE };
+        return report(&kubectl::compare(seed, clusters));
     }
     // Runs both parts, unless the environment selects one.
     let (steps, clusters) = match (number("STEPS"), number("CLUSTERS")) {

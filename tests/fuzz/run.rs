@@ -110,9 +110,8 @@ fn run_in(mut world: World, scenario: &Scenario, tracing: bool) -> Run {
     world.take_trace();
     let undisturbed = scenario.acts.is_empty() && scenario.actors.is_empty() && scenario.endless.is_empty();
     let mut checker = Checker::new(&world, scenario.most_cordoned, undisturbed);
-    // A plan is not to blame for a machine whose own pod fails after the next machine has its order.
-    let checks_machines = scenario.update.is_some() && !scenario.breaks_system_pods();
-    checker.machines = Machines::new(&world, checks_machines);
+    checker.machines = Machines::new(&world, scenario.update.is_some());
+    checker.machines.failing = scenario.failing_system_pods();
     checker.tracing = tracing;
     checker.history = std::env::var_os("DIGESTS").map(|_| DefaultHasher::new());
     for _ in 0..scenario.processes {

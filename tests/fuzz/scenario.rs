@@ -49,14 +49,15 @@ pub fn plan(name: &str, spec: &Value) -> DrainPlan {
 }
 
 impl Scenario {
-    /// Whether the pods that belong to the machines fail again and again, whatever an update does.
-    pub fn breaks_system_pods(&self) -> bool {
-        self.endless.iter().any(|(_, step)| match step {
+    /// Returns the names of the workloads of machines whose pods fail again and again, whatever an update does.
+    pub fn failing_system_pods(&self) -> Vec<String> {
+        let workloads = self.endless.iter().filter_map(|(_, step)| match step {
             ScenarioStep::DeleteUnreadyPods(workload)
             | ScenarioStep::DeletePod(workload, _)
-            | ScenarioStep::PodFails(workload, ..) => workload.starts_with("system/"),
-            _ => false,
-        })
+            | ScenarioStep::PodFails(workload, ..) => workload.strip_prefix("system/"),
+            _ => None,
+        });
+        workloads.map(ToOwned::to_owned).collect()
     }
 
     /// Describes the size of the scenario.

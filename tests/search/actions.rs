@@ -98,7 +98,8 @@ pub fn natural(setup: &Setup, state: &State) -> Vec<Action> {
 /// Whether time alone decides about a watched node.
 fn has_doubtful_node(state: &State) -> bool {
     let mut records = state.nodes.iter().filter_map(|node| node.annotations.get(names::MAINTENANCE));
-    state.ticks < WATCHED_TICKS && records.any(|record| record.contains("healthySince"))
+    state.ticks < WATCHED_TICKS
+        && records.any(|record| record.contains("healthySince") || record.contains("\"stable\""))
 }
 
 /// Returns a write that arrives at once, which keeps the number of states within reach. None of them changes a Node, starts a Job,
@@ -378,7 +379,12 @@ fn disturb(setup: &Setup, state: &mut State, disturbance: Disturbance) {
             apply(setup, state, Action::Restart);
         }
         Disturbance::KillCommand => state.set_plan(COMMAND, None),
-        Disturbance::Delay => (state.ticks, state.was_late) = (state.ticks + 1, true),
+        Disturbance::Delay => {
+            state.ticks += 1;
+            for (node, machine) in state.nodes.iter().zip(&mut state.machines) {
+                machine.was_late |= Claim::on(node).is_some();
+            }
+        }
         Disturbance::RegisterAgain => {
             let old = &state.nodes[0];
             let new =

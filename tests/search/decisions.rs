@@ -223,7 +223,7 @@ fn write_of(state: &State, actor: Actor, request: Request) -> Option<(Target, Wr
                     uid: request.job.name.clone(),
                     is_on_node: true,
                 },
-                JobAction::Run => JobView::Succeeded,
+                JobAction::Run | JobAction::Withdraw => JobView::Succeeded,
                 JobAction::Settle => JobView::Settled,
             };
             (Target::Job, Write::Job(request.job.name, Shared::new(view)))

@@ -6,6 +6,8 @@
 #![allow(clippy::expect_used, clippy::indexing_slicing, reason = "what must be there in a test may end it")]
 
 mod actions;
+#[path = "../fuzz/coverage.rs"]
+mod coverage;
 mod decisions;
 #[cfg(feature = "planted")]
 mod planted;
@@ -41,5 +43,7 @@ fn main() -> ExitCode {
             }
         }
     }
-    exit
+    let rules = coverage::table(promises::RULES, variable("ONLY").is_none());
+    println!("{}", rules.as_ref().unwrap_or_else(|failure| failure));
+    if rules.is_ok() { exit } else { ExitCode::FAILURE }
 }

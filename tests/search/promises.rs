@@ -2,29 +2,33 @@
 
 use drainplan::api::names;
 use drainplan::cluster::Node;
-use drainplan::planner::{Claim, CordonedNode, has_drained_label};
+use drainplan::planner::{Claim, CordonedNode, has_drained_label, selects};
 
+use crate::coverage::rules;
 use crate::setups::{DISK, DISKS, Kind, Setup};
 use crate::state::{Power, State, Write};
 
-const EMPTY: &str = "a reboot is ordered and begun only on a cordoned, empty node";
-const PENDING: &str = "no node is uncordoned whose reboot may still come";
-const QUORUM: &str = "a control-plane node gets its order only while the others are up";
-const KEPT_OUT: &str = "a node that is kept out returns only by a person or after its repair";
-const STOP: &str = "a bad update stops at its first node";
-const REASON: &str = "each cordon of drainplan has a reason, and each claim ends";
-const HEALTHY: &str = "a healthy machine stalls no plan";
-const WORKS: &str = "undisturbed plans do their work, and leave only a broken node cordoned";
+rules! {
+    EMPTY = "a reboot is ordered and begun only on a cordoned, empty node";
+    PENDING = "no node is uncordoned whose reboot may still come";
+    QUORUM = "a control-plane node gets its order only while the others are up";
+    KEPT_OUT = "a node that is kept out returns only by a person or after its repair";
+    STOP = "a bad update stops at its first node";
+    REASON = "each cordon of drainplan has a reason, and each claim ends";
+    HEALTHY = "a healthy machine stalls no plan";
+    PATCHED = "a healthy machine gets its reboot despite disturbances";
+    WORKS = "undisturbed plans do their work, and leave only a broken node cordoned";
+}
 
 /// An order ends at its deadline. If a person then puts the node back, a machine that reboots even later is not protected.
-fn is_overruled(state: &State) -> bool {
-    state.was_late && state.person_has_decided
+fn is_overruled(state: &State, index: usize) -> bool {
+    index == 0 && state.machines[0].was_late && state.person_has_decided
 }
 
 /// A stated limit: the overdue reboot of an earlier Job passes for that of the next one.
 fn repeats_late_job(state: &State) -> bool {
     let status = state.plans[0].as_ref().and_then(|plan| plan.status.as_ref());
-    state.was_late && status.is_some_and(|status| status.job_attempts > 1)
+    state.machines[0].was_late && status.is_some_and(|status| status.job_attempts > 1)
 }
 
 /// Checks a patch of a node by the controller or the command.
@@ -32,13 +36,14 @@ pub fn patched(setup: &Setup, state: &mut State, index: usize, after: &Node) {
     let (before, machine) = (state.nodes[index].clone(), state.machines[index].clone());
     if has_drained_label(after) && !has_drained_label(&before) {
         state.check(EMPTY, after.unschedulable && !machine.has_pod);
-        let mut others = (0..state.nodes.len()).filter(|other| *other != index);
-        let is_alone = others.all(|other| {
-            state.machines[other].power == Power::Up
-                && !state.machines[other].is_dead
-                && !(state.machines[other].needs_reboot && has_drained_label(&state.nodes[other]))
-        });
-        state.check(QUORUM, setup.kind != Kind::ControlPlane || is_alone || is_overruled(state));
+        for other in
+            (0..state.nodes.len()).filter(|other| *other != index && setup.kind == Kind::ControlPlane)
+        {
+            let its = state.machines[other].clone();
+            let is_called = its.needs_reboot && has_drained_label(&state.nodes[other]);
+            state.check(QUORUM, !its.is_dead && !is_called);
+            state.check_unless(QUORUM, is_overruled(state, other), its.power == Power::Up);
+        }
         let may_spread =
             !machine.has_bad_update && !machine.was_ordered_in_time && !state.person_has_accepted;
         state.check(STOP, !(may_spread && is_known_as_bad(state, after)));
@@ -46,7 +51,11 @@ pub fn patched(setup: &Setup, state: &mut State, index: usize, after: &Node) {
     // A command may take back its own cordon from a new Node. The state at rest shows whether the old cordon has come back.
     if before.unschedulable && !after.unschedulable && !machine.has_lost_marks {
         let is_sick = after.conditions.iter().any(|condition| *condition.kind == *DISK);
-        state.check(PENDING, machine.power == Power::Up || is_overruled(state) || repeats_late_job(state));
+        state.check_unless(
+            PENDING,
+            is_overruled(state, index) || repeats_late_job(state),
+            machine.power == Power::Up,
+        );
         state.check(KEPT_OUT, !(machine.is_kept_by_person || (machine.is_kept_for_disk && is_sick)));
         // A node that breaks after it was back is watched in service, until it has failed.
         let is_bad = match setup.kind {
@@ -62,7 +71,7 @@ pub fn patched(setup: &Setup, state: &mut State, index: usize, after: &Node) {
             }
             _ => machine.has_bad_update,
         };
-        state.check(STOP, !is_bad || state.person_has_accepted || is_overruled(state));
+        state.check_unless(STOP, state.person_has_accepted || is_overruled(state, index), !is_bad);
         state.machines[index].is_kept_for_disk = false;
     } else if after.unschedulable
         && after.annotations.get(names::KEPT_CORDONED).is_some_and(|plan| **plan == *DISKS)
@@ -96,8 +105,27 @@ pub fn reboot_asked(state: &mut State, index: usize) {
 
 /// Checks the moment in which a machine gets the bad update.
 pub fn updated(state: &mut State) {
-    let is_first = state.machines.iter().all(|machine| !machine.has_bad_update);
-    state.check(STOP, is_first || state.person_has_accepted || is_overruled(state));
+    for index in 0..state.machines.len() {
+        let has_excuse = state.person_has_accepted || is_overruled(state, index);
+        state.check_unless(STOP, has_excuse, !state.machines[index].has_bad_update);
+    }
+}
+
+/// Whether a person has taken the node or its plans away, or a machine that it has to wait for is late or dead.
+fn may_stay_unpatched(state: &State, index: usize) -> bool {
+    let node = &state.nodes[index];
+    let has_plan = state.plans.iter().flatten().any(|plan| {
+        let spec = &plan.spec;
+        spec.repeats() && spec.awaits_restart() && !spec.suspend && selects(&spec.nodes, node)
+    });
+    // A standing plan leaves a node alone for a day after an uncordon, and skips the cordons of others.
+    let is_taken = index == 0 && (state.person_has_decided || node.unschedulable);
+    let waits = state.nodes.iter().zip(&state.machines).enumerate().any(|(other, (its, machine))| {
+        machine.is_dead
+            || its.annotations.contains_key(names::LEFT_CORDONED)
+            || (other == index && machine.was_late)
+    });
+    !has_plan || is_taken || waits
 }
 
 /// Checks a state in which nothing more happens by itself.
@@ -111,12 +139,14 @@ pub fn at_rest(setup: &Setup, state: &mut State) {
         );
         state.check(KEPT_OUT, node.unschedulable || !(machine.is_kept_by_person || machine.is_kept_for_disk));
         // A machine that is slower than its deadline is not healthy.
-        if matches!(setup.kind, Kind::Healthy | Kind::StaticPod | Kind::ControlPlane) && !state.was_late {
+        if matches!(setup.kind, Kind::Healthy | Kind::StaticPod | Kind::ControlPlane) {
             let mut stored = [names::LAST_RESULT, names::MAINTENANCE]
                 .into_iter()
                 .filter_map(|key| node.annotations.get(key));
-            state.check(
+            state.check_unless(PATCHED, may_stay_unpatched(state, index), !machine.needs_reboot);
+            state.check_unless(
                 HEALTHY,
+                machine.was_late,
                 !stored.any(|text| text.contains("MaintenanceFailed") || text.contains("AllPlans")),
             );
         }

@@ -102,6 +102,8 @@ pub struct Machine {
     pub was_ordered_in_time: bool,
     /// The plan whose order the agent has last carried out.
     pub rebooted_by: String,
+    /// A deadline has passed while a plan had its node.
+    pub was_late: bool,
     pub has_static_pod: bool,
     /// It has died by itself. Its Node stays Ready until time passes.
     pub is_dead: bool,
@@ -120,8 +122,6 @@ pub struct State {
     pub jobs: BTreeMap<String, Shared<JobView>>,
     pub writes: BTreeMap<(Actor, Target), Write>,
     pub disturbances: u8,
-    /// A deadline has passed while a machine or a write was still on its way.
-    pub was_late: bool,
     /// A person has uncordoned the first node, or has created a plan for it.
     pub person_has_decided: bool,
     /// A person has accepted what the bad update has done.
@@ -166,7 +166,12 @@ impl State {
 
     /// Records that a promise is broken, unless it `holds`.
     pub fn check(&mut self, promise: &'static str, holds: bool) {
-        if !holds {
+        self.check_unless(promise, false, holds);
+    }
+
+    /// Checks a promise that has an excuse now and then.
+    pub fn check_unless(&mut self, promise: &'static str, has_excuse: bool, holds: bool) {
+        if !crate::coverage::passes(promise, holds, has_excuse) {
             self.broken.get_or_insert(promise);
         }
     }

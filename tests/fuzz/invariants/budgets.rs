@@ -8,6 +8,12 @@ use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
+
+rules! {
+    OVERDRAWN = "3 evictions never leave fewer healthy pods than a budget requires";
+    IN_VAIN = "no eviction is sent that the budget, as last seen, would refuse";
+}
 
 /// Older states of a budget are not needed.
 const KEPT: SignedDuration = SignedDuration::from_secs(60);
@@ -100,7 +106,7 @@ impl Budgets {
         let best =
             knowable.filter(|state| state.at <= sent.at).map(|state| state.spare + state.evicted).max();
         let overdrawn = !sent.blind && spare < 0 && best.is_some_and(|best| history.evicted > best);
-        hold("3 evictions never leave fewer healthy pods than a budget requires", !overdrawn, || {
+        hold(OVERDRAWN, !overdrawn, || {
             format!(
                 "the eviction of {uid} leaves {}/{} {} healthy pods short; decided at {} knowing all before {}",
                 key.namespace, key.name, -spare, sent.at, sent.known
@@ -130,7 +136,7 @@ impl Budgets {
         let mut knowable = knowable.filter(|state| state.at <= sent.at).peekable();
         let in_vain =
             exhausted && knowable.peek().is_some() && knowable.all(|state| since(state) > state.allowed);
-        hold("no eviction is sent that the budget, as last seen, would refuse", !in_vain, || {
+        hold(IN_VAIN, !in_vain, || {
             format!(
                 "{uid} was refused by {}/{}; decided at {} knowing all before {}",
                 key.namespace, key.name, sent.at, sent.known

@@ -8,9 +8,12 @@ use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const KEPT: &str = "4 a node leaves its phase at the first decision after its deadline";
-const IN_TIME: &str = "4 a decision is made at every deadline";
+rules! {
+    KEPT = "4 a node leaves its phase at the first decision after its deadline";
+    IN_TIME = "4 a decision is made at every deadline";
+}
 /// Maximum delay of a decision.
 const MAX_DELAY: SignedDuration = SignedDuration::from_millis(50);
 

@@ -17,8 +17,11 @@ use super::evictions::holder;
 use super::nodes::is_marked_as_kept;
 use super::seen::Seen;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const GIVES_WAY: &str = "7 of two nodes that block each other the younger is uncordoned";
+rules! {
+    GIVES_WAY = "7 of two nodes that block each other the younger is uncordoned";
+}
 /// A node is uncordoned for a replacement that has waited this long. The rest is time to learn about it.
 const MIN_WAIT: SignedDuration = SignedDuration::from_secs(5);
 

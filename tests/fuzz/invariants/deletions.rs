@@ -8,6 +8,14 @@ use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
+
+rules! {
+    NAMESPACE = "pods are deleted only in namespaces that allow it";
+    POLICY = "pods are deleted only for plans that say so";
+    AHEAD = "the status says first that pods are deleted";
+    REFUSED = "no pod is deleted that the plan refuses to evict";
+}
 
 /// A request may arrive this long after the plan or its status has changed.
 const ON_ITS_WAY: i64 = 5;
@@ -41,26 +49,20 @@ impl Deletions {
         let namespace = cluster.namespace(&pod.namespace);
         let label = namespace.and_then(|namespace| namespace.labels.get(names::ALLOW_DELETE));
         let is_labelled = label.is_some_and(|value| &**value == "true");
-        hold("pods are deleted only in namespaces that allow it", is_labelled, || {
-            format!("{} is deleted in {}", pod.uid, pod.namespace)
-        })?;
+        hold(NAMESPACE, is_labelled, || format!("{} is deleted in {}", pod.uid, pod.namespace))?;
         let [deletes, unmanaged, local] = &self.allowed;
-        hold("pods are deleted only for plans that say so", recently(deletes.as_ref()), || {
+        hold(POLICY, recently(deletes.as_ref()), || {
             format!("{} is deleted, and no plan has onNodeTimeout: DeletePods", pod.uid)
         })?;
         let node = pod.node.as_deref().unwrap_or_default();
         let mut plans = world.store().plans().filter_map(|plan| plan.status.as_ref());
         let announced = plans.any(|status| deleting(status).any(|of| of == node));
-        hold(
-            "the status says first that pods are deleted",
-            announced || recently(self.announced.get(node)),
-            || format!("{} is deleted on {node}, and no status says so", pod.uid),
-        )?;
+        hold(AHEAD, announced || recently(self.announced.get(node)), || {
+            format!("{} is deleted on {node}, and no status says so", pod.uid)
+        })?;
         let may = (pod.owner.is_some() || recently(unmanaged.as_ref()))
             && (pod.empty_dirs.is_empty() || recently(local.as_ref()));
-        hold("no pod is deleted that the plan refuses to evict", may && !pod.mirror, || {
-            format!("{} is deleted, and no plan evicts such pods", pod.uid)
-        })
+        hold(REFUSED, may && !pod.mirror, || format!("{} is deleted, and no plan evicts such pods", pod.uid))
     }
 
     /// Records what the plans allow.

@@ -9,6 +9,17 @@ use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
+
+rules! {
+    READ = "a pod that may have been replaced is read right before its eviction";
+    ONCE = "no pod is evicted twice";
+    OUTSIDE = "6 no pod outside the plan's nodes is evicted";
+    CLAIMED = "2 no eviction on an unclaimed node";
+    SUSPENDED = "2 no eviction while suspended";
+    FINISHED = "2 no eviction for a finished plan";
+    AHEAD = "the status is written before a node changes";
+}
 
 /// The scope of a plan, and since when.
 #[derive(Default)]
@@ -38,12 +49,10 @@ impl Evictions {
                 self.sent(world, eviction, known.unwrap_or(world.now()))
             }
             TraceEvent::Evicted { eviction, reborn: true, looked, .. } => {
-                hold("a pod that may have been replaced is read right before its eviction", *looked, || {
-                    format!("{} may have been replaced, and was not read", eviction.uid)
-                })
+                hold(READ, *looked, || format!("{} may have been replaced, and was not read", eviction.uid))
             }
             TraceEvent::Evicted { eviction, code: 201, .. } => {
-                hold("no pod is evicted twice", self.accepted.insert(eviction.uid.clone()), || {
+                hold(ONCE, self.accepted.insert(eviction.uid.clone()), || {
                     format!("the server has accepted a second eviction of {}", eviction.uid)
                 })
             }
@@ -55,11 +64,11 @@ impl Evictions {
         let (node, uid) = (&eviction.node, &eviction.uid);
         let before = |since: Option<Timestamp>| since.is_some_and(|since| since < known);
         if let Some(pod) = world.store().pod_of(&eviction.pod, uid) {
-            hold("6 no pod outside the plan's nodes is evicted", pod.node.as_ref() == Some(node), || {
+            hold(OUTSIDE, pod.node.as_ref() == Some(node), || {
                 format!("{uid} is evicted from {node} and runs on {:?}", pod.node)
             })?;
         }
-        hold("2 no eviction on an unclaimed node", !before(self.unclaimed.get(node).copied()), || {
+        hold(CLAIMED, !before(self.unclaimed.get(node).copied()), || {
             format!(
                 "{uid} is evicted from {node}, which has had no claim since {:?}",
                 self.unclaimed.get(node)
@@ -70,19 +79,17 @@ impl Evictions {
             return Ok(());
         };
         let name = plan.metadata.name.as_deref().unwrap_or_default();
-        hold("2 no eviction while suspended", !before(standing.suspended_since), || {
+        hold(SUSPENDED, !before(standing.suspended_since), || {
             format!("{uid} is evicted for {name}, suspended since {:?}", standing.suspended_since)
         })?;
-        hold("2 no eviction for a finished plan", !before(standing.over_since), || {
+        hold(FINISHED, !before(standing.over_since), || {
             format!("{uid} is evicted for {name}, which is over since {:?}", standing.over_since)
         })?;
-        hold(
-            "6 no pod outside the plan's nodes is evicted",
-            !before(standing.left_out.get(node).copied()),
-            || format!("{uid} is evicted from {node}, which {name} does not select"),
-        )?;
+        hold(OUTSIDE, !before(standing.left_out.get(node).copied()), || {
+            format!("{uid} is evicted from {node}, which {name} does not select")
+        })?;
         let not_draining = standing.not_draining.get(node).copied();
-        hold("the status is written before a node changes", !before(not_draining), || {
+        hold(AHEAD, !before(not_draining), || {
             format!(
                 "{uid} is evicted from {node}, which the status of {name} does not call Draining since {not_draining:?}"
             )

@@ -9,9 +9,12 @@ use jiff::Timestamp;
 
 use super::moved::is_short;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const SECOND_POD: &str = "no pod is evicted before the replacements from earlier nodes are Ready";
-const CAPACITY: &str = "no node is started whose pods need the room of a node in progress";
+rules! {
+    SECOND_POD = "no pod is evicted before the replacements from earlier nodes are Ready";
+    CAPACITY = "no node is started whose pods need the room of a node in progress";
+}
 
 /// Whether a node may start although an owner is short of pods: its new pods are well, and it has no pod on the node or has got a
 /// Ready one in this run.

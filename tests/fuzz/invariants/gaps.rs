@@ -3,11 +3,16 @@
 use drainplan::simulate::{Process, TraceEvent, World};
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
+
+rules! {
+    CAUGHT_UP = "14 nothing is decided until a failed watch has caught up";
+}
 
 pub fn judge(world: &World, fact: &TraceEvent) -> Verdict {
     let TraceEvent::Decided { process, .. } = fact else { return Ok(()) };
     let interrupted = world.processes().get(*process).and_then(Process::interrupted_watch);
-    hold("14 nothing is decided until a failed watch has caught up", interrupted.is_none(), || {
+    hold(CAUGHT_UP, interrupted.is_none(), || {
         format!("process {process} decides without the watch {interrupted:?}")
     })
 }

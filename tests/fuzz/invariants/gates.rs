@@ -12,10 +12,13 @@ use jiff::Timestamp;
 use super::fastest;
 use super::moved::missing_pods;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const REPLACEMENTS: &str = "no node is started before evicted pods are replaced";
-const SOAK: &str = "no node is started before pace.soak has passed";
-const HEALTH: &str = "no node is started while more nodes are unhealthy than pace.maxUnhealthyNodes";
+rules! {
+    REPLACEMENTS = "no node is started before evicted pods are replaced";
+    SOAK = "no node is started before pace.soak has passed";
+    HEALTH = "no node is started while more nodes are unhealthy than pace.maxUnhealthyNodes";
+}
 
 #[derive(Default)]
 pub struct Gates {

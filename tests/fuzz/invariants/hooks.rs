@@ -10,12 +10,14 @@ use jiff::Timestamp;
 use kube::ResourceExt as _;
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const ONCE: &str = "12 a Job runs once for each start of a node";
-const LEFT_OUT: &str = "12 no Job is left out";
-const IN_ORDER: &str =
-    "12 the Jobs of a node run one after the other, and its pods stay away from its maintenance";
-const CHECKED: &str = "13 a plan goes on only when its checks have passed after their time";
+rules! {
+    ONCE = "12 a Job runs once for each start of a node";
+    LEFT_OUT = "12 no Job is left out";
+    IN_ORDER = "12 the Jobs of a node run one after the other, and its pods stay away from its maintenance";
+    CHECKED = "13 a plan goes on only when its checks have passed after their time";
+}
 
 /// A plan's name, and a node.
 type Key = (String, String);

@@ -6,19 +6,24 @@
 use std::collections::BTreeSet;
 
 use drainplan::api::{Canary, DrainPlan};
-use drainplan::cluster::Amount;
+use drainplan::cluster::{Amount, Pod};
 use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 
-use super::verdict::{Verdict, hold};
+use super::verdict::{Verdict, hold, hold_unless};
+use crate::coverage::rules;
 
-const OUT: &str = "10 no more machines are out of service than maxConcurrentNodes";
-const QUORUM: &str = "10 at most one member of the control plane is out of service";
-const TWO_MEMBERS: &str = "10 one of two members of etcd goes down only with consent";
-const DAEMONS: &str = "10 a budget over DaemonSet pods holds";
-const BROKEN: &str = "11 a bad update breaks only nodes that were in progress together";
+rules! {
+    OUT = "10 no more machines are out of service than maxConcurrentNodes";
+    QUORUM = "10 at most one member of the control plane is out of service";
+    TWO_MEMBERS = "10 one of two members of etcd goes down only with consent";
+    DAEMONS = "10 a budget over DaemonSet pods holds";
+    BROKEN = "11 a bad update breaks only nodes that were in progress together";
+}
 
 pub struct Machines {
     is_checked: bool,
+    /// The workloads whose pods the scenario breaks. A plan is not to blame for these pods, but for all else on their machines.
+    pub failing: Vec<String>,
     /// The machines that the maintenance has switched off at some time.
     touched: BTreeSet<String>,
     /// The members of the control plane. A machine stays one while its Node is deleted.
@@ -28,7 +33,7 @@ pub struct Machines {
 impl Machines {
     pub fn new(world: &World, is_checked: bool) -> Self {
         let members = world.store().cluster().control_plane_nodes().map(|node| node.name.to_string());
-        Self { is_checked, touched: BTreeSet::new(), members: members.collect() }
+        Self { is_checked, failing: Vec::new(), touched: BTreeSet::new(), members: members.collect() }
     }
 
     pub fn judge(&mut self, world: &World, fact: &TraceEvent) -> Verdict {
@@ -49,16 +54,24 @@ impl Machines {
         // Canaries go together, even if one follows the other.
         let together = plan.spec.canary().map_or(limit, Canary::nodes);
         let broken: Vec<&String> = self.touched.iter().filter(|name| world.is_broken(name)).collect();
-        hold(BROKEN, broken.len() <= together, || format!("{node} is updated, and {broken:?} are broken"))?;
+        // An update can only show in a pod that works without it.
+        let shows =
+            |name: &str| world.store().cluster().pods_on(name).any(|pod| pod.stays() && self.counts(pod));
+        at_most(BROKEN, together, node, &broken, |name| {
+            name != node && !self.failing.is_empty() && !shows(name)
+        })?;
 
         // A canary that is done may fail later. That is what it is for.
-        let is_done_canary =
-            |name: &str| plan.spec.canary().is_some() && world.is_broken(name) && name != node;
-        let is_out = |name: &&String| !world.is_in_service(name) && !is_done_canary(name);
-        let out: Vec<&String> = self.touched.iter().filter(is_out).collect();
-        hold(OUT, out.len() <= limit, || format!("{node} goes down, and {out:?} are out of service"))?;
-        let members = out.iter().filter(|name| self.members.contains(**name)).count();
-        hold(QUORUM, members <= 1, || format!("{node} goes down, and {out:?} are out of service"))?;
+        let is_done_canary = |name: &str| plan.spec.canary().is_some() && world.is_broken(name);
+        let is_excused = |name: &str| {
+            name != node && (is_done_canary(name) || world.is_in_service_with(name, |pod| self.counts(pod)))
+        };
+        let out: Vec<&String> = self.touched.iter().filter(|name| !world.is_in_service(name)).collect();
+        at_most(OUT, limit, node, &out, is_excused)?;
+        let members: Vec<&String> = out.iter().copied().filter(|name| self.members.contains(*name)).collect();
+        if !members.is_empty() {
+            at_most(QUORUM, 1, node, &members, is_excused)?;
+        }
         let has_spare = self.members.len() > 2 || !self.members.contains(node);
         hold(TWO_MEMBERS, has_spare || plan.spec.allows_control_plane_outage(), || {
             format!("{node} goes down")
@@ -69,8 +82,25 @@ impl Machines {
             return Ok(());
         };
         let allowed = usize::try_from(*allowed).unwrap_or(0).max(1);
-        hold(DAEMONS, out.len() <= allowed, || {
-            format!("{node} goes down, {out:?} are out, and {allowed} may be")
-        })
+        at_most(DAEMONS, allowed, node, &out, is_excused)
     }
+
+    fn counts(&self, pod: &Pod) -> bool {
+        !self.failing.iter().any(|workload| pod.name.starts_with(workload))
+    }
+}
+
+/// Checks how many machines are in a state when `next` goes down. An excuse covers one machine.
+fn at_most(
+    rule: &'static str,
+    limit: usize,
+    next: &str,
+    machines: &[&String],
+    is_excused: impl Fn(&str) -> bool,
+) -> Verdict {
+    let holds = machines.len() <= limit;
+    let has_excuse = !holds && machines.iter().filter(|name| !is_excused(name)).count() <= limit;
+    hold_unless(rule, has_excuse, holds, || {
+        format!("with {next} these are {machines:?}, and the limit is {limit}")
+    })
 }

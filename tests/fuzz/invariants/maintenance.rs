@@ -8,10 +8,13 @@ use drainplan::planner::Decisions;
 use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const HAPPENED: &str = "maintenance succeeds only after the expected change";
-const DETACHED: &str = "a node is Done, or in maintenance, only without attached volumes";
-const ONCE: &str = "the state of a node before maintenance is recorded once";
+rules! {
+    HAPPENED = "maintenance succeeds only after the expected change";
+    DETACHED = "a node is Done, or in maintenance, only without attached volumes";
+    ONCE = "the state of a node before maintenance is recorded once";
+}
 
 #[derive(Default)]
 pub struct Maintenance {

@@ -250,3 +250,33 @@ pub fn describe(now: Timestamp, fact: &TraceEvent) -> Option<String> {
     };
     Some(format!("{now} {what}"))
 }
+
+/// Returns the rules of all judges.
+pub fn all_rules() -> Vec<&'static str> {
+    [
+        budgets::RULES,
+        deadlines::RULES,
+        deadlock::RULES,
+        deletions::RULES,
+        evictions::RULES,
+        fastest::RULES,
+        gaps::RULES,
+        gates::RULES,
+        hooks::RULES,
+        machines::RULES,
+        maintenance::RULES,
+        moved::RULES,
+        neighbours::RULES,
+        nodes::RULES,
+        operators::RULES,
+        own_pod::RULES,
+        pace::RULES,
+        promises::RULES,
+        requests::RULES,
+        signals::RULES,
+        statuses::RULES,
+        surge::RULES,
+        windows::RULES,
+    ]
+    .concat()
+}

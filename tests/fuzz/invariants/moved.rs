@@ -13,12 +13,15 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::evictions::holder;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const RECORDED: &str = "an owner is recorded before its pods are evicted";
-const HONEST: &str = "an owner is recorded with its number of Ready pods";
-const KEPT: &str = "an owner is recorded until its pods are Ready again";
-const SHRUNK: &str = "3 no budget is overdrawn because an owner of evicted pods no longer counts";
-const RETURNS: &str = "a pod that returns to its node is evicted once more at most";
+rules! {
+    RECORDED = "an owner is recorded before its pods are evicted";
+    HONEST = "an owner is recorded with its number of Ready pods";
+    KEPT = "an owner is recorded until its pods are Ready again";
+    SHRUNK = "3 no budget is overdrawn because an owner of evicted pods no longer counts";
+    RETURNS = "a pod that returns to its node is evicted once more at most";
+}
 
 /// A pod without a toleration may have been scheduled before the cordon took effect.
 const CORDON_LANDS: SignedDuration = SignedDuration::from_secs(10);

@@ -8,9 +8,12 @@ use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 use kube::ResourceExt as _;
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const ORDERED: &str = "15 no pod can be scheduled to a machine whose reboot a Job has ordered";
-const TURNS: &str = "16 plans that share a check have no nodes in progress together";
+rules! {
+    ORDERED = "15 no pod can be scheduled to a machine whose reboot a Job has ordered";
+    TURNS = "16 plans that share a check have no nodes in progress together";
+}
 
 #[derive(Default)]
 pub struct Neighbours {

@@ -10,11 +10,14 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::evictions::holder;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const LEFT_BEHIND: &str = "5 nothing of drainplan is left on a node";
-const FOREIGN: &str = "5 cordons of others stay as they were";
-const AHEAD: &str = "the status is written before a node changes";
-const WELL: &str = "a node that is not Ready after maintenance stays cordoned";
+rules! {
+    LEFT_BEHIND = "5 nothing of drainplan is left on a node";
+    FOREIGN = "5 cordons of others stay as they were";
+    AHEAD = "the status is written before a node changes";
+    WELL = "a node that is not Ready after maintenance stays cordoned";
+}
 
 /// The labels of others that a node has during its maintenance.
 const MARK_LABELS: [&str; 2] = [names::NO_REMEDIATION, names::NO_LOAD_BALANCERS];
@@ -181,7 +184,7 @@ impl Nodes {
             NodeChange::RemovePendingTaint => {
                 hold(LEFT_BEHIND, !marked(after), || format!("{name} is not to be avoided, and is {after:?}"))
             }
-            NodeChange::DropStaleAnnotation | NodeChange::Record { .. } => Ok(()),
+            NodeChange::GuardCordon | NodeChange::DropStaleAnnotation | NodeChange::Record { .. } => Ok(()),
             NodeChange::DropStaleLabel | NodeChange::WithdrawLabel => {
                 hold(LEFT_BEHIND, after.labels.get(names::STATE).is_none(), || {
                     format!("{name} is in maintenance without a plan, and is {after:?}")
@@ -279,10 +282,12 @@ fn is_observed(world: &World, node: &Node) -> bool {
 /// Whether the node has no claim and no related annotation.
 fn unmarked(node: &Node) -> bool {
     let marks = [names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT];
-    // A failed node keeps autoscalers away.
-    let has_failed =
-        node.annotations.get(names::MAINTENANCE).is_some_and(|record| record.contains("\"failure\""));
-    unclaimed(node) && (has_failed || marks.iter().all(|mark| !node.annotations.contains_key(*mark)))
+    // A worse node keeps autoscalers away.
+    let is_worse = node
+        .annotations
+        .get(names::MAINTENANCE)
+        .is_some_and(|record| record.contains("\"failure\"") || record.contains("unhealthySince"));
+    unclaimed(node) && (is_worse || marks.iter().all(|mark| !node.annotations.contains_key(*mark)))
 }
 
 /// Whether the node has no claim, and no label or taint of drainplan.
@@ -341,6 +346,15 @@ fn may_keep(plan: &DrainPlan, node: &Node) -> bool {
     }
     record(plan, node).is_none_or(|record| match record.phase {
         NodePhase::Done => keeps || because(record, NodeReason::SignalReturned),
+        NodePhase::Failed if because(record, NodeReason::MaintenanceNotBegun) => {
+            plan.spec.on_node_timeout() == OnNodeTimeout::KeepCordoned
+                || plan
+                    .spec
+                    .nodes
+                    .when
+                    .iter()
+                    .any(|signal| signal.is_fault() && drainplan::planner::shows(node, signal))
+        }
         // The Job after a drain that has timed out may fail while this patch is on its way.
         NodePhase::Failed
             if because(record, NodeReason::MaintenanceJobFailed) && record.drained_at.is_none() =>

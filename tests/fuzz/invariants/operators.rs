@@ -13,11 +13,14 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::statuses::has_action;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const FIRST: &str = "the other pods of a node stay until its operators have reacted";
-const BOUNDED: &str = "a node is uncordoned when its operators have not reacted in time";
-const RARELY: &str = "requests for an operator are at least 30 s apart";
-const ONLY: &str = "only pods of operators are evicted against their budget";
+rules! {
+    FIRST = "the other pods of a node stay until its operators have reacted";
+    BOUNDED = "a node is uncordoned when its operators have not reacted in time";
+    RARELY = "requests for an operator are at least 30 s apart";
+    ONLY = "only pods of operators are evicted against their budget";
+}
 
 /// Minimum time between two requests for an operator.
 const PAUSE: SignedDuration = SignedDuration::from_secs(30);

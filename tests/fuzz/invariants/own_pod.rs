@@ -12,10 +12,13 @@ use drainplan::simulate::{TraceEvent, World};
 use super::evictions::holder;
 use super::seen::Seen;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const LAST: &str = "the controller's own pod is evicted last";
-const BY_ANOTHER: &str = "the controller's own pod is evicted by another replica, if one is ready";
-const ONCE: &str = "the lease is handed over once for a pod";
+rules! {
+    LAST = "the controller's own pod is evicted last";
+    BY_ANOTHER = "the controller's own pod is evicted by another replica, if one is ready";
+    ONCE = "the lease is handed over once for a pod";
+}
 
 /// A process, how often it was started, and the uid of its pod.
 type Stay = (usize, u32, Text);

@@ -12,10 +12,13 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::nodes::is_marked_as_kept;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const DOMAIN: &str = "1 all nodes in progress have the same value of pace.topologyKey";
-const CORDONS: &str = "1 no more nodes are cordoned than --max-cordoned-nodes allows";
-const RIGHT: &str = "no node is started without permission to evict";
+rules! {
+    DOMAIN = "1 all nodes in progress have the same value of pace.topologyKey";
+    CORDONS = "1 no more nodes are cordoned than --max-cordoned-nodes allows";
+    RIGHT = "no node is started without permission to evict";
+}
 /// The controller remembers a permission for ten seconds, and the response may take five.
 const KNOWN: SignedDuration = SignedDuration::from_secs(16);
 

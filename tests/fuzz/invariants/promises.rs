@@ -8,11 +8,14 @@ use drainplan::planner::has_drained_label;
 use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 use crate::shared_nodes::DISKS;
 
-const EMPTY: &str = "19 a reboot is ordered and begun only on a cordoned, empty node";
-const PENDING: &str = "19 drainplan uncordons no node whose reboot may still come";
-const KEPT_OUT: &str = "20 only a person uncordons a node that is kept out for a fault";
+rules! {
+    EMPTY = "19 a reboot is ordered and begun only on a cordoned, empty node";
+    PENDING = "19 drainplan uncordons no node whose reboot may still come";
+    KEPT_OUT = "20 only a person uncordons a node that is kept out for a fault";
+}
 
 #[derive(Default)]
 pub struct Promises {

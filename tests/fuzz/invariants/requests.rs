@@ -6,8 +6,12 @@ use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const CHANGES: &str = "no write changes nothing";
+rules! {
+    PAUSED = "no request is repeated without a pause";
+    CHANGES = "no write changes nothing";
+}
 
 /// Maximum number of equal requests within a second. Each failure doubles the next pause.
 const MAX_PER_SECOND: usize = 8;
@@ -29,7 +33,7 @@ impl Requests {
         while last.front().is_some_and(|at| *at + SECOND <= now) {
             last.pop_front();
         }
-        hold("no request is repeated without a pause", last.len() <= MAX_PER_SECOND, || {
+        hold(PAUSED, last.len() <= MAX_PER_SECOND, || {
             format!("process {process} has asked {} times within a second: {what}", last.len())
         })
     }

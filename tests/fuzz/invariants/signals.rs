@@ -9,12 +9,13 @@ use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 use crate::signals::SICK;
 
-const PLAUSIBLE: &str =
-    "17 a node is started only for a signal that has lasted, and not while too many nodes have one";
-const NO_LOOP: &str =
-    "18 a standing plan does not take a node again too soon, and starts no run after a failed maintenance";
+rules! {
+    PLAUSIBLE = "17 a node is started only for a signal that has lasted, and not while too many nodes have one";
+    NO_LOOP = "18 a standing plan does not take a node again too soon, and starts no run after a failed maintenance";
+}
 
 /// How old the knowledge behind a status may be.
 const LAG: SignedDuration = SignedDuration::from_secs(5);

@@ -10,16 +10,19 @@ use jiff::Timestamp;
 
 use super::verdict::{Verdict, hold};
 use super::windows::opened;
+use crate::coverage::rules;
 
-const PACE: &str = "1 no more nodes in progress than maxConcurrentNodes";
-const FINAL: &str = "a finished plan stays finished";
-const EMPTY: &str = "a node is Done, or in maintenance, only when it is empty";
-const NEXT: &str = "a run starts when a window opens after the previous run";
-const LOOKS: &str = "2 a preflight starts no node";
-const LIFE: &str = "a node changes its phase only as the table of transitions allows";
-const EXPLAINED: &str =
-    "a node in progress has a stage, and a plan with pending nodes says what they wait for";
-const COMPLETED: &str = "a plan is Completed only when no node is left or has failed";
+rules! {
+    FROM_STATUS = "deadlines count from status";
+    PACE = "1 no more nodes in progress than maxConcurrentNodes";
+    FINAL = "a finished plan stays finished";
+    EMPTY = "a node is Done, or in maintenance, only when it is empty";
+    NEXT = "a run starts when a window opens after the previous run";
+    LOOKS = "2 a preflight starts no node";
+    LIFE = "a node changes its phase only as the table of transitions allows";
+    EXPLAINED = "a node in progress has a stage, and a plan with pending nodes says what they wait for";
+    COMPLETED = "a plan is Completed only when no node is left or has failed";
+}
 
 #[derive(Default)]
 pub struct Statuses {
@@ -109,7 +112,7 @@ impl Statuses {
         for node in status.nodes.iter().filter(|node| in_progress(node.phase)) {
             let Some(started) = node.started_at.as_ref().map(|time| time.0) else { continue };
             let first = *self.started.entry((uid.clone(), node.uid.clone())).or_insert(started);
-            hold("deadlines count from status", first == started, || {
+            hold(FROM_STATUS, first == started, || {
                 format!("{name}: {} was started at {first}, but the status says {started}", node.name)
             })?;
         }

@@ -9,6 +9,17 @@ use drainplan::simulate::{ScenarioStep, TraceEvent, World};
 use jiff::Timestamp;
 
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
+
+rules! {
+    BY_ONE = "a scale is changed by one replica";
+    ONE_MORE = "a scale is that of others, or one more";
+    LISTED = "the status lists a Deployment before its scale is raised";
+    STAYS_READY = "a Deployment that moves a pod has as many Ready pods as before";
+    REMOVED = "an extra replica is removed when the new pod is Ready";
+    NO_REPLICA_LEFT = "no extra replica is left behind";
+    NO_COST_LEFT = "no deletion cost is left behind";
+}
 
 /// A request may arrive this long after the status has changed.
 const ON_ITS_WAY: i64 = 5;
@@ -66,21 +77,17 @@ impl Surges {
             }
             TraceEvent::Surged { change: SurgeChange::Scale { uid, from, to, .. }, .. } => {
                 let by = to - from;
-                hold("a scale is changed by one replica", by.abs() == 1, || {
-                    format!("{uid} is scaled from {from} to {to}")
-                })?;
+                hold(BY_ONE, by.abs() == 1, || format!("{uid} is scaled from {from} to {to}"))?;
                 if let Some(scale) = self.scales.get_mut(uid) {
                     scale.now = *to;
                     let is_near = (scale.lowest()..=scale.theirs + 1).contains(to);
-                    hold("a scale is that of others, or one more", is_near, || {
+                    hold(ONE_MORE, is_near, || {
                         format!("{uid} is scaled from {from} to {to}, and others have set {}", scale.theirs)
                     })?;
                 }
-                hold(
-                    "the status lists a Deployment before its scale is raised",
-                    by < 0 || self.lists(world, uid),
-                    || format!("{uid} is scaled from {from} to {to}, and no status lists it"),
-                )
+                hold(LISTED, by < 0 || self.lists(world, uid), || {
+                    format!("{uid} is scaled from {from} to {to}, and no status lists it")
+                })
             }
             TraceEvent::StepApplied(ScenarioStep::Scale(workload, replicas)) => {
                 let found =
@@ -124,7 +131,7 @@ impl Surges {
         // Including Deployments whose pod was deleted just now.
         for (uid, before) in &self.ready_before {
             let ready = ready(uid);
-            hold("a Deployment that moves a pod has as many Ready pods as before", ready >= *before, || {
+            hold(STAYS_READY, ready >= *before, || {
                 format!("{uid} has {ready} Ready pods, and had {before}")
             })?;
         }
@@ -142,7 +149,7 @@ impl Surges {
             }
             let since = *self.complete.entry(uid.clone()).or_insert_with(|| world.now());
             let is_soon = world.now().duration_since(since).as_secs() < ON_ITS_WAY;
-            hold("an extra replica is removed when the new pod is Ready", is_soon, || {
+            hold(REMOVED, is_soon, || {
                 format!("{uid} still has it, and all its {ready} pods are Ready since {since}")
             })?;
         }
@@ -156,10 +163,10 @@ impl Surges {
             of.surge.extra_replica || self.scales.get(&of.uid).is_some_and(|scale| of.replicas > scale.theirs)
         };
         let extra: Vec<&str> = deployments(world).filter(has_extra).map(|of| &*of.name).collect();
-        hold("no extra replica is left behind", extra.is_empty(), || format!("{extra:?} have one"))?;
+        hold(NO_REPLICA_LEFT, extra.is_empty(), || format!("{extra:?} have one"))?;
         let marked = cluster.pods_deleted_first().filter(|pod| !pod.terminating());
         let marked: Vec<&str> = marked.map(|pod| &*pod.name).collect();
-        hold("no deletion cost is left behind", marked.is_empty(), || format!("{marked:?} have one"))
+        hold(NO_COST_LEFT, marked.is_empty(), || format!("{marked:?} have one"))
     }
 }
 

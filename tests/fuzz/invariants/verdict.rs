@@ -27,5 +27,19 @@ pub type Verdict = Result<(), Wrong>;
 
 /// Checks a condition. Creates the message only when that is false.
 pub fn hold(invariant: &'static str, holds: bool, message: impl FnOnce() -> String) -> Verdict {
-    if holds { Ok(()) } else { Err(Wrong(invariant, message())) }
+    hold_unless(invariant, false, holds, message)
+}
+
+/// Checks a condition that has an excuse now and then.
+pub fn hold_unless(
+    invariant: &'static str,
+    has_excuse: bool,
+    holds: bool,
+    message: impl FnOnce() -> String,
+) -> Verdict {
+    if crate::coverage::passes(invariant, holds, has_excuse) {
+        Ok(())
+    } else {
+        Err(Wrong(invariant, message()))
+    }
 }

@@ -9,10 +9,13 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::evictions::holder;
 use super::verdict::{Verdict, hold};
+use crate::coverage::rules;
 
-const CLOSED: &str = "2 no eviction outside a window, except on nodes that the plan finishes";
-const STARTED: &str = "2 no node is started outside a window";
-const RETURNED: &str = "2 nodes are uncordoned at the first decision after a window";
+rules! {
+    CLOSED = "2 no eviction outside a window, except on nodes that the plan finishes";
+    STARTED = "2 no node is started outside a window";
+    RETURNED = "2 nodes are uncordoned at the first decision after a window";
+}
 
 pub fn judge(world: &World, fact: &TraceEvent) -> Verdict {
     match fact {

@@ -113,11 +113,16 @@ pub fn sample(file: &str) -> DrainPlan {
     plan
 }
 
-/// Returns the plan of the chart, with values that a team might write.
-fn of_chart(chance: &mut Chance) -> DrainPlan {
+/// Returns the spec of the chart's plan.
+pub fn spec_of_chart() -> Value {
     let text = read("charts/drainplan/reboot-plan");
     let json = yaml_documents(&text).next().expect("a document").expect("YAML");
-    let mut spec: Value = serde_json::from_str(&json).expect("a spec");
+    serde_json::from_str(&json).expect("a spec")
+}
+
+/// Returns the plan of the chart, with values that a team might write.
+fn of_chart(chance: &mut Chance) -> DrainPlan {
+    let mut spec = spec_of_chart();
     spec["windows"] = match chance.number(0, 3) {
         0 => json!([]),
         1 => json!([{"schedule": "0 3 * * *", "duration": "20m"}]),
@@ -130,4 +135,10 @@ fn of_chart(chance: &mut Chance) -> DrainPlan {
         spec["pace"]["canary"] = json!({"soak": "15m"});
     }
     plan("drainplan-reboot", &spec)
+}
+
+/// Returns the names of nodes in a message.
+pub fn nodes_in(text: &str) -> impl Iterator<Item = &str> {
+    let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
+    words.filter(|word| ["worker-", "scaled-", "control-"].iter().any(|pool| word.starts_with(pool)))
 }

@@ -12,7 +12,7 @@ use super::cluster::{self, DATABASES, UPGRADES, WORKERS};
 use super::kernels::{Flaw, Kernels};
 use crate::chance::Chance;
 
-const DISK: &str = "ReadonlyFilesystem";
+pub const DISK: &str = "ReadonlyFilesystem";
 const DEADLOCK: &str = "RuntimeHung";
 pub const DAY: SignedDuration = SignedDuration::from_hours(24);
 const MINUTE: SignedDuration = SignedDuration::from_mins(1);
@@ -37,6 +37,8 @@ pub enum Happening {
     Version {
         is_bad: bool,
     },
+    /// apt holds its lock on a worker for up to a day.
+    Lock,
     /// A worker gets a condition.
     Fault(&'static str),
     /// The autoscaler adds a node, and removes it some days later.
@@ -55,6 +57,35 @@ pub enum Happening {
     CorrectVersion,
 }
 
+impl Happening {
+    /// Returns the node or workload about which it could be news. The name is empty if it concerns all.
+    fn subject(&self) -> Option<&str> {
+        match self {
+            Self::Patch(node)
+            | Self::Repair(node)
+            | Self::Reclaim(node)
+            | Self::ScaleDown(node)
+            | Self::RollOutOn(node, _)
+            | Self::Step(
+                ScenarioStep::SetLocked(node, _)
+                | ScenarioStep::KubeletDies(node)
+                | ScenarioStep::DeleteNode(node),
+            ) => Some(node),
+            Self::Block(workload) | Self::Unblock(workload) => Some(workload),
+            // These are no news, or become news by what they do to single nodes.
+            Self::Step(ScenarioStep::CrashAfterCalls(..))
+            | Self::AskTeam(_)
+            | Self::PatchDay
+            | Self::BadKernel(_)
+            | Self::RollOut
+            | Self::Fault(_)
+            | Self::ScaleUp
+            | Self::Lock => None,
+            _ => Some(""),
+        }
+    }
+}
+
 pub struct Year {
     pub world: World,
     pub end: Timestamp,
@@ -69,8 +100,8 @@ pub struct Year {
     pub dead: BTreeSet<String>,
     /// The workloads whose budgets block, and whether their teams know.
     pub blocked: BTreeMap<&'static str, bool>,
-    /// When something has last happened that could be news. A restart of the controller is none.
-    pub changed_at: Timestamp,
+    /// When something has last happened that could be news, by its node or workload. The key of what concerns all is empty.
+    changed_at: BTreeMap<String, Timestamp>,
     /// The boot that each machine has last shut down.
     ended_boots: BTreeMap<Text, Text>,
     /// The machines whose reboot the agent has asked for. Only these reboots boot a bad kernel.
@@ -94,7 +125,7 @@ impl Year {
             kernels: Kernels::default(),
             dead: BTreeSet::new(),
             blocked: BTreeMap::new(),
-            changed_at: now,
+            changed_at: BTreeMap::new(),
             ended_boots: BTreeMap::new(),
             rebooting: BTreeSet::new(),
             patch_version: 2,
@@ -128,6 +159,7 @@ impl Year {
             (3, Happening::BadKernel(Flaw::LateCrash)),
             (5, Happening::HarmlessEdit),
             (20, Happening::RollOut),
+            (20, Happening::Lock),
             (50, Happening::Step(crash)),
         ];
         for (percent, happening) in percentages {
@@ -162,15 +194,22 @@ impl Year {
         while let Some(due) = self.agenda.first_entry().filter(|entry| *entry.key() <= self.world.now()) {
             for happening in due.remove() {
                 self.log(|| format!("{happening:?}"));
-                if !matches!(
-                    happening,
-                    Happening::Step(ScenarioStep::CrashAfterCalls(..)) | Happening::AskTeam(_)
-                ) {
-                    self.changed_at = self.world.now();
+                if let Some(subject) = happening.subject() {
+                    self.note_change(subject);
                 }
                 self.happen(happening);
             }
         }
+    }
+
+    fn note_change(&mut self, subject: &str) {
+        self.changed_at.insert(subject.to_owned(), self.world.now());
+    }
+
+    /// Whether something has happened to a subject of a message since a time. A message that names no node may be about any.
+    pub fn has_changed_for(&self, message: &str, since: Timestamp) -> bool {
+        let names_node = super::cluster::nodes_in(message).next().is_some();
+        self.changed_at.iter().any(|(subject, at)| *at > since && (!names_node || message.contains(subject)))
     }
 
     fn happen(&mut self, happening: Happening) {
@@ -207,9 +246,16 @@ impl Year {
             Happening::Reclaim(name) => self.reclaim(name),
             Happening::Version { is_bad } if self.broken.is_none() => self.publish(is_bad),
             Happening::CorrectVersion if self.broken.is_some() => self.publish(false),
+            Happening::Lock => {
+                let node = format!("worker-{:02}", self.chance.number(0, WORKERS - 1));
+                self.after(MINUTE, Happening::Step(ScenarioStep::SetLocked(node.clone(), true)));
+                let hours = self.chance.int(1, 24);
+                self.after(MINUTE * 60 * hours, Happening::Step(ScenarioStep::SetLocked(node, false)));
+            }
             Happening::Fault(kind) => self.sicken(kind),
             Happening::ScaleUp => {
                 let name = format!("scaled-{:06}", self.chance.number(0, 999_999));
+                self.note_change(&name);
                 self.world.apply(ScenarioStep::AddNode(cluster::node(&name, "workers")));
                 let hours = self.chance.int(1, 14 * 24);
                 self.after(MINUTE * 60 * hours, Happening::ScaleDown(name));
@@ -280,12 +326,16 @@ impl Year {
             TraceEvent::NodePatched { change: NodeChange::Claim { .. }, after, .. }
                 if self.chance.percent(2) =>
             {
-                self.changed_at = self.world.now();
+                self.note_change(&after.name);
                 self.unpatched.remove(&*after.name);
                 self.world.apply(ScenarioStep::RequireNoReboot(after.name.to_string()));
             }
             TraceEvent::RebootAsked { node } => {
                 self.rebooting.insert(node.name.to_string());
+                self.kernels.repaired.remove(&*node.name);
+                if Claim::on(node).is_some_and(|claim| claim.plan == "kernel-deadlock") {
+                    self.kernels.repaired.insert(node.name.to_string());
+                }
                 let soon = MINUTE * self.chance.int(2, 50);
                 if self.kernels.flaw.is_some() {
                     self.after(soon * 5, Happening::HarmlessEdit);
@@ -317,6 +367,7 @@ impl Year {
 
     fn sicken(&mut self, kind: &str) {
         let node = format!("worker-{:02}", self.chance.number(0, WORKERS - 1));
+        self.note_change(&node);
         self.world.apply(ScenarioStep::SetCondition(node.clone(), kind.to_owned(), true));
         if self.chance.percent(15) {
             self.dead.insert(node.clone());

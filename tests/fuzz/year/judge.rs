@@ -10,19 +10,24 @@ use drainplan::simulate::{ScenarioStep, TraceEvent};
 use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
-use super::happenings::{DAY, Year};
+use super::happenings::{DAY, DISK, Year};
 use super::kernels::Flaw;
-use crate::invariants::verdict::{Verdict, hold};
+use crate::coverage::rules;
+use crate::invariants::verdict::{Verdict, hold, hold_unless};
 
-const ORDERS: &str = "promise 1, only a cordoned and empty node reboots";
-const KEPT_OUT: &str = "promise 2, a sick node stays out";
-const BAD_UPDATE: &str = "promise 3, a bad update stops at the first node";
-const TURN: &str = "promise 4, each node gets its turn or a message";
-const REASON: &str = "promise 5, each cordon has a reason";
-const HEALTHY: &str = "a healthy machine stalls no plan";
-const BOUNDED: &str = "status and annotations stay small";
-const NEWS: &str = "no news is sent twice";
-const SERVICE: &str = "two plans do not take a service to zero pods";
+rules! {
+    ORDERS = "promise 1, only a cordoned and empty node reboots";
+    KEPT_OUT = "promise 2, a sick node stays out";
+    BAD_UPDATE = "promise 3, a bad update stops at the first node";
+    TURN = "promise 4, each node gets its turn or a message";
+    REASON = "promise 5, each cordon has a reason";
+    RETURN = "promise 3, a node with a bad update is not uncordoned";
+    LASTING = "promise 5, no cordon outlasts the answer of a person";
+    HEALTHY = "a healthy machine stalls no plan";
+    BOUNDED = "status and annotations stay small";
+    NEWS = "no news is sent twice";
+    SERVICE = "two plans do not take a service to zero pods";
+}
 
 /// The figures of all years together.
 #[derive(Default)]
@@ -125,17 +130,23 @@ impl<'f> Judge<'f> {
         let is_damaged = year.kernels.hit.contains_key(name)
             || year.kernels.well_at.get(name).is_some_and(|at| year.world.now() < *at)
             || year.dead.contains(name)
+            || year.world.store().plans().any(|plan| is_sick(plan, after))
+            || after.conditions.iter().any(|it| *it.kind == *DISK && &*it.status == "True")
             || year.broken.iter().any(|broken| broken.contains(name));
-        hold(HEALTHY, is_damaged || has_failed(before) || !has_failed(after), change)?;
+        if !has_failed(before) {
+            hold_unless(HEALTHY, is_damaged, !has_failed(after), change)?;
+        }
         if !before.unschedulable || after.unschedulable {
             return Ok(());
         }
         self.cordoned_since.remove(&after.name);
         hold(ORDERS, self.asked.get(&after.name) != Some(&after.boot_id), change)?;
-        hold(BAD_UPDATE, !year.broken.iter().any(|broken| broken.contains(&*after.name)), change)?;
+        hold(RETURN, !year.broken.iter().any(|broken| broken.contains(&*after.name)), change)?;
         // A retry can boot another bad kernel, whose crash is still to come.
         let shows_bad_kernel = year.kernels.hit.get(name).is_some_and(|at| *at <= year.world.now());
-        hold(BAD_UPDATE, !(has_failed(before) && shows_bad_kernel), change)?;
+        if has_failed(before) {
+            hold(RETURN, !shows_bad_kernel, change)?;
+        }
         let keeper = before.annotations.get(names::KEPT_CORDONED).map(ToString::to_string);
         let repairer = CordonedNode::of(before)
             .filter(|_| before.annotations.contains_key(names::ORDER))
@@ -168,9 +179,22 @@ impl<'f> Judge<'f> {
                 status.nodes.iter().find(|listed| *listed.name == **node && listed.phase != NodePhase::Done);
             // To be left over by a run that has failed is no cause.
             let has_cause = match notice.verb {
-                "has started" | "has completed" | "has a warning about its next run" => false,
+                "has started"
+                | "has completed"
+                | "has a warning about its next run"
+                | "has a node back"
+                | "has lost a node" => false,
                 "cannot drain a node" => notice.sentence.contains(&**node),
-                "is stalled" => true,
+                "is stalled" if status.stalled_reason() != Some("AllBlocked") => {
+                    // The message must name this node, or another one that holds it.
+                    let is_named = |name: &str| notice.sentence.contains(name);
+                    let cluster = year.world.store().cluster();
+                    is_named(node)
+                        || status.stopped_by.iter().any(|failed| is_named(&failed.name))
+                        || cluster
+                            .nodes()
+                            .any(|it| is_named(&it.name) && (is_sick(plan, it) || it.unschedulable))
+                }
                 _ => listed.is_some(),
             };
             if has_cause {
@@ -194,16 +218,24 @@ impl<'f> Judge<'f> {
         let before = self.sent.insert(text.clone(), now);
         let is_reminder = notice.verb == "has failed"
             && before.is_some_and(|before| now.as_second() - before.as_second() >= (DAY * 6).as_secs());
-        hold(NEWS, has_done_work || is_reminder || before < Some(year.changed_at), || {
+        // The start of a run is about all of its nodes, although it names one.
+        let mut subjects = notice.sentence.clone();
+        if notice.verb == "has started" {
+            subjects.extend(
+                status.needs.iter().flat_map(|needs| &needs.nodes).flat_map(|need| [" ", need.name.as_str()]),
+            );
+        }
+        let has_changed = before.is_some_and(|before| year.has_changed_for(&subjects, before));
+        hold_unless(NEWS, has_done_work || is_reminder || has_changed, before.is_none(), || {
             format!("after {before:?} again: {text}")
         })
     }
 
     /// Checks what takes time to go wrong.
     pub fn look(&mut self, year: &Year) -> Verdict {
-        hold(BAD_UPDATE, year.broken.iter().all(|broken| broken.len() <= 1), || {
-            format!("{:?}", year.broken)
-        })?;
+        if let Some(broken) = year.broken.as_ref().filter(|broken| !broken.is_empty()) {
+            hold(BAD_UPDATE, broken.len() == 1, || format!("{broken:?}"))?;
+        }
         self.named.retain(|(budget, _)| year.blocked.contains_key(budget.as_str()));
         let store = year.world.store();
         for node in store.cluster().nodes() {
@@ -215,15 +247,24 @@ impl<'f> Judge<'f> {
         Ok(())
     }
 
-    /// The person is told of each cordon that stays, so only a budget can make one last.
+    /// The person is told of each cordon that stays, so only the budget of a pod on that node can make one last.
     fn look_at_cordon(&mut self, year: &Year, node: &Node) -> Verdict {
         hold(REASON, !node.unschedulable || CordonedNode::of(node).is_some(), || format!("{node:?}"))?;
-        if !node.unschedulable || !year.blocked.is_empty() {
+        if !node.unschedulable {
             self.cordoned_since.remove(&node.name);
             return Ok(());
         }
-        let since = *self.cordoned_since.entry(node.name.clone()).or_insert(year.world.now());
-        hold(REASON, year.world.now() < since + DAY * 9, || format!("cordoned since {since}: {node:?}"))
+        let now = year.world.now();
+        let since = self.cordoned_since.entry(node.name.clone()).or_insert(now);
+        let mut pods = year.world.store().cluster().pods_on(&node.name);
+        let is_blocked = pods.any(|pod| year.blocked.keys().any(|workload| pod.name.starts_with(workload)));
+        hold_unless(LASTING, is_blocked, now < *since + DAY * 9, || {
+            format!("cordoned since {since}: {node:?}")
+        })?;
+        if is_blocked {
+            *since = now;
+        }
+        Ok(())
     }
 
     fn look_at_need(&mut self, year: &Year, plan: &DrainPlan, node: &Node) -> Verdict {
@@ -279,20 +320,24 @@ fn has_failed(node: &Node) -> bool {
 fn no_bad_kernel_shows(year: &Year, node: &Node) -> Verdict {
     let store = year.world.store();
     let plan = store.plan(Claim::on(node).expect("a claim").plan).expect("a plan");
-    if plan.spec.nodes.watches_faults() || year.kernels.hit.contains_key(&*node.name) {
+    if year.kernels.hit.contains_key(&*node.name) {
         return Ok(());
     }
     // Kubernetes shows a dead machine as Ready for a while.
     let lag = SignedDuration::from_secs(if year.kernels.flaw == Some(Flaw::NoBoot) { 60 } else { 2 });
     let shown = year.kernels.hit.iter().filter(|(_, at)| **at + lag < year.world.now());
-    // A sick machine that breaks during its repair shows nothing about the kernel, and stops only the plan for that fault.
-    let mut shown = shown.filter_map(|(name, _)| store.cluster().node(name)).filter(|it| {
-        let failed = it.annotations.get(names::LEFT_CORDONED).and_then(|name| store.plan(name));
-        !failed.is_some_and(|plan| plan.spec.nodes.watches_faults())
-    });
-    let broken =
-        shown.find(|it| selects(&plan.spec.nodes, it) && (Claim::on(it).is_none() || has_failed(it)));
-    hold(BAD_UPDATE, broken.is_none(), || format!("{} gets an order after {broken:?}", node.name))
+    let shown = shown.filter_map(|(name, _)| store.cluster().node(name));
+    for broken in shown.filter(|it| selects(&plan.spec.nodes, it)) {
+        // A sick machine that breaks during its repair shows nothing about the kernel, and stops only the plan for that fault.
+        let was_repair = year.kernels.repaired.contains(&*broken.name);
+        let has_slots = plan.spec.max_concurrent_nodes(usize::MAX) > 1
+            || Claim::on(broken).is_some_and(|it| it.plan != plan.name_any());
+        let uses_slot = has_slots && broken.annotations.contains_key(names::ORDER) && !has_failed(broken);
+        hold_unless(BAD_UPDATE, is_sick(plan, node) || was_repair || uses_slot, false, || {
+            format!("{} gets an order after {broken:?}", node.name)
+        })?;
+    }
+    Ok(())
 }
 
 fn is_sick(plan: &DrainPlan, node: &Node) -> bool {

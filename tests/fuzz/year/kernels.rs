@@ -1,6 +1,6 @@
 //! Bad kernels, and what they do to the machines that boot them.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::time::Duration;
 
 use drainplan::simulate::{Delay, ScenarioStep, World};
@@ -20,6 +20,8 @@ pub struct Kernels {
     pub flaw: Option<Flaw>,
     /// The machines that have booted it, and when that shows.
     pub hit: BTreeMap<String, Timestamp>,
+    /// The machines whose last reboot was the repair of a fault.
+    pub repaired: BTreeSet<String>,
     /// When the pods of the corrected machines have started again.
     pub well_at: BTreeMap<String, Timestamp>,
 }

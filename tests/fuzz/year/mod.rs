@@ -2,7 +2,7 @@
 //!
 //! The invariants of the fuzzer say what must never happen. The year also checks that the work gets done.
 
-mod cluster;
+pub mod cluster;
 mod happenings;
 mod judge;
 mod kernels;
@@ -20,6 +20,8 @@ use judge::{Figures, Judge};
 
 /// For so long the clock runs as usual before it may jump again.
 const AWAKE: SignedDuration = SignedDuration::from_secs(45);
+/// A run with so many weeks must have tested each rule.
+const LONG_RUN: u64 = 10 * 52;
 
 /// Simulates years from a seed on. Returns their figures, or the first broken promise.
 pub fn run(first: u64, years: u64, weeks: u64) -> Result<String, String> {
@@ -33,7 +35,8 @@ pub fn run(first: u64, years: u64, weeks: u64) -> Result<String, String> {
             )
         })?;
     }
-    Ok(format!("{years} times {weeks} weeks from seed {first} on keep the promises\n{figures}"))
+    let rules = crate::coverage::table(judge::RULES, years * weeks >= LONG_RUN)?;
+    Ok(format!("{years} times {weeks} weeks from seed {first} on keep the promises\n{figures}\n{rules}"))
 }
 
 fn play(year: &mut Year, judge: &mut Judge<'_>) -> Verdict {
@@ -81,7 +84,8 @@ fn follow(year: &mut Year, judge: &mut Judge<'_>, fact: &TraceEvent) -> Verdict 
 fn next_announced(world: &World) -> Timestamp {
     let mut records =
         world.store().cluster().nodes().filter_map(|node| node.annotations.get(names::MAINTENANCE));
-    let has_unhealthy = records.any(|record| record.contains("unhealthySince"));
+    let has_unhealthy =
+        records.any(|record| ["healthySince", "\"stable\""].iter().any(|key| record.contains(key)));
     let mut next = world.now() + if has_unhealthy { SignedDuration::from_mins(10) } else { DAY };
     for status in world.store().plans().filter_map(|plan| plan.status.as_ref()) {
         let needs = status.needs.iter().flat_map(|needs| &needs.nodes).map(|need| &need.until);

@@ -2,6 +2,7 @@
 
 use drainplan::planner::Notice;
 
+use super::cluster::nodes_in;
 use super::happenings::Happening;
 
 /// Returns what a message about a plan tells its reader to do.
@@ -17,17 +18,17 @@ pub fn reads(Notice { sentence, .. }: &Notice) -> Vec<Happening> {
         }
     }
     for part in sentence.split("; ") {
-        if ["kubectl uncordon", "repair or delete", "until they are deleted, or uncordoned"]
-            .iter()
-            .any(|remedy| part.contains(remedy))
+        if [
+            "kubectl uncordon",
+            "kubectl drainplan retry",
+            "repair or delete",
+            "until they are deleted, or uncordoned",
+        ]
+        .iter()
+        .any(|remedy| part.contains(remedy))
         {
             actions.extend(nodes_in(part).map(|node| Happening::Repair(node.to_owned())));
         }
     }
     actions
-}
-
-fn nodes_in(text: &str) -> impl Iterator<Item = &str> {
-    let words = text.split(|letter: char| !letter.is_alphanumeric() && letter != '-');
-    words.filter(|word| ["worker-", "scaled-", "control-"].iter().any(|pool| word.starts_with(pool)))
 }
