@@ -52,6 +52,7 @@ DaemonSet pods after a reboot: 300
 marks for autoscalers: 304
 load balancers: 305
 canary: 307
+rollback and accept: 480
 control plane: 314
 checks on objects: 381
 checks on Prometheus: 382
@@ -70,7 +71,7 @@ metrics: 120
 kstatus: 86
 notifications: 373
 deprecated spellings: 262
-what the last release has stored: 266
+what the last release has stored: 267
 
 # The plugin
 drain command: 182

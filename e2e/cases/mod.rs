@@ -1,6 +1,7 @@
 //! All end-to-end cases, with one file for each theme.
 
 mod answers;
+mod bad_updates;
 mod bounded;
 mod care;
 mod case;
@@ -115,6 +116,7 @@ pub fn tests() -> Result<Vec<Test>> {
         standing::cases(),
         rehearsal::cases(),
         week::cases(),
+        bad_updates::cases(),
         library::cases(),
         storm::cases(),
         surge::cases(),

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::process::Command;
 
+use super::new_plans::answers;
 use anyhow::{Context as _, Result, ensure};
 use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
 use harness::{CaseEnv, Check, PlanRun, Recorder, command, is_ready, nodes, program};
@@ -28,6 +29,7 @@ pub fn cases() -> Vec<Case> {
         own!(264, finishes_what_b6490d3_stored),
         own!(265, finishes_what_06d7518_stored),
         own!(266, finishes_what_6b9bcee_stored),
+        own!(267, finishes_what_feea125_stored),
     ]
 }
 
@@ -62,6 +64,33 @@ async fn finishes_what_06d7518_stored(env: CaseEnv) -> Result<()> {
 async fn finishes_what_6b9bcee_stored(env: CaseEnv) -> Result<()> {
     let more = async { tokio::try_join!(finish_standing(&env), finish_operated(&env)).map(drop) };
     finish_with_jobs(&env, "6b9bcee", Box::pin(more)).await
+}
+
+async fn finishes_what_feea125_stored(env: CaseEnv) -> Result<()> {
+    let more = async {
+        tokio::try_join!(finish_standing(&env), finish_operated(&env), finish_watches(&env)).map(drop)
+    };
+    finish_with_jobs(&env, "feea125", Box::pin(more)).await
+}
+
+/// The watches go on, and the failures keep their rules.
+async fn finish_watches(env: &CaseEnv) -> Result<()> {
+    let testbed = &env.installation.testbed;
+    let protected = [format!("{}={},{}", names::MARKS, names::SCALE_DOWN_DISABLED, names::DO_NOT_DISRUPT)];
+    env.node_becomes("retried", false, &protected).await?;
+    for node in ["worse", "watched"] {
+        testbed.kubelet(node, "not-ready").await?;
+        env.node_becomes(node, false, &protected).await?;
+        testbed.kubelet(node, "alive").await?;
+        env.node_becomes(node, false, &[]).await?;
+    }
+    for (name, end) in [("failed-later", "Retry"), ("each-window", "Recovery")] {
+        let plan = PlanRun::watch(env.client(), name).await?;
+        plan.shows(end, TIMEOUT, |status| status.stopped_by.iter().any(|node| node.ends_by == end)).await?;
+        answers(env, &format!("resume {name} --accept --yes"), 0, &["it is uncordoned"]).await?;
+        env.node_becomes(name, false, &[]).await?;
+    }
+    Ok(())
 }
 
 /// The other pod of the node still waits for the operator.
@@ -148,7 +177,12 @@ async fn finish_job(env: &CaseEnv) -> Result<()> {
 async fn finish_canary(env: &CaseEnv) -> Result<()> {
     let plan = PlanRun::watch(env.client(), "canary").await?;
     plan.change(json!({"pace": {"canary": {"soak": "2h"}}})).await?;
-    says(&plan, &["follower: waits for the canary", "must stay Ready for 2h"]).await?;
+    plan.shows("two hours from the end of the canary", TIMEOUT, |status| {
+        let done = report(status, "canary").ok().and_then(|node| node.finished_at.as_ref());
+        let until = status.waiting_for.as_ref().and_then(|wait| wait.until.as_ref());
+        done.zip(until).is_some_and(|(done, until)| until.0 >= done.0 + SignedDuration::from_hours(2))
+    })
+    .await?;
     plan.change(json!({"pace": {"canary": {"soak": "1s"}}})).await?;
     boot(env, "follower").await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;

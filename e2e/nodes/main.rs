@@ -54,6 +54,7 @@ const CASES: &[Case] = cases![
     jobs::a_failed_job_stops_the_plan_and_a_good_one_upgrades_kubelets,
     chart::the_plan_follows_its_values_with_helm_3,
     chart::the_plan_follows_its_values_with_helm_4,
+    watch::work_that_never_begins_leaves_no_cordon,
     reboots::replaces_kured,
     reboots::the_command_reboots_nodes_now,
     forecasts::forecasts_after_restarts_of_kubelets,
@@ -72,6 +73,9 @@ const CASES: &[Case] = cases![
     failures::works_with_ipv6_first,
     isolation::the_cluster_reaches_nothing_outside,
 ];
+
+/// The cases of `make test-nodes ONLY=--slow`. They wait for the real minutes of a recovery.
+const SLOW: &[Case] = cases![watch::a_stuck_rollout_reaches_one_more_node_and_its_stop_ends_by_itself];
 
 /// The cases of `make test-databases`, the longest first.
 const WITH_DATABASES: &[Case] = cases![
@@ -122,6 +126,7 @@ fn main() -> Result<ExitCode> {
         Some("--kubeadm") => {
             run_on_kubeadm(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS)
         }
+        Some("--slow") => Ok(run_all(SLOW, after_flag()).exit_code()),
         Some("--databases") => Ok(run_all(WITH_DATABASES, after_flag()).exit_code()),
         Some("--bench-kured") => Ok(run_all(RACE, after_flag()).exit_code()),
         Some("--bench-database") => {
@@ -168,7 +173,7 @@ fn on_new_cluster(name: &str) -> Result<()> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_inside(name: &str) -> Result<()> {
-    let mut cases = CASES.iter().chain(WITH_DATABASES).chain(BENCHMARK).chain(RACE);
+    let mut cases = CASES.iter().chain(SLOW).chain(WITH_DATABASES).chain(BENCHMARK).chain(RACE);
     let (_, case) = cases.find(|(known, _)| *known == name).context("no such case")?;
     let cluster = Cluster::connect(directory().join("packages")).await?;
     let result = case(&cluster).await;

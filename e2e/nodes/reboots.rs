@@ -297,6 +297,7 @@ pub async fn the_command_reboots_nodes_now(cluster: &Cluster) -> Result<()> {
     ensure!(said.contains("kubectl drainplan stop required") && said.contains("exit code 3"), "{said}");
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     cluster.nodes_are_clean().await?;
+    are_unready(cluster, &[]).await?;
     let said = cluster.sh("kubectl delete drainplans --all; kubectl drainplan nodes").await?;
     ensure!(said.matches("Succeeded").count() == 2 && said.contains("0 of 3 nodes need"), "{said}");
     ensure_reboots([1, 0, 1])

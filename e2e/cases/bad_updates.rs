@@ -1,0 +1,95 @@
+//! The commands of the guide "A bad update".
+
+use anyhow::Result;
+use drainplan::api::{PlanPhase, names};
+use harness::{CaseEnv, PlanRun, cordoned, nodes};
+use serde_json::json;
+
+use super::case::{Case, shared};
+use super::fleet::{boot, label, maintaining, set_crashing, with_agents};
+use super::new_plans::answers;
+use super::support::{TIMEOUT, apply_change, says};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        shared!(480, a_rollback_returns_one_node_until_a_person_accepts),
+        shared!(481, two_lost_nodes_stop_the_plan_until_a_person_accepts),
+    ]
+}
+
+/// Lets nodes with the kernel 6.1 need a reboot, and creates a standing plan for them.
+async fn patch_day(env: &CaseEnv, all: &[String]) -> Result<PlanRun> {
+    for node in all {
+        nodes::tells(env.client(), node, json!({"kernelVersion": "6.1"})).await?;
+        label(env, node, names::REBOOT_REQUIRED, Some("true")).await?;
+    }
+    let standing = json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}});
+    env.plan("weekly", maintaining(all, "Reboot", &standing)).await
+}
+
+async fn a_rollback_returns_one_node_until_a_person_accepts(env: CaseEnv) -> Result<()> {
+    let all = with_agents(&env, ["a", "b"]).await?;
+    let [a, b] = &all;
+    let plan = patch_day(&env, &all).await?;
+    let name = &plan.name;
+    env.node_in_maintenance(a).await?;
+    let pod = set_crashing(&env, "agent", a, true).await?;
+    nodes::tells(env.client(), a, json!({"bootID": "second", "kernelVersion": "6.2"})).await?;
+    plan.times_out_after("maintenance", says(&plan, &["rebooted", &pod])).await?;
+    says(&plan, &["kernel 6.2 (before: 6.1)", "ends by itself"]).await?;
+
+    nodes::tells(env.client(), a, json!({"bootID": "third", "kernelVersion": "6.1"})).await?;
+    set_crashing(&env, "agent", a, false).await?;
+    plan.shows("a healthy node that needs a person", TIMEOUT, |status| {
+        status.stopped_by.iter().any(|node| node.ends_by == "Retry" && node.problem.is_none())
+    })
+    .await?;
+    let retry = env.named("retry");
+    let frozen = json!([{"start": "2020-01-01", "end": "2059-12-31"}]);
+    answers(&env, &format!("retry {name} --name {retry} --set exclusions={frozen}"), 0, &[]).await?;
+    PlanRun::watch(env.client(), &retry).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
+    env.node_until(a, "it is uncordoned", |node| !cordoned(node)).await?;
+    says(&plan, &["the other nodes may still get the update"]).await?;
+    apply_change(&plan, json!({"timeouts": {"maintenance": "10m"}})).await?;
+
+    let accept = format!("resume {name} --accept");
+    answers(&env, &format!("status {name}"), 3, &[&accept]).await?;
+    answers(&env, &format!("retry {name} --unstarted"), 1, &[&accept]).await?;
+    answers(&env, &accept, 1, &["add --yes"]).await?;
+    env.node_until(b, "it still waits", |node| !cordoned(node)).await?;
+    answers(&env, &format!("{accept} --yes"), 0, &["back on its earlier version", "Accepted 1 node"]).await?;
+    env.node_in_maintenance(b).await?;
+    end(&env, &plan, b).await
+}
+
+async fn two_lost_nodes_stop_the_plan_until_a_person_accepts(env: CaseEnv) -> Result<()> {
+    let all = with_agents(&env, ["a", "b", "c"]).await?;
+    let [a, b, c] = &all;
+    let plan = patch_day(&env, &all).await?;
+    for node in [a, b] {
+        boot(&env, node).await?;
+        env.installation
+            .testbed
+            .kubectl(&["taint", "node", node, "karpenter.sh/disrupted:NoSchedule"])
+            .await?;
+        plan.shows("the announced removal", TIMEOUT, |status| {
+            status
+                .nodes
+                .iter()
+                .any(|it| it.name == *node && it.maintenance.iter().any(|it| it.removal_announced))
+        })
+        .await?;
+        env.delete_node(node).await?;
+    }
+    plan.shows("the stop", TIMEOUT, |status| status.stalled_reason() == Some("NodeNotBack")).await?;
+    env.node_until(c, "it still waits", |node| !cordoned(node)).await?;
+    answers(&env, &format!("resume {} --accept --yes", plan.name), 0, &["it was deleted"]).await?;
+    env.node_in_maintenance(c).await?;
+    end(&env, &plan, c).await
+}
+
+/// Deletes the plan. The uncordon ends its wait for the last reboot.
+async fn end(env: &CaseEnv, plan: &PlanRun, last: &str) -> Result<()> {
+    env.set_cordon(last, false).await?;
+    plan.delete().await
+}
