@@ -248,11 +248,13 @@ async fn others_wait_until_the_canary_has_stayed_well(env: CaseEnv) -> Result<()
     env.node_in_maintenance(a).await?;
     env.annotate_node(a, names::RELEASE, Some(&plan.name)).await?;
     says(&plan, &[&format!("{b} and {c}: waits for the canary"), "it is observed until"]).await?;
-    let pod = set_crashing(&env, "agent", a, true).await?;
-    says(&plan, &["waits for the canary", &format!("{pod} is not Ready")]).await?;
+    // A crashing pod would have to stay up for ten minutes afterwards.
+    let (testbed, taint) = (&env.installation.testbed, "node.cilium.io/agent-not-ready");
+    testbed.kubectl(&["taint", "node", a, &format!("{taint}:NoSchedule")]).await?;
+    says(&plan, &["waits for the canary", taint]).await?;
     apply_change(&plan, json!({"pace": {"canary": {"soak": "3s"}}})).await?;
     let repaired = Timestamp::now();
-    set_crashing(&env, "agent", a, false).await?;
+    testbed.kubectl(&["taint", "node", a, &format!("{taint}-")]).await?;
     let started = plan.starts_maintenance(b, TIMEOUT).await?.started_at.context("no start")?.0;
     ensure!(
         started.duration_since(repaired).as_secs() >= 3,
