@@ -99,7 +99,7 @@ async fn next_run_waits_for_a_node_that_is_not_back(env: CaseEnv) -> Result<()> 
     boot(&env, a).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
     plan.times_out_after("maintenance", says(&plan, &[&format!("{pod} is not Ready")])).await?;
-    says(&plan, &["might break the next node", &pod, &format!("kubectl uncordon {a}")]).await?;
+    says(&plan, &["might break the next node", &pod, "The stop ends by itself"]).await?;
     let metric = format!("drainplan_node_not_back{{plan=\"{}\"}} 1", plan.name);
     env.installation.controller.says("/metrics", &metric, TIMEOUT).await?;
 
