@@ -2418,6 +2418,59 @@ spec:
                     message:
                       description: Why the node is in this phase, as a sentence.
                       type: string
+                    messageParts:
+                      description: "Internal: the message with its times and commands kept apart. The field is absent if the message has none."
+                      properties:
+                        remedies:
+                          description: What helps. The first step is listed first.
+                          items:
+                            description: One step that helps.
+                            properties:
+                              command:
+                                description: >-
+                                  A command that does it, as a list of arguments. It has no flags that select the
+                                  cluster.
+                                items:
+                                  type: string
+                                type: array
+                              kind:
+                                description: |-
+                                  The kind of action that the text suggests first.
+
+                                  Possible enum values:
+                                   - `Wait`: Nothing has to change.
+                                   - `EditBudget`: A PodDisruptionBudget has to change.
+                                   - `EditPlan`: The spec of the plan has to change.
+                                   - `Other`: Something else has to be checked or repaired.
+                                enum:
+                                - Wait
+                                - EditBudget
+                                - EditPlan
+                                - Other
+                                type: string
+                              offersPlanEdit:
+                                description: Whether a change of the plan is among the ways that the text offers.
+                                type: boolean
+                              text:
+                                description: What to do, or what the command is for.
+                                type: string
+                            required:
+                            - kind
+                            - text
+                            type: object
+                          type: array
+                        text:
+                          description: What is the case, as sentences.
+                          type: string
+                        times:
+                          description: >-
+                            The byte offsets at which the text has a time in UTC, so that a client can show
+                            it in another time zone.
+                          items:
+                            format: int32
+                            type: integer
+                          type: array
+                      type: object
                     moreWaiting:
                       description: Number of waiting pods that are not listed in waiting.
                       format: int32
@@ -2537,6 +2590,26 @@ spec:
                       items:
                         type: string
                       type: array
+                    update:
+                      description: What the maintenance has changed on the machine.
+                      properties:
+                        after:
+                          default: ""
+                          description: The same version now, or when the maintenance ended.
+                          type: string
+                        before:
+                          default: ""
+                          description: >-
+                            The version of the kernel when the maintenance began. In an upgrade, this is
+                            the version of the kubelet.
+                          type: string
+                        doneAt:
+                          description: >-
+                            When the plan saw that the work was done, for example that the machine had
+                            booted.
+                          format: date-time
+                          type: string
+                      type: object
                     waiting:
                       description: Pods that cannot be evicted now, at most 20.
                       items:
@@ -2690,6 +2763,121 @@ spec:
                 description: "Internal: when all nodes were last checked. Only a plan with preflightOnly and more than 50 nodes has this field."
                 format: date-time
                 type: string
+              problems:
+                description: >-
+                  What a person should know about the plan now, with what helps. `kubectl
+                  drainplan status` shows this list.
+                properties:
+                  items:
+                    description: Up to 20 problems. The worst is listed first.
+                    items:
+                      description: >-
+                        One thing that a person should know. Its reason, nodes and objects identify it;
+                        its sentences may change.
+                      properties:
+                        foreseen:
+                          description: Whether the problem is about the next run.
+                          type: boolean
+                        nodes:
+                          description: Names of the nodes that have the problem. A status lists at most 50.
+                          items:
+                            type: string
+                          type: array
+                        objects:
+                          description: >-
+                            The PodDisruptionBudgets, checks or workloads that the problem is about. A
+                            status lists at most 10.
+                          items:
+                            type: string
+                          type: array
+                        reason:
+                          description: The kind of the problem, as one word. docs/reasons.md lists all reasons.
+                          type: string
+                        remedies:
+                          description: What helps. The first step is listed first.
+                          items:
+                            description: One step that helps.
+                            properties:
+                              command:
+                                description: >-
+                                  A command that does it, as a list of arguments. It has no flags that select the
+                                  cluster.
+                                items:
+                                  type: string
+                                type: array
+                              kind:
+                                description: |-
+                                  The kind of action that the text suggests first.
+
+                                  Possible enum values:
+                                   - `Wait`: Nothing has to change.
+                                   - `EditBudget`: A PodDisruptionBudget has to change.
+                                   - `EditPlan`: The spec of the plan has to change.
+                                   - `Other`: Something else has to be checked or repaired.
+                                enum:
+                                - Wait
+                                - EditBudget
+                                - EditPlan
+                                - Other
+                                type: string
+                              offersPlanEdit:
+                                description: Whether a change of the plan is among the ways that the text offers.
+                                type: boolean
+                              text:
+                                description: What to do, or what the command is for.
+                                type: string
+                            required:
+                            - kind
+                            - text
+                            type: object
+                          type: array
+                        severity:
+                          description: |-
+                            How much the problem matters.
+
+                            Possible enum values:
+                             - `Error`: The problem holds the plan or its next run, and waiting may not help.
+                             - `Warning`: The plan goes on, but somebody should know.
+                             - `Info`: Nobody has to do anything.
+                          enum:
+                          - Error
+                          - Warning
+                          - Info
+                          type: string
+                        since:
+                          description: Since when the problem exists, if that is known.
+                          format: date-time
+                          type: string
+                        summary:
+                          description: The problem in a few words. The field is absent if the text is short.
+                          type: string
+                        text:
+                          description: What is the case, as sentences.
+                          type: string
+                        times:
+                          description: >-
+                            The byte offsets at which the text has a time in UTC, so that a client can show
+                            it in another time zone.
+                          items:
+                            format: int32
+                            type: integer
+                          type: array
+                      required:
+                      - reason
+                      - severity
+                      type: object
+                    type: array
+                  nodeDomain:
+                    description: >-
+                      The domain that the names of all nodes share, such as
+                      .eu-central-1.compute.internal. Clients leave it out of sentences.
+                    type: string
+                  omitted:
+                    default: 0
+                    description: Number of problems that are not listed.
+                    format: int32
+                    type: integer
+                type: object
               progress:
                 description: >-
                   How many nodes are done. For example, 5/12 means that 5 of the plan's 12 nodes

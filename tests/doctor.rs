@@ -89,20 +89,16 @@ fn knows_all_kinds_that_make_pods() {
     let rollout = |spec| workload("argoproj.io/v1alpha1", "Rollout", spec) + &two;
     for (text, code, said) in [
         (rollout("replicas: 2"), 3, "Rollout web (2 replicas)"),
-        (rollout("replicas: 3"), 0, "1 budget checked, and none"),
+        (rollout("replicas: 3"), 0, "1 PDB checked, and none"),
         (rollout(""), 3, "Rollout web (1 replica)"),
-        (workload("example.com/v1", "Fleet", "") + &two, 0, "1 budget not checked"),
+        (workload("example.com/v1", "Fleet", "") + &two, 0, "1 PDB not checked"),
         (app(3) + by_reference, 3, "(2 replicas)"),
         (budget("minAvailable: {{ .Values.least }}"), 1, "line 6 has a template"),
         (deployment(3) + &one + &job("name: web", TEMPLATE), 3, "SyncFailed"),
         (deployment(3) + &one + &cron, 3, "SyncFailed"),
-        (app(3) + &job("generateName: migrate-", "template: {}"), 0, "1 budget checked, and none"),
-        (
-            workload("apps/v1", "DaemonSet", "") + &budget("maxUnavailable: 0"),
-            0,
-            "1 budget checked, and none",
-        ),
-        (keda("minReplicaCount: 3"), 0, "1 budget checked, and none"),
+        (app(3) + &job("generateName: migrate-", "template: {}"), 0, "1 PDB checked, and none"),
+        (workload("apps/v1", "DaemonSet", "") + &budget("maxUnavailable: 0"), 0, "1 PDB checked, and none"),
+        (keda("minReplicaCount: 3"), 0, "1 PDB checked, and none"),
         (keda(""), 3, "Deployment web (1 replica)"),
         (typed + &two, 3, "Deployment web (2 replicas)"),
         (
@@ -110,11 +106,7 @@ fn knows_all_kinds_that_make_pods() {
             1,
             "app.yaml, line 6, Deployment web is skipped: spec.replicas",
         ),
-        (
-            deployment(3) + &budget("minAvailable: 1\n  maxUnavailable: 1"),
-            1,
-            "no budget was checked; 1 error",
-        ),
+        (deployment(3) + &budget("minAvailable: 1\n  maxUnavailable: 1"), 1, "no PDB was checked; 1 error"),
         (app(2) + &deployment(3), 1, "defines Deployment default/web twice"),
     ] {
         Folder::new("kinds", &[("app.yaml", &text)]).says(code, &[said]);
@@ -127,7 +119,7 @@ fn never_passes_a_budget_without_its_pods() {
         Folder::new("alone", &[("pdb.yaml", &budget(spec))]).says(3, &["NeverAllows"]);
     }
     let folder = Folder::new("alone", &[("pdb.yaml", &budget("minAvailable: 2"))]);
-    folder.says(0, &["NOT CHECKED default web NoPods", "no budget was checked; 1 budget not checked"]);
+    folder.says(0, &["NOT CHECKED default web NoPods", "no PDB was checked; 1 PDB not checked"]);
     assert_eq!(folder.doctor(&["--strict"]).0, 3);
     assert_eq!(Folder::new("alone", &[("app.yaml", &app(3))]).doctor(&["--strict"]).0, 0);
 }
@@ -157,7 +149,7 @@ fn uses_the_status_of_budgets() {
         "status",
         &[("pdb.json", &json!({"apiVersion": "v1", "kind": "List", "items": items}).to_string())],
     );
-    folder.says(3, &["4 of 6 budgets will block a drain", "only the status of 6 budgets"]);
+    folder.says(3, &["4 of 6 PDBs will block a drain", "only the status of 6 PDBs"]);
     let report: Value = serde_json::from_str(&folder.doctor(&["-o", "json"]).1).unwrap();
     let pairs = |list: &str, key: &str| -> Value {
         report[list].as_array().unwrap().iter().map(|of| json!([of["name"], of[key]])).collect()
@@ -177,7 +169,7 @@ fn checks_environments_one_by_one() {
     {
         let blocking = files.iter().find(|(_, text)| *text == two).unwrap().0;
         Folder::new("environments", &files)
-            .says(3, &[&format!("{blocking}: Budget"), "1 of 2 budgets", "one by one: a, b"]);
+            .says(3, &[&format!("{blocking}: PDB"), "1 of 2 PDBs", "one by one: a, b"]);
     }
     let (prod, staging, shared) = (deployment(3), deployment(1), budget("minAvailable: 2"));
     let files = [
@@ -186,13 +178,13 @@ fn checks_environments_one_by_one() {
         ("us/staging.yaml", &*staging),
         ("pdb.yaml", &*shared),
     ];
-    Folder::new("environments", &files).says(3, &["(1 replica)", "1 of 1 budget will"]);
+    Folder::new("environments", &files).says(3, &["(1 replica)", "1 of 1 PDB will"]);
 }
 
 #[test]
 fn needs_kubectl_only_for_a_kustomization_that_changes_something() {
     let with = |more: &str| Folder::new("kustomize", &[("app.yaml", &app(3)), ("kustomization.yaml", more)]);
-    with("resources: [app.yaml]\nimages: []\n").says(0, &["1 budget checked, and none"]);
+    with("resources: [app.yaml]\nimages: []\n").says(0, &["1 PDB checked, and none"]);
     with("resources: [app.yaml]\nreplicas: [{name: web, count: 2}]\n")
         .says(1, &["cannot run kubectl", "kubectl kustomize . |"]);
     with("resources: [example.invalid/base]\n").says(1, &["Not checked: 1 folder", "kubectl kustomize . |"]);
@@ -242,12 +234,7 @@ fn reports_a_budget_that_blocks_because_a_pod_crashes() {
     );
     folder.says(
         3,
-        &[
-            "BLOCKS NOW default web BudgetUnhealthy",
-            "repair web-3",
-            "3 LocalData",
-            "1 of 1 budget will block",
-        ],
+        &["BLOCKS NOW default web BudgetUnhealthy", "repair web-3", "3 LocalData", "1 of 1 PDB will block"],
     );
 }
 
@@ -265,9 +252,9 @@ fn an_environment_may_be_spread_over_several_places() {
         ("hpa/prod/web.yaml", &*one_up),
         ("hpa/dev/web.yaml", &*three_up),
     ];
-    Folder::new("spread", &files).says(3, &["1 of 2 budgets", "environment prod", "fewest replicas"]);
+    Folder::new("spread", &files).says(3, &["1 of 2 PDBs", "environment prod", "fewest replicas"]);
     let files = [("web-prod.yaml", &*two), ("web-dev.yaml", &*two), ("hpa-prod.yaml", &*three_up)];
-    Folder::new("spread", &files).says(3, &["1 of 2 budgets", "environment dev"]);
+    Folder::new("spread", &files).says(3, &["1 of 2 PDBs", "environment dev"]);
     let files = [
         ("web-prod.yaml", &*three),
         ("web-dev.yaml", &*three),
@@ -306,5 +293,5 @@ fn charts_and_remote_bases_are_not_checked_and_no_errors() {
         ("with-chart/kustomization.yaml", "helmCharts: [{name: shop}]\n"),
     ];
     Folder::new("unrendered", &files)
-        .says(0, &["Not checked: 3 folders", "helm template ./chart |", "1 budget checked"]);
+        .says(0, &["Not checked: 3 folders", "helm template ./chart |", "1 PDB checked"]);
 }

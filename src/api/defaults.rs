@@ -24,6 +24,11 @@ impl DrainPlan {
 }
 
 impl DrainPlanSpec {
+    /// Returns the part of a machine whose version `status.nodes[].update` has.
+    pub(crate) fn updated_part(&self) -> &'static str {
+        if self.wait_for() == WaitFor::Upgrade { "kubelet" } else { "kernel" }
+    }
+
     /// The most nodes that a plan has in progress. Its status has no room for more.
     pub const MAX_CONCURRENT_NODES: usize = 200;
 

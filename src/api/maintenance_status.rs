@@ -97,6 +97,21 @@ pub struct MaintenanceStatus {
     pub resumed_at: Option<Time>,
 }
 
+/// The version of the kubelet in an upgrade, and otherwise that of the kernel.
+#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct NodeUpdate {
+    /// The version of the kernel when the maintenance began. In an upgrade, this is the version of the kubelet.
+    #[serde(default)]
+    pub before: String,
+    /// The same version now, or when the maintenance ended.
+    #[serde(default)]
+    pub after: String,
+    /// When the plan saw that the work was done, for example that the machine had booted.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub done_at: Option<Time>,
+}
+
 /// A node that a repeating plan has maintained within the last 24 hours.
 #[derive(KubeSchema, Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]

@@ -23,6 +23,7 @@ mod int_or_percent;
 mod jobs;
 mod lenient;
 mod maintenance_status;
+pub(crate) mod message;
 mod name_rules;
 pub mod names;
 mod needs;
@@ -32,7 +33,9 @@ mod node_names;
 mod pace;
 mod pods;
 mod predictions;
+mod problem;
 mod reasons;
+mod remedy;
 mod selector;
 mod shared;
 mod signal_rules;
@@ -43,6 +46,8 @@ pub mod syntax;
 mod version;
 mod visible;
 mod window;
+#[cfg(feature = "client")]
+mod wording;
 pub(crate) mod words;
 
 pub use after_drain::{AfterDrain, Reboot, Then, WaitFor};
@@ -53,8 +58,10 @@ pub use history::{LastRun, LongestWait, PlanPhase, ReportedProblem};
 pub use int_or_percent::IntOrPercent;
 pub use jobs::{JobPhase, JobStatus, JobStep, Jobs};
 pub use maintenance_status::{
-    CanaryPhase, MaintainedNode, MaintenanceStatus, PlanWarning, StoppingNode, WorseNode,
+    CanaryPhase, MaintainedNode, MaintenanceStatus, NodeUpdate, PlanWarning, StoppingNode, WorseNode,
 };
+pub use message::Message;
+pub(crate) use message::compose;
 pub use needs::{NeedState, Needs, NodeNeed};
 pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
@@ -65,9 +72,12 @@ pub use pods::{
     Unbudgeted, WhenBlocked,
 };
 pub use predictions::Predictions;
+pub(crate) use problem::shared_domain;
+pub use problem::{Problem, ProblemSeverity, Problems};
 pub use reasons::{
     Finding, ImpactKind, NodeReason, Outlook, Reason, RemedyKind, StallReason, StopEnd, WarningReason,
 };
+pub use remedy::{ClusterFlags, Command, Remedy};
 pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, WhenCordoned, WhenNone};
 pub use signals::NodeSignal;
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
@@ -78,6 +88,8 @@ pub use status::{
 pub use version::KubeletVersion;
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};
 pub use window::{Exclusion, OnWindowEnd, Repeat, Window};
+#[cfg(feature = "client")]
+pub(crate) use wording::Wording;
 
 use k8s_openapi::apiextensions_apiserver::pkg::apis::apiextensions::v1::{
     CustomResourceDefinition, JSON, JSONSchemaProps, JSONSchemaPropsOrArray,

@@ -47,7 +47,7 @@ macro_rules! reasons {
 
             /// Returns the name, as users read it.
             #[must_use]
-            pub fn as_str(self) -> &'static str {
+            pub const fn as_str(self) -> &'static str {
                 match self { $(Self::$variant => stringify!($variant),)* }
             }
         }
@@ -385,7 +385,7 @@ reasons! {
         UnusedAttachment,
         /// The window is too short to take a node out of its load balancers before their pods are evicted.
         NoTimeForLoadBalancers,
-        /// A node has been unhealthy for a minute during the watch after its maintenance.
+        /// A node has been unhealthy for two minutes after its boot, or for a minute during the watch after its maintenance.
         WatchedNodeUnhealthy,
         /// The plan goes on although the maintenance of a node has failed.
         FailurePassedOver,
@@ -427,6 +427,22 @@ reasons! {
 }
 
 impl WarningReason {
+    /// Whether the warning is about the spec or the present, and not about a risk that one run has taken.
+    pub(crate) fn outlasts_run(self) -> bool {
+        matches!(
+            self,
+            Self::ScheduleMatchesEitherDay
+                | Self::ConcurrencyLimited
+                | Self::JobRunsElsewhere
+                | Self::NeedRemains
+                | Self::NewNodesNeedPlan
+                | Self::NoSignalLimit
+                | Self::FailurePassedOver
+                | Self::NodeLost
+                | Self::MaintainedAgain
+        )
+    }
+
     /// Whether the rehearsal of a waiting plan gives this warning.
     #[must_use]
     pub fn is_of_rehearsal(self) -> bool {

@@ -9,9 +9,10 @@ use serde::{Deserialize, Deserializer, Serialize};
 use super::deprecated::schema;
 use super::predictions::Predictions;
 use super::{
-    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, NeedState,
-    Needs, NodeCounts, NodeNames, NodePhase, NodeReason, Outlook, PlanPhase, PlanWarning, RemedyKind,
-    ReportedProblem, StoppingNode, WaitingFor, WorseNode, condition, enum_values, lenient, shared,
+    CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, Message,
+    NeedState, Needs, NodeCounts, NodeNames, NodePhase, NodeReason, NodeUpdate, Outlook, PlanPhase,
+    PlanWarning, Problem, Problems, RemedyKind, ReportedProblem, StoppingNode, WaitingFor, WorseNode,
+    condition, enum_values, lenient, shared,
 };
 
 /// What the controller has done, and what it waits for.
@@ -68,6 +69,9 @@ pub struct DrainPlanStatus {
     /// the value begins with the check. If a failed node stops the plan, the value names that node.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub blocked_on: Option<String>,
+    /// What a person should know about the plan now, with what helps. `kubectl drainplan status` shows this list.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub problems: Option<Problems>,
     /// Why the next pending node does not start. The field is absent when no node is pending.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub waiting_for: Option<WaitingFor>,
@@ -174,6 +178,12 @@ pub struct DrainPlanStatus {
 }
 
 impl DrainPlanStatus {
+    /// Returns the listed problems. The status of an earlier controller has none.
+    #[must_use]
+    pub fn problems(&self) -> &[Problem] {
+        self.problems.as_ref().map_or(&[], |problems| &problems.items)
+    }
+
     /// Returns what the plan does about a node that needs it.
     #[must_use]
     pub fn need_of(&self, node: &str) -> Option<NeedState> {
@@ -252,6 +262,12 @@ pub struct NodeStatus {
     /// Why the node is in this phase, as a sentence.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub message: Option<String>,
+    /// Internal: the message with its times and commands kept apart. The field is absent if the message has none.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub message_parts: Option<crate::api::Message>,
+    /// What the maintenance has changed on the machine.
+    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
+    pub update: Option<NodeUpdate>,
     /// Since when a node in progress has this reason.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub reason_since: Option<Time>,
@@ -347,11 +363,21 @@ pub struct NodeStatus {
 }
 
 impl NodeStatus {
+    /// Returns the message with its times and commands.
+    pub(crate) fn said(&self) -> Option<Message> {
+        self.message_parts.clone().or_else(|| self.message.as_deref().map(Message::from))
+    }
+
     /// Returns from when on the work on the empty node could begin, if load balancers get this time to remove the node.
     pub(crate) fn work_from(&self, leaving: Option<jiff::SignedDuration>) -> Option<jiff::Timestamp> {
         let drained = self.drained_at.as_ref()?;
         let excluded = self.maintenance.as_ref().and_then(|course| course.excluded_since.as_ref());
         Some(super::after(excluded.unwrap_or(drained).0, leaving.unwrap_or_default()).max(drained.0))
+    }
+
+    /// Returns the first pod with the worst outlook.
+    pub(crate) fn worst_pod(&self) -> Option<&WaitingPod> {
+        self.waiting.iter().rev().max_by_key(|pod| pod.outlook).map(AsRef::as_ref)
     }
 
     /// Returns the listed waiting pods.

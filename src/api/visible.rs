@@ -30,8 +30,9 @@ pub fn visible_json(json: &str) -> Cow<'_, str> {
 /// Returns a text as one argument of a shell command, in quotes if it needs them.
 #[must_use]
 pub fn shell_word(text: &str) -> Cow<'_, str> {
-    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./:@".contains(&byte);
-    if !text.is_empty() && text.bytes().all(is_plain) {
+    let is_plain = |byte: u8| byte.is_ascii_alphanumeric() || b"-_./:@=".contains(&byte);
+    // zsh expands a word that begins with an equals sign.
+    if !text.is_empty() && !text.starts_with('=') && text.bytes().all(is_plain) {
         return Cow::Borrowed(text);
     }
     Cow::Owned(format!("'{}'", text.replace('\'', "'\\''")))
@@ -100,7 +101,7 @@ mod tests {
         assert_eq!(kubectl_object("pdb", "web.v2"), "pdb web.v2");
         assert_eq!(kubectl_object("pdb", "$(id)'x"), "'pdb/$(id)'\\''x'");
         assert_eq!(kubectl_object("pdb", "--all"), "pdb/--all");
-        assert_eq!(kubectl_object("--server=x", "web"), "'server=x/web'");
+        assert_eq!(kubectl_object("--server=x", "web"), "server=x/web");
         assert_eq!(shell_word(""), "''");
     }
 

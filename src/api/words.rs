@@ -75,3 +75,10 @@ pub fn shorten(text: String, limit: usize) -> String {
     let words = kept.rfind(char::is_whitespace).and_then(|at| kept.get(..at));
     format!("{}{MARK}", words.filter(|words| words.len() > kept.len() / 2).unwrap_or(kept))
 }
+
+/// Begins a sentence with a capital letter.
+pub fn capitalized(text: &str) -> String {
+    let mut text = text.to_owned();
+    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
+    text
+}

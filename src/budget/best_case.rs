@@ -22,10 +22,30 @@ pub struct BestCase {
     pub unread_scales: Vec<(Text, OwnerRef)>,
     /// The budget allows no eviction now, and never will: required ≥ healthy, or neither field is written.
     pub never_allows: bool,
+    /// The uids of workloads without any pod whose pods would let the budget allow an eviction after all.
+    pub absent: Vec<Text>,
 }
 
 /// Returns the numbers of a budget when all its pods are Ready. Owners in `uncounted` count although they have no pods.
 pub fn of(cluster: &Cluster, budget: &Pdb, computed: &Computed, uncounted: &[Text]) -> BestCase {
+    let mut best = with_owners(cluster, budget, computed, uncounted);
+    if best.never_allows {
+        let is_absent = |uid: &&Text| {
+            cluster.pods_of(uid).next().is_none()
+                && cluster.workload(uid).is_some_and(|it| budget.selects(&it.template_labels))
+        };
+        let absent: Vec<Text> =
+            cluster.scaled_up.of_namespace(&budget.namespace).filter(is_absent).cloned().collect();
+        if !absent.is_empty()
+            && !with_owners(cluster, budget, computed, &[uncounted, &absent].concat()).never_allows
+        {
+            best.absent = absent;
+        }
+    }
+    best
+}
+
+fn with_owners(cluster: &Cluster, budget: &Pdb, computed: &Computed, uncounted: &[Text]) -> BestCase {
     let pods: Vec<&Arc<Pod>> = selected(cluster, budget).collect();
     let mut owners = Owners::of(cluster, &pods);
     owners.add(cluster, uncounted);
@@ -47,7 +67,7 @@ pub fn of(cluster: &Cluster, budget: &Pdb, computed: &Computed, uncounted: &[Tex
         !requires_all(budget) || pods.iter().any(|pod| is_permanent(pod)) || may_be_zero
     };
     let never_allows = neither_field || (allows_none && !may_allow);
-    BestCase { required, healthy, neither_field, unread_scales, never_allows }
+    BestCase { required, healthy, neither_field, unread_scales, never_allows, absent: Vec::new() }
 }
 
 /// Whether a budget requires as many healthy pods as the owners want, whatever their scale: maxUnavailable 0 or

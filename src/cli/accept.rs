@@ -12,9 +12,9 @@ use super::live::Live;
 use super::output::{Outcome, confirm, say};
 use super::plans;
 use super::source::Source;
-use super::table::{self, paragraph, with_local_times};
+use super::table::{self, paragraph};
 use crate::api::words::count;
-use crate::api::{DrainPlan, names};
+use crate::api::{DrainPlan, Wording, names};
 use crate::cluster;
 use crate::controller::transport::connection::url_path::segment;
 use crate::planner::Acceptance;
@@ -40,13 +40,10 @@ pub(super) async fn run(global: &Global, name: &str, yes: bool) -> anyhow::Resul
         .flat_map(|status| &status.worse_nodes)
         .find(|node| node.stops && !plan.has_ended());
 
-    let tell = |text: String| {
-        say(
-            global.output,
-            &paragraph(&with_local_times(&text, plan.spec.time_zone().as_ref()), table::width()),
-        );
-    };
+    let wording = Wording::new(plan.spec.time_zone(), jiff::Timestamp::now());
+    let tell = |text: String| say(global.output, &paragraph(&text, table::width()));
     for Acceptance { node, problem, effect, patch } in &listed {
+        let problem = wording.text(problem);
         let condition = if patch.is_some() { "If you accept it," } else { "But" };
         tell(format!("{node}: {problem}. {condition} {effect}."));
     }

@@ -60,6 +60,8 @@ pub struct Global {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 pub enum Format {
     Table,
+    /// A table with more columns. Only `nodes` has this format.
+    Wide,
     Json,
     Yaml,
     /// A web page with a timeline. Only `forecast` has this format.
@@ -261,6 +263,9 @@ pub struct Forecast {
     /// Assume that the controller runs with this value of its flag --max-cordoned-nodes, such as 3 or 20% [default: its real value].
     #[arg(long, value_name = "NODES", value_parser = node_limit)]
     pub max_cordoned_nodes: Option<IntOrPercent>,
+    /// List all workloads and Services on which the plan has an impact.
+    #[arg(long)]
+    pub all: bool,
     #[command(flatten)]
     pub spec: SpecFlags,
 }
@@ -346,7 +351,7 @@ pub enum Which {
 pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Error> {
     let words: Vec<OsString> = words.into_iter().map(with_dashes).collect();
     let mut cli = Cli::try_parse_from(&words)
-        .map_err(|error| short_help(&words, &error).unwrap_or_else(|| suggest(error)))?;
+        .map_err(|error| arranged_help(&words, &error).unwrap_or_else(|| suggest(error)))?;
     cli.global.namespace.take_if(|namespace| namespace.is_empty());
     if let Command::Explain(what) = &cli.command
         && what.all == what.which.is_some()
@@ -361,6 +366,10 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         let problem = "only forecast prints a page: use -o json or -o yaml";
         return Err(Cli::command().error(ErrorKind::InvalidValue, problem));
     }
+    if cli.global.output == Format::Wide && !matches!(cli.command, Command::Nodes(_)) {
+        return Err(Cli::command()
+            .error(ErrorKind::InvalidValue, "only nodes has more columns: use -o json or -o yaml"));
+    }
     if let Command::Drain(drain) = &cli.command {
         drain
             .check()
@@ -368,7 +377,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
     }
     let wrong_spec = match &cli.command {
         Command::Create(create) => create.spec.to_spec(None).err(),
-        Command::Reboot(reboot) => reboot.to_spec().err(),
+        Command::Reboot(reboot) if reboot.plan.is_none() => reboot.to_spec().err(),
         _ => None,
     };
     if let Some(problem) = wrong_spec {
@@ -465,10 +474,14 @@ fn check_pod(name: &str, global: &Global) -> Result<(), clap::Error> {
     Err(Cli::command().error(kind, problem))
 }
 
-/// Returns the help of `drain` without the global options, which kubectl leaves out too.
-fn short_help(words: &[OsString], error: &clap::Error) -> Option<clap::Error> {
-    if error.kind() != ErrorKind::DisplayHelp || words.get(1)? != "drain" {
+/// Returns the help with its examples first. That of `drain` lacks the global options, which kubectl leaves out too.
+fn arranged_help(words: &[OsString], error: &clap::Error) -> Option<clap::Error> {
+    if !matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand) {
         return None;
     }
-    Cli::command().mut_args(|global| global.hide(true)).try_get_matches_from(words).err()
+    let mut program = help::arranged(Cli::command());
+    if words.get(1).is_some_and(|word| word == "drain") {
+        program = program.mut_args(|global| global.hide(true));
+    }
+    program.try_get_matches_from(words).err()
 }

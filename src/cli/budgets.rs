@@ -167,7 +167,7 @@ pub(super) fn table(report: &BudgetsReport, scope: &Scope, width: usize) -> Stri
     if let Some((reported, computed)) = differs {
         table.blank();
         table.sentence(&format!(
-            "{}: the budget reports {reported}, but {computed} is expected from its pods and their owners.",
+            "{}: the PDB reports {reported}, but {computed} is expected from its pods and their owners.",
             both(reported, computed)
         ));
     }

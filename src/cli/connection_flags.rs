@@ -155,9 +155,14 @@ impl Connection {
             ("--client-certificate", &self.client_certificate),
             ("--client-key", &self.client_key),
         ];
-        let flag = |(flag, value): (&str, &Option<String>)| {
-            Some(format!(" {flag} {}", shell_word(&given(value.as_ref())?)))
-        };
+
+        flags.into_iter().filter_map(flag).collect()
+    }
+
+    /// Returns the same for Helm, which has other names for them.
+    pub fn helm_flags(&self) -> String {
+        let kubeconfig = self.kubeconfig.as_ref().map(|path| path.display().to_string());
+        let flags = [("--kubeconfig", &kubeconfig), ("--kube-context", &self.context)];
         flags.into_iter().filter_map(flag).collect()
     }
 }
@@ -171,4 +176,8 @@ fn request_timeout(text: &str) -> Result<Duration, &'static str> {
     let seconds = if text.is_empty() { Some(0) } else { text.parse().ok() };
     let duration = || Duration::try_from(go_duration::parse(text)?).ok();
     seconds.map(Duration::from_secs).or_else(duration).ok_or("write a duration such as 30s")
+}
+
+fn flag((name, value): (&str, &Option<String>)) -> Option<String> {
+    Some(format!(" {name} {}", shell_word(&given(value.as_ref())?)))
 }

@@ -5,8 +5,10 @@ use k8s_openapi::api::coordination::v1::Lease;
 use kube::api::ListParams;
 use kube::{Api, Client, ResourceExt as _};
 
-use super::table::instant;
-use crate::api::names;
+use super::args::Global;
+use super::output;
+use super::view::layout::Layout;
+use crate::api::{Command, Message, Remedy, compose, names};
 use crate::planner::Settings;
 
 /// The default of `--lease-name`.
@@ -38,15 +40,22 @@ fn trusted(leases: Vec<Lease>) -> Vec<Lease> {
 }
 
 /// Returns why no controller seems to run plans. `None` means that one does, or that Leases may not be listed.
-pub(super) async fn problem(client: Client) -> Option<String> {
+pub(super) async fn problem(client: Client) -> Option<Message> {
     problem_of(&read(client).await?)
 }
 
+/// Warns if no controller seems to run plans.
+pub(super) async fn warn(global: &Global, client: Client) {
+    if let Some(problem) = problem(client).await {
+        output::warn(&Layout::new(global).line(&problem));
+    }
+}
+
 /// Returns why no controller with these Leases runs plans.
-pub(super) fn problem_of(leases: &[Lease]) -> Option<String> {
+pub(super) fn problem_of(leases: &[Lease]) -> Option<Message> {
     let is_read_only = flag(leases, names::READ_ONLY) == Some("true");
     let read_only = "The controller is read-only, so it runs no plan. Install it without readOnly.";
-    describe(leases, Timestamp::now()).or_else(|| is_read_only.then(|| read_only.to_owned()))
+    describe(leases, Timestamp::now()).or_else(|| is_read_only.then(|| read_only.into()))
 }
 
 /// Returns the settings of the controller, with the defaults for those that it has not published; `None` if Leases may not be listed.
@@ -72,24 +81,24 @@ fn flag<'l>(leases: &'l [Lease], key: &str) -> Option<&'l str> {
 }
 
 /// Returns why no controller seems to be running.
-pub(super) fn describe(leases: &[Lease], now: Timestamp) -> Option<String> {
+pub(super) fn describe(leases: &[Lease], now: Timestamp) -> Option<Message> {
     let renewed = leases.iter().filter_map(|lease| {
         let spec = lease.spec.as_ref()?;
         let lasts = SignedDuration::from_secs(i64::from(spec.lease_duration_seconds.unwrap_or_default()));
         Some((spec.renew_time.as_ref()?.0, lasts, lease))
     });
     let Some((renewed, lasts, lease)) = renewed.max_by_key(|(renewed, ..)| *renewed) else {
-        return Some(format!(
+        return Some(compose!(
             "No controller seems to be running: there is no Lease {LEASE}. Install drainplan-controller."
         ));
     };
     let namespace = lease.namespace().unwrap_or_default();
     (now.duration_since(renewed) > lasts + TOLERANCE).then(|| {
-        format!(
-            "No controller seems to be running: Lease {namespace}/{LEASE} was last renewed at {}. Check its pods: \
-             kubectl get pods -n {namespace}",
-            instant(renewed)
+        compose!(
+            "No controller seems to be running: Lease {namespace}/{LEASE} was last renewed at {}",
+            renewed
         )
+        .with(Remedy::run("check its pods", Command::kubectl(["get", "pods", "-n", &namespace])))
     })
 }
 

@@ -11,14 +11,15 @@ use super::output::{Exit, Outcome, warn};
 use super::plans::Plan;
 use super::source::{DUMP, Source};
 use super::table::{self, Table, paragraph};
+use super::view::layout::Layout;
 use super::{failure, status};
 use crate::api::words::{count, list, plural};
-use crate::api::{DrainPlan, Outlook, PlanPhase, shell_word};
-use crate::cluster::Cluster;
+use crate::api::{Command, DrainPlan, Outlook, PlanPhase, Remedy, shell_word};
+use crate::cluster::{Cluster, DrainSign};
 use crate::explain::{Clock, Explainer, Thresholds};
 use crate::memory::Memory;
 use crate::other_drains::{Blocker, MarkedNode, Stuck};
-use crate::planner::{Claim, CordonedNode};
+use crate::planner::{Claim, CordonedNode, remedies};
 
 /// How many nodes and how many blockers the text shows.
 const MAX_NODES: usize = 20;
@@ -34,9 +35,7 @@ pub(super) struct DrainsReport {
     health: Health,
     /// The nodes that drainplan keeps cordoned, although nothing works on them.
     kept_cordoned: Vec<CordonedNode>,
-    /// The flags that select the cluster, for commands to paste.
-    #[serde(skip)]
-    cluster_flags: String,
+
     #[serde(skip)]
     stuck: Vec<Stuck>,
 }
@@ -86,7 +85,7 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
         read => read?,
     };
     if matches!(source, Source::Files { .. }) && cluster.budgets().next().is_none() {
-        warn(&format!("the files have no budgets, so no pod counts as held; {DUMP}"));
+        warn(&format!("the files have no PDBs, so no pod counts as held; {DUMP}"));
     }
     anyhow::ensure!(
         cluster.node_count() > 0,
@@ -105,7 +104,7 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
             || holds_node(plan)
     });
     let mut report = DrainsReport::new(&cluster, &running, Timestamp::now());
-    report.cluster_flags = global.connection.cluster_flags();
+
     report.health = health;
     let is_blocked =
         report.is_blocked() || report.health.needs_attention() || running.iter().any(status::is_blocked);
@@ -114,7 +113,7 @@ pub(super) async fn run(global: &Global) -> anyhow::Result<Outcome> {
         Source::Live(live) => table::fitted(&live.target().describe(), table::width()),
         Source::Files { .. } => String::new(),
     };
-    Outcome::of(global.output, &report, exit, || report.text(table::width()) + &context)
+    Outcome::of(global.output, &report, exit, || report.text(&Layout::new(global)) + &context)
 }
 
 impl DrainsReport {
@@ -139,8 +138,16 @@ impl DrainsReport {
         let clock = Clock::new(now);
         let explainer = Explainer::new(cluster, &memory, &clock, &thresholds).with_jobs_in(None);
         let mut stuck = BTreeMap::new();
-        for marked in
-            cluster.nodes_with_drain_sign().filter_map(|node| MarkedNode::of(cluster, &explainer, node))
+        // `kubectl drainplan drain` has no status that would explain its pods.
+        let commands = cluster
+            .marked_nodes()
+            .filter(|node| Claim::on(node).is_some_and(|claim| claim.expires > Some(now)));
+        let commands =
+            commands.map(|node| MarkedNode::with_sign(cluster, &explainer, node, DrainSign::Condition));
+        for marked in cluster
+            .nodes_with_drain_sign()
+            .filter_map(|node| MarkedNode::of(cluster, &explainer, node))
+            .chain(commands)
         {
             for (pod, wait) in marked.waits() {
                 for blocker in Blocker::all_of(marked.node, pod, wait) {
@@ -148,7 +155,13 @@ impl DrainsReport {
                     stuck.add(marked.node, &marked.sign, pod, wait);
                 }
             }
-            nodes.push(NodeReport::of(&marked));
+            let report = NodeReport::of(&marked);
+            match Claim::on(marked.node)
+                .and_then(|_| nodes.iter_mut().find(|known| known.name == report.name))
+            {
+                Some(known) => known.waiting = report.waiting,
+                None => nodes.push(report),
+            }
         }
         nodes.sort_by_key(|node| node.state);
         // A pod with several budgets is listed under the first one.
@@ -161,7 +174,7 @@ impl DrainsReport {
             nodes,
             health: Health::default(),
             kept_cordoned,
-            cluster_flags: String::new(),
+
             stuck,
         }
     }
@@ -171,12 +184,13 @@ impl DrainsReport {
         self.nodes.iter().flat_map(|node| &node.waiting).any(|pod| pod.outlook != Outlook::WillClear)
     }
 
-    pub(super) fn text(&self, width: usize) -> String {
+    pub(super) fn text(&self, layout: &Layout) -> String {
+        let width = layout.width;
         let mut parts: Vec<String> = [
-            self.health.text(width, &self.cluster_flags),
-            self.nodes_text(width),
-            self.waits_text(width),
-            self.kept_text(width),
+            self.health.text(layout),
+            self.nodes_text(layout),
+            self.waits_text(layout),
+            self.kept_text(layout),
         ]
         .into_iter()
         .flatten()
@@ -186,14 +200,14 @@ impl DrainsReport {
             && self.kept_cordoned.is_empty()
             && !self.health.needs_attention()
         {
-            let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain. \
-                           `kubectl drainplan doctor` finds the budgets that will block the next one.";
-            parts.push(paragraph(nothing, width));
+            let nothing = "No drain is in progress: no plan is running, and no node has a cordon or another sign of a drain.";
+            parts.push(paragraph(nothing, width) + &to_doctor(layout));
         }
         parts.join("\n")
     }
 
-    fn nodes_text(&self, width: usize) -> Option<String> {
+    fn nodes_text(&self, layout: &Layout) -> Option<String> {
+        let width = layout.width;
         let (cordoned, shown): (Vec<_>, Vec<_>) =
             self.nodes.iter().partition(|node| node.state == State::Cordoned);
         let mut table = Table::new(&["NODE", "STATE", "SIGN", "WAITING"], width);
@@ -209,29 +223,26 @@ impl DrainsReport {
         if !cordoned.is_empty() {
             let names: Vec<&str> = cordoned.iter().map(|node| &*node.name).collect();
             let sentence = format!(
-                "{} {} cordoned, with pods that could be evicted now: {}. Budgets may still block them when it is their turn: \
-                 `kubectl drainplan doctor` finds these.",
+                "{} {} cordoned, with pods that could be evicted now: {}. PDBs may still block them when it is their turn.",
                 count(names.len(), "node"),
                 plural(names.len(), "is", "are"),
                 list(&names),
             );
             text += &paragraph(&sentence, width);
+            text += &to_doctor(layout);
         }
         (!self.nodes.is_empty()).then_some(text)
     }
 
-    fn kept_text(&self, width: usize) -> Option<String> {
+    fn kept_text(&self, layout: &Layout) -> Option<String> {
+        let width = layout.width;
         let mut table = Table::new(&["STAYS CORDONED", "REASON"], width);
         let kept: Vec<_> =
             self.kept_cordoned.iter().filter(|node| !self.health.is_stopped_by(&node.name)).collect();
         for node in kept.iter().take(MAX_NODES) {
             table.row(vec![node.name.clone(), node.reason.to_owned()]);
             table.sentence(&node.message);
-            table.remedy(&format!(
-                "When it can take pods again: `kubectl uncordon {}{}`",
-                shell_word(&node.name),
-                self.cluster_flags
-            ));
+            table.step(&remedies::uncordon(&node.name), &layout.flags);
         }
         if kept.len() > MAX_NODES {
             table.sentence(&format!("and {} more; -o json lists all nodes", kept.len() - MAX_NODES));
@@ -239,7 +250,8 @@ impl DrainsReport {
         (!kept.is_empty()).then(|| table.render())
     }
 
-    fn waits_text(&self, width: usize) -> Option<String> {
+    fn waits_text(&self, layout: &Layout) -> Option<String> {
+        let width = layout.width;
         let mut table = Table::new(&["WAITING", "REASON", "BUDGET", "OUTLOOK"], width);
         for stuck in self.stuck.iter().take(MAX_BLOCKERS) {
             let Some(first) = stuck.first.first() else { continue };
@@ -257,9 +269,13 @@ impl DrainsReport {
             ]);
             table.sentence(&format!(
                 "{}/{} on {}: {}",
-                pod.namespace, pod.name, first.node.name, wait.message
+                pod.namespace,
+                pod.name,
+                first.node.name,
+                wait.message.text()
             ));
-            table.remedy(&wait.remedy);
+            table
+                .step(&remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, None), &layout.flags);
         }
         if self.stuck.len() > MAX_BLOCKERS {
             table.sentence(&format!("and {} more; -o json lists all pods", self.stuck.len() - MAX_BLOCKERS));
@@ -276,8 +292,8 @@ impl NodeReport {
             budgets: wait.budgets.iter().map(ToString::to_string).collect(),
             reason: wait.reason.as_str(),
             outlook: wait.outlook,
-            message: wait.message.clone(),
-            remedy: wait.remedy.clone(),
+            message: wait.message.whole(),
+            remedy: wait.next_step().to_string(),
         });
         let state = match (marked.looks_drained(), marked.waiting.is_empty(), marked.has_evictable) {
             (false, ..) => State::Cordoned,
@@ -295,6 +311,15 @@ impl NodeReport {
     }
 }
 
+fn to_doctor(layout: &Layout) -> String {
+    let mut table = Table::new(&[], layout.width);
+    table.step(
+        &Remedy::run("find the PDBs that will block the next drain", Command::drainplan(["doctor"])),
+        &layout.flags,
+    );
+    table.render()
+}
+
 #[cfg(test)]
 mod tests {
     use serde_json::json;
@@ -308,7 +333,7 @@ mod tests {
         let mut fleet = Fleet::default();
         fleet.node("a", &json!({"metadata": {"annotations": {names::LEFT_CORDONED: "gone"}}, "spec": {"unschedulable": true}}));
         let report = DrainsReport::new(&fleet.node("b", &cordon()).cluster, &[], Timestamp::UNIX_EPOCH);
-        let text = report.text(200);
+        let text = report.text(&Layout { width: 200, ..Layout::default() });
         assert!(
             text.contains("plan gone keeps the node cordoned") && text.contains("kubectl uncordon a"),
             "{text}"
@@ -323,18 +348,25 @@ mod tests {
         let report = |fleet: &Fleet| DrainsReport::new(&fleet.cluster, &[], fleet.clock().wall);
         fleet.node("well", &json!({})).held("queue", "well");
         assert!(
-            report(&fleet).text(200).starts_with("No drain is in progress") && !report(&fleet).is_blocked()
+            report(&fleet)
+                .text(&Layout { width: 200, ..Layout::default() })
+                .starts_with("No drain is in progress")
+                && !report(&fleet).is_blocked()
         );
 
         let claim = json!({"metadata": {"annotations": {names::CLAIM: "kernel/uid/1/2027-01-01T00:00:00Z"}}});
         fleet.node("a", &claim).node("b", &cordon()).node("c", &cordon()).pod("web", 0, "c", &json!({}));
         fleet.node("d", &taint("karpenter.sh/disrupted")).held("db", "d");
-        let text = report(&fleet).text(200).split_whitespace().collect::<Vec<_>>().join(" ");
+        let text = report(&fleet)
+            .text(&Layout { width: 200, ..Layout::default() })
+            .split_whitespace()
+            .collect::<Vec<_>>()
+            .join(" ");
         let expected = "NODE STATE SIGN WAITING d Waiting taint karpenter.sh/disrupted 1 pod a InProgress plan kernel - b Empty cordon - \
                         1 node is cordoned, with pods that could be evicted now: c.";
         assert!(text.starts_with(expected), "{text}");
         assert!(
-            text.contains("1 pod BudgetNeverAllows shop/db NeverClears shop/db-0 on d: Budget shop/db"),
+            text.contains("1 pod BudgetNeverAllows shop/db NeverClears shop/db-0 on d: PDB shop/db"),
             "{text}"
         );
         assert!(

@@ -9,10 +9,14 @@ use jiff::Timestamp;
 use super::args::{Explain, Global, Scope, Which};
 use super::explain_report::ExplainReport;
 use super::output::{Exit, Outcome};
-use super::source::Source;
+use super::source::{Source, whole_name};
 use super::status;
+use super::view::layout::Layout;
+use super::view::problems::Pen;
 use super::{explain_table, table, verify};
-use crate::api::{DrainPlan, Eviction, Outlook, PodPolicy, Reason};
+use crate::api::{
+    DrainPlan, DrainPlanStatus, Eviction, Outlook, PodPolicy, Problem, Reason, Wording, compose,
+};
 use crate::cluster::{Cluster, DrainSign, Node, Pod, PodKey};
 use crate::explain::{Explainer, Judgement};
 use crate::memory::Memory;
@@ -20,8 +24,11 @@ use crate::planner::{Claim, Settings, selects};
 
 pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<Outcome> {
     let source = Source::open(global).await?;
-    let selection = Selection::of(global, arguments, &source)?;
+    let mut selection = Selection::of(global, arguments, &source)?;
     let cluster = source.read(&selection.scope()).await?;
+    if let Selection::Node(name, _) = &mut selection {
+        *name = whole_name(&cluster, name).to_owned();
+    }
     let mut memory = Memory::default();
     let pods = selection.pods(&cluster)?;
     let mut verified = BTreeMap::new();
@@ -39,7 +46,7 @@ pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<
         .nodes()
         .filter_map(|node| Some((&node.name, plan_of(&plans, node)?.spec.pod_policy())))
         .collect();
-    let report = ExplainReport::judged_by(
+    let mut report = ExplainReport::judged_by(
         &cluster,
         &memory,
         &pods,
@@ -52,8 +59,25 @@ pub(super) async fn run(global: &Global, arguments: &Explain) -> anyhow::Result<
         },
     );
     let exit = if report.is_blocked() { Exit::Blocked } else { Exit::Success };
+    let layout = &Layout::new(global);
+    report.flags = layout.flags.clone();
+    if let Selection::Node(name, _) = &selection {
+        report.problems.extend(about_node(&plans, name).cloned());
+    }
+    let of_node = Pen { layout, wording: Wording::of_plans(plans.iter(), layout.now) }.all(&report.problems);
     let is_one = matches!(selection, Selection::Pod(_));
-    Outcome::of(global.output, &report, exit, || explain_table::text(&report, is_one, table::width()))
+    Outcome::of(global.output, &report, exit, || {
+        of_node + &explain_table::text(&report, is_one, table::width())
+    })
+}
+
+/// Returns the worst that a plan says about the node itself.
+fn about_node<'p>(plans: &'p [DrainPlan], node: &str) -> Option<&'p Problem> {
+    let statuses = plans.iter().filter(|plan| !plan.has_ended()).filter_map(|plan| plan.status.as_ref());
+    let own = statuses
+        .flat_map(DrainPlanStatus::problems)
+        .filter(|it| it.is_on(node) && Reason::parse(&it.reason).is_none());
+    own.min_by_key(|problem| problem.severity)
 }
 
 /// Returns the plan that holds a node. Otherwise it is one that will drain the node, the blocked ones first, unless another program does.
@@ -96,8 +120,10 @@ fn without_plan(explainer: &Explainer<'_>, pod: &Pod, knows_plans: bool) -> Judg
         wait.remedy = format!("{} (in a DrainPlan: spec.pods.{field}: Evict)", wait.remedy);
         if !knows_plans {
             wait.outlook = Outlook::MayClear;
-            wait.message +=
-                " The DrainPlans for its node could not be read, and one of them may evict this pod.";
+            wait.message = compose!(
+                "{} The DrainPlans for its node could not be read, and one of them may evict this pod.",
+                wait.message
+            );
         }
     }
     judgement

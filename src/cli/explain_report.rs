@@ -7,9 +7,9 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use super::verify::Verified;
-use crate::api::{Outlook, PlanWarning, PodPolicy};
+use crate::api::{ClusterFlags, Outlook, PlanWarning, PodPolicy, Problem, Remedy};
 use crate::cluster::{BudgetKey, Cluster, Pod, PodKey};
-use crate::explain::{Clock, Explainer, Judgement, Treatment};
+use crate::explain::{Clock, Explainer, Judgement, Treatment, Wait};
 use crate::memory::Memory;
 use crate::planner::{Claim, Settings};
 
@@ -20,6 +20,11 @@ pub(super) struct ExplainReport {
     /// What the drain would cost. Only a dry run has it.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) impact: Vec<PlanWarning>,
+    /// The same with all objects. `explain node` has here what plans say about the node itself.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub(super) problems: Vec<Problem>,
+    #[serde(skip)]
+    pub(super) flags: ClusterFlags,
     /// How many pods can be evicted together. Some may share a budget.
     #[serde(skip)]
     pub(super) at_once: usize,
@@ -41,6 +46,9 @@ pub(super) struct PodReport {
     pub(super) outlook: Option<Outlook>,
     pub(super) message: String,
     pub(super) remedy: String,
+    /// The remedy with its command.
+    #[serde(skip)]
+    pub(super) step: Option<Remedy>,
 }
 
 /// The expected response to an eviction, whatever the action is.
@@ -90,9 +98,15 @@ impl ExplainReport {
             }
             let remark = || (None, None, explainer.remark(pod, &judgement), String::new());
             let (reason, outlook, message, remedy) = judgement.wait.as_ref().map_or_else(remark, |wait| {
-                (Some(wait.reason.as_str()), Some(wait.outlook), wait.message.clone(), wait.remedy.clone())
+                (
+                    Some(wait.reason.as_str()),
+                    Some(wait.outlook),
+                    wait.message.whole(),
+                    wait.next_step().to_string(),
+                )
             });
             PodReport {
+                step: judgement.wait.as_ref().map(Wait::next_step),
                 namespace: pod.namespace.to_string(),
                 name: pod.name.to_string(),
                 node: pod.node.as_ref().map(ToString::to_string),
@@ -113,7 +127,14 @@ impl ExplainReport {
             }
         };
         let pods = pods.iter().map(describe).collect();
-        Self { pods, impact: Vec::new(), at_once: evictable.at_once(cluster, &explainer), plans }
+        Self {
+            pods,
+            impact: Vec::new(),
+            problems: Vec::new(),
+            flags: ClusterFlags::default(),
+            at_once: evictable.at_once(cluster, &explainer),
+            plans,
+        }
     }
 
     /// Whether a pod waits for more than time.

@@ -6,7 +6,8 @@ use unicode_width::UnicodeWidthStr as _;
 
 use super::explain_report::{ExplainReport, PodReport};
 use super::table::{self, Table};
-use crate::api::shell_word;
+use crate::api::ClusterFlags;
+use crate::planner::remedies;
 
 /// How many groups are shown, and how many pods of a group.
 const MAX_GROUPS: usize = 20;
@@ -27,7 +28,7 @@ fn group_key(pod: &PodReport) -> (&str, &str, &[String]) {
 /// Formats a report for one selected pod, or for many.
 pub(super) fn text(report: &ExplainReport, is_one: bool, width: usize) -> String {
     match report.pods.as_slice() {
-        [pod] if is_one => one(pod, width) + &plans(report, width),
+        [pod] if is_one => one(pod, &report.flags, width) + &plans(report, width),
         _ => many(report, width) + &plans(report, width),
     }
 }
@@ -38,12 +39,12 @@ fn plans(report: &ExplainReport, width: usize) -> String {
     for (plan, nodes) in &report.plans {
         let nodes: Vec<String> = nodes.iter().cloned().collect();
         // The name is from an annotation, which may have any text.
-        let plan = shell_word(plan.trim_start_matches('-'));
+        let plan = plan.trim_start_matches('-');
         table.sentence(&format!(
-            "Plan {plan} drains {} and may hold pods back, for example by spec.pods.rules: kubectl drainplan \
-             status {plan} shows what it waits for.",
+            "Plan {plan} drains {} and may hold pods back, for example by spec.pods.rules.",
             table::names(&nodes)
         ));
+        table.step(&remedies::look_at_plan(plan), &report.flags);
     }
     table.render()
 }
@@ -58,7 +59,7 @@ fn many(report: &ExplainReport, width: usize) -> String {
     groups.sort_by_key(|group| Reverse((group.first().and_then(|pod| pod.outlook), group.len())));
     let mut table = Table::new(&header(verified), width);
     for group in groups.iter().take(MAX_GROUPS) {
-        show(&mut table, group, verified);
+        show(&mut table, group, &report.flags, verified);
     }
     let rest = groups.get(MAX_GROUPS..).unwrap_or_default();
     if !rest.is_empty() {
@@ -69,7 +70,7 @@ fn many(report: &ExplainReport, width: usize) -> String {
     format!("{rows}{gap}{}\n", summary(report, waiting.len()))
 }
 
-fn show(table: &mut Table, group: &[&PodReport], verified: bool) {
+fn show(table: &mut Table, group: &[&PodReport], flags: &ClusterFlags, verified: bool) {
     for pod in group.iter().take(MAX_PODS) {
         table.row(row(pod, verified));
     }
@@ -81,8 +82,9 @@ fn show(table: &mut Table, group: &[&PodReport], verified: bool) {
     let differ = group.iter().any(|pod| pod.message != first.message);
     let whose = if differ { format!("{}: ", first.name) } else { String::new() };
     table.shortened("  ", &format!("{whose}{}", first.message), MAX_MESSAGE_LINES, FULL_TEXT);
-    if !first.remedy.is_empty() {
-        table.shortened("→ ", &first.remedy, MAX_REMEDY_LINES, FULL_TEXT);
+    if let Some(step) = &first.step {
+        table.shortened("→ ", &step.text, MAX_REMEDY_LINES, FULL_TEXT);
+        table.command_of(step, flags);
     }
 }
 
@@ -109,7 +111,7 @@ fn summary(report: &ExplainReport, waiting: usize) -> String {
     let count =
         |number: usize, one: &str, many: &str| format!("{number} {}", if number == 1 { one } else { many });
     let limit = if report.at_once < free {
-        format!(", but their budgets allow no more than {} of them at once", report.at_once)
+        format!(", but their PDBs allow no more than {} of them at once", report.at_once)
     } else {
         String::new()
     };
@@ -121,18 +123,20 @@ fn summary(report: &ExplainReport, waiting: usize) -> String {
 }
 
 /// Describes one pod on one screen: as a row if that fits, else as a list of fields.
-fn one(pod: &PodReport, width: usize) -> String {
+fn one(pod: &PodReport, flags: &ClusterFlags, width: usize) -> String {
     let verified = pod.verified.is_some();
     let mut table = Table::new(&header(verified), width);
     table.row(row(pod, verified));
     table.sentence(&pod.message);
-    if !pod.remedy.is_empty() {
-        table.remedy(&pod.remedy);
+    let mut command = Table::new(&[], width);
+    if let Some(step) = &pod.step {
+        table.remedy(&step.text);
+        command.command_of(step, flags);
     }
     let text = table.render();
     let width = width.max(table::MIN_WIDTH);
     let fits = text.lines().count() <= MAX_LINES && text.lines().all(|line| line.width() <= width);
-    if fits { text } else { fields(pod, width) }
+    (if fits { text } else { fields(pod, width) }) + &command.render()
 }
 
 fn fields(pod: &PodReport, width: usize) -> String {
@@ -163,8 +167,8 @@ fn fields(pod: &PodReport, width: usize) -> String {
         lines.extend(value.into_iter().map(|line| format!("{:<12}{line}", marks.next().unwrap_or_default())));
     }
     let mut output = lines.join("\n") + "\n";
-    for (text, mark, most) in [(&pod.message, "  ", MAX_MESSAGE_LINES), (&pod.remedy, "→ ", MAX_REMEDY_LINES)]
-    {
+    let remedy = pod.step.as_ref().map_or("", |step| &step.text);
+    for (text, mark, most) in [(&*pod.message, "  ", MAX_MESSAGE_LINES), (remedy, "→ ", MAX_REMEDY_LINES)] {
         let lines = table::first(table::lines_of(text, width.saturating_sub(4)), most, FULL_TEXT);
         output += &table::marked(mark, &lines);
     }

@@ -16,6 +16,7 @@ use super::output::{Exit, Outcome, say, warn};
 use super::source::{self, Source};
 use super::table;
 use super::threads::Threads;
+use super::view::layout::Layout;
 use super::view::screen::Spinner;
 use crate::api::{DrainPlan, PlanWarning};
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes, only_plan};
@@ -58,7 +59,7 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
         match source {
             Source::Live(_) => bail!("the cluster has no nodes, or you may not list them"),
             Source::Files { .. } => {
-                bail!("the files have no nodes: they need nodes, pods, budgets and workloads")
+                bail!("the files have no nodes: they need nodes, pods, PDBs and workloads")
             }
         }
     }
@@ -70,7 +71,8 @@ pub(super) async fn run(global: &Global, arguments: &args::Forecast) -> anyhow::
     let settings = settings(&source, arguments).await;
     let question = Question { cluster, plans, plan, now, settings, assumptions };
 
-    let mut report = simulate(&question, global.output)?;
+    let layout = if arguments.all { Layout::new(global) } else { Layout::new(global).on_one_screen() };
+    let mut report = simulate(&question, global.output, &layout)?;
     if let Source::Files { warnings, .. } = source {
         for message in warnings {
             report.not_checked.push(NotChecked { reason: "Files", pods: 0, message });
@@ -175,13 +177,13 @@ fn exit(report: &Forecast) -> Exit {
 }
 
 /// Computes the forecast on all cores. If the output is a table, its first part is printed as soon as it is known.
-fn simulate(question: &Question, format: Format) -> anyhow::Result<Forecast> {
+fn simulate(question: &Question, format: Format, layout: &Layout) -> anyhow::Result<Forecast> {
     let spinner = Spinner::start("simulating the plan");
     let show = |progress: Progress| spinner.say(&progress.to_string());
     let threads = Threads::for_pods(question.cluster.pod_count_of_all(), show);
     let print = |first: &Forecast| {
         if format == Format::Table {
-            say(format, &first_answer(first, table::width()));
+            say(format, &first_answer(first, layout));
         }
     };
     Ok(forecast_on(question, &threads, print)?)
@@ -232,7 +234,7 @@ fn lay_file_over(cluster: &mut Cluster, file: &str, objects: &[Manifest]) -> any
     }
     for budget in manifests.budgets().filter(|budget| cluster.pods_selected_by(budget).next().is_none()) {
         warn(&format!(
-            "{file}: budget {}/{} selects no pod; check its namespace and selector",
+            "{file}: PDB {}/{} selects no pod; check its namespace and selector",
             budget.namespace, budget.name
         ));
     }

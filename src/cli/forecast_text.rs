@@ -5,7 +5,10 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::table::{self, Table, instant, paragraph};
-use crate::api::visible_line;
+use super::view::layout::Layout;
+use super::view::problems::Pen;
+use crate::api::words::MAX_NAMES;
+use crate::api::{Wording, visible_line};
 use crate::forecast::{Forecast, NodeForecast, span};
 
 /// How many nodes the table shows.
@@ -15,13 +18,18 @@ const MAX_BUDGETS: usize = 10;
 const NODES_ON_SCREEN: usize = 20;
 
 /// Returns the first part of the text, which needs no advice: the end, the warnings and the nodes.
-pub(super) fn first_answer(forecast: &Forecast, width: usize) -> String {
+pub(super) fn first_answer(forecast: &Forecast, layout: &Layout) -> String {
+    let width = layout.width;
     let mut parts = vec![paragraph(&headline(forecast), width)];
     for warning in &forecast.warnings {
         parts.push(paragraph(&format!("Warning: {}.", visible_line(&warning.message)), width));
     }
-    for impact in &forecast.impact {
-        parts.push(table::impact(impact, width));
+    let pen = Pen { layout, wording: Wording::new(None, forecast.now) };
+    let is_long = forecast.problems.iter().any(|impact| impact.objects.len() > MAX_NAMES);
+    if is_long && layout.height.is_some() {
+        parts.push(pen.all(&forecast.problems) + "  --all lists all of them.\n");
+    } else if !forecast.problems.is_empty() {
+        parts.push(pen.with_all_objects(&forecast.problems));
     }
     if !forecast.nodes.is_empty() {
         parts.push(node_table(forecast, width));

@@ -1,32 +1,37 @@
 //! Is all well with the controller and the plans? The first part of `kubectl drainplan status` without a name.
 
 use jiff::Timestamp;
-use jiff::tz::TimeZone;
 use kube::ResourceExt as _;
 use kube::core::DeserializeGuard;
 use serde::Serialize;
 
 use super::source::Source;
-use super::status::cause::{self, Cause};
-use super::table::{Table, instant, paragraph};
+use super::view::frame::Subject;
+use super::view::layout::Layout;
+use super::view::problems::{Pen, text_of};
+use super::view::{answers, verdict};
 use super::{controller_lease, status};
-use crate::api::words::{count, plural};
-use crate::api::{DrainPlan, PlanPhase};
+use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, Wording};
 
-/// How many plans the text shows, and how many lines of a message.
+/// How many plans the text shows, and how many lines of problems: for the worst plan, and for each other one.
 const MAX_PLANS: usize = 20;
-const MAX_LINES: usize = 14;
+const LINES_OF_WORST: usize = 17;
+const LINES_OF_OTHER: usize = 6;
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub(super) struct Health {
     /// Why no controller runs the plans.
-    controller_problem: Option<String>,
+    #[serde(serialize_with = "as_sentence")]
+    controller_problem: Option<Message>,
     /// What the user may not read.
     not_checked: Vec<&'static str>,
     /// All plans that have not completed, those that need attention first.
     plans: Vec<PlanHealth>,
+    /// Whether a Lease shows a controller that runs the plans.
+    #[serde(skip)]
+    has_controller: bool,
 }
 
 #[derive(Debug, Default, Serialize)]
@@ -45,8 +50,10 @@ struct PlanHealth {
     remedy: Option<String>,
     #[serde(skip)]
     stopped_by: Vec<String>,
+    problems: Vec<Problem>,
+    /// Absent if the plan is unreadable.
     #[serde(skip)]
-    zone: Option<TimeZone>,
+    plan: Option<DrainPlan>,
 }
 
 impl Health {
@@ -64,7 +71,10 @@ impl Health {
         let has_work = health.plans.iter().any(PlanHealth::needs_controller);
         if let Source::Live(live) = source {
             match controller_lease::read(live.once()).await {
-                Some(leases) if has_work => health.controller_problem = controller_lease::problem_of(&leases),
+                Some(leases) if has_work => {
+                    health.controller_problem = controller_lease::problem_of(&leases);
+                    health.has_controller = health.controller_problem.is_none();
+                }
                 Some(leases) if !leases.is_empty() => {
                     health.controller_problem = controller_lease::describe(&leases, Timestamp::now());
                 }
@@ -95,55 +105,28 @@ impl Health {
         self.plans.iter().flat_map(|plan| &plan.stopped_by).any(|name| name == node)
     }
 
-    pub fn text(&self, width: usize, cluster_flags: &str) -> Option<String> {
-        let bad = self.plans.iter().filter(|plan| plan.needs_attention).count();
-        let verdict = (bad > 0).then(|| {
-            format!(
-                "{bad} of {} {} attention (!).",
-                count(self.plans.len(), "plan"),
-                plural(bad, "needs", "need")
-            )
-        });
-        let unknown = self.not_checked.iter().map(|why| format!("Not checked: {why}."));
-        let head: String = self
-            .controller_problem
-            .iter()
-            .cloned()
-            .chain(verdict)
-            .chain(unknown)
-            .map(|text| paragraph(&text, width))
-            .collect();
-
-        let mut table = Table::new(&["PLAN", "STATE", "NEXT WINDOW", "ETA"], width);
-        for plan in self.plans.iter().take(MAX_PLANS) {
-            let [window, end] =
-                [plan.next_window, plan.expected_end].map(|at| at.map_or_else(|| "-".to_owned(), instant));
-            table.set_zone(plan.zone.clone());
-            table.row(vec![
-                plan.name.clone(),
-                format!("{}{}", plan.state, if plan.needs_attention { " (!)" } else { "" }),
-                window,
-                end,
-            ]);
-            // A plan that needs attention must stay on the screen.
-            let is_brief = plan.remedy.is_some() || (bad > 0 && !plan.needs_attention);
-            let count = if is_brief && self.controller_problem.is_none() { 1 } else { usize::MAX };
-            for message in plan.messages.iter().take(count) {
-                table.shortened(
-                    "- ",
-                    message,
-                    MAX_LINES,
-                    &format!("kubectl drainplan status {} --all", plan.name),
-                );
-            }
-            if let Some(remedy) = &plan.remedy {
-                table.command(format!("{remedy}{cluster_flags}"));
-            }
-        }
+    pub fn text(&self, layout: &Layout) -> Option<String> {
+        let wording = Wording::of_plans(self.plans.iter().filter_map(|it| it.plan.as_ref()), layout.now);
+        let pen = Pen { layout, wording };
+        let new = if self.needs_attention() { Problem::error } else { Problem::info };
+        let mut general = Vec::from_iter(self.controller_problem.clone().map(|why| new("NoController", why)));
+        general.extend(
+            self.not_checked.iter().map(|why| Problem::warning("NotChecked", format!("Not checked: {why}"))),
+        );
+        let mut parts = vec![pen.all(&general)];
+        let rooms = std::iter::once(LINES_OF_WORST).chain(std::iter::repeat(LINES_OF_OTHER));
+        parts.extend(self.plans.iter().take(MAX_PLANS).zip(rooms).map(|(plan, room)| plan.text(&pen, room)));
         if self.plans.len() > MAX_PLANS {
-            table.sentence(&format!("and {} more; -o json lists all plans", self.plans.len() - MAX_PLANS));
+            parts.push(format!(
+                "and {} more: kubectl drainplan list{}\n",
+                self.plans.len() - MAX_PLANS,
+                layout.flags.kubectl
+            ));
         }
-        let parts: Vec<String> = [head, table.render()].into_iter().filter(|part| !part.is_empty()).collect();
+        if self.has_controller {
+            parts.push(text_of(&pen.prose("✓ ", &console::Style::new(), "the controller runs", 1)));
+        }
+        parts.retain(|part| !part.is_empty());
         (!parts.is_empty()).then(|| parts.join("\n"))
     }
 }
@@ -162,6 +145,7 @@ impl PlanHealth {
                     name,
                     state: "Unreadable".to_owned(),
                     needs_attention: true,
+                    problems: vec![Problem::error("Unreadable", message.as_str())],
                     messages: vec![message],
                     ..Self::default()
                 });
@@ -173,24 +157,43 @@ impl PlanHealth {
             Some(phase) => format!("{phase:?}"),
             None => "New".to_owned(),
         };
-        let cause = Cause::of(plan);
+        let now = Timestamp::now();
+        let problems = answers::of_plan(plan, now);
         Some(Self {
             name: plan.name_any(),
             state,
             // A plan that has failed for good is history. The nodes that it has left cordoned are listed by themselves.
             needs_attention: !plan.has_ended() && status::is_blocked(plan),
-            next_window: status::next_window(plan),
+            next_window: verdict::next_window(plan, now),
             expected_end: plan.status.as_ref().and_then(|status| Some(status.expected_end.as_ref()?.0)),
-            messages: messages(plan, cause.as_ref()),
-            remedy: cause.and_then(|cause| cause.remedy),
+            messages: problems.iter().map(|problem| problem.to_message().whole()).collect(),
+            remedy: problems
+                .first()
+                .filter(|worst| worst.is_error())
+                .and_then(|worst| worst.message.remedies.first())
+                .map(ToString::to_string),
             stopped_by: plan
                 .status
                 .iter()
                 .flat_map(|status| &status.stopped_by)
                 .map(|node| node.name.clone())
                 .collect(),
-            zone: plan.spec.time_zone(),
+            problems,
+            plan: Some(plan.clone()),
         })
+    }
+
+    fn text(&self, pen: &Pen<'_>, room: usize) -> String {
+        let Some(plan) = &self.plan else { return pen.all(&self.problems) };
+        let none = DrainPlanStatus::default();
+        let status = plan.status.as_ref().unwrap_or(&none);
+        let pen = &Pen { layout: pen.layout, wording: pen.wording.clone().with_nodes_of(status) };
+        let subject = Subject { plan: Some(plan), status, doubt: None, is_interrupted: false };
+        let (mut lines, problems) = subject.head(pen);
+        if !plan.has_ended() {
+            lines.extend(subject.problems(pen, &problems, room));
+        }
+        text_of(&lines)
     }
 
     fn needs_controller(&self) -> bool {
@@ -198,31 +201,7 @@ impl PlanHealth {
     }
 }
 
-/// Says what a plan does, why its next node waits, and what to change.
-fn messages(plan: &DrainPlan, cause: Option<&Cause<'_>>) -> Vec<String> {
-    let mut messages = Vec::from_iter(cause.map(|cause| cause.message.clone()));
-    if plan.status.as_ref().and_then(|status| status.observed_generation) < plan.metadata.generation {
-        messages.push("no controller has processed the present spec yet".to_owned());
-    }
-    let Some(status) = &plan.status else { return messages };
-    match status.phase {
-        _ if plan.metadata.deletion_timestamp.is_some() => {}
-        Some(PlanPhase::Suspended) => messages.push(format!(
-            "the plan drains nothing until you run: kubectl drainplan resume {}",
-            plan.name_any()
-        )),
-        Some(PlanPhase::NoNodes) => messages.push(format!(
-            "compare the selector {} with: kubectl get nodes --show-labels",
-            serde_json::json!(plan.spec.nodes.selector)
-        )),
-        Some(PlanPhase::Checked) => {
-            messages.push("the plan drains nothing until you remove spec.preflightOnly".to_owned());
-        }
-        Some(PlanPhase::Running | PlanPhase::Failed) => {
-            messages.extend(status.node_counts.as_ref().map(ToString::to_string));
-        }
-        _ => {}
-    }
-    messages.extend(cause::sentences(plan, status, cause));
-    messages
+#[allow(clippy::ref_option, reason = "serde asks for a reference")]
+fn as_sentence<S: serde::Serializer>(message: &Option<Message>, to: S) -> Result<S::Ok, S::Error> {
+    message.as_ref().map(Message::whole).serialize(to)
 }

@@ -1,4 +1,34 @@
-//! The ends of the `--help` texts: explanations, examples and exit statuses. clap does not wrap them.
+//! The order of the `--help` texts, and their explanations, examples and exit statuses. clap does not wrap them.
+
+/// The commands by their task. The daily ones come first.
+pub const TASKS: [(&str, &[&str]); 5] = [
+    ("Every day", &["status", "nodes", "drain", "reboot"]),
+    ("Find what blocks a drain", &["doctor", "explain", "budgets"]),
+    ("Work with plans", &["list", "create", "stop", "resume", "retry"]),
+    ("Look ahead", &["forecast", "windows", "lab"]),
+    ("Install and remove", &["crd", "completion", "clean-nodes"]),
+];
+
+/// Groups the commands by task, and puts all examples before the options.
+pub fn arranged(program: clap::Command) -> clap::Command {
+    let mut tasks = String::new();
+    for (task, names) in TASKS {
+        tasks.extend(["\n\n", task, ":"]);
+        for command in names.iter().filter_map(|name| program.find_subcommand(name)) {
+            let about = command.get_about().map(ToString::to_string).unwrap_or_default();
+            tasks.extend([format!("\n  {:12} {about}", command.get_name())]);
+        }
+    }
+    let template =
+        ["{about}\n\n{usage-heading} {usage}", &tasks, "{after-help}\n\nGlobal options:\n{options}"];
+    examples_first(program).help_template(template.concat())
+}
+
+fn examples_first(command: clap::Command) -> clap::Command {
+    command
+        .help_template("{about}\n\n{usage-heading} {usage}{after-help}\n\n{all-args}")
+        .mut_subcommands(examples_first)
+}
 
 pub const PROGRAM: &str = "\
 The commands reboot, create, retry, list, stop and resume work on DrainPlans. A DrainPlan describes a drain that the
@@ -49,6 +79,9 @@ and asks once. Then it creates a DrainPlan, and follows it. Ctrl-C leaves the pl
 The windows and exclusions of other plans do not apply. With -l, cordoned nodes are skipped.
 
 Examples:
+  # Reboot the nodes that wait for the plan drainplan-reboot now, with the settings of that plan.
+  kubectl drainplan reboot --plan drainplan-reboot
+
   # Reboot two nodes, one after the other.
   kubectl drainplan reboot worker-1 worker-2 --delete-emptydir-data
 
@@ -115,7 +148,8 @@ Examples:
   kubectl drainplan explain pod web-0 -n shop";
 
 pub const STATUS: &str = "\
-The worst cause comes first, marked with !, and with what to do. Times are in the time zone of the plan's window.
+The first line is the verdict. The problems follow, the worst first, each with its next step.
+Times are in the time zone of the plan's window, or else in UTC.
 The options -n and -A do not apply, because a DrainPlan has no namespace.
 
 Examples:
@@ -137,6 +171,9 @@ It is unknown if no plan has maintained the node yet.
 Examples:
   # Show the kernel and the last maintenance of each worker.
   kubectl drainplan nodes -l pool=workers
+
+  # Also show the kubelet and the last failure.
+  kubectl drainplan nodes -o wide
 
   # Fail if a node has waited for its maintenance for two weeks.
   kubectl drainplan nodes --overdue 14d
@@ -188,6 +225,9 @@ The new plan copies the spec of the old plan. Use --set to change a field.
 Examples:
   # Create the plan kernel-retry for the failed nodes of the plan kernel.
   kubectl drainplan retry kernel
+
+  # Do not wait for the next window.
+  kubectl drainplan retry kernel --now
 
   # Include the nodes that were never started, and give each node 30 minutes.
   kubectl drainplan retry kernel --unstarted --set timeouts.node=30m";

@@ -2,18 +2,18 @@
 
 use anyhow::ensure;
 use jiff::Timestamp;
-use jiff::tz::TimeZone;
-use kube::ResourceExt as _;
 use serde::Serialize;
 
-use super::args::{Global, Nodes};
+use super::args::{Format, Global, Nodes};
 use super::controller_lease;
 use super::output::{Exit, Outcome, warn};
-use super::source::Source;
-use super::status::cause;
-use super::table::{self, Table, paragraph, with_local_times};
-use crate::api::words::{count, list, local_instant, plural, span};
-use crate::api::{DrainPlan, names};
+use super::source::{Source, whole_name};
+use super::table::{Table, paragraph};
+use super::view::answers;
+use super::view::layout::Layout;
+use super::view::problems::Pen;
+use crate::api::words::{count, list, plural, span};
+use crate::api::{Command, DrainPlan, Problem, Remedy, Wording, compose, names};
 use crate::cluster::Cluster;
 use crate::planner::{Audit, NodeBlocker, NodeReport};
 
@@ -30,7 +30,7 @@ struct NodesReport<'a> {
 
 pub(super) async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Outcome> {
     let source = Source::open_unchecked(global).await?;
-    let (mut cluster, plans) = tokio::try_join!(source.read_nodes(), read_plans(&source))?;
+    let (mut cluster, plans) = tokio::try_join!(source.read_nodes(), read_plans(global, &source))?;
     ensure!(
         cluster.node_count() > 0,
         "there are no nodes; a file for --from needs the output of kubectl get nodes,drainplans,pods -n drainplan-reboot -o json"
@@ -38,12 +38,13 @@ pub(super) async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Ou
     read_agents(&source, &mut cluster).await;
     let now = Timestamp::now();
     let audit = Audit::new(plans.as_deref(), now).with_agents(&cluster);
-    for name in &arguments.names {
+    let wanted: Vec<&str> = arguments.names.iter().map(|name| whole_name(&cluster, name)).collect();
+    for name in &wanted {
         ensure!(cluster.node(name).is_some(), "there is no node {name}");
     }
     let selected = cluster
         .nodes()
-        .filter(|node| arguments.names.is_empty() || arguments.names.iter().any(|name| **name == *node.name))
+        .filter(|node| wanted.is_empty() || wanted.contains(&&*node.name))
         .filter(|node| arguments.selector.as_ref().is_none_or(|labels| labels.select(&node.labels)));
     let mut nodes: Vec<NodeReport> = selected.map(|node| audit.report(node)).collect();
     ensure!(!nodes.is_empty(), "no node has these labels; kubectl get nodes --show-labels lists them");
@@ -65,10 +66,7 @@ pub(super) async fn run(global: &Global, arguments: &Nodes) -> anyhow::Result<Ou
     }
     let plans = plans.as_deref().unwrap_or_default();
     Outcome::of(global.output, &NodesReport { nodes: &nodes }, exit, || {
-        let sentences = [vec![summary], blockers(&nodes, plans), about_plans(&nodes, plans, now)].concat();
-        let sentences: String =
-            sentences.iter().map(|sentence| paragraph(sentence, table::width())).collect();
-        format!("{}\n{sentences}", rows(&nodes, plans, now)).trim_start().to_owned()
+        text(&nodes, &summary, (&cluster, plans), global.output == Format::Wide, &Layout::new(global))
     })
 }
 
@@ -96,7 +94,7 @@ async fn read_agents(source: &Source, cluster: &mut Cluster) {
 }
 
 /// Returns the plans, and says what is not known about them.
-async fn read_plans(source: &Source) -> anyhow::Result<Option<Vec<DrainPlan>>> {
+async fn read_plans(global: &Global, source: &Source) -> anyhow::Result<Option<Vec<DrainPlan>>> {
     let Some(listed) = source.plans().await? else {
         warn("you may not list DrainPlans, so the next windows and the blockers are unknown");
         return Ok(None);
@@ -107,9 +105,7 @@ async fn read_plans(source: &Source) -> anyhow::Result<Option<Vec<DrainPlan>>> {
             return Ok(None);
         }
         Source::Live(live) if !listed.is_empty() => {
-            if let Some(problem) = controller_lease::problem(live.once()).await {
-                warn(&problem);
-            }
+            controller_lease::warn(global, live.once()).await;
         }
         _ => {}
     }
@@ -127,7 +123,7 @@ async fn read_plans(source: &Source) -> anyhow::Result<Option<Vec<DrainPlan>>> {
     Ok(Some(plans))
 }
 
-fn summary(nodes: &[NodeReport]) -> String {
+pub(super) fn summary(nodes: &[NodeReport]) -> String {
     let needed = nodes.iter().filter(|node| node.needed == Some(true)).count();
     let unknown = nodes.iter().filter(|node| node.needed.is_none()).count();
     let mut text = format!(
@@ -145,14 +141,38 @@ fn summary(nodes: &[NodeReport]) -> String {
     text
 }
 
-fn zone_of(node: &NodeReport, plans: &[DrainPlan]) -> Option<TimeZone> {
-    plans.iter().find(|plan| plan.metadata.name == node.next_plan)?.spec.time_zone()
+/// Formats the table, the summary, and what holds the nodes.
+pub(super) fn text(
+    nodes: &[NodeReport],
+    summary: &str,
+    (cluster, plans): (&Cluster, &[DrainPlan]),
+    is_wide: bool,
+    layout: &Layout,
+) -> String {
+    let wording =
+        Wording::of_plans(plans.iter(), layout.now).with_nodes(cluster.nodes().map(|node| &*node.name));
+    let pen = Pen { layout, wording };
+    let mut problems = blockers(nodes);
+    for problem in about_plans(nodes, plans, layout.now) {
+        if problems.iter().all(|known| known.identity() != problem.identity()) {
+            problems.push(problem);
+        }
+    }
+    problems.sort_by_key(|problem| problem.severity);
+    format!("{}\n{}{}", rows(&pen, nodes, is_wide), paragraph(summary, layout.width), pen.all(&problems))
+        .trim_start()
+        .to_owned()
 }
 
-fn rows(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> String {
-    let is_narrow = table::width() < 100;
-    let last = if is_narrow { "LAST" } else { "LAST MAINTENANCE" };
-    let mut table = Table::new(&["NODE", "KERNEL", "NEEDED", "NEXT", last], table::width());
+fn rows(pen: &Pen<'_>, nodes: &[NodeReport], is_wide: bool) -> String {
+    let now = pen.wording.now;
+    let is_narrow = pen.layout.width < 100 || is_wide;
+    let mut header =
+        vec!["NODE", "KERNEL", "NEEDED", "NEXT", if is_narrow { "LAST" } else { "LAST MAINTENANCE" }];
+    if is_wide {
+        header.extend(["KUBELET", "LAST FAILURE"]);
+    }
+    let mut table = Table::new(&header, pen.layout.width);
     for node in nodes {
         let needed = match (node.needed, node.needed_since) {
             (Some(true), Some(since)) => format!("for {}", span(now.duration_since(since))),
@@ -162,70 +182,79 @@ fn rows(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> String {
         };
         let next = match (&node.blocker, node.next_window) {
             (Some(blocker), _) => blocker.reason.clone(),
-            (None, Some(opens)) => local_instant(opens, zone_of(node, plans).as_ref()),
+            (None, Some(opens)) => pen.wording.time(opens),
             (None, None) if node.next_plan.is_some() => "now".to_owned(),
             (None, None) => "-".to_owned(),
         };
         let last = match &node.last_maintenance {
-            Some(last) if is_narrow => format!("{} {}", last.result, last.time.strftime("%F")),
+            Some(last) if is_narrow => last.result.clone(),
             Some(last) => {
                 format!("{} {} ago, {}", last.result, span(now.duration_since(last.time)), last.plan)
             }
             None => UNKNOWN.to_owned(),
         };
         let kernel = if node.kernel_version.is_empty() { UNKNOWN } else { &node.kernel_version };
-        table.row(vec![node.name.clone(), kernel.to_owned(), needed, next, last]);
+        let failure = node.last_failure.as_ref().map_or_else(
+            || "-".to_owned(),
+            |last| {
+                let update = last.update.as_ref().map(|update| format!(" on {update}")).unwrap_or_default();
+                format!("{}{update}: {}", pen.wording.time(last.time), last.cause)
+            },
+        );
+        let name = pen.wording.node(&node.name);
+        table.row(vec![
+            name.to_owned(),
+            kernel.to_owned(),
+            needed,
+            next,
+            last,
+            node.kubelet_version.clone(),
+            failure,
+        ]);
     }
     table.render()
 }
 
 /// Explains each blocker once, with its nodes.
-fn blockers(nodes: &[NodeReport], plans: &[DrainPlan]) -> Vec<String> {
-    let mut groups: Vec<(&NodeBlocker, &NodeReport, Vec<&str>)> = Vec::new();
+fn blockers(nodes: &[NodeReport]) -> Vec<Problem> {
+    let mut groups: Vec<(&Problem, Vec<&str>)> = Vec::new();
     let mut left_out = 0;
     for node in nodes {
-        let Some(blocker) = &node.blocker else { continue };
-        if let Some((.., names)) = groups.iter_mut().find(|(known, ..)| *known == blocker) {
+        let Some(NodeBlocker { problem, .. }) = &node.blocker else { continue };
+        if let Some((_, names)) = groups.iter_mut().find(|(known, _)| *known == problem) {
             names.push(&node.name);
         } else if groups.len() < MAX_BLOCKERS {
-            groups.push((blocker, node, vec![&node.name]));
+            groups.push((problem, vec![&node.name]));
         } else {
             left_out += 1;
         }
     }
-    let mut sentences = Vec::new();
-    for (blocker, first, names) in groups {
-        sentences.push(format!(
-            "{}: {}",
-            list(&names),
-            with_local_times(&blocker.message, zone_of(first, plans).as_ref())
+    let named = |(problem, names): (&Problem, Vec<&str>)| {
+        if problem.nodes.is_empty() {
+            Problem { message: compose!("{}: {}", list(&names), problem.message), ..problem.clone() }
+        } else {
+            problem.clone()
+        }
+    };
+    let mut problems: Vec<Problem> = groups.into_iter().map(named).collect();
+    if left_out > 0 {
+        let all = Remedy::run("list all", Command::drainplan(["nodes", "-o", "yaml"]));
+        problems.push(Problem::info(
+            "More",
+            compose!("other causes hold {}", count(left_out, "more node")).with(all),
         ));
     }
-    if left_out > 0 {
-        sentences.push(format!("-o yaml has the blockers of {}.", count(left_out, "more node")));
-    }
-    sentences
+    problems
 }
 
 /// Says what delays or would spoil the windows that nodes wait for.
-fn about_plans(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> Vec<String> {
-    let mut sentences = Vec::new();
-    for plan in plans {
-        if !nodes.iter().any(|node| node.next_plan == plan.metadata.name && node.blocker.is_none()) {
-            continue;
-        }
-        let warnings = plan
-            .status
-            .iter()
-            .flat_map(|status| &status.warnings)
-            .filter(|warning| warning.foresees_failure());
-        for text in warnings.map(|warning| warning.message.clone()).chain(cause::exclusion(plan, now)) {
-            sentences.push(format!(
-                "Plan {}: {}",
-                plan.name_any(),
-                with_local_times(&text, plan.spec.time_zone().as_ref())
-            ));
-        }
+fn about_plans(nodes: &[NodeReport], plans: &[DrainPlan], now: Timestamp) -> Vec<Problem> {
+    let is_awaited = |plan: &&DrainPlan| nodes.iter().any(|node| node.next_plan == plan.metadata.name);
+    let mut problems = Vec::new();
+    for plan in plans.iter().filter(is_awaited) {
+        let all = plan.status.iter().flat_map(answers::of_status);
+        problems.extend(all.filter(|it| it.foreseen && it.is_error() && !it.message.text().is_empty()));
+        problems.extend(answers::exclusion(plan, now));
     }
-    sentences
+    problems
 }

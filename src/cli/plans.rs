@@ -75,10 +75,8 @@ pub(super) async fn list(global: &Global) -> anyhow::Result<Outcome> {
     let live = Live::connect(global).await?;
     let plans: Api<DrainPlan> = Api::all(live.once());
     let listed = plans.list(&ListParams::default()).await.map_err(|error| missing("", error))?;
-    if !listed.items.iter().all(DrainPlan::has_ended)
-        && let Some(problem) = super::controller_lease::problem(live.once()).await
-    {
-        super::output::warn(&problem);
+    if !listed.items.iter().all(DrainPlan::has_ended) {
+        super::controller_lease::warn(global, live.once()).await;
     }
     let report = PlansReport { plans: listed.items.iter().map(Plan::of).collect() };
     Outcome::of(global.output, &report, Exit::Success, || table(&report.plans, table::width()))
@@ -126,19 +124,19 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
             |tool| format!("To end it, remove it from git: if you delete it here, {tool} starts it anew."),
         );
         format!(
-            "plan {name} is stopped: no more pods are evicted, and no more maintenance is requested.\n{ordered}\
+            "plan {name} is paused: no more pods are evicted, and no more maintenance is requested.\n{ordered}\
              `kubectl drainplan resume {name}{flags}` continues it. {end}\n"
         )
     } else if let Some(failed) = plan.status.as_ref().and_then(|status| status.stopped_by.first()) {
         format!(
-            "plan {name} is not suspended, but the failed node {} still stops it: `kubectl drainplan status {name}{flags}` says what to do\n",
+            "plan {name} is not paused, but the failed node {} still stops it: `kubectl drainplan status {name}{flags}` says what to do\n",
             crate::api::visible_line(&failed.name)
         )
     } else if let Some(worse) =
         plan.status.iter().flat_map(|status| &status.worse_nodes).find(|node| node.lost_at.is_none())
     {
         format!(
-            "plan {name} is not suspended, but waits until node {} has recovered: `kubectl drainplan status {name}{flags}` says more\n",
+            "plan {name} is not paused, but waits until node {} has recovered: `kubectl drainplan status {name}{flags}` says more\n",
             crate::api::visible_line(&worse.name)
         )
     } else {

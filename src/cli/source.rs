@@ -12,7 +12,7 @@ use super::live::Live;
 use super::output::warn;
 use super::view::screen::Spinner;
 use super::{controller_lease, kustomize};
-use crate::api::DrainPlan;
+use crate::api::{DrainPlan, shared_domain};
 use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes};
 use crate::planner::Settings;
 
@@ -36,7 +36,7 @@ pub(super) fn missing(cluster: &Cluster) -> Vec<String> {
         .map(|kind| format!("the files have pods of {kind}s but no {kind}: these {kind}s count as deleted"))
         .collect();
     if cluster.pods().next().is_none() {
-        missing.push("the files have budgets but no pods: the budgets count as empty".to_owned());
+        missing.push("the files have PDBs but no pods: the PDBs count as empty".to_owned());
     }
     missing
 }
@@ -105,7 +105,7 @@ impl Source {
                 } else {
                     format!(", only {}", other_kinds.join(", "))
                 };
-                anyhow::bail!("the files have no pods and no budgets{only}; {DUMP}");
+                anyhow::bail!("the files have no pods and no PDBs{only}; {DUMP}");
             }
             for missing in missing(cluster) {
                 warn(&format!("{missing}; {DUMP}"));
@@ -195,4 +195,10 @@ impl Source {
             Self::Files { cluster, .. } => Ok(Cluster::clone(cluster)),
         }
     }
+}
+
+/// Completes the name of a node that a screen has shown without its domain.
+pub(super) fn whole_name<'a>(cluster: &'a Cluster, name: &'a str) -> &'a str {
+    let domain = shared_domain(cluster.nodes().map(|node| &*node.name));
+    cluster.node(name).or_else(|| cluster.node(&format!("{name}{domain}"))).map_or(name, |node| &node.name)
 }

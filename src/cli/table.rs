@@ -1,12 +1,10 @@
 //! Tables with aligned columns, and sentences below the rows that they explain.
 
-use jiff::tz::TimeZone;
 use unicode_width::UnicodeWidthStr as _;
 
-use crate::api::PlanWarning;
-use crate::api::visible_line;
+use crate::api::words::MAX_NAMES;
 pub(super) use crate::api::words::instant;
-use crate::api::words::{MAX_NAMES, local_instant};
+use crate::api::{ClusterFlags, Remedy, visible_line};
 
 /// The most columns for sentences.
 const MAX_WIDTH: usize = 120;
@@ -18,7 +16,12 @@ pub(super) fn width() -> usize {
     let columns = std::env::var("COLUMNS").ok().and_then(|columns| columns.parse().ok());
     let columns =
         columns.or_else(|| console::Term::stdout().size_checked().map(|(_, columns)| columns.into()));
-    columns.map_or(MAX_WIDTH, |columns: usize| columns.min(MAX_WIDTH))
+    columns.map_or(MAX_WIDTH, width_for)
+}
+
+/// Returns the width in a terminal. Tables fold their last columns below [`MAX_WIDTH`], so only a very wide terminal gets that.
+pub(super) fn width_for(columns: usize) -> usize {
+    if columns >= 180 { MAX_WIDTH } else { columns.min(MAX_WIDTH - 1) }
 }
 
 /// Formats names for a cell: `web,api,db +2`, or a dash.
@@ -36,24 +39,6 @@ pub(super) struct Table {
     header: Vec<&'static str>,
     lines: Vec<Line>,
     width: usize,
-    zone: Option<TimeZone>,
-}
-
-/// Returns a text with its instants in a time zone. A status and its messages have them in UTC.
-pub(super) fn with_local_times(text: &str, zone: Option<&TimeZone>) -> String {
-    const LENGTH: usize = "2026-12-05T22:00:00Z".len();
-    let mut local = String::new();
-    for part in text.split_inclusive('Z') {
-        if let Some((before, last)) = part.split_at_checked(part.len().saturating_sub(LENGTH))
-            && zone.is_some()
-            && let Ok(at) = last.parse()
-        {
-            local.extend([before, &local_instant(at, zone)]);
-        } else {
-            local.push_str(part);
-        }
-    }
-    local
 }
 
 enum Line {
@@ -76,34 +61,36 @@ enum Line {
 
 impl Table {
     pub(super) fn new(header: &[&'static str], width: usize) -> Self {
-        Self { header: header.to_vec(), lines: Vec::new(), width: width.max(MIN_WIDTH), zone: None }
+        Self { header: header.to_vec(), lines: Vec::new(), width: width.max(MIN_WIDTH) }
     }
-    /// Shows the instants of the following lines in a time zone.
-    pub(super) fn set_zone(&mut self, zone: Option<TimeZone>) {
-        self.zone = zone;
-    }
-    fn local(&self, text: &str) -> String {
-        with_local_times(text, self.zone.as_ref())
-    }
+
     pub(super) fn row(&mut self, cells: Vec<String>) {
-        let cells = cells.into_iter().map(|cell| self.local(&visible_line(&cell))).collect();
+        let cells = cells.into_iter().map(|cell| visible_line(&cell).into_owned()).collect();
         self.lines.push(Line::Row(cells));
     }
     /// Adds a sentence about the rows above it.
     pub(super) fn sentence(&mut self, text: &str) {
-        self.lines.push(Line::Sentence { mark: "  ", text: self.local(text) });
+        self.lines.push(Line::Sentence { mark: "  ", text: text.to_owned() });
     }
     /// Adds a sentence that says what to do.
     pub(super) fn remedy(&mut self, text: &str) {
-        self.lines.push(Line::Sentence { mark: "→ ", text: self.local(text) });
+        self.lines.push(Line::Sentence { mark: "→ ", text: text.to_owned() });
     }
     /// Adds a sentence of at most `most` lines; `whole` says where the full text is.
     pub(super) fn shortened(&mut self, mark: &'static str, text: &str, most: usize, whole: &str) {
-        self.lines.push(Line::Shortened { mark, text: self.local(text), most, whole: whole.to_owned() });
+        self.lines.push(Line::Shortened { mark, text: text.to_owned(), most, whole: whole.to_owned() });
     }
     /// Adds a command that says what to do. It stays in one line, so that it can be copied.
     pub(super) fn command(&mut self, text: String) {
         self.lines.push(Line::Command(text));
+    }
+    /// Adds a remedy with its command.
+    pub(super) fn step(&mut self, remedy: &Remedy, flags: &ClusterFlags) {
+        self.remedy(&remedy.text);
+        self.command_of(remedy, flags);
+    }
+    pub(super) fn command_of(&mut self, remedy: &Remedy, flags: &ClusterFlags) {
+        self.lines.extend(remedy.command.as_ref().and_then(|command| command.line(flags)).map(Line::Command));
     }
     pub(super) fn blank(&mut self) {
         self.lines.push(Line::Blank);
@@ -205,11 +192,6 @@ pub(super) fn paragraph(text: &str, width: usize) -> String {
     lines_of(text, width).join("\n") + "\n"
 }
 
-/// Formats one kind of impact.
-pub(super) fn impact(impact: &PlanWarning, width: usize) -> String {
-    paragraph(&format!("Impact: {}.", impact.message), width)
-}
-
 /// Ends a line, and wraps it only if a narrow terminal would break it.
 pub(super) fn fitted(line: &str, width: usize) -> String {
     if line.width() <= width || width >= MAX_WIDTH { format!("{line}\n") } else { paragraph(line, width) }
@@ -257,7 +239,7 @@ mod tests {
         let mut table = Table::new(&["NAMESPACE", "POD"], 60);
         table.row(vec!["shop".into(), "wéb-0".into()]);
         table.row(vec!["a-longer-namespace".into(), "x".into()]);
-        table.sentence("Budget shop/web allows no eviction now: expected 3, healthy 2, desired 2.");
+        table.sentence("PDB shop/web allows no eviction now: expected 3, healthy 2, desired 2.");
         table.remedy("repair web-2");
         table.blank();
         table.sentence("Done.");
@@ -265,8 +247,8 @@ mod tests {
 NAMESPACE            POD
 shop                 wéb-0
 a-longer-namespace   x
-    Budget shop/web allows no eviction now: expected 3,
-    healthy 2, desired 2.
+    PDB shop/web allows no eviction now: expected 3, healthy
+    2, desired 2.
   → repair web-2
 
     Done.

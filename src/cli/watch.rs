@@ -14,12 +14,12 @@ use super::args::{Format, Global, Status};
 use super::failure::sentence;
 use super::live::Live;
 use super::output::{Outcome, say, warn};
-use super::status::Layout;
-use super::view::frame::{Subject, frame};
+use super::view::frame::Subject;
+use super::view::layout::Layout;
 use super::view::screen::Screen;
 use super::waits::Waits;
-use super::{controller_lease, plans, status, table};
-use crate::api::{DrainPlan, Reason, condition, visible};
+use super::{controller_lease, plans, status};
+use crate::api::{DrainPlan, Message, compose, visible};
 use crate::planner::{self, events_between};
 
 /// How often the times in the view are renewed, and the size of the window is read.
@@ -45,9 +45,9 @@ struct Shown<'a> {
     screen: Option<Screen>,
     plan: Option<DrainPlan>,
     /// Why no controller seems to be running.
-    no_controller: Option<String>,
+    no_controller: Option<Message>,
     /// Why the watch is interrupted.
-    interruption: Option<String>,
+    interruption: Option<Message>,
     waits: Waits,
     last_document: String,
 }
@@ -62,8 +62,8 @@ pub(super) async fn run(global: &Global, name: &str, arguments: &Status) -> anyh
     if arguments.watch {
         follow(global, Api::all(live.once()), &plan, problem).await
     } else {
-        let layout = Layout::new(global, live.target().describe(), arguments.all);
-        status::format(global, &plan, problem.as_deref(), &layout)
+        let layout = if arguments.all { Layout::new(global) } else { Layout::new(global).on_one_screen() };
+        status::format(global, &plan, problem.as_ref(), &layout, Some(&live.target().describe()))
     }
 }
 
@@ -72,7 +72,7 @@ pub(super) async fn follow(
     global: &Global,
     plans: Api<DrainPlan>,
     first: &DrainPlan,
-    problem: Option<String>,
+    problem: Option<Message>,
 ) -> anyhow::Result<Outcome> {
     let name = first.name_any();
     let client = plans.clone().into_client();
@@ -81,7 +81,7 @@ pub(super) async fn follow(
     let screen = Screen::open(global.output);
     let mut shown = Shown {
         global,
-        layout: Layout::new(global, String::new(), true),
+        layout: Layout::new(global).on_one_screen(),
         screen,
         plan: None,
         no_controller: problem,
@@ -131,7 +131,7 @@ pub(super) async fn follow(
             Ok(Event::Delete(_) | Event::InitDone) => return Ok(shown.deleted(&name, "")),
             // The API server may be restarting. The watch starts again by itself.
             Err(error) => shown
-                .interrupt(format!("the watch of plan {name} is interrupted: {}", sentence(&error.into()))),
+                .interrupt(compose!("the watch of plan {name} is interrupted: {}", sentence(&error.into()))),
         }
     }
 }
@@ -142,24 +142,24 @@ impl Shown<'_> {
     }
 
     /// Returns why the plan may not be up to date.
-    fn problem(&self) -> Option<&str> {
-        self.interruption.as_deref().or(self.no_controller.as_deref())
+    fn problem(&self) -> Option<&Message> {
+        self.interruption.as_ref().or(self.no_controller.as_ref())
     }
 
     /// Prints a new problem, unless the live view shows it.
-    fn announce(&self, problem: Option<&String>, before: Option<&String>) {
+    fn announce(&self, problem: Option<&Message>, before: Option<&Message>) {
         if let Some(why) = problem.filter(|_| self.screen.is_none() && problem != before) {
-            warn(why);
+            warn(&self.layout.line(why));
         }
     }
 
-    fn interrupt(&mut self, why: String) {
+    fn interrupt(&mut self, why: Message) {
         self.announce(Some(&why), self.interruption.as_ref());
         self.interruption = Some(why);
     }
 
     /// Takes in why no controller seems to be running, or that one does.
-    fn check_controller(&mut self, problem: Option<String>) {
+    fn check_controller(&mut self, problem: Option<Message>) {
         self.announce(problem.as_ref(), self.no_controller.as_ref());
         self.no_controller = problem;
     }
@@ -171,10 +171,14 @@ impl Shown<'_> {
         if self.is_lines() && self.plan.is_none() && self.problem().is_none() && is_brand_new(&plan) {
             print(&format!("{} waits for the controller\n", plan.name_any()))?;
         } else if self.screen.is_none() && (self.plan.is_none() || !self.is_lines()) {
-            let outcome = status::format(self.global, &plan, self.problem(), &self.layout)?;
+            let outcome = status::format(self.global, &plan, self.problem(), &self.layout, None)?;
             self.print_document(outcome.text())?;
             // The table has explained these.
-            plan.status.iter().for_each(|status| drop(self.waits.explain_new(status, Timestamp::MAX, 0)));
+            if let Some(status) = &plan.status {
+                let subject = Subject { plan: Some(&plan), status, doubt: None, is_interrupted: false };
+                self.waits.explain_new(status, Timestamp::MAX, &subject.pen(&self.layout));
+                self.waits.explain_others(status, &subject.pen(&self.layout));
+            }
         } else if self.is_lines() {
             self.print_events(&plan)?;
         }
@@ -187,33 +191,33 @@ impl Shown<'_> {
         let (Some(plan), now) = (&self.plan, Timestamp::now()) else { return Ok(()) };
         let none = crate::api::DrainPlanStatus::default();
         let status = plan.status.as_ref().unwrap_or(&none);
-        let problem = self.problem().map(ToOwned::to_owned);
+        let problem = self.problem().cloned();
+        let subject = Subject { plan: Some(plan), status, doubt: problem.as_ref(), is_interrupted: false };
+        self.layout.now = now;
         if let Some(screen) = &mut self.screen {
-            let name = plan.name_any();
-            let cluster_flags = &self.global.connection.cluster_flags();
-            let unseen = (status.phase.is_none() && !is_brand_new(plan))
-                .then_some("No controller has processed the plan yet. Is drainplan-controller running, and without --read-only?");
-            let subject = Subject {
-                plan: Some(&name),
-                status,
-                problem: problem.as_deref().or(unseen),
-                is_interrupted: false,
-                cluster_flags,
-            };
-            screen.draw(|size| frame(&subject, now, size));
+            screen.draw(|size| subject.draw_live(&self.layout.live(size, now)));
         } else if self.is_lines() {
-            print(&self.waits.explain_new(status, now, table::width()))?;
+            let pen = &subject.pen(&self.layout);
+            print(&(self.waits.explain_new(status, now, pen) + &self.waits.explain_others(status, pen)))?;
         }
         Ok(())
     }
 
-    /// Prints the events of the plan, as the controller publishes them. The waits and the end have lines of their own.
+    /// Prints the events of the plan, as the controller publishes them. Problems, phases and the end have lines of their own.
     fn print_events(&self, plan: &DrainPlan) -> anyhow::Result<()> {
-        let Some(new) = &plan.status else { return Ok(()) };
+        let Some(new) = &mut plan.status.clone() else { return Ok(()) };
+        for node in &mut new.nodes {
+            if let Some(parts) = node.message_parts.take() {
+                node.message = Some(self.layout.line(&parts));
+            }
+        }
         let old = self.plan.as_ref().and_then(|old| old.status.as_ref());
         let events = events_between(&plan.name_any(), old, new).into_iter().filter(|event| {
             let is_end = new.finished_at.is_some() && ["Completed", "Failed"].contains(&event.reason);
-            event.subject == planner::Subject::Plan && Reason::parse(event.reason).is_none() && !is_end
+            let is_problem = event.severity == planner::Severity::Warning && event.reason != "NodeFailed";
+            let has_own_line =
+                new.problems.is_some() && (is_problem || ["Running", "Suspended"].contains(&event.reason));
+            event.subject == planner::Subject::Plan && !has_own_line && !is_end
         });
         let phase =
             new.phase.filter(|_| new.finished_at.is_none() && old.and_then(|old| old.phase) != new.phase);
@@ -248,16 +252,9 @@ impl Shown<'_> {
             self.print_events(plan)?;
             print("\n")?;
         }
-        let was_live = self.screen.take().is_some();
-        let outcome = status::format(self.global, plan, None, &self.layout)?;
+        self.screen = None;
+        let outcome = status::format(self.global, plan, None, &self.layout, None)?;
         self.print_document(outcome.text())?;
-        // The first lines of a long status have left the window.
-        let ready = plan.status.as_ref().and_then(|status| status.condition(condition::READY));
-        let is_long = outcome.text().lines().count() >= usize::from(console::Term::stdout().size().0);
-        if let Some(ready) = ready.filter(|_| was_live && is_long) {
-            let verdict = format!("{} is {}: {}", plan.name_any(), ready.reason, ready.message);
-            print(&format!("\n{}\n", table::lines_of(&verdict, table::width()).join("\n")))?;
-        }
         Ok(outcome.printed())
     }
 }

@@ -57,6 +57,7 @@ pub struct Cluster {
     budgets: HashMap<Text, BTreeMap<Text, Arc<Pdb>>>,
     /// By uid.
     pub(super) workloads: HashMap<Text, Arc<Workload>>,
+    pub(crate) scaled_up: super::scaled_up::ScaledUp,
     /// The `minReadySeconds` of the few workloads that have them, by uid. Each decision asks for those of many owners.
     min_ready: HashMap<Text, u32>,
     /// By uid.
@@ -241,6 +242,7 @@ impl Cluster {
     pub fn apply_workload(&mut self, workload: Workload) {
         self.revisions.changed(&workload.namespace);
         self.surges.update_workload(&workload);
+        self.scaled_up.update(&workload);
         match workload.min_ready_seconds {
             0 => self.min_ready.remove(&workload.uid),
             seconds => self.min_ready.insert(workload.uid.clone(), seconds),
@@ -255,6 +257,7 @@ impl Cluster {
             self.surges.deployments.remove(uid);
             self.min_ready.remove(uid);
             self.pods_by_owner.delete_workload(&old);
+            self.scaled_up.remove(&old);
         }
     }
     /// Stores the scale of an owner that is not watched. Forgets owners without pods when there are many.

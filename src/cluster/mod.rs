@@ -31,6 +31,7 @@ mod pod;
 mod pod_indexes;
 mod resources;
 mod revisions;
+mod scaled_up;
 mod startup;
 mod surge_index;
 #[cfg(test)]

@@ -21,5 +21,7 @@ pub use hooks::{HookOptions, evaluator};
 pub use operator::{Options, OwnPod, lease, run};
 pub use process::{error_text, log};
 pub use runtime::chat_format::ChatFormat;
+#[cfg(test)]
+pub(crate) use runtime::chat_message::ChatMessage;
 pub use runtime::notifications::NotifyOptions;
 pub use transport::{connection, permissions, protobuf, scales};

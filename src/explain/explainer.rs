@@ -17,7 +17,7 @@ use super::judgement::{Explanation, Judgement, Thresholds, Treatment, Wait};
 use super::rules::case::Case;
 use super::snapshot::Snapshot;
 use super::{messages, missing_pods, node_waits, remarks, rules};
-use crate::api::{Outlook, PodPolicy, names};
+use crate::api::{Message, Outlook, PodPolicy, names};
 use crate::budget::{self, BudgetState, Cause, Moved, Verdict};
 use crate::cluster::{BudgetKey, Cluster, OwnerRef, Pdb, Pod, SameAs, Text};
 use crate::memory::{Anomaly, Memory, Refusal, Right};
@@ -385,13 +385,13 @@ impl<'a> Explainer<'a> {
 
     /// Describes what an owner lacks that has fewer Ready pods than wanted.
     #[must_use]
-    pub fn lacks(&self, owner: &OwnerRef, wanted: i32) -> String {
+    pub fn lacks(&self, owner: &OwnerRef, wanted: i32) -> Message {
         missing_pods::describe(&self.snapshot, owner, wanted)
     }
 
     /// Describes the problem of a pod that is not Ready: `CrashLoopBackOff, 5 restarts`.
     #[must_use]
-    pub fn problem(&self, pod: &Pod) -> String {
+    pub fn problem(&self, pod: &Pod) -> Message {
         unready::problem(self.snapshot.cluster, pod)
     }
 
@@ -399,8 +399,8 @@ impl<'a> Explainer<'a> {
     #[must_use]
     pub fn not_ready(&self, pod: &Pod) -> String {
         let cause = unready::cause(self.snapshot.cluster, pod);
-        let state = cause.map_or_else(|| unready::duration(pod), |cause| format!("not Ready ({cause})"));
-        format!("pod {}/{} is {state}", pod.namespace, pod.name)
+        let cause = cause.map(|cause| format!(" ({cause})")).unwrap_or_default();
+        format!("pod {}/{} is not Ready{cause}", pod.namespace, pod.name)
     }
 
     /// Whether a pod is young, and nothing is wrong with it or its node.

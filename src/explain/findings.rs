@@ -28,7 +28,7 @@ pub fn problems(snapshot: &Snapshot<'_>, details: &BudgetDetails<'_>) -> Vec<Bud
     let cluster = snapshot.cluster;
     let budget = details.budget;
     let found = |finding, explanation: Option<Explanation>| {
-        explanation.map(|Explanation { message, remedy, .. }| (finding, message, remedy.text))
+        explanation.map(|Explanation { message, remedy, .. }| (finding, message.whole(), remedy.to_string()))
     };
     let sync_failed = cannot_be_computed(cluster, details);
     // Without numbers, or without pods, there is no arithmetic.
@@ -49,7 +49,7 @@ pub fn problems(snapshot: &Snapshot<'_>, details: &BudgetDetails<'_>) -> Vec<Bud
     let is_problem = |finding| !on_purpose || matches!(finding, Finding::Overlaps | Finding::Stale);
     let all = all.into_iter().flatten().filter(|(finding, ..)| is_problem(*finding));
     all.map(|(finding, message, remedy)| {
-        let message = messages::shorten(message);
+        let message = messages::shorten(message).whole();
         BudgetProblem { finding, message, remedy }
     })
     .collect()
@@ -74,7 +74,7 @@ fn selects_nothing(cluster: &Cluster, budget: &Pdb) -> Found {
         let has = if scaled_to_zero.len() == 1 { "has" } else { "have" };
         return Some((
             Finding::SelectsNothing,
-            format!("Budget {name} protects no pod now: {owners} {has} 0 replicas."),
+            format!("PDB {name} protects no pod now: {owners} {has} 0 replicas."),
             "nothing to change if that is intended".to_owned(),
         ));
     }
@@ -85,8 +85,8 @@ fn selects_nothing(cluster: &Cluster, budget: &Pdb) -> Found {
     };
     Some((
         Finding::SelectsNothing,
-        format!("Budget {name} protects no pod: {why}."),
-        format!("correct the selector of budget {name}, or delete it"),
+        format!("PDB {name} protects no pod: {why}."),
+        format!("correct the selector of PDB {name}, or delete it"),
     ))
 }
 
@@ -106,13 +106,13 @@ fn blocks_unhealthy(cluster: &Cluster, details: &BudgetDetails<'_>) -> Found {
         (
             Finding::BlocksUnhealthy,
             format!(
-                "Budget {name} blocks unready pods: {}. It allows their eviction only while healthy ≥ desired > 0, and has \
+                "PDB {name} blocks unready pods: {}. It allows their eviction only while healthy ≥ desired > 0, and has \
                  healthy {}, desired {}.",
-                messages::list(&pods, |pod| unready::with_problem(cluster, pod)),
+                messages::list(&pods, |pod| unready::with_problem(cluster, pod).whole()),
                 budget.status.current_healthy,
                 budget.status.desired_healthy,
             ),
-            format!("set unhealthyPodEvictionPolicy: AlwaysAllow in budget {name}"),
+            format!("set unhealthyPodEvictionPolicy: AlwaysAllow in PDB {name}"),
         )
     })
 }
@@ -124,10 +124,10 @@ fn selects_jobs(details: &BudgetDetails<'_>) -> Found {
         (
             Finding::SelectsJobs,
             format!(
-                "Budget {name} selects pods of {}: Jobs have no scale, and their finished pods are never healthy.",
+                "PDB {name} selects pods of {}: Jobs have no scale, and their finished pods are never healthy.",
                 messages::list(&jobs, |owner| owner.name()),
             ),
-            format!("append to matchExpressions of budget {name}: {WITHOUT_JOBS}"),
+            format!("append to matchExpressions of PDB {name}: {WITHOUT_JOBS}"),
         )
     })
 }

@@ -4,7 +4,7 @@ use std::sync::{Arc, OnceLock};
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Outlook, Reason, RemedyKind};
+use crate::api::{Command, Message, Outlook, Reason, Remedy, RemedyKind};
 use crate::budget::Verdict;
 use crate::cluster::{BudgetKey, OwnerRef, Text};
 use crate::memory::Anomaly;
@@ -49,9 +49,11 @@ pub struct Wait {
     /// Names of the budgets that select the pod, at most ten.
     pub budgets: Vec<Text>,
     /// What blocks the pod, with the numbers and the names.
-    pub message: String,
+    pub message: Message,
     /// One line: what to change.
     pub remedy: String,
+    /// The command that belongs to the remedy.
+    pub command: Option<Command>,
     pub remedy_kind: RemedyKind,
     /// Whether a change of the plan is among the ways that the remedy offers.
     pub offers_plan_edit: bool,
@@ -63,8 +65,19 @@ impl Wait {
         budgets: Vec<Text>,
         Explanation { outlook, message, remedy }: Explanation,
     ) -> Self {
-        let Remedy { text: remedy, kind: remedy_kind, offers_plan_edit } = remedy;
-        Self { reason, outlook, budgets, message, remedy, remedy_kind, offers_plan_edit }
+        let Remedy { text: remedy, command, kind: remedy_kind, offers_plan_edit } = remedy;
+        Self { reason, outlook, budgets, message, remedy, command, remedy_kind, offers_plan_edit }
+    }
+
+    /// Returns the remedy with its command.
+    #[must_use]
+    pub fn next_step(&self) -> Remedy {
+        Remedy {
+            text: self.remedy.clone(),
+            command: self.command.clone(),
+            kind: self.remedy_kind,
+            offers_plan_edit: self.offers_plan_edit,
+        }
     }
 }
 
@@ -102,41 +115,6 @@ pub struct Judgement {
 #[derive(Clone)]
 pub struct Explanation {
     pub outlook: Outlook,
-    pub message: String,
+    pub message: Message,
     pub remedy: Remedy,
-}
-
-/// One line that says what to change, and what kind of change that is.
-#[derive(Clone)]
-pub struct Remedy {
-    pub text: String,
-    pub kind: RemedyKind,
-    pub offers_plan_edit: bool,
-}
-
-impl Remedy {
-    pub fn new(kind: RemedyKind, text: impl Into<String>) -> Self {
-        Self { text: text.into(), kind, offers_plan_edit: kind == RemedyKind::EditPlan }
-    }
-
-    pub fn wait(text: impl Into<String>) -> Self {
-        Self::new(RemedyKind::Wait, text)
-    }
-
-    pub fn edit_budget(text: impl Into<String>) -> Self {
-        Self::new(RemedyKind::EditBudget, text)
-    }
-
-    pub fn edit_plan(text: impl Into<String>) -> Self {
-        Self::new(RemedyKind::EditPlan, text)
-    }
-
-    pub fn other(text: impl Into<String>) -> Self {
-        Self::new(RemedyKind::Other, text)
-    }
-
-    /// Notes that the text also offers a change of the plan.
-    pub fn or_edit_plan(self) -> Self {
-        Self { offers_plan_edit: true, ..self }
-    }
 }

@@ -1,7 +1,8 @@
 //! How messages name things.
 
+use crate::api::Message;
 use crate::api::words::{self, list_first};
-pub use crate::api::words::{MAX_NAMES, count, instant};
+pub use crate::api::words::{MAX_NAMES, count};
 use crate::budget::Computed;
 use crate::cluster::{Amount, Operator, Pdb, Pod, Requirement, Selector};
 
@@ -28,8 +29,8 @@ pub fn quote_scheduler(text: &str) -> String {
 }
 
 /// A message that is short enough for a status.
-pub fn shorten(message: String) -> String {
-    words::shorten(message, MAX_MESSAGE)
+pub fn shorten(message: impl Into<Message>) -> Message {
+    message.into().shortened(MAX_MESSAGE)
 }
 
 /// A pod and its node: `web-0 on node-a`.

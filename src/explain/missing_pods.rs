@@ -4,16 +4,17 @@ use super::facts::owners;
 use super::facts::unready::{self, Unready};
 use super::messages;
 use super::snapshot::Snapshot;
+use crate::api::{Message, compose};
 use crate::cluster::{OwnerRef, Pod};
 
 /// Describes what an owner lacks: the numbers, and one pod that is not Ready, or why no pod is created.
-pub fn describe(snapshot: &Snapshot<'_>, owner: &OwnerRef, wanted: i32) -> String {
+pub fn describe(snapshot: &Snapshot<'_>, owner: &OwnerRef, wanted: i32) -> Message {
     let pods = snapshot.cluster.pods_of(&owner.uid).map(AsRef::as_ref);
     let (ready, mut missing): (Vec<&Pod>, Vec<&Pod>) =
         pods.filter(|pod| !pod.finished_by_itself()).partition(|pod| pod.ready && !pod.terminating());
     let min_ready = snapshot.cluster.min_ready_seconds(&owner.uid);
     if min_ready > 0 && i32::try_from(ready.len()).is_ok_and(|ready| ready >= wanted) {
-        return format!(
+        return compose!(
             "{} {} has {} of {wanted} pods Ready, and they are available after {min_ready} s (minReadySeconds)",
             owner.kind,
             owner.name,
@@ -29,24 +30,25 @@ pub fn describe(snapshot: &Snapshot<'_>, owner: &OwnerRef, wanted: i32) -> Strin
         None => match owners::failure(snapshot.cluster, owner) {
             Some(why) => format!("no replacement is created: {}", messages::quote(why)),
             None => "no replacement is created".to_owned(),
-        },
+        }
+        .into(),
     };
-    format!("{} {} has {} of {wanted} pods Ready: {why}", owner.kind, owner.name, ready.len())
+    compose!("{} {} has {} of {wanted} pods Ready: {}", owner.kind, owner.name, ready.len(), why)
 }
 
-fn not_ready(snapshot: &Snapshot<'_>, pod: &Pod) -> String {
+fn not_ready(snapshot: &Snapshot<'_>, pod: &Pod) -> Message {
     let name = messages::pod(pod);
     match (&pod.unschedulable, &pod.node, pod.created) {
-        _ if pod.terminating() => format!("{name} is still terminating"),
+        _ if pod.terminating() => compose!("{name} is still terminating"),
         (Some(why), None, _) => {
-            format!("the scheduler finds no node for {name}: {}", messages::quote_scheduler(why))
+            compose!("the scheduler finds no node for {name}: {}", messages::quote_scheduler(why))
         }
-        (None, None, _) => format!("{name} is Pending"),
+        (None, None, _) => compose!("{name} is Pending"),
         _ if unready::is_slow_to_create(snapshot, pod) => unready::with_problem(snapshot.cluster, pod),
         (_, Some(_), Some(created))
             if pod.just_starting(snapshot.clock.now()) && !snapshot.cluster.is_on_unready_node(pod) =>
         {
-            format!("{name} has been starting since {}", messages::instant(created))
+            compose!("{name} has been starting since {}", created)
         }
         _ => unready::with_problem(snapshot.cluster, pod),
     }

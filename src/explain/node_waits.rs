@@ -3,21 +3,21 @@
 use jiff::Timestamp;
 
 use super::facts::{owners, unready};
-use super::judgement::{Explanation, Remedy, Wait};
+use super::judgement::{Explanation, Wait};
 use super::messages;
 use super::rules::{self, SKIP};
-use crate::api::{Outlook, Reason, RemedyKind};
+use crate::api::{Message, Outlook, Reason, Remedy, RemedyKind, compose};
 use crate::cluster::{Cluster, Pdb, Pod};
 
 fn wait(
     cluster: &Cluster,
     pod: &Pod,
     (reason, outlook): (Reason, Outlook),
-    message: String,
+    message: impl Into<Message>,
     remedy: Remedy,
 ) -> Wait {
     let budgets = cluster.budgets_of(pod).map(|budget| budget.name.clone()).collect();
-    Wait::new(reason, budgets, Explanation { outlook, message, remedy })
+    Wait::new(reason, budgets, Explanation { outlook, message: message.into(), remedy })
 }
 
 /// Pods of a lower order leave the node first. The controller's own pod has no order and goes last.
@@ -95,23 +95,23 @@ pub enum Earlier<'a> {
 /// A pod waits for its turn. Whatever holds an earlier pod is reported with that pod.
 pub fn awaits_turn(cluster: &Cluster, pod: &Pod, earlier: Earlier<'_>, outlook: Outlook) -> Wait {
     let message = match earlier {
-        Earlier::Switchovers(budgets, until) => format!(
-            "An operator is switching over to another primary, and may run on this node. The other pods wait until budget {} selects \
+        Earlier::Switchovers(budgets, until) => compose!(
+            "An operator is switching over to another primary, and may run on this node. The other pods wait until PDB {} selects \
              a Ready pod on another node, at most until {}.",
             messages::list(budgets, Clone::clone),
-            messages::instant(until)
+            until
         ),
         Earlier::Replica => {
-            "This replica leaves the node before its primary. No budget selects it, so it waits until the replica before it has moved."
-                .to_owned()
+            "This replica leaves the node before its primary. No PDB selects it, so it waits until the replica before it has moved."
+                .into()
         }
-        Earlier::LoadBalancer(service, until) => format!(
+        Earlier::LoadBalancer(service, until) => compose!(
             "The load balancer of Service {service} sends requests to this pod's node. The pod stays until {}, so that the load \
              balancer can remove the node first (spec.afterDrain.leaveLoadBalancers).",
-            messages::instant(until)
+            until
         ),
-        Earlier::Owner(owner) => format!("This pod belongs to pod {}, which must be gone first.", owner.name),
-        Earlier::Users(users) => format!(
+        Earlier::Owner(owner) => compose!("This pod belongs to pod {}, which must be gone first.", owner.name),
+        Earlier::Users(users) => compose!(
             "Storage pods and system-node-critical pods leave last, because other pods may need them. {} must be gone first: {}.",
             messages::count(users.len(), "pod"),
             messages::list(users, |pod| pod.name.to_string())
@@ -201,11 +201,12 @@ pub fn deletion_forbidden(cluster: &Cluster, pod: &Pod, user: &str) -> Wait {
 pub fn operator_timed_out(cluster: &Cluster, pod: &Pod, wait: &mut Wait) {
     let remedy = rules::after_timeout(cluster, pod).filter(|_| wait.reason == Reason::AwaitingOperator);
     if let Some(remedy) = remedy {
-        wait.message = messages::shorten(format!(
+        wait.message = messages::shorten(compose!(
             "{} The operator did not react within spec.timeouts.operator, so the node was uncordoned.",
             wait.message
         ));
-        wait.remedy = remedy;
+        wait.remedy = remedy.text;
+        wait.command = remedy.command;
         wait.remedy_kind = RemedyKind::Other;
         wait.offers_plan_edit = true;
     }
@@ -260,7 +261,7 @@ pub fn comes_back(cluster: &Cluster, pod: &Pod) -> Option<Wait> {
 pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
     let name = messages::budget(budget);
     let names = messages::list(pods, |pod| pod.name.to_string());
-    let allow = format!("let budget {name} allow {} unavailable pods", pods.len());
+    let allow = format!("let PDB {name} allow {} unavailable pods", pods.len());
     let (outlook, why, remedy) = if tied {
         let why = "can run only on this node, because of their volumes or their node selector";
         (
@@ -276,7 +277,7 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
         (Outlook::MayClear, "would find no other node", Remedy::other(remedy))
     };
     let message = format!(
-        "Budget {name} allows {} to be unavailable, but the replacements of {} {why}: {names}.",
+        "PDB {name} allows {} to be unavailable, but the replacements of {} {why}: {names}.",
         messages::count(spare, "pod"),
         messages::count(pods.len(), "pod"),
     );
@@ -288,7 +289,7 @@ pub fn stranded(budget: &Pdb, pods: &[&Pod], spare: usize, tied: bool) -> Wait {
 /// The other nodes have too little room, so the pods of a budget go first.
 pub fn awaits_room(cluster: &Cluster, pod: &Pod, budget: &Pdb) -> Wait {
     let message = format!(
-        "The other nodes have too little free capacity for all pods of this node. So the plan evicts the pods of budget {} first. \
+        "The other nodes have too little free capacity for all pods of this node. So the plan evicts the pods of PDB {} first. \
          This pod keeps running until enough of their replacements are scheduled.",
         messages::budget(budget)
     );
@@ -307,7 +308,7 @@ pub fn awaits_replacement(cluster: &Cluster, pod: &Pod, replacement: &Pod, is_st
     let (outlook, awaited, remedy) = if is_starting {
         (
             Outlook::WillClear,
-            messages::pod(replacement),
+            messages::pod(replacement).into(),
             Remedy::wait("nothing to change: wait for the replacement"),
         )
     } else {
@@ -317,9 +318,10 @@ pub fn awaits_replacement(cluster: &Cluster, pod: &Pod, replacement: &Pod, is_st
             Remedy::other(unready::repair(cluster, &[replacement])),
         )
     };
-    let message = format!(
+    let message = compose!(
         "The plan has moved another pod of this workload from an earlier node. This pod keeps running until the replacement of the \
-         other pod is available (spec.pace.awaitReplacements): {awaited}."
+         other pod is available (spec.pace.awaitReplacements): {}.",
+        awaited
     );
     wait(cluster, pod, (Reason::AwaitingReplacement, outlook), messages::shorten(message), remedy)
 }

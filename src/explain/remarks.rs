@@ -28,22 +28,20 @@ fn would_be_evicted(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> Stri
             let allowed =
                 cluster.budgets_of(pod).next().map_or(0, |budget| budget.status.disruptions_allowed);
             let evictions = messages::count(allowed, "eviction");
-            format!("Would be evicted: budget {} allows {evictions}.", budget())
+            format!("Would be evicted: PDB {} allows {evictions}.", budget())
         }
         Cause::UnhealthyAlwaysAllowed => format!(
-            "Would be evicted: it is unready, and unhealthyPodEvictionPolicy of budget {} is AlwaysAllow.",
+            "Would be evicted: it is unready, and unhealthyPodEvictionPolicy of PDB {} is AlwaysAllow.",
             budget()
         ),
         Cause::UnhealthyOfHealthyBudget => {
             format!(
-                "Would be evicted: it is unready, and budget {} has enough healthy pods without it.",
+                "Would be evicted: it is unready, and PDB {} has enough healthy pods without it.",
                 budget()
             )
         }
-        Cause::NotCounted => {
-            "Would be evicted: budgets do not protect pods that have not started.".to_owned()
-        }
-        _ => "Would be evicted: no budget selects it.".to_owned(),
+        Cause::NotCounted => "Would be evicted: PDBs do not protect pods that have not started.".to_owned(),
+        _ => "Would be evicted: no PDB selects it.".to_owned(),
     }
 }
 

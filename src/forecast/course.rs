@@ -13,7 +13,8 @@ use super::question::Question;
 use super::resolution::{self, TICKS_PER_NODE};
 use crate::api::{
     Canary, Check, DrainPlan, DrainPlanStatus, JobStep, NeedState, NodeNames, NodePhase, NodeReason,
-    NodeSignal, NodeStatus, PlanPhase, PlanWarning, Reason, StallReason, WaitFor, WarningReason, condition,
+    NodeSignal, NodeStatus, PlanPhase, PlanWarning, Problem, Reason, StallReason, WaitFor, WarningReason,
+    condition,
 };
 use crate::cluster::{Cluster, Devices, Text};
 use crate::explain::has_operator_rule;
@@ -49,6 +50,8 @@ pub struct Course {
     pub most_nodes: usize,
     /// The risks that the plan takes.
     pub warnings: Vec<PlanWarning>,
+    /// The last form of each error that has held nodes, by its reason and objects.
+    pub errors: BTreeMap<(String, Vec<String>), Problem>,
     /// The pods that have waited for an operator or an extra replica: reason, namespace and name.
     pub awaited: BTreeSet<(Reason, String, String)>,
     /// Why the next node has not started yet, one reason after the other: no node was in progress, or the cluster had no room.
@@ -299,7 +302,10 @@ pub fn maintenance(plan: &DrainPlan, question: &Question) -> Option<MaintenanceS
     let mut seen: Vec<Duration> = took.collect();
     seen.sort_unstable();
     let seen = seen.get(seen.len() / 2).copied();
-    let takes = question.assumptions.maintenance.or(seen).unwrap_or(MAINTENANCE);
+    // Whoever has written a shorter timeout knows the machines better than this guess.
+    let allowed = plan.spec.maintenance_timeout().value().unsigned_abs();
+    let guess = if allowed > MAINTENANCE { MAINTENANCE } else { allowed / 2 };
+    let takes = question.assumptions.maintenance.or(seen).unwrap_or(guess);
     let at_once = Delay::After(Duration::ZERO);
     Some(MaintenanceSetup { begins: at_once, work, takes, well: at_once })
 }
@@ -307,6 +313,12 @@ pub fn maintenance(plan: &DrainPlan, question: &Question) -> Option<MaintenanceS
 impl Course {
     fn record(&mut self, status: &DrainPlanStatus, now: Timestamp) {
         self.started_at = self.started_at.or(status.started_at.as_ref().map(|at| at.0));
+        for problem in status.problems().iter().filter(|it| it.is_error() && !it.foreseen) {
+            // A node that fails in the simulation has not failed yet.
+            if !status.nodes.iter().any(|node| node.phase == NodePhase::Failed && problem.is_on(&node.name)) {
+                self.errors.insert((problem.reason.clone(), problem.objects.clone()), problem.clone());
+            }
+        }
         self.warnings.clone_from(&status.warnings);
         // A simulated maintenance removes no label.
         self.warnings.retain(|warning| warning.reason != WarningReason::NeedRemains.as_str());

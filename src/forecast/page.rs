@@ -163,7 +163,7 @@ fn legend(causes: &BTreeMap<String, usize>) -> String {
     let by_number: BTreeMap<usize, &String> = causes.iter().map(|(cause, number)| (*number, cause)).collect();
     let mut html = "<ul class=\"legend\"><li><span class=\"key busy\">&nbsp;</span> the node is cordoned: drain and maintenance</li>".to_owned();
     for (number, cause) in by_number.iter().take(COLOURS) {
-        let what = if cause.contains('/') { "waits for budget" } else { "waits:" };
+        let what = if cause.contains('/') { "waits for PDB" } else { "waits:" };
         let _ = write!(html, "<li>{} {what} {}</li>", key(*number), escape(cause));
     }
     if by_number.len() > COLOURS {

@@ -8,8 +8,8 @@ use super::course::{Course, NodeCourse, WaitCourse, maintenance};
 use super::faster::Cost;
 use super::gaps::{self, NotChecked};
 use super::question::Question;
-use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning, WarningReason};
-use crate::planner::{Calendar, impact_of, selects};
+use crate::api::{DrainPlan, DrainPlanStatus, NodePhase, PlanWarning, Problem, WarningReason};
+use crate::planner::{Calendar, impact_as_problems, selects};
 
 /// When a plan will be done, and what holds it up. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -50,6 +50,12 @@ pub struct Forecast {
     /// What the run costs even if it succeeds.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub impact: Vec<PlanWarning>,
+    /// The same, with all objects that suffer.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub problems: Vec<Problem>,
+    /// What has held nodes during the simulation.
+    #[serde(skip)]
+    pub errors: Vec<Problem>,
     /// What the cluster has that may change the answer, and that the forecast cannot judge.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub not_checked: Vec<NotChecked>,
@@ -246,6 +252,7 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
     let mut warnings = course.warnings;
     // `faster_by` has the present saving.
     warnings.retain(|warning| warning.reason != WarningReason::FasterOrder.as_str());
+    let problems = impact(plan, question, &nodes);
     Forecast {
         plan: plan.name_any(),
         now: question.now,
@@ -253,7 +260,9 @@ pub fn report(plan: &DrainPlan, question: &Question, course: Course, costs: Vec<
         ends_at,
         message: course.message,
         warnings,
-        impact: impact(plan, question, &nodes),
+        impact: problems.iter().map(Problem::to_warning).collect(),
+        problems,
+        errors: course.errors.into_values().collect(),
         not_checked,
         seconds: ends_at.zip(starts_at).map(|(end, start)| end.duration_since(start).as_secs()),
         fits_window: window.map(|_| closes_at.is_none_or(|closes| ends_at.is_some_and(|end| end <= closes))),
@@ -327,7 +336,7 @@ pub fn budget(cost: Cost) -> BudgetForecast {
 }
 
 /// Returns the impact of the nodes that are still to be drained. If no node needs the plan yet, any of them may.
-fn impact(plan: &DrainPlan, question: &Question, nodes: &[NodeForecast]) -> Vec<PlanWarning> {
+fn impact(plan: &DrainPlan, question: &Question, nodes: &[NodeForecast]) -> Vec<Problem> {
     let names: Vec<&str> = if nodes.is_empty() {
         question
             .cluster
@@ -341,5 +350,5 @@ fn impact(plan: &DrainPlan, question: &Question, nodes: &[NodeForecast]) -> Vec<
             .filter(|node| node.ends_at.is_none_or(|end| end.as_second() >= question.now.as_second()));
         coming.filter(|node| node.blocked || node.reason.is_none()).map(|node| node.name.as_str()).collect()
     };
-    impact_of(&question.cluster, &plan.spec, names, &question.settings, question.now)
+    impact_as_problems(&question.cluster, &plan.spec, names, &question.settings, question.now)
 }

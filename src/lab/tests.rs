@@ -81,7 +81,7 @@ fn tells_the_drain_step_by_step() {
         .flat_map(|step| step["happenings"].as_array().unwrap())
         .find_map(|found| found["why"].as_str());
     assert!(
-        why.unwrap().starts_with("Budget shop/web (maxUnavailable 1 of 2) allows no eviction now"),
+        why.unwrap().starts_with("PDB shop/web (maxUnavailable 1 of 2) allows no eviction now"),
         "{why:?}"
     );
     assert!(answer["html"].as_str().unwrap().contains("<svg"));

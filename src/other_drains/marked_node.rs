@@ -42,7 +42,16 @@ impl<'a> MarkedNode<'a> {
     /// Judges the pods of a node, if it is marked.
     #[must_use]
     pub fn of(cluster: &'a Cluster, explainer: &Explainer<'_>, node: &'a Arc<Node>) -> Option<Self> {
-        let sign = DrainSign::on(node)?;
+        Some(Self::with_sign(cluster, explainer, node, DrainSign::on(node)?))
+    }
+
+    /// Judges the pods of a node as if it had this sign.
+    pub(crate) fn with_sign(
+        cluster: &'a Cluster,
+        explainer: &Explainer<'_>,
+        node: &'a Arc<Node>,
+        sign: DrainSign,
+    ) -> Self {
         let policy = policy();
         let mut marked =
             Self { node, sign, has_evictable: false, has_pods: false, waiting: Vec::new(), judged: 0 };
@@ -57,7 +66,7 @@ impl<'a> MarkedNode<'a> {
             {
                 let message = "This pod tolerates the cordon, and has started on the node since the cordon. After an eviction it may come back again.".to_owned();
                 let remedy = "remove the toleration of node.kubernetes.io/unschedulable, or of all taints, from the workload of the pod".to_owned();
-                judgement.wait = Some(Wait { message, remedy, ..wait });
+                judgement.wait = Some(Wait { message: message.into(), remedy, ..wait });
                 marked.waiting.push((pod, judgement));
                 continue;
             }
@@ -72,7 +81,7 @@ impl<'a> MarkedNode<'a> {
                 break;
             }
         }
-        Some(marked)
+        marked
     }
 
     /// Whether the sign means a drain, or no pod is left that could be evicted now.

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use jiff::Timestamp;
 
 use crate::api::words::{count, plural};
-use crate::api::{Outlook, Reason};
+use crate::api::{Message, Outlook, Problem, Reason, compose};
 use crate::cluster::{BudgetKey, DrainSign, Node, Pod, Text};
 use crate::explain::Wait;
-use crate::planner::{PlanEvent, Severity, Subject, Waits, pod_message};
+use crate::planner::{PlanEvent, Severity, Subject, Waits, message_of_wait};
 
 /// How many pods of one blocker, and their nodes, get an event. A budget may hold a pod on each of 500 cordoned nodes.
 const MAX_PODS: usize = 5;
@@ -80,8 +80,18 @@ impl HeldPod {
     /// Says why the pod waits, and what to change.
     #[must_use]
     pub fn sentence(&self) -> String {
+        self.message().whole()
+    }
+
+    fn message(&self) -> Message {
         let Self { pod, wait, .. } = self;
-        format!("{}. Pod {}/{} waits: {}", self.seen(), pod.namespace, pod.name, pod_message(wait, false))
+        compose!(
+            "{}. Pod {}/{} waits: {}",
+            self.seen(),
+            pod.namespace,
+            pod.name,
+            message_of_wait(wait, false)
+        )
     }
 
     fn warning(&self, subject: Subject, note: String) -> PlanEvent {
@@ -130,19 +140,28 @@ impl Stuck {
     /// Says how many pods wait, and why the first one does.
     #[must_use]
     pub fn sentence(&self) -> Option<String> {
-        let (first, Blocker::Budget(_)) = (self.first.first()?, &self.blocker) else {
-            return self.first.first().map(HeldPod::sentence);
-        };
+        Some(self.problem()?.message.whole())
+    }
+
+    /// Returns the same with its times and commands.
+    #[must_use]
+    pub fn problem(&self) -> Option<Problem> {
+        let first = self.first.first()?;
+        let new = if self.is_lasting() { Problem::error } else { Problem::info };
+        if let Blocker::Node(_) = self.blocker {
+            return Some(new(first.wait.reason.as_str(), first.message()));
+        }
         let nodes =
             if self.nodes == 1 { String::new() } else { format!(" on {}", count(self.nodes, "node")) };
-        Some(format!(
-            "{}. {}{nodes} {} for this budget; {}: {}",
+        let message = compose!(
+            "{}. {}{nodes} {} for this PDB; {}: {}",
             first.seen(),
             count(self.pods, "pod"),
             plural(self.pods, "waits", "wait"),
             first.pod.name,
-            pod_message(&first.wait, false)
-        ))
+            message_of_wait(&first.wait, false)
+        );
+        Some(new(first.wait.reason.as_str(), message))
     }
 
     /// Returns the event on the budget, and then those on each of the first pods and on its node.

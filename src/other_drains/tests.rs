@@ -155,10 +155,10 @@ fn a_cordoned_node_is_reported_a_minute_after_its_last_eviction_until_the_drain_
     let notes: Vec<String> = fleet.stuck[0].events().map(|event| event.note).collect();
     let seen = "Node a is cordoned, but not by drainplan, and no pod on it can be evicted.";
     assert!(
-        notes[0].starts_with(&format!("{seen} 1 pod waits for this budget; db-0: Budget shop/db")),
+        notes[0].starts_with(&format!("{seen} 1 pod waits for this PDB; db-0: PDB shop/db")),
         "{notes:?}"
     );
-    assert!(notes[1].starts_with(&format!("{seen} Pod shop/db-0 waits: Budget shop/db")), "{notes:?}");
+    assert!(notes[1].starts_with(&format!("{seen} Pod shop/db-0 waits: PDB shop/db")), "{notes:?}");
     assert!(notes.len() == 3 && notes.iter().all(|note| note.contains("maxUnavailable: 1")), "{notes:?}");
     assert_eq!(fleet.budget("db", 1, 1, 0).after(10), [""; 0]);
     assert_eq!(fleet.budget("db", 1, 0, 0).after(70), ["BudgetNeverAllows 1"]);

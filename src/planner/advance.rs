@@ -8,8 +8,8 @@ use super::gates::health::NodeHealth;
 use super::gates::{canary, check_queries, checks, control_plane, losses, predictions, stops, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
-    in_progress, job_requests, jobs, plan_end, preflight, rehearsal, release, retry, start, versions,
-    warnings,
+    in_progress, job_requests, jobs, plan_end, preflight, rehearsal, release, retry, start, unhealthy,
+    versions, warnings,
 };
 use super::messages;
 use super::needs::{self, standing};
@@ -17,7 +17,7 @@ use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
-use crate::api::{AfterDrain, NodeReason, StallReason, WarningReason};
+use crate::api::{AfterDrain, NodeReason, StallReason, WarningReason, compose};
 use crate::cluster::Text;
 
 /// More nodes do not fit into a status.
@@ -50,6 +50,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
             work(&mut draft, ctx);
         }
         warnings::check_spec(&mut draft, ctx);
+        unhealthy::warn(&mut draft, ctx);
         losses::warn(&mut draft, ctx);
         needs::warn(&mut draft);
         rehearsal::warn(&mut draft, ctx);
@@ -135,12 +136,12 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             if draft.window.is_never_open() {
                 messages::awaiting_window(false, None)
             } else if draft.repeats() && !draft.plan.spec.is_standing() && draft.window.never_closes() {
-                messages::never_opens_again()
+                messages::never_opens_again().into()
             } else {
                 return;
             }
         }
-        Err(problem) => problem,
+        Err(problem) => problem.into(),
     };
     draft.stall(StallReason::InvalidSpec, problem);
 }
@@ -220,7 +221,7 @@ fn skip_deleted_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         if draft.state.node(name).is_none() {
             let next = Next::Skip(
                 NodeReason::NodeGone,
-                format!("there is no node {name} that existed when the plan started"),
+                compose!("there is no node {name} that existed when the plan started"),
             );
             transition::apply(&mut draft.state, name, NodeState::default(), next, ctx.now);
         }

@@ -21,7 +21,7 @@ use super::needs::known::KnownNeeds;
 use super::node_record::format::Failure;
 use super::state::plan_state::KnownPlan;
 use super::state::selection::Selections;
-use crate::api::DrainPlan;
+use crate::api::{DrainPlan, Message};
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
@@ -82,7 +82,7 @@ pub enum SoakEnd {
 /// The problem of a watched node.
 #[derive(Clone)]
 pub struct Unhealthy {
-    pub cause: String,
+    pub cause: Message,
     /// Whether only pods and devices are broken.
     pub only_pods: bool,
     /// Whether only DaemonSet pods are broken. Their cause is often outside of the node.

@@ -17,8 +17,8 @@ use super::state::plan_state::{KnownPlan, NodeState, PlanState};
 use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
 use crate::api::{
-    CheckStatus, DrainPlan, DrainPlanStatus, JobStep, PodPolicy, StallReason, StoppingNode, after, except,
-    names,
+    CheckStatus, DrainPlan, DrainPlanStatus, JobStep, Message, PodPolicy, Problem, StallReason, StoppingNode,
+    WarningReason, after, except, names,
 };
 use crate::cluster::{Cluster, Text};
 use crate::memory::{Sample, Template, WatchGaps};
@@ -39,13 +39,13 @@ pub struct PlanDraft<'a> {
     /// The failed and the unhealthy watched nodes that the plan waits for.
     pub stops: Vec<Stop>,
     /// Why a canary that is done has not passed.
-    pub canary: Option<String>,
+    pub canary: Option<Message>,
     /// Why a standing plan starts no run.
     pub standby: Option<Standby>,
     /// Why the plan can do nothing at all.
     pub stalled: Option<Stall>,
     /// Why the plan ends early. It still waits for nodes in maintenance.
-    pub ending: Option<String>,
+    pub ending: Option<Message>,
 
     // Which nodes does it have?
     pub selection: Arc<Selection>,
@@ -72,6 +72,8 @@ pub struct PlanDraft<'a> {
     pub preflight: Preflight,
     /// What a preflight or a rehearsal says about the next run.
     pub foreseen: Foreseen,
+    /// The warnings of this decision that have more than a sentence.
+    pub problems: Vec<Problem>,
 
     // What does it do now?
     /// The nodes to empty, in the order of the plan.
@@ -95,9 +97,9 @@ pub struct HookResults {
     /// What a person has to correct in a template.
     pub wrong_template: Option<String>,
     /// What the plan waits for, if only its checks keep it from going on.
-    pub awaited: Option<String>,
+    pub awaited: Option<Message>,
     /// Which Job the plan waits for after its last node.
-    pub last_job: Option<String>,
+    pub last_job: Option<Message>,
 }
 
 /// A node that may have got a bad update.
@@ -143,7 +145,7 @@ pub enum Preflight {
 
 /// Why a plan can do nothing at all, and a sentence about that.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Stall(pub StallReason, pub String);
+pub struct Stall(pub StallReason, pub Message);
 
 impl Stall {
     /// Returns a stall if the spec names nodes that do not exist.
@@ -158,7 +160,7 @@ impl Stall {
                 *name = format!("{name} (did you mean {similar}?)");
             }
         }
-        Some(Self(StallReason::NodesMissing, messages::nodes_missing(&names)))
+        Some(Self(StallReason::NodesMissing, messages::nodes_missing(&names).into()))
     }
 }
 
@@ -192,6 +194,7 @@ impl<'a> PlanDraft<'a> {
             ending: None,
             preflight: Preflight::NotRun,
             foreseen: Foreseen::default(),
+            problems: Vec::new(),
             hooks: HookResults::default(),
         }
     }
@@ -256,6 +259,15 @@ impl<'a> PlanDraft<'a> {
         self.stands_by() && self.needs.as_ref().is_some_and(|needs| needs.status.needed == 0)
     }
 
+    /// Whether the plan waits for a window or a signal.
+    pub fn is_waiting(&self) -> bool {
+        if self.state.finished.is_some() {
+            self.repeats() && self.is_between_runs()
+        } else {
+            self.stands_by() || self.is_scheduled()
+        }
+    }
+
     /// Whether the next run may start: a window has opened since the last one ended, or a node needs a standing plan.
     pub fn is_next_run_due(&self) -> bool {
         if self.plan.spec.suspend || !self.repeats() {
@@ -318,9 +330,28 @@ impl<'a> PlanDraft<'a> {
         self.pending.values().chain(self.others_pending.iter().filter(move |_| has_others))
     }
 
+    /// Returns why the next node does not start, and its name if the hold is its own. If no node is next, that is the hold with the best
+    /// prospect.
+    pub fn next_hold(&self) -> Option<(Option<&Text>, &Hold)> {
+        self.pending_nodes().next()?;
+        let best = || self.pending.iter().min_by_key(|(_, hold)| hold.ends).map(|(name, _)| name);
+        match self.next_node.as_ref().or_else(best).and_then(|name| self.pending.get_key_value(name)) {
+            Some((name, hold)) => {
+                Some((matches!(hold.scope, Scope::Unavailable | Scope::Node).then_some(name), hold))
+            }
+            None => Some((None, self.others_pending.as_ref()?)),
+        }
+    }
+
     /// Stalls the plan, unless an earlier step has.
-    pub fn stall(&mut self, reason: StallReason, message: String) {
-        self.stalled.get_or_insert(Stall(reason, message));
+    pub fn stall(&mut self, reason: StallReason, message: impl Into<Message>) {
+        self.stalled.get_or_insert(Stall(reason, message.into()));
+    }
+
+    /// Replaces or removes a warning that describes the present.
+    pub fn set_problem(&mut self, reason: WarningReason, problem: Option<Problem>) {
+        self.state.set_warning(reason, problem.as_ref().map(|problem| problem.to_warning().message));
+        self.problems.extend(problem);
     }
 
     /// Whether the plan allows evictions now: it is not suspended or stalled, and no window has ended its drains.

@@ -41,13 +41,20 @@ pub(crate) use gates::predictions::is_predictable;
 pub use input::{Plans, Settings, UnreadablePlan};
 pub use lifecycle::set_up::has_agent as has_reboot_agent;
 pub use lifecycle::warnings::of_spec as warnings_of_spec;
+pub(crate) use messages::of_wait as message_of_wait;
 pub use messages::pod_message;
+#[cfg(feature = "client")]
+pub(crate) use messages::remedies;
 pub use node_record::accept::Acceptance;
 pub use pods::impact::of_nodes as impact_of;
+pub(crate) use pods::impact::problems as impact_as_problems;
 pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};
-pub use report::news::{Notice, notices, record as record_news};
-pub use report::nodes::{Audit, Blocker as NodeBlocker, LastMaintenance, NodeReport, last_success};
+pub use report::news::{notices, record as record_news};
+pub use report::nodes::{
+    Audit, Blocker as NodeBlocker, LastMaintenance, NodeReport, PastFailure, last_success,
+};
+pub use report::notice::Notice;
 pub use request::{Evict, JobAction, JobRequest, NodeChange, PodDeletion, Request, StatusWrite, SurgeChange};
 pub use state::claims::Claim;
 pub use state::marks::Mark;

@@ -36,7 +36,7 @@ fn a_watch_exits_with_3_if_its_plan_is_deleted_unfinished() {
     }
     for (first, later) in [(running, vec![completed("old")]), (completed("old"), vec![])] {
         let ended = watch(&home, first, later, "table");
-        assert!(ended.code == Some(0) && ended.stdout.starts_with("a is Completed"), "{ended:#?}");
+        assert!(ended.code == Some(0) && ended.stdout.starts_with("a has completed"), "{ended:#?}");
     }
 }
 
@@ -72,7 +72,7 @@ fn status_lists_the_other_plans_if_one_cannot_be_read() {
     let home = Home::new("unreadable-plan");
     home.write(".kube/config", &kubeconfig(&[("a", &server.url, "t")]));
     let ended = home.plugin(&["status"]);
-    assert!(ended.code == Some(3) && ended.stdout.contains("Running"), "{ended:#?}");
+    assert!(ended.code == Some(3) && ended.stdout.contains("a is running"), "{ended:#?}");
     assert!(
         ["cannot read plan newer (", "Random", "No controller seems to be running"]
             .iter()

@@ -234,13 +234,14 @@ fn write_of(state: &State, actor: Actor, request: Request) -> Option<(Target, Wr
 
 /// Removes what neither the planner nor the agent reads back, so that a new sentence is no new state.
 fn without_report(mut status: DrainPlanStatus) -> DrainPlanStatus {
-    (status.conditions, status.warnings, status.waiting_for, status.blocked_on) = Default::default();
+    (status.conditions, status.warnings, status.waiting_for, status.blocked_on, status.problems) =
+        Default::default();
     (status.node_counts, status.pod_counts, status.progress, status.earlier_runs) = Default::default();
     // No search lasts for `timeouts.idle`.
     (status.idle_since, status.suspended_at, status.maintained) = Default::default();
     status.nodes.retain(|node| node.phase != NodePhase::Pending);
     for node in &mut status.nodes {
-        (node.message, node.stage, node.waiting) = Default::default();
+        (node.message, node.message_parts, node.update, node.stage, node.waiting) = Default::default();
         if node.phase.is_in_progress() {
             node.reason = None;
         }

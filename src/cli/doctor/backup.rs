@@ -67,12 +67,12 @@ pub async fn restore(live: &Live, file: &Path) -> anyhow::Result<Outcome> {
         let key = key(&budget);
         let name = format!("{}/{}", key.namespace, key.name);
         match restore_one(live, &key, &budget, &change).await {
-            Ok(None) => text.extend(["budget ", &visible_line(&name), " is as it was before doctor --fix\n"]),
+            Ok(None) => text.extend(["PDB ", &visible_line(&name), " is as it was before doctor --fix\n"]),
             Ok(Some(problem)) => {
                 is_complete = false;
-                warn(&format!("budget {name} {problem}"));
+                warn(&format!("PDB {name} {problem}"));
             }
-            Err(error) => return Err(error).with_context(|| format!("cannot restore budget {name}")),
+            Err(error) => return Err(error).with_context(|| format!("cannot restore PDB {name}")),
         }
     }
     let outcome = Outcome::success(text);

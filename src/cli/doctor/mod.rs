@@ -68,7 +68,7 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
             !cluster.is_listed(ObjectKind::Namespace),
             "there is no namespace {name}; kubectl get namespaces lists them"
         );
-        ensure!(!arguments.strict, "namespace {name} has no pod and no budget, and may not exist");
+        ensure!(!arguments.strict, "namespace {name} has no pod and no PDB, and may not exist");
     }
     let remarks = pauses::of_live(&live, &scope, &cluster).await?;
     let changes: BTreeMap<&BudgetKey, &Value> =
@@ -87,7 +87,7 @@ pub(super) async fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<O
     }
     let file = backup::write(&changes, &budgets)?;
     say(&format!(
-        "the present budgets are in {file}: kubectl drainplan doctor --restore {file}{} takes the changes back\n",
+        "the present PDBs are in {file}: kubectl drainplan doctor --restore {file}{} takes the changes back\n",
         global.connection.cluster_flags()
     ));
     for (key, patch) in &changes {
@@ -160,7 +160,7 @@ fn confirm(
     if is_agreed {
         return Ok(true);
     }
-    output::confirm(&format!("change {}?", report::count(changes.len(), "budget")))
+    output::confirm(&format!("change {}?", report::count(changes.len(), "PDB")))
 }
 
 /// Tells the user something before the report, which alone is on the standard output.
@@ -180,7 +180,7 @@ async fn apply(live: &Live, key: &BudgetKey, patch: &Value, dry_run: bool) -> an
     } else {
         "cannot change"
     };
-    patched.with_context(|| format!("{stage} budget {}/{}", key.namespace, key.name)).map(drop)
+    patched.with_context(|| format!("{stage} PDB {}/{}", key.namespace, key.name)).map(drop)
 }
 
 /// Has the disruption controller compute a budget that it may have neglected for another one of the same pods
@@ -219,7 +219,7 @@ async fn await_computed(live: &Live, key: &BudgetKey, outdated: &str) -> anyhow:
         let budget = match api.get(&segment(&key.name)?).await {
             Ok(budget) => budget,
             Err(error) => {
-                bail!("cannot read budget {}/{}: {}", key.namespace, key.name, sentence(&error.into()))
+                bail!("cannot read PDB {}/{}: {}", key.namespace, key.name, sentence(&error.into()))
             }
         };
         let observed = budget.status.as_ref().and_then(|status| status.observed_generation);
@@ -230,7 +230,7 @@ async fn await_computed(live: &Live, key: &BudgetKey, outdated: &str) -> anyhow:
         }
         if Instant::now() > deadline {
             warn(&format!(
-                "the disruption controller has not computed budget {}/{} within {} s: is kube-controller-manager running?",
+                "the disruption controller has not computed PDB {}/{} within {} s: is kube-controller-manager running?",
                 key.namespace,
                 budget.name_any(),
                 COMPUTED_WITHIN.as_secs()

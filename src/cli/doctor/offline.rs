@@ -19,7 +19,7 @@ use crate::cli::args::{Doctor, Global};
 use crate::cli::output::{Outcome, warn};
 use crate::cli::view::screen::Spinner;
 use crate::cli::{source, table};
-use crate::cluster::{BudgetKey, Cluster, Manifest, Notes, OwnerRef, Pdb};
+use crate::cluster::{Amount, BudgetKey, Cluster, Manifest, Notes, OwnerRef, Pdb};
 use crate::explain::BudgetProblem;
 
 /// Finds the budgets in files that would block a drain. What cannot be read makes the command fail.
@@ -28,7 +28,7 @@ pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     let mut manifests = source::manifests(&global.from, &mut notes)?;
     let namespace = global.namespace.as_deref();
     manifests::set_namespace(&mut manifests, namespace.unwrap_or("default"));
-    let spinner = Spinner::start("checking the budgets");
+    let spinner = Spinner::start("checking the PDBs");
     let report = check(&manifests, namespace, Timestamp::now(), &mut notes);
     drop(spinner);
     for problem in source::skipped(&notes) {
@@ -112,7 +112,7 @@ pub fn check(
         checked.get(&(of.file.clone().unwrap_or_default(), key)) != Some(&true)
     });
     if !by_status.is_empty() {
-        let budgets = super::report::count(by_status.len(), "budget");
+        let budgets = super::report::count(by_status.len(), "PDB");
         report.notes.push(format!(
             "The files have only the status of {budgets}. It does not show whether different selectors match the same pods."
         ));
@@ -141,7 +141,7 @@ fn note_deployers(report: &mut DoctorReport, objects: &[Manifest]) {
         report.budgets == 0 || deployers.iter().any(|of| of.object.pointer("/spec/patches/0").is_some());
 }
 
-/// Corrects the advice to run more replicas, where an autoscaler would take them away again.
+/// Completes the advice to run more replicas, where an autoscaler would take them away again.
 fn name_autoscalers(found: &mut [Diagnosis], cluster: &Cluster, objects: &[&Manifest]) {
     let autoscalers: BTreeMap<_, _> = objects
         .iter()
@@ -149,6 +149,8 @@ fn name_autoscalers(found: &mut [Diagnosis], cluster: &Cluster, objects: &[&Mani
         .collect();
     for diagnosis in found {
         if let Some(budget) = cluster.budget(&diagnosis.budget)
+            && diagnosis.problem.finding == Finding::NeverAllows
+            && let Some(Amount::Int(required)) = budget.min_available
             && let Some(workload) = budget::selected(cluster, budget).find_map(|pod| cluster.workload_of(pod))
             && let Some((_, kind, name)) = autoscalers.get(&(
                 budget.namespace.to_string(),
@@ -157,8 +159,11 @@ fn name_autoscalers(found: &mut [Diagnosis], cluster: &Cluster, objects: &[&Mani
             ))
         {
             let field = if kind == "ScaledObject" { "minReplicaCount" } else { "minReplicas" };
-            let raise = format!("raise {field} of {kind} {name} to at least");
-            diagnosis.problem.remedy = diagnosis.problem.remedy.replace("run at least", &raise);
+            let least = required.saturating_add(1);
+            diagnosis
+                .problem
+                .remedy
+                .extend([format!("; for more replicas, raise {field} of {kind} {name} to at least {least}")]);
         }
     }
 }
@@ -182,7 +187,7 @@ fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnos
     for budget in others.into_iter().filter(|budget| !mistaken.contains(&budget.key())) {
         match without_pods(cluster, budget, now) {
             Assessment::Passes => {}
-            Assessment::Blocks(problem) => found.push(diagnosis(budget, problem)),
+            Assessment::Blocks(diagnosis) => found.push(diagnosis),
             Assessment::BlocksNow(statement) => present.blocked_now.push(statement),
             Assessment::Unknown(statement) => present.not_checked.push(statement),
         }
@@ -194,22 +199,35 @@ fn examine(cluster: &Cluster, budgets: &Budgets, now: Timestamp) -> (Vec<Diagnos
 /// What the files show of a budget whose running pods they do not have.
 enum Assessment {
     Passes,
-    Blocks(BudgetProblem),
+    Blocks(Diagnosis),
     BlocksNow(Statement),
     Unknown(Statement),
 }
 
-const ONE_AT_A_TIME: &str = "write maxUnavailable: 1, and no minAvailable";
-
-fn diagnosis(budget: &Pdb, problem: BudgetProblem) -> Diagnosis {
-    let patch = (problem.remedy == ONE_AT_A_TIME)
-        .then(|| json!({"spec": {"maxUnavailable": 1, "minAvailable": null}}));
-    Diagnosis { budget: budget.key(), problem, is_correctable: patch.is_some(), patch, notes: Vec::new() }
+/// What corrects a budget.
+#[derive(Clone, Copy)]
+enum Correction<'a> {
+    OneAtATime,
+    ByHand(&'a str),
 }
 
-fn blocks(budget: &Pdb, finding: Finding, why: &str, remedy: &str) -> Assessment {
-    let message = format!("Budget {}/{} {why}.", budget.namespace, budget.name);
-    Assessment::Blocks(BudgetProblem { finding, message, remedy: remedy.to_owned() })
+fn blocks(budget: &Pdb, finding: Finding, why: &str, correction: Correction<'_>) -> Assessment {
+    let message = format!("PDB {}/{} {why}.", budget.namespace, budget.name);
+    let (remedy, patch) = match correction {
+        Correction::OneAtATime => (
+            "write maxUnavailable: 1, and no minAvailable",
+            Some(json!({"spec": {"maxUnavailable": 1, "minAvailable": null}})),
+        ),
+        Correction::ByHand(remedy) => (remedy, None),
+    };
+    let problem = BudgetProblem { finding, message, remedy: remedy.to_owned() };
+    Assessment::Blocks(Diagnosis {
+        budget: budget.key(),
+        problem,
+        is_correctable: patch.is_some(),
+        patch,
+        notes: Vec::new(),
+    })
 }
 
 fn unknown(budget: &Pdb, reason: &'static str, why: &str) -> Assessment {
@@ -245,10 +263,10 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Assessment {
     let is_twin = |other: &&Arc<Pdb>| other.name != budget.name && other.selector == budget.selector;
     if let Some(twin) = cluster.budgets_in(&budget.namespace).find(is_twin).filter(|_| !selects_nothing) {
         let why = format!(
-            "has the same selector as budget {}, so the API server evicts none of their pods",
+            "has the same selector as PDB {}, so the API server evicts none of their pods",
             twin.name
         );
-        return blocks(budget, Finding::Overlaps, &why, "delete one of the two budgets");
+        return blocks(budget, Finding::Overlaps, &why, Correction::ByHand("delete one of the two PDBs"));
     }
     if has_status(budget) {
         return if selects_nothing { Assessment::Passes } else { by_status(budget) };
@@ -265,7 +283,7 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Assessment {
             budget,
             Finding::NeverAllows,
             "has neither minAvailable nor maxUnavailable, so it allows no eviction",
-            ONE_AT_A_TIME,
+            Correction::OneAtATime,
         );
     }
     if budget::requires_all(budget) {
@@ -273,7 +291,7 @@ fn without_pods(cluster: &Cluster, budget: &Pdb, now: Timestamp) -> Assessment {
             budget,
             Finding::NeverAllows,
             "requires all its pods, so it blocks whatever it selects",
-            ONE_AT_A_TIME,
+            Correction::OneAtATime,
         );
     }
     unknown(budget, "NoPods", "No workload in the files has a pod that it selects")
@@ -299,24 +317,24 @@ fn by_status(budget: &Pdb) -> Assessment {
             budget,
             Finding::SyncFailed,
             &format!("allows no eviction, because it cannot be computed: “{why}”"),
-            &details,
+            Correction::ByHand(&details),
         ),
         None if expected > 0 && healthy > desired => Assessment::Passes,
         None if expected == 0 => blocks(
             budget,
             Finding::CountsNone,
             "expects none of its pods, so it allows no eviction",
-            &details,
+            Correction::ByHand(&details),
         ),
         None if desired >= expected => {
             let why = format!(
                 "can never allow an eviction: it requires {desired} of the {expected} pods in its status"
             );
-            blocks(budget, Finding::NeverAllows, &why, ONE_AT_A_TIME)
+            blocks(budget, Finding::NeverAllows, &why, Correction::OneAtATime)
         }
         None => {
             let message = format!(
-                "By its status, budget {}/{} allows no eviction now: {healthy} of {expected} pods are healthy, and it requires {desired}.",
+                "By its status, PDB {}/{} allows no eviction now: {healthy} of {expected} pods are healthy, and it requires {desired}.",
                 budget.namespace, budget.name
             );
             let remedy = format!(

@@ -7,7 +7,7 @@ use jiff::Timestamp;
 use serde::Serialize;
 
 use super::repairs::Diagnosis;
-use crate::api::{Eviction, Finding, Outlook, PodPolicy, Protected, Reason, RemedyKind};
+use crate::api::{Command, Eviction, Finding, Outlook, PodPolicy, Protected, Reason, RemedyKind};
 use crate::budget;
 use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::{Clock, Explainer, Thresholds, Wait};
@@ -25,6 +25,9 @@ pub struct Statement {
     pub reason: &'static str,
     pub message: String,
     pub remedy: String,
+    /// The command that belongs to the remedy.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub command: Option<Command>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
 }
@@ -33,7 +36,7 @@ impl Statement {
     pub fn new(budget: &Pdb, reason: &'static str, message: String, remedy: impl Into<String>) -> Self {
         let namespace = budget.namespace.to_string();
         let name = budget.name.to_string();
-        Self { namespace, name, reason, message, remedy: remedy.into(), file: None }
+        Self { namespace, name, reason, message, remedy: remedy.into(), command: None, file: None }
     }
 }
 
@@ -78,7 +81,10 @@ impl Present {
     }
 
     fn judge(&mut self, cluster: &Cluster, explainer: &Explainer<'_>, budget: &Pdb) {
-        let statement = |wait: Wait| Statement::new(budget, wait.reason.as_str(), wait.message, wait.remedy);
+        let statement = |wait: Wait| Statement {
+            command: wait.command,
+            ..Statement::new(budget, wait.reason.as_str(), wait.message.whole(), wait.remedy)
+        };
         match worst_wait(cluster, explainer, budget) {
             // No operator moves a single instance without harm.
             Some(wait) if wait.reason == Reason::AwaitingOperator && wait.remedy_kind != RemedyKind::Wait => {

@@ -9,7 +9,7 @@ use super::pauses::Unpaused;
 use super::present::{Present, Statement};
 use super::repairs::Diagnosis;
 pub use crate::api::words::count;
-use crate::api::{kubectl_object, shell_word, visible_line};
+use crate::api::{ClusterFlags, Remedy, kubectl_object, shell_word, visible_line};
 use crate::cli::args::Format;
 use crate::cli::output::{Exit, Outcome};
 use crate::cli::table::{self, Table};
@@ -148,9 +148,9 @@ impl DoctorReport {
 
     pub fn table(&self, width: usize) -> String {
         let parts = [
-            statements(&self.blocked_now, "BLOCKS NOW", usize::MAX, width),
+            statements(&self.blocked_now, "BLOCKS NOW", usize::MAX, width, &self.cluster_flags),
             self.mistakes(width),
-            statements(&self.not_checked, "NOT CHECKED", MAX_UNCHECKED, width),
+            statements(&self.not_checked, "NOT CHECKED", MAX_UNCHECKED, width, &self.cluster_flags),
             self.remarks(width) + &self.limits(width) + &self.summary(width),
         ];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n")
@@ -176,7 +176,7 @@ impl DoctorReport {
                     ));
                 }
                 None if found.is_correctable => {
-                    table.remedy("the change of the other budget corrects this one too");
+                    table.remedy("the change of the other PDB corrects this one too");
                 }
                 None => table.remedy(&found.remedy),
             }
@@ -193,15 +193,16 @@ impl DoctorReport {
             self.other_waits.iter().map(|(reason, pods)| format!("{pods} {reason}")).collect();
         let others = (!reasons.is_empty()).then(|| {
             let reasons = reasons.join(", ");
-            format!("Some pods wait for other things than budgets: {reasons}. `kubectl drainplan explain --all` names them.")
+            format!("Some pods wait for other things than PDBs: {reasons}. This command names them:")
         });
         let passes =
             !self.has_findings() && self.blocked_now.is_empty() && self.budgets > self.not_checked.len();
-        let unknown = passes.then(|| {
-            "Only budgets were checked. `kubectl drainplan forecast` simulates a whole drain.".to_owned()
-        });
-        let texts = self.notes.iter().chain(&others).chain(&unknown);
-        texts.map(|text| table::paragraph(&visible_line(text), width)).collect()
+        let unknown = passes
+            .then(|| "Only PDBs were checked. The command forecast simulates a whole drain.".to_owned());
+        let texts = self.notes.iter().chain(&unknown).chain(&others);
+        let command =
+            others.as_ref().map(|_| format!("  kubectl drainplan explain --all{}\n", self.cluster_flags));
+        texts.map(|text| table::paragraph(&visible_line(text), width)).chain(command).collect()
     }
 
     /// Returns the last lines: what was corrected, and how many budgets block.
@@ -220,23 +221,25 @@ impl DoctorReport {
             .collect::<BTreeSet<_>>()
             .len();
         let unchecked = self.not_checked.len();
-        let all = count(self.budgets, "budget");
+        let all = count(self.budgets, "PDB");
         let result = match (blocking, self.budgets.saturating_sub(unchecked)) {
             (1.., _) => format!("{blocking} of {all} will block a drain"),
             (0, 0) if unchecked + self.unreadable + self.unrendered.len() > 0 => {
-                "no budget was checked".to_owned()
+                "no PDB was checked".to_owned()
             }
-            (0, checked) => format!("{} checked, and none blocks a drain", count(checked, "budget")),
+            (0, checked) => format!("{} checked, and none blocks a drain", count(checked, "PDB")),
         };
         let more = [
             (fixable > 0).then(|| {
                 format!("; `kubectl drainplan doctor --fix{}` corrects {fixable} of them", self.cluster_flags)
             }),
-            (unchecked > 0).then(|| format!("; {} not checked", count(unchecked, "budget"))),
+            (unchecked > 0).then(|| format!("; {} not checked", count(unchecked, "PDB"))),
             (self.unreadable > 0)
                 .then(|| format!("; {} in the files (see above)", count(self.unreadable, "error"))),
         ];
-        fixed + &table::fitted(&(result + &more.into_iter().flatten().collect::<String>()), width)
+        let line = result + &more.into_iter().flatten().collect::<String>();
+        // A line break would cut the command.
+        fixed + &table::fitted(&line, if fixable > 0 { usize::MAX } else { width })
     }
 
     /// Counts the workloads that may lose requests.
@@ -257,12 +260,21 @@ fn in_file(file: Option<&str>, message: &str) -> String {
 }
 
 /// Lists at most `most` statements about budgets.
-fn statements(all: &BTreeSet<Statement>, title: &'static str, most: usize, width: usize) -> String {
+fn statements(
+    all: &BTreeSet<Statement>,
+    title: &'static str,
+    most: usize,
+    width: usize,
+    flags: &str,
+) -> String {
     let mut table = Table::new(&["NAMESPACE", "BUDGET", title], width);
-    for Statement { namespace, name, reason, message, remedy, file } in all.iter().take(most) {
+    for Statement { namespace, name, reason, message, remedy, command, file } in all.iter().take(most) {
         table.row(vec![namespace.clone(), name.clone(), (*reason).to_owned()]);
         table.sentence(&in_file(file.as_deref(), message));
-        table.remedy(remedy);
+        table.step(
+            &Remedy::other(remedy).by(command.clone()),
+            &ClusterFlags { kubectl: flags.to_owned(), ..ClusterFlags::default() },
+        );
     }
     if let Some(more) = all.len().checked_sub(most).filter(|more| *more > 0) {
         table.sentence(&format!("and {more} more (-o json lists all)"));

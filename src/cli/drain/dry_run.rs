@@ -5,19 +5,21 @@ use std::collections::BTreeMap;
 use jiff::Timestamp;
 
 use super::flags::DryRun;
-use crate::api::{DrainPlanSpec, Outlook, PodPolicy};
-use crate::cli::args::Format;
+use crate::api::{DrainPlanSpec, Outlook, PodPolicy, Problem, Wording};
+use crate::cli::args::Global;
 use crate::cli::explain_report::ExplainReport;
 use crate::cli::live::Live;
 use crate::cli::output::{Exit, Outcome};
+use crate::cli::view::layout::Layout;
+use crate::cli::view::problems::Pen;
 use crate::cli::{explain_table, table, verify};
 use crate::cluster::{Cluster, Pod};
 use crate::memory::{Memory, Right};
-use crate::planner::{Settings, impact_of};
+use crate::planner::{Settings, impact_as_problems};
 
 /// Judges the pods of the nodes. `is_complete` is false if other nodes lack a flag.
 pub async fn run(
-    (format, how): (Format, DryRun),
+    (global, how): (&Global, DryRun),
     live: &Live,
     cluster: &Cluster,
     spec: &DrainPlanSpec,
@@ -37,11 +39,14 @@ pub async fn run(
         DryRun::Client | DryRun::None => BTreeMap::new(),
     };
     let mut report = ExplainReport::new(cluster, &memory, &pods, verified, Timestamp::now(), policy);
-    report.impact =
-        impact_of(cluster, spec, nodes.iter().map(String::as_str), &Settings::default(), Timestamp::now());
+    let layout = &Layout::new(global);
+    report.flags = layout.flags.clone();
+    report.problems =
+        impact_as_problems(cluster, spec, nodes.iter().map(String::as_str), &Settings::default(), layout.now);
+    report.impact = report.problems.iter().map(Problem::to_warning).collect();
     let exit = if report.is_blocked() || !is_complete { Exit::Blocked } else { Exit::Success };
     let note = if how == DryRun::Server { "(server dry run)" } else { "(dry run)" };
-    Outcome::of(format, &report, exit, || {
+    Outcome::of(global.output, &report, exit, || {
         let mut text = String::new();
         for node in nodes {
             let is_cordoned = cluster.node(node).is_some_and(|node| node.unschedulable);
@@ -56,7 +61,7 @@ pub async fn run(
                 text.extend(["node/", node, " drained ", note, "\n"]);
             }
         }
-        text.extend(report.impact.iter().map(|impact| table::impact(impact, table::width())));
+        text += &Pen { layout, wording: Wording::new(None, layout.now) }.with_all_objects(&report.problems);
         text + "\n" + &explain_table::text(&report, false, table::width())
     })
 }

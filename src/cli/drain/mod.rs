@@ -24,7 +24,7 @@ use tokio_util::sync::CancellationToken;
 use super::args::{Format, Global};
 use super::live::{Live, USER_AGENT};
 use super::output::{Outcome, say, warn};
-use super::table;
+use super::view::layout::Layout;
 use super::view::screen::{Screen, Spinner};
 use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, names};
 use crate::cluster::ObjectKind;
@@ -99,7 +99,7 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     let at_once = nodes_at_once(arguments.concurrency.as_ref(), nodes.len());
     plan.spec.nodes.names.clone_from(&nodes);
     if arguments.dry_run != DryRun::None {
-        let how = (global.output, arguments.dry_run);
+        let how = (global, arguments.dry_run);
         return dry_run::run(how, &live, command.cluster(), &plan.spec, refused.is_empty()).await;
     }
     for loss in losses::sentences(command.cluster(), &nodes, &policy) {
@@ -123,8 +123,8 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     let interrupt = on_interrupt().context("cannot listen for signals")?;
     let health = command.health();
     let interrupted = interrupt.clone();
-    let progress = Progress::new(table::width(), cordoned.clone(), &policy);
-    let progress = progress.on(Screen::open(global.output), global.connection.cluster_flags());
+    let progress = Progress::new(Layout::new(global), cordoned.clone(), &policy);
+    let progress = progress.on(Screen::open(global.output));
     let drain = command.run(nodes.clone(), interrupt);
     let show = show(global.output, news, progress, health, &arguments.timeout, &interrupted);
     let (plan, ()) = tokio::try_join!(drain, show)?;

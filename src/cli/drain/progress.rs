@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, PodPolicy};
+use crate::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, PodPolicy};
 use crate::cli::output::warn;
-use crate::cli::view::frame::{Subject, frame};
+use crate::cli::view::frame::Subject;
+use crate::cli::view::layout::Layout;
 use crate::cli::view::screen::Screen;
 use crate::cli::waits::Waits;
 use crate::cluster::PodKey;
@@ -16,11 +17,10 @@ use crate::controller::command::DrainEvent;
 /// What was printed so far.
 #[allow(clippy::struct_excessive_bools, reason = "independent facts")]
 pub struct Progress {
-    width: usize,
+    layout: Layout,
     status: DrainPlanStatus,
     waits: Waits,
-    /// The live view, and the flags for the commands in it.
-    screen: Option<(Screen, String)>,
+    screen: Option<Screen>,
     is_silent: bool,
     pub is_interrupted: bool,
     /// The nodes that were cordoned before the command.
@@ -38,9 +38,9 @@ pub struct Progress {
 }
 
 impl Progress {
-    pub fn new(width: usize, were_cordoned: BTreeSet<String>, policy: &PodPolicy) -> Self {
+    pub fn new(layout: Layout, were_cordoned: BTreeSet<String>, policy: &PodPolicy) -> Self {
         Self {
-            width,
+            layout,
             status: DrainPlanStatus::default(),
             waits: Waits::default(),
             screen: None,
@@ -108,7 +108,7 @@ impl Progress {
             .nodes
             .iter()
             .filter(is_news)
-            .filter_map(|node| line(before.get(node.name.as_str()).copied(), node));
+            .filter_map(|node| line(before.get(node.name.as_str()).copied(), node, &self.layout));
         let mut text: String = lines.collect();
         let is_done = |status: &DrainPlanStatus, name: &String| {
             status.more_done.has(name)
@@ -152,24 +152,23 @@ impl Progress {
 
     /// Explains the pods that wait, or shows everything in the live view.
     fn waits(&mut self, now: Timestamp) -> String {
-        let Some((screen, cluster_flags)) = &mut self.screen else {
-            return self.waits.explain_new(&self.status, now, self.width);
-        };
-        let problem = self.is_silent.then_some("the API server does not answer");
+        let doubt = self.is_silent.then(|| Message::from("the API server does not answer"));
         let subject = Subject {
             plan: None,
             status: &self.status,
-            problem,
+            doubt: doubt.as_ref(),
             is_interrupted: self.is_interrupted,
-            cluster_flags,
         };
-        screen.draw(|size| frame(&subject, now, size));
+        let Some(screen) = &mut self.screen else {
+            return self.waits.explain_new(&self.status, now, &subject.pen(&self.layout));
+        };
+        screen.draw(|size| subject.draw_live(&self.layout.live(size, now)));
         String::new()
     }
 
     /// Shows the pods in a live view, instead of a line for each.
-    pub fn on(self, screen: Option<Screen>, cluster_flags: String) -> Self {
-        Self { screen: screen.map(|screen| (screen, cluster_flags)), ..self }
+    pub fn on(self, screen: Option<Screen>) -> Self {
+        Self { screen, ..self }
     }
 
     /// Leaves the last picture of the live view on the terminal.
@@ -177,7 +176,7 @@ impl Progress {
         if self.screen.is_some() {
             self.waits(now);
         }
-        self.screen.into_iter().for_each(|(screen, _)| screen.keep());
+        self.screen.into_iter().for_each(Screen::keep);
     }
 }
 
@@ -187,10 +186,10 @@ pub fn last_error(error: Option<&str>) -> String {
 }
 
 /// Returns the line about a node whose phase has changed.
-fn line(before: Option<&NodeStatus>, node: &NodeStatus) -> Option<String> {
+fn line(before: Option<&NodeStatus>, node: &NodeStatus, layout: &Layout) -> Option<String> {
     let phase = before.map(|before| before.phase);
     let name = &node.name;
-    let message = node.message.as_deref().unwrap_or_default();
+    let message = layout.line(&node.said().unwrap_or_default());
     if phase == Some(node.phase) {
         let has_new_reason =
             node.reason.is_some() && before.is_some_and(|before| before.reason != node.reason);

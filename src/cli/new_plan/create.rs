@@ -18,6 +18,7 @@ use crate::cli::live::Live;
 use crate::cli::output::{Exit, Outcome, say, warn};
 use crate::cli::status::missing;
 use crate::cluster::only_plan;
+use crate::controller::transport::connection::url_path::segment;
 use crate::planner::{Calendar, warnings_of_spec};
 
 pub async fn run(global: &Global, arguments: &Create) -> anyhow::Result<Outcome> {
@@ -111,6 +112,13 @@ pub fn plans(live: &Live) -> Api<DynamicObject> {
     Api::all_with(live.once(), &ApiResource::erase::<DrainPlan>(&()))
 }
 
+/// Reads a plan, and its spec as it is written.
+pub async fn read(live: &Live, name: &str) -> anyhow::Result<(DrainPlan, Value)> {
+    let stored = plans(live).get(&segment(name)?).await.map_err(|error| missing(name, error))?;
+    let spec = stored.data.get("spec").cloned().unwrap_or_default();
+    Ok((stored.try_parse().with_context(|| format!("cannot read plan {name}"))?, spec))
+}
+
 /// Creates a plan, or only shows it. `exists` says what to do if there is one with its name.
 pub async fn send(
     global: &Global,
@@ -125,16 +133,14 @@ pub async fn send(
     }
     if let Some(live) = live.filter(|_| dry_run != DryRun::Client) {
         post(live, plan, dry_run, exists).await?;
-        if dry_run == DryRun::None
-            && let Some(problem) = controller_lease::problem(live.once()).await
-        {
-            warn(&problem);
+        if dry_run == DryRun::None {
+            controller_lease::warn(global, live.once()).await;
         }
     }
     let flags = global.connection.cluster_flags();
     Outcome::of(global.output, plan, Exit::Success, || match dry_run {
         DryRun::None => format!(
-            "drainplan.drainplan.dev/{name} created\n`kubectl drainplan status {name} --watch{flags}` shows its progress\n"
+            "drainplan.drainplan.dev/{name} created\nTo follow it: kubectl drainplan status {name} --watch{flags}\n"
         ),
         DryRun::Client => format!("drainplan.drainplan.dev/{name} created (dry run)\n"),
         DryRun::Server => format!("drainplan.drainplan.dev/{name} created (server dry run)\n"),

@@ -29,12 +29,16 @@ pub struct Create {
 
 /// Arguments of `reboot`.
 #[derive(Debug, Args)]
-#[command(group = clap::ArgGroup::new("which").args(["names", "selector", "nodes"]).required(true))]
+#[command(group = clap::ArgGroup::new("which").args(["names", "selector", "nodes"]))]
+#[command(group = clap::ArgGroup::new("any").args(["names", "selector", "nodes", "plan"]).multiple(true).required(true))]
 #[command(mut_args(hide_other_work))]
 pub struct Reboot {
     /// Names of the nodes, in the order of their reboots.
     #[arg(value_name = "NODE")]
     pub names: Vec<String>,
+    /// Use all settings of this DrainPlan but its windows and exclusions. Without nodes, reboot those that need that plan.
+    #[arg(long, value_name = "PLAN")]
+    pub plan: Option<String>,
     /// Reboot only the nodes whose machine asks for a reboot, for example after a kernel update.
     #[arg(long)]
     pub if_required: bool,
@@ -62,6 +66,39 @@ impl Reboot {
     pub fn to_spec(&self) -> anyhow::Result<Value> {
         self.spec.for_reboot(&self.names, self.if_required)?.to_spec(None)
     }
+
+    /// Returns the spec of one run with the settings of a plan. The flags change these settings.
+    pub fn to_spec_like(&self, mut spec: Value) -> anyhow::Result<Value> {
+        let is_reboot = DrainPlanSpec::deserialize(&spec)?.wait_for() == crate::api::WaitFor::Reboot;
+        ensure!(is_reboot, "that plan reboots no nodes: it lacks afterDrain.waitFor: Reboot");
+        json_patch::merge(&mut spec, &one_run());
+        json_patch::merge(&mut spec, &at_any_time());
+        let mut changes = self.to_spec()?;
+        if self.names.is_empty() && !self.spec.has_nodes() {
+            json_patch::merge(
+                &mut changes,
+                &json!({"nodes": {"names": null}, "afterDrain": {"reboot": null}}),
+            );
+            if spec.pointer("/nodes/whenCordoned").is_none() {
+                json_patch::merge(&mut spec, &json!({"nodes": {"whenCordoned": "Skip"}}));
+            }
+        } else {
+            json_patch::merge(&mut spec, &json!({"nodes": null}));
+        }
+        json_patch::merge(&mut spec, &changes);
+        self.spec.set.iter().try_for_each(|field| field.apply(&mut spec))?;
+        Ok(spec)
+    }
+}
+
+/// Returns the merge patch that makes a copy of a spec run once.
+pub fn one_run() -> Value {
+    json!({"repeat": null, "suspend": null, "preflightOnly": null})
+}
+
+/// Returns the merge patch that removes the calendar from a spec.
+pub fn at_any_time() -> Value {
+    json!({"windows": null, "exclusions": null, "onWindowEnd": null})
 }
 
 /// Arguments of `retry`.
@@ -73,6 +110,14 @@ pub struct Retry {
     /// Also include the nodes that the old plan never started because the plan ended early.
     #[arg(long)]
     pub unstarted: bool,
+    /// Do not wait for a window. This also starts an earlier retry that waits for one.
+    ///
+    /// If an exclusion is in force, the command asks first.
+    #[arg(long)]
+    pub now: bool,
+    /// Pass an exclusion without asking.
+    #[arg(short, long, requires = "now")]
+    pub yes: bool,
     /// Change a field of the spec in the new plan, such as timeouts.node=30m. You can repeat this flag.
     #[arg(long, value_name = "FIELD=VALUE")]
     pub set: Vec<Assignment>,

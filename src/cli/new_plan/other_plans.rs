@@ -3,39 +3,49 @@
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use crate::api::words::{list, local_instant};
-use crate::api::{DrainPlan, DrainPlanSpec, NodeReason};
+use crate::api::{DrainPlan, DrainPlanSpec, Message, NodeReason, Problem, compose};
 
 /// Says why another plan may not work now, and what that means for the reboot.
-pub fn warning(other: &DrainPlan, reboot: &DrainPlanSpec, now: Timestamp) -> Option<String> {
+pub fn warning(other: &DrainPlan, reboot: &DrainPlanSpec, now: Timestamp) -> Option<Problem> {
     let status = other.status.as_ref();
     let mut states = Vec::new();
-    let mut consequence = "This reboot goes ahead anyway";
+    let mut consequence = "That does not hold this reboot";
     if let Some(failed) = status.and_then(|status| status.stopped_by.first()) {
-        states.push(format!(
+        states.push(compose!(
             "has stopped, because node {} failed its maintenance ({})",
-            failed.name, failed.cause
+            failed.name,
+            failed.cause
         ));
+        consequence = "This reboot may give more nodes the same update";
     } else if let Some(waiting) = status.and_then(|status| status.waiting_for.as_ref())
         && waiting.reason == NodeReason::AwaitingEarlierNode.as_str()
     {
-        states.push("waits for a node that may have a bad update".to_owned());
+        states.push("waits for a node that may have a bad update".into());
         consequence = "If this reboot includes that node, its other nodes wait until that node is healthy";
     }
     for check in other.spec.checks.iter().filter(|check| !reboot.checks.contains(check)) {
-        states.push(format!("awaits the check {} between nodes", check.name));
+        states.push(compose!("awaits the check {} between nodes", check.name));
     }
     if other.spec.suspend {
-        states.push("is suspended".to_owned());
+        states.push("is paused".into());
     }
-    if let Some(exclusion) = other.spec.exclusions.iter().find(|it| it.start.0 <= now && now < it.end.0) {
-        let end = local_instant(exclusion.end.0, other.spec.time_zone().as_ref());
-        states.push(format!("is in an exclusion until {end}"));
+    if let Some(end) = excluded_until(&other.spec, now) {
+        states.insert(0, compose!("is in an exclusion until {}", end));
     }
     if states.is_empty() {
         return None;
     }
-    Some(format!("Warning: plan {} for these nodes {}. {consequence}.", other.name_any(), list(&states)))
+    let text = compose!(
+        "plan {} for these nodes {}. {consequence}.",
+        other.name_any(),
+        Message::list(&states, Clone::clone)
+    );
+    Some(Problem::warning(NodeReason::AwaitingOtherPlan.as_str(), text))
+}
+
+/// Returns the end of an exclusion that is in force.
+pub fn excluded_until(spec: &DrainPlanSpec, now: Timestamp) -> Option<Timestamp> {
+    spec.exclusions.iter().filter(|it| it.start.0 <= now && now < it.end.0).map(|it| it.end.0).max()
 }
 
 #[cfg(test)]
@@ -50,7 +60,7 @@ mod tests {
             "spec": {"nodes": {"names": ["a", "b"]}, "suspend": suspend}, "status": status,
         }))
         .unwrap();
-        warning(&other, &other.spec, Timestamp::UNIX_EPOCH)
+        warning(&other, &other.spec, Timestamp::UNIX_EPOCH).map(|problem| problem.message.whole())
     }
 
     #[test]
@@ -58,7 +68,7 @@ mod tests {
         assert_eq!(about(false, &Value::Null), None);
         assert_eq!(
             about(true, &Value::Null).unwrap(),
-            "Warning: plan weekly for these nodes is suspended. This reboot goes ahead anyway."
+            "plan weekly for these nodes is paused. That does not hold this reboot."
         );
     }
 

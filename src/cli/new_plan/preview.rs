@@ -5,18 +5,20 @@ use std::ops::ControlFlow;
 use kube::ResourceExt as _;
 
 use super::other_plans;
-use crate::api::words::{count, instant, list};
-use crate::api::{DrainPlan, Eviction, NodeReason, Reason, Then, WarningReason};
-use crate::cli::table::{self, paragraph};
+use crate::api::words::{count, list};
+use crate::api::{
+    Command, DrainPlan, Eviction, Message, NodeReason, PodPolicy, Problem, Reason, Remedy, RemedyKind, Then,
+    WaitFor, WarningReason, Wording, compose,
+};
+use crate::cli::table::paragraph;
+use crate::cli::view::layout::Layout;
+use crate::cli::view::problems::Pen;
 use crate::cli::view::screen::Spinner;
 use crate::cluster::Node;
 use crate::explain::{Clock, Explainer};
 use crate::forecast::{self, Forecast, NoForecast, NodeForecast, Question};
 use crate::memory::Memory;
-use crate::planner::{Claim, Claimant, CordonedNode, impact_of, selects, shows};
-
-/// How many blocked nodes are explained.
-const MAX_BLOCKED: usize = 3;
+use crate::planner::{Claim, Claimant, CordonedNode, impact_as_problems, selects, shows};
 
 pub struct Preview<'a> {
     question: &'a Question,
@@ -74,22 +76,31 @@ impl<'a> Preview<'a> {
         for_good.count() < self.nodes.len()
     }
 
-    pub fn text(&self, width: usize) -> String {
-        let mut sentences = self.selection();
+    pub fn text(&self, layout: &Layout) -> String {
+        let Question { cluster, plans, settings, now, .. } = self.question;
+        let pen = Pen {
+            layout,
+            wording: Wording::of_plans(plans.iter(), *now)
+                .with_nodes(cluster.nodes().map(|node| &*node.name)),
+        };
+        let mut text: String =
+            self.selection().iter().map(|line| paragraph(&pen.wording.words(line), layout.width)).collect();
         if !self.nodes.is_empty() {
-            sentences.extend(self.cordons());
-            sentences.extend(self.other_plans());
-            sentences.extend(self.warnings());
-            sentences.extend(self.blockers());
-            sentences.extend(self.missing_flags());
+            let cordons = self.cordons().into_iter().map(|text| Problem::warning("Cordoned", text)).collect();
+            text += &pen.all(
+                &[self.blockers(), self.missing_flags(), self.other_plans(), cordons, self.warnings()]
+                    .concat(),
+            );
         }
-        let mut text: String = sentences.iter().map(|sentence| paragraph(sentence, width)).collect();
         if self.can_begin() {
-            let Question { cluster, settings, now, .. } = self.question;
-            for impact in impact_of(cluster, &self.plan.spec, self.names(), settings, *now) {
-                text += &table::impact(&impact, width);
-            }
-            text += &paragraph(&self.end(), width);
+            text += &pen.with_all_objects(&impact_as_problems(
+                cluster,
+                &self.plan.spec,
+                self.names(),
+                settings,
+                *now,
+            ));
+            text += &paragraph(&self.end(&pen.wording), layout.width);
         }
         text
     }
@@ -131,8 +142,10 @@ impl<'a> Preview<'a> {
         } else {
             format!(", and other plans have {}", others.len())
         };
+        let pace =
+            if free == 0 { "but none can start now".to_owned() } else { format!("at most {free} at a time") };
         format!(
-            "at most {free} at a time, because the controller allows {} (maxCordonedNodes){used}",
+            "{pace}, because the controller allows {} (maxCordonedNodes){used}",
             count(allowed, "cordoned node")
         )
     }
@@ -145,22 +158,22 @@ impl<'a> Preview<'a> {
             let why = CordonedNode::of(node)
                 .map_or_else(|| "somebody else has cordoned it".to_owned(), |cordon| cordon.message);
             if Claim::on(node).is_some() {
-                sentences.push(format!("Cordon: {name} has to wait, because {why}."));
+                sentences.push(format!("{name} has to wait, because {why}."));
             } else if self.plan.spec.then() == Some(Then::Uncordon)
                 && (Claimant { plan: self.plan, node }).may_uncordon()
             {
                 sentences.push(format!(
-                    "Cordon: {name} will be uncordoned if it is healthy after its reboot, although {why}."
+                    "{name} will be uncordoned if it is healthy after its reboot, although {why}."
                 ));
             } else {
-                sentences.push(format!("Cordon: {name} stays cordoned after its reboot, because {why}."));
+                sentences.push(format!("{name} stays cordoned after its reboot, because {why}."));
             }
         }
         sentences
     }
 
     /// Names the plans for the same nodes that may not work now.
-    fn other_plans(&self) -> Vec<String> {
+    fn other_plans(&self) -> Vec<Problem> {
         self.question
             .plans
             .iter()
@@ -171,7 +184,7 @@ impl<'a> Preview<'a> {
     }
 
     /// Returns the warnings of the plan that have no sentence of their own here.
-    fn warnings(&self) -> Vec<String> {
+    fn warnings(&self) -> Vec<Problem> {
         use WarningReason::{ConcurrencyLimited, CordonedByOther, WasKeptCordoned, WasLeftCordoned};
         let all = self.forecast.iter().flat_map(|forecast| &forecast.warnings);
         let new = all.filter(|warning| {
@@ -180,35 +193,66 @@ impl<'a> Preview<'a> {
                 Some(ConcurrencyLimited | CordonedByOther | WasKeptCordoned | WasLeftCordoned)
             )
         });
-        new.map(|warning| format!("Warning: {}.", warning.message)).collect()
+        new.map(Problem::from).collect()
     }
 
-    fn blockers(&self) -> Vec<String> {
+    /// Explains the blocked nodes by their causes. The plan does not exist yet, so no command can edit it.
+    fn blockers(&self) -> Vec<Problem> {
         let blocked = self.blocked();
-        let mut sentences = Vec::new();
-        for node in blocked.iter().take(MAX_BLOCKED) {
-            sentences.push(format!(
-                "Blocked: {}: {}",
-                node.name,
-                node.message.as_deref().unwrap_or("it will not be drained")
-            ));
+        let errors = self.forecast.iter().flat_map(|forecast| &forecast.errors);
+        let mut problems: Vec<Problem> =
+            errors.filter(|it| blocked.iter().any(|node| it.is_on(&node.name))).cloned().collect();
+        for remedy in problems
+            .iter_mut()
+            .flat_map(|it| &mut it.message.remedies)
+            .filter(|it| it.kind == RemedyKind::EditPlan)
+        {
+            remedy.command = None;
         }
-        let more: Vec<&String> = blocked.iter().skip(MAX_BLOCKED).map(|node| &node.name).collect();
-        if !more.is_empty() {
-            sentences
-                .push(format!("Blocked: {}. kubectl drainplan explain node NODE says why.", list(&more)));
+        let others: Vec<_> =
+            blocked.iter().filter(|node| !problems.iter().any(|it| it.is_on(&node.name))).collect();
+        if let Some(first) = others.iter().min_by_key(|node| node.starts_at.is_none()) {
+            let names: Vec<&str> = others.iter().map(|node| &*node.name).collect();
+            let text = compose!(
+                "node {}: {}",
+                first.name,
+                first.message.as_deref().unwrap_or("it will not be drained")
+            );
+            problems.push(
+                Problem::error("Blocked", text).titled(format!("{} would not be rebooted", list(&names))),
+            );
         }
-        sentences
+        // These have their flags.
+        problems
+            .retain(|it| !matches!(Reason::parse(&it.reason), Some(Reason::LocalData | Reason::Unmanaged)));
+        problems
+    }
+
+    /// Offers the settings of a repeating plan that evicts such pods.
+    fn other_settings(&self, reason: Reason) -> Option<Remedy> {
+        let evicts =
+            |policy: PodPolicy| if reason == Reason::LocalData { policy.empty_dir } else { policy.unmanaged };
+        let plan = self.question.plans.iter().find(|other| {
+            other.spec.repeats()
+                && other.spec.wait_for() == WaitFor::Reboot
+                && evicts(other.spec.pod_policy()) == Some(Eviction::Evict)
+                && self.nodes.iter().all(|node| selects(&other.spec.nodes, node))
+        })?;
+        let command = Command::drainplan(["reboot", "--plan", &plan.name_any()]).and(self.names());
+        Some(Remedy::run(
+            format!("or use the settings of plan {}, which does that", plan.name_any()),
+            command,
+        ))
     }
 
     /// Names all flags that the pods need, so that the second try is the last.
-    fn missing_flags(&self) -> Vec<String> {
+    fn missing_flags(&self) -> Vec<Problem> {
         let Question { cluster, settings, now, .. } = self.question;
         let memory = Memory::default();
         let clock = Clock::new(*now);
         let explainer = Explainer::new(cluster, &memory, &clock, &settings.thresholds);
         let mut policy = self.plan.spec.pod_policy();
-        let mut sentences = Vec::new();
+        let mut problems = Vec::new();
         for (reason, flag, loss) in [
             (Reason::Unmanaged, "--force", "Nothing replaces such a pod"),
             (Reason::LocalData, "--delete-emptydir-data", "The data in emptyDir volumes is lost"),
@@ -218,22 +262,30 @@ impl<'a> Preview<'a> {
                 .filter(|pod| explainer.judge(pod, &policy).wait.is_some_and(|wait| wait.reason == reason));
             let names: Vec<String> = refused.map(|pod| format!("{}/{}", pod.namespace, pod.name)).collect();
             if !names.is_empty() {
-                sentences.push(format!("Add {flag} to evict {}. {loss}.", list(&names)));
+                let text = compose!("the reboot may not evict {} ({reason})", list(&names));
+                let text = text.with(Remedy::other(format!("add {flag} to evict such pods. {loss}")));
+                problems.push(Problem::error(
+                    reason.as_str(),
+                    self.other_settings(reason).into_iter().fold(text, Message::with),
+                ));
             }
             // A pod without a controller may have an emptyDir volume too.
             policy.unmanaged = Some(Eviction::Evict);
         }
-        sentences
+        problems
     }
 
-    fn end(&self) -> String {
+    fn end(&self, wording: &Wording) -> String {
+        if self.blocked().len() >= self.nodes.len() {
+            return "Expected end: none, because no node would be rebooted.".to_owned();
+        }
         let checks =
             if self.plan.spec.checks.is_empty() { "" } else { " and the checks pass, which was not tested" };
         match &self.forecast {
             Ok(Forecast { ends_at: Some(end), assumed, .. }) => format!(
                 "Expected end: in {}, at {}, if a reboot takes {}{checks}.",
                 forecast::span(end.duration_since(self.question.now).as_secs()),
-                instant(*end),
+                wording.time(*end),
                 forecast::span(assumed.maintenance_seconds.unwrap_or_default().cast_signed())
             ),
             Ok(forecast) => format!(

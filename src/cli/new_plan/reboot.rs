@@ -4,17 +4,18 @@ use anyhow::{Context as _, bail, ensure};
 use jiff::Timestamp;
 use kube::{Api, ResourceExt as _};
 
-use super::create::{manifest, post};
+use super::create::{manifest, post, read};
 use super::flags::Reboot;
 use super::preview::Preview;
-use crate::api::DrainPlan;
 use crate::api::words::{count, list};
+use crate::api::{DrainPlan, JobStep};
 use crate::cli::args::Global;
 use crate::cli::drain::flags::DryRun;
 use crate::cli::live::Live;
 use crate::cli::output::{Exit, Outcome, confirm, say, warn};
 use crate::cli::source::Source;
-use crate::cli::{controller_lease, forecast, table, watch};
+use crate::cli::view::layout::Layout;
+use crate::cli::{controller_lease, forecast, watch};
 use crate::cluster::Cluster;
 use crate::forecast::{Assumptions, Question, new_plan};
 use crate::planner::{Claimant, has_reboot_agent, selects};
@@ -24,25 +25,30 @@ const EXISTS: &str = "choose another --name";
 pub async fn run(global: &Global, arguments: &Reboot) -> anyhow::Result<Outcome> {
     let now = Timestamp::now();
     let name = arguments.name.clone().unwrap_or_else(|| now.strftime("reboot-%Y%m%d-%H%M%S").to_string());
-    let manifest = manifest(&name, &arguments.to_spec()?)?;
+
     let source = Source::open(global).await?;
     let Source::Live(live) = &source else { bail!("reboot needs a cluster: remove --from") };
     say(global.output, &live.context_line());
-    ensure_controller(live).await?;
+    let spec = match &arguments.plan {
+        Some(model) => arguments.to_spec_like(read(live, model).await?.1)?,
+        None => arguments.to_spec()?,
+    };
+    let manifest = manifest(&name, &spec)?;
+    ensure_controller(global, live).await?;
     if arguments.dry_run != DryRun::Client {
         post(live, &manifest, DryRun::Server, EXISTS).await?;
     }
 
     let (cluster, mut plans) = forecast::load(&source).await?;
     let plan = new_plan(serde_json::from_value(manifest.clone())?, now);
-    ensure_nodes(&cluster, &plan, now)?;
+    ensure_nodes(&cluster, &plan, now, &global.connection.cluster_flags())?;
     plans.retain(|other| other.name_any() != name);
     plans.push(plan.clone());
     let settings = source.settings().await.unwrap_or_default();
     let question =
         Question { cluster, plans, plan: name, now, settings, assumptions: Assumptions::default() };
     let preview = Preview::of(&question, &plan);
-    say(global.output, &preview.text(table::width()));
+    say(global.output, &preview.text(&Layout::new(global)));
 
     if arguments.dry_run != DryRun::None || !preview.can_begin() {
         let exit = if preview.is_blocked() { Exit::Blocked } else { Exit::Success };
@@ -56,7 +62,7 @@ pub async fn run(global: &Global, arguments: &Reboot) -> anyhow::Result<Outcome>
     follow(global, live, &created).await
 }
 
-async fn ensure_controller(live: &Live) -> anyhow::Result<()> {
+async fn ensure_controller(global: &Global, live: &Live) -> anyhow::Result<()> {
     let Some(leases) = controller_lease::read(live.once()).await else {
         warn(
             "you may not list Leases, so it is not known whether the controller runs, and how many nodes it allows at once",
@@ -64,25 +70,29 @@ async fn ensure_controller(live: &Live) -> anyhow::Result<()> {
         return Ok(());
     };
     match controller_lease::problem_of(&leases) {
-        Some(problem) => bail!("a reboot needs the controller. {problem}"),
+        Some(problem) => bail!("a reboot needs the controller. {}", Layout::new(global).line(&problem)),
         None => Ok(()),
     }
 }
 
 /// Fails unless the nodes exist, and something would reboot them.
-fn ensure_nodes(cluster: &Cluster, plan: &DrainPlan, now: Timestamp) -> anyhow::Result<()> {
+fn ensure_nodes(cluster: &Cluster, plan: &DrainPlan, now: Timestamp, flags: &str) -> anyhow::Result<()> {
     let missing: Vec<&String> =
         plan.spec.nodes.names.iter().filter(|name| cluster.node(name).is_none()).collect();
-    ensure!(missing.is_empty(), "there is no node {}; kubectl get nodes lists the nodes", list(&missing));
+    ensure!(
+        missing.is_empty(),
+        "there is no node {}; kubectl get nodes{flags} lists their whole names",
+        list(&missing)
+    );
     let mut selected: Vec<_> = cluster.nodes().filter(|node| selects(&plan.spec.nodes, node)).collect();
     ensure!(!selected.is_empty(), "no node has these labels; kubectl get nodes --show-labels lists them");
     selected.retain(|node| node.is_ready() && !Claimant { plan, node }.skips());
     let lacking: Vec<_> =
         selected.iter().filter(|node| !has_reboot_agent(cluster, node, now)).map(|node| &node.name).collect();
     ensure!(
-        lacking.is_empty(),
+        lacking.is_empty() || plan.spec.job(JobStep::Maintenance).is_some(),
         "the reboot component does not work on {}, so nothing would reboot the machine. Install it (Helm: components.reboot=true), \
-         or check its pods: kubectl -n drainplan-reboot get pods -o wide",
+         or check its pods: kubectl -n drainplan-reboot get pods -o wide{flags}",
         list(&lacking)
     );
     Ok(())
@@ -100,7 +110,7 @@ async fn follow(global: &Global, live: &Live, plan: &DrainPlan) -> anyhow::Resul
     let flags = global.connection.cluster_flags();
     let text = format!(
         "\nThe plan goes on.\n  To follow it: kubectl drainplan status {name} --watch{flags}\n  \
-         To stop it:   kubectl drainplan stop {name}{flags}\n"
+         To pause it:  kubectl drainplan stop {name}{flags}\n"
     );
     say(global.output, &text);
     Ok(Outcome::blocked())

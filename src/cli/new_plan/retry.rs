@@ -9,13 +9,15 @@ use kube::api::{ListParams, ObjectMeta};
 use serde_json::{Value, json};
 
 use super::create;
-use super::flags::Retry;
+use super::flags::{Retry, at_any_time, one_run};
+use super::other_plans::excluded_until;
 use crate::api::names::{IF_REQUIRED, LEFT_CORDONED, MAINTENANCE};
-use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd};
+use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, PlanPhase, StopEnd, Wording};
 use crate::cli::args::Global;
+use crate::cli::drain::flags::DryRun;
 use crate::cli::live::Live;
-use crate::cli::output::{Outcome, say, warn};
-use crate::cli::status::missing;
+use crate::cli::output::{Exit, Outcome, confirm, say, warn};
+use crate::cli::plans;
 use crate::controller::transport::connection::url_path::segment;
 
 pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> {
@@ -23,9 +25,10 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
     let flags = global.connection.cluster_flags();
     let live = Live::connect(global).await?;
     say(global.output, &live.context_line());
-    let stored = create::plans(&live).get(&segment(name)?).await.map_err(|error| missing(name, error))?;
-    let plan: DrainPlan = stored.clone().try_parse().with_context(|| format!("cannot read plan {name}"))?;
-    let Some(status) = plan.status.as_ref().filter(|status| status.run_has_ended()) else {
+    let (plan, mut spec) = create::read(&live, name).await?;
+    let Some(status) =
+        plan.status.as_ref().filter(|status| status.run_has_ended() || !status.stopped_by.is_empty())
+    else {
         bail!("plan {name} has not ended; `kubectl drainplan status {name}{flags}` says what it waits for")
     };
     let stops = if plan.spec.repeats() { status.stopped_by.as_slice() } else { &[] };
@@ -52,23 +55,18 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
             "--unstarted also gives the update to {}, although a node has failed with it",
             count(&unstarted)
         ));
-    } else if !stops.is_empty() {
-        say(
-            global.output,
-            &format!(
-                "plan {name} goes on ten healthy minutes after the retry has succeeded, unless the node is back on an earlier version\n"
-            ),
-        );
-    } else if !arguments.unstarted && !unstarted.is_empty() {
+    } else if stops.is_empty() && !arguments.unstarted && !unstarted.is_empty() {
         warn(&hint);
     }
 
-    // The new plan runs once, at its next window.
-    let mut spec = stored.data.get("spec").cloned().unwrap_or_default();
-    json_patch::merge(
-        &mut spec,
-        &json!({"nodes": null, "repeat": null, "suspend": null, "preflightOnly": null}),
-    );
+    json_patch::merge(&mut spec, &one_run());
+    json_patch::merge(&mut spec, &json!({"nodes": null}));
+    if arguments.now {
+        if !may_pass_exclusion(&plan, arguments)? {
+            return Ok(Outcome::success("Nothing was changed.\n".to_owned()));
+        }
+        json_patch::merge(&mut spec, &at_any_time());
+    }
     json_patch::merge(
         &mut spec,
         &json!({"nodes": {"names": names, "whenCordoned": plan.spec.nodes.when_cordoned}}),
@@ -78,22 +76,78 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         .pointer("/nodes/names")
         .and_then(|names| serde_json::from_value(names.clone()).ok())
         .unwrap_or_default();
-    let new_name =
+    let mut new_name =
         arguments.name.clone().unwrap_or_else(|| next_name(name, status.run.filter(|_| plan.spec.repeats())));
+    while let Some(earlier) = Api::<DrainPlan>::all(live.once()).get_opt(&segment(&new_name)?).await? {
+        if !earlier.has_ended()
+            && arguments.now
+            && earlier.spec.nodes.names.iter().any(|node| names.contains(node))
+        {
+            return start_now(global, &live, &new_name, arguments).await;
+        }
+        let has_failed =
+            earlier.status.as_ref().is_some_and(|status| status.phase == Some(PlanPhase::Failed));
+        if arguments.name.is_some() || !earlier.has_ended() {
+            break;
+        }
+        ensure!(
+            has_failed || !stops.is_empty(),
+            "plan {new_name} has retried these nodes and has completed, so there is nothing to retry"
+        );
+        new_name = next_name(&new_name, None);
+    }
     let mut new = create::manifest(&new_name, &spec)?;
     if plan.reboots_if_required() {
         json_patch::merge(&mut new, &json!({"metadata": {"annotations": {IF_REQUIRED: "true"}}}));
     }
-    let window = if spec.get("windows").is_some() {
-        "; work that is left waits for the next window, unless you add --set windows=null"
-    } else {
-        ""
-    };
-    say(global.output, &format!("retrying {}{window}\n", count(&names)));
-    let exists = format!(
-        "`kubectl drainplan retry {new_name}{flags}` retries that one, and --name chooses another name"
-    );
+    say(global.output, &format!("retrying {}\n", count(&names)));
+    if spec.get("windows").is_some() && arguments.name.is_none() {
+        say(
+            global.output,
+            &format!(
+                "Work that is left waits for a window. To start it now: kubectl drainplan retry {name} --now{flags}\n"
+            ),
+        );
+    }
+    let exists =
+        format!("choose another --name, or see what it does: kubectl drainplan status {new_name}{flags}");
+    if !stops.is_empty() {
+        say(
+            global.output,
+            &format!("Afterwards, see how plan {name} goes on: kubectl drainplan status {name}{flags}\n"),
+        );
+    }
     create::send(global, Some(&live), (&new, arguments.dry_run), &exists).await
+}
+
+/// Names an exclusion that is in force, and asks.
+fn may_pass_exclusion(plan: &DrainPlan, arguments: &Retry) -> anyhow::Result<bool> {
+    let wording = Wording::new(plan.spec.time_zone(), jiff::Timestamp::now());
+    let Some(end) = excluded_until(&plan.spec, wording.now) else { return Ok(true) };
+    warn(&format!("plan {} is in an exclusion until {}", arguments.plan, wording.time(end)));
+    Ok(arguments.yes || arguments.dry_run != DryRun::None || confirm("Retry during this exclusion?")?)
+}
+
+/// Removes the calendar of a retry that has not ended.
+async fn start_now(global: &Global, live: &Live, name: &str, arguments: &Retry) -> anyhow::Result<Outcome> {
+    let flags = global.connection.cluster_flags();
+    let (_, mut spec) = create::read(live, name).await?;
+    json_patch::merge(&mut spec, &at_any_time());
+    let mut changed = spec.clone();
+    arguments.set.iter().try_for_each(|field| field.apply(&mut changed))?;
+    ensure!(
+        changed == spec,
+        "plan {name} retries these nodes with other settings. Remove --set, or run: kubectl delete drainplan {name}{flags}"
+    );
+    if arguments.dry_run == DryRun::None {
+        plans::change(live, name, &json!({"spec": at_any_time()})).await?;
+    }
+    Outcome::of(global.output, &create::manifest(name, &spec)?, Exit::Success, || match arguments.dry_run {
+        DryRun::None => format!(
+            "plan {name} waits for no window\nTo follow it: kubectl drainplan status {name} --watch{flags}\n"
+        ),
+        DryRun::Client | DryRun::Server => format!("plan {name} waits for no window (dry run)\n"),
+    })
 }
 
 /// Counts and names nodes: `5 nodes (a, b, c, …)`.
@@ -160,7 +214,7 @@ fn has_failed_for(node: &ObjectMeta, plan: &DrainPlan) -> bool {
     [Some(first.as_str()), last].contains(&plan.metadata.name.as_deref())
 }
 
-/// Returns the name of the new plan. The same command gives the same name, so it never creates two plans.
+/// Returns the name of the new plan. The same command gives the same name, so two retries never run at once.
 fn next_name(name: &str, run: Option<i32>) -> String {
     let earlier = name.rsplit_once("-retry").and_then(|(first, number)| match number {
         "" => Some((first, 1)),

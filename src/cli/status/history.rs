@@ -2,23 +2,21 @@
 
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use super::page::Page;
-use crate::api::words::{instant, span};
-use crate::api::{LongestWait, NodeStatus, PlanPhase};
-
-/// The most lines of a message.
-const MAX_LINES: usize = 5;
+use crate::api::words::span;
+use crate::api::{DrainPlan, DrainPlanStatus, LongestWait, NodeStatus};
+use crate::cli::table::Table;
+use crate::cli::view;
+use crate::cli::view::problems::{Pen, text_of};
 
 fn between(from: Option<&Time>, to: Option<&Time>) -> String {
     from.zip(to).map_or_else(|| "-".to_owned(), |(from, to)| span(to.0.duration_since(from.0)))
 }
 
-/// Lists the nodes of a run that has ended, in the order of their start.
-pub(super) fn nodes(page: &Page<'_>) -> Option<String> {
-    let status = page.status;
-    let mut nodes: Vec<&NodeStatus> = status.nodes.iter().collect();
+/// Lists the nodes that have ended, in the order of their start.
+pub(super) fn nodes(pen: &Pen<'_>, status: &DrainPlanStatus) -> String {
+    let mut nodes: Vec<&NodeStatus> = status.nodes.iter().filter(|node| node.phase.has_ended()).collect();
     nodes.sort_by_key(|node| (node.started_at.is_none(), &node.started_at, &node.name));
-    let mut table = page.table(&["NODE", "PHASE", "TOOK", "DRAIN", "PODS", "LONGEST WAIT"]);
+    let mut table = Table::new(&["NODE", "PHASE", "TOOK", "DRAIN", "PODS", "LONGEST WAIT"], pen.layout.width);
     for node in &nodes {
         let wait = |LongestWait { reason, budget, seconds }: &LongestWait| {
             let time = span(jiff::SignedDuration::from_secs(*seconds));
@@ -30,7 +28,7 @@ pub(super) fn nodes(page: &Page<'_>) -> Option<String> {
                 .join(" ")
         };
         table.row(vec![
-            node.name.clone(),
+            pen.wording.node(&node.name).to_owned(),
             format!("{:?}", node.phase),
             between(node.started_at.as_ref(), node.finished_at.as_ref()),
             between(node.started_at.as_ref(), node.drained_at.as_ref()),
@@ -39,37 +37,44 @@ pub(super) fn nodes(page: &Page<'_>) -> Option<String> {
         ]);
         if let Some(reason) = &node.reason {
             // The table of waiting pods has the details.
-            let message = node.message.as_ref().filter(|_| node.waiting.is_empty());
+            let message = node.said().filter(|_| node.waiting.is_empty()).map(|said| pen.wording.text(&said));
             let text = message.map_or_else(|| reason.clone(), |message| format!("{reason}: {message}"));
-            table.shortened("  ", &text, MAX_LINES, "kubectl describe drainplan shows the full text");
+            table.sentence(&text);
         }
     }
     let more = status.more_done.len() + status.more_failed.len() + status.more_skipped.len();
     if more > 0 {
         table.sentence(&format!("and {more} more nodes, of which the status keeps only the names"));
     }
-    let title = status.ended_run().map(|last| format!("History: the nodes of run {}.\n", last.run));
-    (!nodes.is_empty()).then(|| title.unwrap_or_default() + &table.render())
+    table.render()
 }
 
 /// Lists the last runs of a repeating plan.
-pub(super) fn runs(page: &Page<'_>) -> Option<String> {
-    let status = page.status;
+pub(super) fn runs(pen: &Pen<'_>, status: &DrainPlanStatus) -> String {
     let runs = status.runs();
-    let mut table = page.table(&["RUN", "RESULT", "STARTED", "TOOK", "NODES", "PODS"]);
+    let mut table = Table::new(&["RUN", "RESULT", "STARTED", "TOOK", "NODES", "PODS"], pen.layout.width);
     for run in &runs {
         table.row(vec![
             run.run.to_string(),
             format!("{:?}", run.phase),
-            run.started_at.as_ref().map_or_else(|| "-".to_owned(), |at| instant(at.0)),
+            run.started_at.as_ref().map_or_else(|| "-".to_owned(), |at| pen.wording.time(at.0)),
             between(run.started_at.as_ref(), Some(&run.finished_at)),
             format!("{}/{}", run.node_counts.done, run.node_counts.total),
             run.pods_evicted.to_string(),
         ]);
-        // The headline has the message of a run that has just ended.
-        if run.phase != PlanPhase::Completed && run.run != status.current_run() {
-            table.shortened("  ", &run.message, 3, "-o yaml has more");
-        }
     }
-    (!runs.is_empty()).then(|| format!("History: the last runs.\n{}", table.render()))
+    if runs.is_empty() { String::new() } else { format!("History: the last runs.\n{}", table.render()) }
+}
+
+/// Shows the nodes of a repeating plan's last run.
+pub(super) fn last_run(pen: &Pen<'_>, plan: &DrainPlan, status: &DrainPlanStatus) -> String {
+    let rows = view::nodes::table(
+        pen,
+        Some(&plan.spec),
+        status,
+        pen.layout.height.map_or(usize::MAX, |height| height / 2),
+    );
+    let last = status.ended_run().filter(|_| !rows.is_empty());
+    last.map(|last| format!("History: the nodes of run {}.\n{}", last.run, text_of(&rows)))
+        .unwrap_or_default()
 }

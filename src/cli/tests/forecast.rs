@@ -4,6 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::cli::forecast::objects;
 use crate::cli::forecast_text::{advice, first_answer};
+use crate::cli::view::layout::Layout;
 use crate::forecast::{Assumed, BudgetForecast, FasterBy, Forecast, NoRoom, NodeForecast, Slowest, Wait};
 
 const START: Timestamp = Timestamp::constant(1_798_322_400, 0);
@@ -16,7 +17,7 @@ fn text(forecast: &Forecast, width: usize) -> String {
     // The first answer is printed before these are known.
     let first =
         Forecast { budgets: Vec::new(), faster_by: Vec::new(), enough_nodes: None, ..forecast.clone() };
-    first_answer(&first, width) + &advice(forecast, width)
+    first_answer(&first, &Layout { width, ..Layout::default() }) + &advice(forecast, width)
 }
 
 fn forecast() -> Forecast {
@@ -26,7 +27,7 @@ fn forecast() -> Forecast {
         reason: "BudgetExhausted".to_owned(),
         budget: Some("shop/web".to_owned()),
         pods: 1,
-        message: "Budget shop/web allows no eviction now.".to_owned(),
+        message: "PDB shop/web allows no eviction now.".to_owned(),
     };
     let node = |name: &str, from, until| NodeForecast {
         name: name.to_owned(),
@@ -38,6 +39,8 @@ fn forecast() -> Forecast {
         waits: vec![wait(from + 1, until - 5)],
     };
     Forecast {
+        errors: Vec::new(),
+        problems: Vec::new(),
         impact: Vec::new(),
         cordon_limit: None,
         advice_stopped_early: false,
@@ -57,7 +60,7 @@ fn forecast() -> Forecast {
                 starts_at: None,
                 ends_at: None,
                 reason: Some("Blocked".to_owned()),
-                message: Some("mail/queue-0 cannot be evicted: budget mail/queue never allows it".to_owned()),
+                message: Some("mail/queue-0 cannot be evicted: PDB mail/queue never allows it".to_owned()),
                 waits: Vec::new(),
                 ..node("c", 0, 0)
             },
@@ -102,7 +105,7 @@ NODE   STARTS     ENDS       TAKES    WAITS FOR
 a      22:00:00   22:01:30   1m 30s   shop/web 1m 24s
 b      22:01:31   22:03:20   1m 49s   shop/web 1m 43s
 c      -          -          -        blocked
-    mail/queue-0 cannot be evicted: budget mail/queue never allows it
+    mail/queue-0 cannot be evicted: PDB mail/queue never allows it
 
 BUDGET     NODES WAIT   FASTER WITH         SAVES
 shop/web   3m 7s        maxUnavailable: 2   1m 33s

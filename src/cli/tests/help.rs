@@ -33,3 +33,13 @@ fn the_help_of_drain_is_no_longer_than_that_of_kubectl() {
         "{help}"
     );
 }
+
+#[test]
+fn each_command_belongs_to_a_task() {
+    let help = args::parse(["drainplan", "-h"].map(OsString::from)).unwrap_err().to_string();
+    for command in Cli::command().get_subcommands().filter(|command| !command.is_hide_set()) {
+        assert!(help.contains(&format!("\n  {} ", command.get_name())), "{help}");
+    }
+    let order = ["Every day:", "Examples:", "--kubeconfig"].map(|part| help.find(part).unwrap());
+    assert!(order.is_sorted(), "{help}");
+}

@@ -4,7 +4,6 @@ mod doctor;
 mod forecast;
 mod help;
 mod long;
-mod status;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -37,9 +36,9 @@ fn pods(cluster: &Cluster) -> Vec<Arc<Pod>> {
 fn writes_budgets_as_json() {
     let (report, blocked) = budgets::report(&shop(), &Scope::All, NOW);
     assert!(blocked);
-    let message = "Budget shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, \
+    let message = "PDB shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, \
                    and StatefulSet web (1 replica) can have 1 at most.";
-    let remedy = "in budget shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down \
+    let remedy = "in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down \
                   while it is replaced), or run at least 2 replicas";
     assert_eq!(
         serde_json::to_value(&report).unwrap(),
@@ -69,12 +68,12 @@ fn writes_budgets_as_a_table() {
     let expected = "\
 NAMESPACE   NAME   ALLOWED   EXPECTED   HEALTHY   DESIRED   FINDINGS
 shop        web    0         2→1        1         1         NeverAllows
-    Budget shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and StatefulSet web (1
+    PDB shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and StatefulSet web (1
     replica) can have 1 at most.
-  → in budget shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it is
-    replaced), or run at least 2 replicas
+  → in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it is replaced),
+    or run at least 2 replicas
 
-    2→1: the budget reports 2, but 1 is expected from its pods and their owners.
+    2→1: the PDB reports 2, but 1 is expected from its pods and their owners.
 ";
     assert_eq!(table(Scope::All), expected);
     assert_eq!(table(Scope::One("tools".into())), "No PodDisruptionBudgets found in namespace tools.\n");
@@ -124,14 +123,14 @@ fn explains_pods_as_json() {
     web["reason"] = json!("BudgetNeverAllows");
     web["outlook"] = json!("NeverClears");
     web["message"] = json!(
-        "Budget shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and \
+        "PDB shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and \
          StatefulSet web (1 replica) can have 1 at most."
     );
     web["remedy"] = json!(
-        "in budget shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it \
+        "in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it \
          is replaced), or run at least 2 replicas"
     );
-    free["message"] = json!("Would be evicted: no budget selects it.");
+    free["message"] = json!("Would be evicted: no PDB selects it.");
     assert_eq!(serde_json::to_value(&report).unwrap(), json!({ "pods": expected }));
 }
 
@@ -144,10 +143,10 @@ fn explains_pods_as_a_table() {
     let expected = "\
 NAMESPACE   POD     NODE     ACTION   CODE   BUDGETS   REASON              OUTLOOK
 shop        web-0   node-a   Evict    429    web       BudgetNeverAllows   NeverClears
-    Budget shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and StatefulSet web (1
+    PDB shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and StatefulSet web (1
     replica) can have 1 at most.
-  → in budget shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it is
-    replaced), or run at least 2 replicas
+  → in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it is replaced),
+    or run at least 2 replicas
 shop        lone    node-a   Refuse   201    -         Unmanaged           NeverClears
     This pod has no controller that would replace it, and the plan does not evict such pods (spec.pods.unmanaged:
     Refuse).
@@ -162,7 +161,7 @@ shop        lone    node-a   Refuse   201    -         Unmanaged           Never
     let expected = "\
 NAMESPACE   POD    NODE     ACTION   CODE   BUDGETS   REASON   OUTLOOK
 tools       free   node-a   Evict    201    -         -        -
-    Would be evicted: no budget selects it.
+    Would be evicted: no PDB selects it.
 ";
     assert_eq!(explain_table::text(&report, true, 120), expected);
 }
@@ -238,7 +237,7 @@ fn counts_the_pods_that_can_be_evicted_together() {
         )
     };
     assert_eq!(table(&items), "0 pods wait, 3 can be evicted now, 0 are left alone.\n");
-    for (most, limit) in [(1, " but their budgets allow no more than 1 of them at once,"), (3, "")] {
+    for (most, limit) in [(1, " but their PDBs allow no more than 1 of them at once,"), (3, "")] {
         let mut items = items.clone();
         items.push(json!({"apiVersion": "policy/v1", "kind": "PodDisruptionBudget",
             "metadata": {"namespace": "shop", "name": "web", "uid": "b", "generation": 1},
@@ -298,7 +297,7 @@ fn warns_about_missing_owners_in_files() {
         "---\napiVersion: apps/v1\nkind: ReplicaSet\nmetadata: {namespace: shop, name: other, uid: o}\n";
     assert_eq!(lacking(&format!("{pod}{other}")), [""; 0], "one of them may be gone");
     let budget = "apiVersion: policy/v1\nkind: PodDisruptionBudget\nmetadata: {namespace: shop, name: web}\nspec: {}\n";
-    assert_eq!(lacking(budget), ["the files have budgets but no pods: the budgets count as empty"]);
+    assert_eq!(lacking(budget), ["the files have PDBs but no pods: the PDBs count as empty"]);
 }
 
 #[test]

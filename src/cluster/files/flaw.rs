@@ -39,6 +39,10 @@ impl Flaw {
             Some((problem, lines.map(str::len).sum::<usize>() + column.parse::<usize>().ok()?))
         });
         let (problem, offset) = position.unwrap_or((message, 0));
+        // A wrong value in the last field of an object is reported behind that object.
+        let is_behind = json.get(..offset).is_some_and(|read| read.ends_with("\"}"))
+            && !problem.starts_with("missing field");
+        let offset = offset - usize::from(is_behind);
         let problem = problem.replace("expected i32", "expected a whole number");
         let mut flaw = Self::at(pointer, format!("{problem}; correct the field"));
         flaw.field.extend(field_at(json, offset));

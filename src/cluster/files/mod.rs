@@ -253,11 +253,18 @@ pub fn only_plan(file: &str, text: &str) -> Result<DrainPlan, FileError> {
                     fields.push(path);
                 }
             };
-            let mut json = serde_json::Deserializer::from_str(json);
-            match serde_ignored::deserialize(&mut json, &mut note) {
+            match serde_ignored::deserialize(&mut serde_json::Deserializer::from_str(json), &mut note) {
                 Ok(plan) if fields.is_empty() => Ok(plan),
                 Ok(_) => Err(FileError::UnknownFields { file, fields }),
-                Err(problem) => Err(FileError::InvalidPlan { file, problem }),
+                Err(problem) => {
+                    // The position in the error is one in the JSON that the file was converted to.
+                    let Flaw { field, problem } = Flaw::of_decoder("", json, &problem.to_string());
+                    let line = flaw::line_of(text, &field)
+                        .filter(|_| text.contains('\n') && !text.contains("\n---"));
+                    let line = line.map(|line| format!("line {line}, ")).unwrap_or_default();
+                    let problem = serde::de::Error::custom(format!("{line}{}: {problem}", field.join(".")));
+                    Err(FileError::InvalidPlan { file, problem })
+                }
             }
         }
         [] => Err(FileError::NoPlan { file }),

@@ -95,7 +95,7 @@ pub fn why_not_started(job: &Job, pod: Option<&Pod>) -> String {
     if let Some(reason) = pod.and_then(|pod| pod.status.as_ref()?.reason.as_ref()) {
         return format!("the kubelet has ended its pod ({reason})");
     }
-    problem(job, pod).or_else(|| waiting_pod(pod?, "ContainerCreating")).unwrap_or_default()
+    problem(job, pod).or_else(|| pod.map(|_| waiting_pod("ContainerCreating"))).unwrap_or_default()
 }
 
 /// A Job that has not done its work has failed, whatever happens to its node.
@@ -151,19 +151,14 @@ fn failure(pod: &Pod) -> JobView {
     JobView::Failed { how: exit_code(&status, failed), is_cut_off: is_signal || is_shutdown }
 }
 
-/// Returns why the pod of a Job does not run. Events outlast a Job that is deleted at its deadline.
+/// Returns why the pod of a Job does not run.
 fn problem(job: &Job, pod: Option<&Pod>) -> Option<String> {
-    let describe = format!(
-        "see `kubectl events -n {} --for job/{}`",
-        job.namespace().unwrap_or_default(),
-        job.name_any()
-    );
     let Some(pod) = pod else {
         let is_suspended = job.spec.as_ref().is_some_and(|spec| spec.suspend == Some(true));
         return Some(if is_suspended {
             "somebody has suspended it".to_owned()
         } else {
-            format!("it has no pod; {describe}")
+            "it has no pod".to_owned()
         });
     };
     let status = pod.status.as_ref()?;
@@ -174,15 +169,11 @@ fn problem(job: &Job, pod: Option<&Pod>) -> Option<String> {
     let mut conditions = status.conditions.iter().flatten();
     let unscheduled = conditions.find(|found| found.type_ == "PodScheduled" && found.status == "False");
     let reason = waiting.or(unscheduled.and_then(|found| found.reason.as_deref()))?;
-    waiting_pod(pod, reason)
+    Some(waiting_pod(reason))
 }
 
-fn waiting_pod(pod: &Pod, reason: &str) -> Option<String> {
-    Some(format!(
-        "its pod waits ({reason}); see `kubectl events -n {} --for pod/{}`",
-        pod.namespace()?,
-        pod.name_any()
-    ))
+fn waiting_pod(reason: &str) -> String {
+    format!("its pod waits ({reason})")
 }
 
 #[cfg(test)]
@@ -311,7 +302,7 @@ mod tests {
         let waiting =
             |reason| Some(json!({"containerStatuses": container(&json!({"waiting": {"reason": reason}}))}));
         assert_eq!(seen(&json!([]), waiting("ContainerCreating")), JobView::Running(None));
-        let why = "its pod waits (ImagePullBackOff); see `kubectl events -n n --for pod/j`";
+        let why = "its pod waits (ImagePullBackOff)";
         assert_eq!(seen(&json!([]), waiting("ImagePullBackOff")), JobView::Running(Some(why.to_owned())));
         assert!(
             matches!(seen(&json!([]), None), JobView::Running(Some(why)) if why.starts_with("it has no pod"))

@@ -192,7 +192,7 @@ async fn run_to_end(
     let is_answered = all_answered.clone();
     tasks.spawn(MAIN_LOOP, async move {
         let _ended = loop_ended.drop_guard();
-        if main_loop.run(stop_loop).await? {
+        if Box::pin(main_loop.run(stop_loop)).await? {
             is_answered.cancel();
         }
         Ok(())

@@ -213,7 +213,7 @@ fn event(budget: &BudgetKey, problem: &BudgetProblem, next_drain: &str) -> PlanE
         reason: "WouldBlockDrain",
         action: "Review",
         note: format!(
-            "The next drain will wait for this budget.{next_drain} {} To correct it: {}",
+            "The next drain will wait for this PDB.{next_drain} {} To correct it: {}",
             problem.message, problem.remedy
         ),
     }
@@ -341,12 +341,9 @@ mod tests {
         events.dedup_by_key(|(_, event)| event.series.id);
         assert_eq!(events.len(), 4, "{events:?}");
         assert!(events[1..].windows(2).all(|two| two[1].0 - two[0].0 == 24 * 60), "{events:?}");
-        assert!(events_at(&mut review, &cluster(1), 4 * 24 * 60).is_empty(), "the budget is corrected");
+        assert!(events_at(&mut review, &cluster(1), 4 * 24 * 60).is_empty(), "the PDB is corrected");
         let note = &events[0].1.event.note;
-        assert!(
-            note.contains("Budget shop/web (maxUnavailable 0 of 2) can never allow an eviction"),
-            "{note}"
-        );
+        assert!(note.contains("PDB shop/web (maxUnavailable 0 of 2) can never allow an eviction"), "{note}");
         assert!(note.contains("write maxUnavailable: 1"), "{note}");
     }
 

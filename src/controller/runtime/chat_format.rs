@@ -2,10 +2,10 @@
 
 use serde_json::{Value, json};
 
-use crate::api::visible_line;
+use super::chat_message::{ChatMessage, Line};
 
 /// Discord accepts 2,000 characters.
-const MAX_CHARACTERS: usize = 1500;
+const MAX_CHARACTERS: usize = 2000;
 /// Where the workflows and the connectors of Teams receive messages.
 const TEAMS_DOMAINS: [&str; 3] = [".logic.azure.com", ".api.powerplatform.com", ".webhook.office.com"];
 
@@ -32,86 +32,137 @@ impl ChatFormat {
         }
     }
 
-    pub(super) fn payload(self, title: &str, sentence: &str) -> Value {
-        let mut text: String = format!("{}\n{}", visible_line(title), visible_line(sentence));
-        // The remedy is at the end, so a long text loses its middle.
-        if let Some((from, _)) = text.char_indices().nth(MAX_CHARACTERS / 2)
-            && let Some((to, _)) = text.char_indices().nth_back(MAX_CHARACTERS / 2)
-            && from < to
-        {
-            text.replace_range(from..to, " … ");
-        }
-        // Some receivers find mentions and addresses even in code. A space of no width breaks both.
-        let text = text.replace('@', "@\u{200b}").replace("://", ":\u{200b}//").replace('`', "'");
+    pub(crate) fn payload(self, message: &ChatMessage) -> Value {
         match self {
-            Self::Slack => slack(&text),
-            Self::Teams => teams(&text),
-            // Google Chat refuses unknown keys, and reads <users/all> as a mention.
-            Self::GoogleChat => json!({"text": format!("```\n{}\n```", text.replace('<', "<\u{200b}"))}),
+            Self::Slack => slack(message),
+            Self::Teams => teams(message),
+            // Google Chat refuses unknown keys.
+            Self::GoogleChat => json!({"text": markdown(message, "*")}),
         }
     }
 }
 
-/// Slack shows the block, which is never parsed. Its relatives show the text, as code.
-fn slack(text: &str) -> Value {
-    let text = text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
-    let short: String = text.chars().take(3000).collect();
+/// Breaks mentions and addresses with a space of no width. Some receivers find them even in code.
+fn defused(text: &str) -> String {
+    text.replace('@', "@\u{200b}").replace("://", ":\u{200b}//").replace('<', "<\u{200b}").replace('`', "'")
+}
+
+/// Returns prose in which no dialect of Markdown finds markup or a domain. They differ in their escapes, but all have `code`.
+fn inert(text: &str) -> String {
+    let is_plain = |word: &str| {
+        let has_domain = word.split('.').skip(1).any(|rest| rest.starts_with(char::is_alphabetic));
+        let is_harmless = |letter: char| letter.is_alphanumeric() || "-.,;:()'\"/%=“”…".contains(letter);
+        word.chars().all(is_harmless) && !has_domain && word.matches(':').count() < 2
+    };
+    let text = defused(text);
+    let words =
+        text.split(' ').map(|word| if is_plain(word) { word.to_owned() } else { format!("`{word}`") });
+    words.collect::<Vec<_>>().join(" ")
+}
+
+/// Returns as many whole lines as fit. `bold` stands on both sides of the title.
+fn markdown(message: &ChatMessage, bold: &str) -> String {
+    let mut text = format!("{bold}{}{bold}", inert(&message.title));
+    for line in &message.lines {
+        let line = match line {
+            Line::Prose(label, prose) => format!("\n{label}{}", inert(prose)),
+            Line::Command(command) => format!("\n```\n{}\n```", defused(command)),
+        };
+        if text.chars().count() + line.chars().count() > MAX_CHARACTERS {
+            break;
+        }
+        text.push_str(&line);
+    }
+    text
+}
+
+/// Slack shows the rich text, which is never parsed. Its relatives show the Markdown.
+fn slack(message: &ChatMessage) -> Value {
+    let run =
+        |text: &str, is_bold| json!({"type": "text", "text": defused(text), "style": {"bold": is_bold}});
+    let mut parts = vec![json!({"type": "rich_text_section", "elements": [run(&message.title, true)]})];
+    parts.extend(message.lines.iter().map(|line| match line {
+        Line::Prose("", prose) => json!({"type": "rich_text_section", "elements": [run(prose, false)]}),
+        Line::Prose(label, prose) => {
+            json!({"type": "rich_text_section", "elements": [run(label, true), run(prose, false)]})
+        }
+        Line::Command(command) => {
+            json!({"type": "rich_text_preformatted", "elements": [run(command, false)]})
+        }
+    }));
     json!({
-        "text": format!("```\n{text}\n```"),
-        "blocks": [{"type": "section", "text": {"type": "plain_text", "text": short, "emoji": false}}],
+        "text": markdown(message, "").replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"),
+        "blocks": [{"type": "rich_text", "elements": parts}],
         "unfurl_links": false,
         "unfurl_media": false,
     })
 }
 
 /// An Adaptive Card. Unlike a TextBlock, a TextRun is not read as Markdown.
-fn teams(text: &str) -> Value {
-    let paragraphs: Vec<Value> = text
-        .lines()
-        .zip(["Bolder", "Default"])
-        .map(|(line, weight)| json!({"type": "RichTextBlock", "inlines": [{"type": "TextRun", "text": line, "weight": weight}]}))
-        .collect();
-    let card =
-        json!({"type": "AdaptiveCard", "version": "1.2", "body": paragraphs, "msteams": {"width": "Full"}});
+fn teams(message: &ChatMessage) -> Value {
+    let run =
+        |text: &str, key: &str, value: &str| json!({"type": "TextRun", "text": defused(text), key: value});
+    let lines = message.lines.iter().map(|line| match line {
+        Line::Prose("", prose) => vec![run(prose, "weight", "Default")],
+        Line::Prose(label, prose) => vec![run(label, "weight", "Bolder"), run(prose, "weight", "Default")],
+        Line::Command(command) => vec![run(command, "fontType", "Monospace")],
+    });
+    let lines = std::iter::once(vec![run(&message.title, "weight", "Bolder")]).chain(lines);
+    let body: Vec<Value> =
+        lines.map(|inlines| json!({"type": "RichTextBlock", "inlines": inlines})).collect();
+    let card = json!({"type": "AdaptiveCard", "version": "1.2", "body": body, "msteams": {"width": "Full"}});
     json!({"type": "message", "attachments": [{"contentType": "application/vnd.microsoft.card.adaptive", "content": card}]})
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::api::{Command, Message, Problem, Remedy, Wording};
 
-    #[test]
-    fn text_from_the_cluster_stays_text() {
-        let message = ChatFormat::Slack.payload(
-            "p has failed",
-            "denied: <!channel> @everyone <@U1> ``` [x](https://example.com) &lt; \u{1b}",
-        );
-        let expected = "p has failed\ndenied: &lt;!channel&gt; @\u{200b}everyone &lt;@\u{200b}U1&gt; ''' [x](https:\u{200b}//example.com) &amp;lt; &lt;U+001B&gt;";
-        assert_eq!(
-            message["blocks"][0]["text"],
-            json!({"type": "plain_text", "text": expected, "emoji": false})
-        );
-        assert_eq!(message["text"], format!("```\n{expected}\n```"));
-        assert!(
-            ChatFormat::Slack.payload("p", &"é".repeat(5000))["text"].as_str().unwrap().chars().count()
-                < 2000
-        );
+    fn message(text: &str, problems: usize) -> ChatMessage {
+        let cause =
+            Message::from(text).with(Remedy::run("look", Command::kubectl(["describe", "node", "a.lan"])));
+        let wording = Wording::new(None, jiff::Timestamp::UNIX_EPOCH);
+        ChatMessage::new(
+            "p has failed".into(),
+            &vec![Problem::error("Any", cause); problems],
+            &wording,
+            &Command::drainplan(["status"]),
+        )
     }
 
     #[test]
-    fn a_long_message_keeps_its_remedy() {
-        let message = ChatFormat::Slack.payload("p", &format!("{} kubectl uncordon a", "é".repeat(5000)));
-        assert!(message["text"].as_str().unwrap().ends_with("kubectl uncordon a\n```"));
+    fn text_from_the_cluster_stays_text() {
+        let message = message(
+            "denied: <!channel> @everyone <users/all> ``` *a* [x](https://example.com) example.com &lt; \u{1b}",
+            1,
+        );
+        let formats = [ChatFormat::Slack, ChatFormat::Teams, ChatFormat::GoogleChat];
+        let payloads = formats.map(|format| format.payload(&message).to_string().replace('\u{200b}', "¦"));
+        insta::assert_snapshot!(payloads.join("\n\n"));
+    }
+
+    #[test]
+    fn a_long_message_keeps_its_commands_whole() {
+        let text = markdown(&message(&"é".repeat(5000), 20), "");
+        assert!(text.chars().count() <= MAX_CHARACTERS);
+        assert!(
+            text.ends_with(
+                "kubectl describe node a.lan\n```\nand 18 more problems\n```\nkubectl drainplan status\n```"
+            ),
+            "{text}"
+        );
     }
 
     #[test]
     fn the_host_decides_the_format() {
-        let payload = |host| ChatFormat::of_host(host).payload("a", "<users/all>");
-        assert_eq!(payload("Chat.googleapis.com"), json!({"text": "```\na\n<\u{200b}users/all>\n```"}));
-        for host in ["prod-1.westeurope.logic.azure.com", "a.1.environment.api.powerplatform.com"] {
-            let run = &payload(host)["attachments"][0]["content"]["body"][1]["inlines"][0];
-            assert_eq!((&run["type"], &run["text"]), (&json!("TextRun"), &json!("<users/all>")));
+        for (host, format) in [
+            ("Chat.googleapis.com", ChatFormat::GoogleChat),
+            ("prod-1.westeurope.logic.azure.com", ChatFormat::Teams),
+            ("a.1.environment.api.powerplatform.com", ChatFormat::Teams),
+            ("chat.example.com", ChatFormat::Slack),
+        ] {
+            assert_eq!(ChatFormat::of_host(host), format);
         }
-        assert_eq!(ChatFormat::of_host("chat.example.com"), ChatFormat::Slack);
     }
 }

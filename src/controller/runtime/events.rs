@@ -36,8 +36,8 @@ const REPORTER: &str = "drainplan.dev/controller";
 const CLUSTER_NAMESPACE: &str = "default";
 /// Maximum length of a note, in bytes.
 const NOTE_LIMIT: usize = 1024;
-/// Maximum length of `generateName` without its dash: the server keeps 58 bytes.
-const PREFIX_LIMIT: usize = 57;
+/// The bytes of a name that leave room for the time in the 58 that the server keeps of a `generateName`.
+const PREFIX_LIMIT: usize = 42;
 /// Maximum length of `reportingInstance`, in bytes.
 const INSTANCE_LIMIT: usize = 128;
 /// Length of the queue: every node of a large plan may change its phase at once.
@@ -212,7 +212,7 @@ impl Sender {
 fn event((regarding, event): &Queued, namespace: &str, instance: &str, now: Timestamp) -> Event {
     Event {
         metadata: ObjectMeta {
-            generate_name: Some(generate_name(regarding.name.as_deref().unwrap_or("drainplan"))),
+            generate_name: Some(generate_name(regarding.name.as_deref().unwrap_or("drainplan"), now)),
             namespace: Some(namespace.to_owned()),
             ..ObjectMeta::default()
         },
@@ -236,9 +236,11 @@ const fn event_type(severity: Severity) -> &'static str {
 }
 
 /// Returns a `generateName` for an object's name. The server accepts only a valid name with a dash at its end.
-fn generate_name(name: &str) -> String {
+///
+/// It has the time, because `kubectl describe` leaves events of this API in the order of their names.
+fn generate_name(name: &str, now: Timestamp) -> String {
     let start = name.get(..name.floor_char_boundary(PREFIX_LIMIT)).unwrap_or_default();
-    format!("{}-", start.trim_end_matches(['.', '-']))
+    format!("{}-{:014x}-", start.trim_end_matches(['.', '-']), now.as_microsecond())
 }
 
 fn log_line((regarding, event): &Queued) -> String {
@@ -394,10 +396,12 @@ mod tests {
     }
 
     #[test]
-    fn generate_name_is_valid_for_any_object() {
-        assert_eq!(generate_name("node-a.example.com"), "node-a.example.com-");
-        let long = format!("{}.example.com", "a".repeat(56));
-        assert_eq!(generate_name(&long), format!("{}-", "a".repeat(56)));
+    fn generated_names_are_valid_and_in_the_order_of_time() {
+        let long = format!("{}.example.com", "a".repeat(41));
+        let [first, second] =
+            [15, 16].map(|micros| generate_name(&long, Timestamp::from_microsecond(micros).unwrap()));
+        assert_eq!(first, format!("{}-0000000000000f-", "a".repeat(41)));
+        assert!(first < second);
     }
 
     #[test]

@@ -6,7 +6,8 @@
 
 pub(super) mod api_worker;
 mod budget_review;
-pub mod chat_format;
+pub(super) mod chat_format;
+pub(super) mod chat_message;
 pub(super) mod command_plan;
 pub(super) mod events;
 mod eviction_cause;

@@ -14,9 +14,10 @@ use kube::ResourceExt as _;
 use kube::client::Body;
 
 use super::chat_format::ChatFormat;
-use crate::api::{DrainPlan, DrainPlanStatus};
+use super::chat_message::{ChatMessage, Line};
+use crate::api::{DrainPlan, DrainPlanStatus, visible_line};
 use crate::controller::transport::connection::web::WebClient;
-use crate::planner::{Notice, PlanEvent, notices};
+use crate::planner::{PlanEvent, notices};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
 /// The pauses before further attempts, if the receiver has certainly not shown the message.
@@ -37,9 +38,12 @@ pub struct NotifyOptions {
 impl NotifyOptions {
     /// Sends a test message once, and returns when the receiver has accepted it.
     pub async fn send_test(&self) -> anyhow::Result<()> {
-        let message = Message {
+        let message = ChatMessage {
             title: "This is a test of drainplan".to_owned(),
-            sentence: "Messages about plans and stuck drains will appear here.".to_owned(),
+            lines: vec![Line::Prose(
+                "",
+                "Messages about plans and stuck drains will appear here.".to_owned(),
+            )],
         };
         send(self, &message).await.map_err(|(why, _)| anyhow::anyhow!("the message was not delivered: {why}"))
     }
@@ -63,15 +67,10 @@ fn read_address(file: &Path) -> anyhow::Result<(String, http::Uri)> {
     Ok((url.to_owned(), WebClient::check(url)?.0))
 }
 
-struct Message {
-    title: String,
-    sentence: String,
-}
-
 /// Queues messages, and never waits. The default one drops them.
 #[derive(Clone, Default)]
 pub struct Notifier {
-    queue: Option<SyncSender<Message>>,
+    queue: Option<SyncSender<ChatMessage>>,
 }
 
 impl Notifier {
@@ -90,23 +89,25 @@ impl Notifier {
 
     /// Queues the messages about a status that was written, with its events.
     pub fn written(&self, before: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) {
-        for Notice { verb, sentence } in notices(before, status, events) {
-            let run = status.run.map(|run| format!(", run {run},")).unwrap_or_default();
-            let plan = before.name_any();
-            self.say(Some(&plan), &format!("DrainPlan {plan}{run} {verb}"), &sentence);
+        for notice in notices(before, status, events) {
+            self.say(
+                Some(&before.name_any()),
+                ChatMessage::of_plan(before, status, &notice, jiff::Timestamp::now()),
+            );
         }
     }
 
     /// Queues a message, which may be about a plan.
-    pub fn say(&self, plan: Option<&str>, title: &str, sentence: &str) {
+    pub fn say(&self, plan: Option<&str>, message: ChatMessage) {
         let Some(queue) = &self.queue else { return };
-        if queue.try_send(Message { title: title.to_owned(), sentence: sentence.to_owned() }).is_err() {
+        let title = message.title.clone();
+        if queue.try_send(message).is_err() {
             tracing::warn!(plan, title, "a notification is dropped: {MAX_QUEUED} wait for the receiver");
         }
     }
 }
 
-fn deliver(runtime: &tokio::runtime::Runtime, options: &NotifyOptions, message: &Message) {
+fn deliver(runtime: &tokio::runtime::Runtime, options: &NotifyOptions, message: &ChatMessage) {
     let mut pauses = RETRIES.into_iter();
     loop {
         let quiet = tracing::subscriber::NoSubscriber::default();
@@ -123,11 +124,14 @@ fn deliver(runtime: &tokio::runtime::Runtime, options: &NotifyOptions, message: 
 }
 
 /// Sends a message once. The error has no part of the address, and says whether another attempt makes sense.
-async fn send(options: &NotifyOptions, message: &Message) -> Result<(), (String, bool)> {
+async fn send(options: &NotifyOptions, message: &ChatMessage) -> Result<(), (String, bool)> {
     let wrong = |error: anyhow::Error| (format!("{error:#}"), false);
     let (web, format) = options.receiver().map_err(wrong)?;
     let cluster = options.cluster_name.as_ref().map(|name| format!("{name}: ")).unwrap_or_default();
-    let message = format.payload(&format!("{cluster}{}", message.title), &message.sentence);
+    let message = format.payload(&ChatMessage {
+        title: format!("{}{}", visible_line(&cluster), message.title),
+        ..message.clone()
+    });
     let request = http::Request::post(&web.path)
         .header(CONTENT_TYPE, "application/json")
         .header(http::header::USER_AGENT, concat!("drainplan/", env!("CARGO_PKG_VERSION")));

@@ -8,8 +8,8 @@ use k8s_openapi::api::core::v1::ObjectReference;
 
 use super::events::{RENEWAL, Series};
 use super::plan_events::reference_to;
-use crate::api::Reason;
 use crate::api::words::{count, list};
+use crate::api::{Problem, Reason};
 use crate::cluster::Cluster;
 use crate::other_drains::{Blocker, Stuck};
 use crate::planner::PlanEvent;
@@ -62,8 +62,8 @@ impl Told {
         due
     }
 
-    /// Returns the title and the text of a message about the waits that have had none.
-    pub fn due_message(&mut self, stuck: &[Stuck], now: Duration) -> Option<(String, String)> {
+    /// Returns the title and the problem of a message about the waits that have had none.
+    pub fn due_message(&mut self, stuck: &[Stuck], now: Duration) -> Option<(String, Problem)> {
         let key = |stuck: &Stuck| Some((stuck.blocker.clone(), stuck.first.first()?.wait.reason));
         let mut new = Vec::new();
         for (key, stuck) in stuck.iter().filter_map(|stuck| Some((key(stuck)?, stuck))) {
@@ -83,7 +83,7 @@ impl Told {
             let names: Vec<String> = more.iter().map(|(_, stuck)| name(&stuck.blocker)).collect();
             let budgets =
                 more.iter().filter(|(_, stuck)| matches!(stuck.blocker, Blocker::Budget(_))).count();
-            let kinds = [(budgets, "more budget"), (more.len() - budgets, "more node")];
+            let kinds = [(budgets, "more PDB"), (more.len() - budgets, "more node")];
             let kinds = kinds.into_iter().filter(|(number, _)| *number > 0);
             let others = list(&kinds.map(|(number, kind)| count(number, kind)).collect::<Vec<_>>());
             title = format!(
@@ -91,16 +91,16 @@ impl Told {
                 list(&names)
             );
         }
-        let text = first.sentence()?;
+        let problem = first.problem()?;
         self.last_message = Some(now);
         self.messages.extend(new.into_iter().map(|(key, _)| (key, now)));
-        Some((title, text))
+        Some((title, problem))
     }
 }
 
 fn name(blocker: &Blocker) -> String {
     match blocker {
-        Blocker::Budget(budget) => format!("budget {}/{}", budget.namespace, budget.name),
+        Blocker::Budget(budget) => format!("PDB {}/{}", budget.namespace, budget.name),
         Blocker::Node(node) => format!("pods on node {node}"),
     }
 }
@@ -133,7 +133,7 @@ mod tests {
         fleet.node("a", &taint("karpenter.sh/disrupted")).held("db", "a");
         let (events, messages) = run(&mut fleet, &mut told, 24 * 60);
         assert_eq!(events, vec![["PodDisruptionBudget", "Node", "Pod"]; 24 * 3]);
-        assert_eq!(messages, ["A drain waits for budget shop/db"]);
+        assert_eq!(messages, ["A drain waits for PDB shop/db"]);
         assert!(told.events.values().all(|(_, series)| series.count == 24 * 3), "each is one event object");
 
         // An autoscaler gives up, and tries again.
@@ -156,12 +156,11 @@ mod tests {
         let (events, messages) = run(&mut fleet, &mut told, 1);
         assert_eq!(events.iter().map(Vec::len).collect::<Vec<_>>(), [20, 20, 20, 1]);
         assert_eq!(events[0], ["PodDisruptionBudget"; 20]);
-        let title =
-            "A drain waits for budget shop/app10. Drains also wait for 29 more budgets: budget shop/app11, ";
+        let title = "A drain waits for PDB shop/app10. Drains also wait for 29 more PDBs: PDB shop/app11, ";
         assert!(messages.len() == 1 && messages[0].starts_with(title), "{messages:?}");
         fleet.held("late", "a");
         assert_eq!(run(&mut fleet, &mut told, 3).1, [""; 0]);
-        assert_eq!(run(&mut fleet, &mut told, 2).1, ["A drain waits for budget shop/late"]);
+        assert_eq!(run(&mut fleet, &mut told, 2).1, ["A drain waits for PDB shop/late"]);
     }
 
     #[test]
@@ -173,7 +172,7 @@ mod tests {
         stuck.push(stuck[0].clone());
         stuck[2].blocker = Blocker::Node("b".into());
         let (title, _) = Told::default().due_message(&stuck, fleet.now).unwrap();
-        let more = "Drains also wait for 1 more budget and 1 more node: budget shop/web and pods on node b.";
+        let more = "Drains also wait for 1 more PDB and 1 more node: PDB shop/web and pods on node b.";
         assert!(title.contains(more), "{title}");
     }
 }

@@ -6,10 +6,12 @@ use foldhash::HashSet;
 use kube::ResourceExt as _;
 
 use super::budget_review::{BudgetReview, DueEvent};
+use super::chat_message::ChatMessage;
 use super::events::Publisher;
 use super::notifications::Notifier;
 use super::other_drains::Told;
 use super::plan_events::{self, EventCooldown};
+use crate::api::{Command, Wording};
 use crate::cluster::Cluster;
 use crate::controller::process::metrics::Metrics;
 use crate::other_drains::Survey;
@@ -105,9 +107,11 @@ impl Reporter {
         for (object, event, series) in told.due_events(reconciler.cluster(), &stuck, now.steady) {
             self.publisher.renew(object, event, series);
         }
-        if let Some((title, sentence)) = told.due_message(&stuck, now.steady) {
-            tracing::info!("{title}. {sentence}");
-            notifier.say(None, &title, &sentence);
+        if let Some((title, problem)) = told.due_message(&stuck, now.steady) {
+            tracing::info!("{title}. {}", problem.message.whole());
+            let wording = Wording::new(None, jiff::Timestamp::now());
+            notifier
+                .say(None, ChatMessage::new(title, &[problem], &wording, &Command::drainplan(["status"])));
         }
         self.metrics.set_other_drains(stuck);
     }

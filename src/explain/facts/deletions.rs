@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
+use crate::api::{Command, Message, Remedy, compose};
 use crate::cluster::{Cluster, Deletion, Node, OUT_OF_SERVICE, Pod, Text};
 use crate::explain::judgement::Thresholds;
 use crate::explain::messages;
@@ -72,29 +73,29 @@ pub fn overdue_at(deletion: Deletion, thresholds: &Thresholds) -> Timestamp {
 }
 
 /// A terminating pod, and when it is gone: `web-0 on node-a (terminating, gone by …)`.
-pub fn describe(snapshot: &Snapshot<'_>, pod: &Pod) -> String {
+pub fn describe(snapshot: &Snapshot<'_>, pod: &Pod) -> Message {
     match (pod.deletion, unusual_end(snapshot, pod)) {
-        (Some(_), Some(end)) => format!("{} (terminating, {end})", messages::pod(pod)),
+        (Some(_), Some(end)) => compose!("{} (terminating, {})", messages::pod(pod), end),
         (Some(deletion), None) => {
-            format!("{} (terminating, gone by {})", messages::pod(pod), messages::instant(deletion.at))
+            compose!("{} (terminating, gone by {})", messages::pod(pod), deletion.at)
         }
-        (None, _) => messages::pod(pod),
+        (None, _) => messages::pod(pod).into(),
     }
 }
 
 /// How a terminating pod ends, unless its kubelet confirms the end in time.
-fn unusual_end(snapshot: &Snapshot<'_>, pod: &Pod) -> Option<String> {
+fn unusual_end(snapshot: &Snapshot<'_>, pod: &Pod) -> Option<Message> {
     Some(match delay(snapshot, pod) {
         Some(Delay::Finalizers) => {
             let names = messages::list(&pod.finalizers, ToString::to_string);
             let kept_by = if pod.finalizers.len() == 1 { "kept by finalizer" } else { "kept by finalizers" };
-            format!("{kept_by} {names}")
+            compose!("{kept_by} {names}")
         }
-        Some(Delay::SilentKubelet(node)) => format!("but the kubelet of {node} does not report"),
-        Some(Delay::Overdue(since)) => format!("overdue since {}", messages::instant(since)),
+        Some(Delay::SilentKubelet(node)) => compose!("but the kubelet of {node} does not report"),
+        Some(Delay::Overdue(since)) => compose!("overdue since {}", since),
         None => {
             unconfirmed(snapshot.cluster, pod)?;
-            "deleted by pod garbage collection".to_owned()
+            "deleted by pod garbage collection".into()
         }
     })
 }
@@ -118,21 +119,28 @@ pub fn remedy(snapshot: &Snapshot<'_>, pods: &[&Pod]) -> String {
         }
     }
     let silent: Vec<&Text> = silent.into_iter().collect();
-    let back = (!silent.is_empty()).then(|| bring_back(&silent));
+    let back = (!silent.is_empty()).then(|| bring_back(&silent).text);
     let all: Vec<String> = back.into_iter().chain(others).collect();
     let more = all.len().saturating_sub(messages::MAX_NAMES);
     let more = (more > 0).then(|| format!("the same for {more} more"));
     all.into_iter().take(messages::MAX_NAMES).chain(more).collect::<Vec<_>>().join("; ")
 }
 
+/// The same remedy, with its command if only silent kubelets hold the pods.
+pub fn next_step(snapshot: &Snapshot<'_>, pods: &[&Pod]) -> Remedy {
+    let are_silent = pods.iter().all(|pod| matches!(delay(snapshot, pod), Some(Delay::SilentKubelet(_))));
+    let node = pods.first().and_then(|pod| pod.node.as_ref()).filter(|_| are_silent);
+    Remedy::other(remedy(snapshot, pods)).by(bring_back(node.as_slice()).command)
+}
+
 /// The remedy for nodes whose kubelets do not report.
-pub fn bring_back(nodes: &[&Text]) -> String {
-    let first = nodes.first().map_or("", |name| name.as_ref());
-    format!(
-        "bring {} back; or, once the machine is confirmed to be off: kubectl taint node {first} \
-         {OUT_OF_SERVICE}=nodeshutdown:NoExecute",
+pub fn bring_back(nodes: &[&Text]) -> Remedy {
+    let text = format!(
+        "bring {} back; or, once the machine is confirmed to be off, give its node the taint {OUT_OF_SERVICE}",
         messages::list(nodes, ToString::to_string)
-    )
+    );
+    let taint = format!("{OUT_OF_SERVICE}=nodeshutdown:NoExecute");
+    Remedy::other(text).by(nodes.first().map(|node| Command::kubectl(["taint", "node", node, &taint])))
 }
 
 /// The remedy for a pod whose finalizers keep the object.
@@ -184,7 +192,7 @@ mod tests {
             thresholds: &thresholds,
             jobs_namespace: None,
         };
-        (unusual_end(&snapshot, pod), delay(&snapshot, pod).is_some())
+        (unusual_end(&snapshot, pod).map(|end| end.whole()), delay(&snapshot, pod).is_some())
     }
 
     fn cluster(node: Option<(&str, bool)>) -> (Cluster, Pod) {

@@ -46,7 +46,7 @@ impl Owner<'_> {
             Some(workload) => {
                 let own = self.name();
                 let wants = count(workload.replicas, "replica");
-                format!("{own} ({wants}, of which the budget selects {selected})")
+                format!("{own} ({wants}, of which the PDB selects {selected})")
             }
             None => self.with_replicas(),
         }
@@ -208,7 +208,7 @@ pub fn keep_operators_budget(budgets: &[&Pdb], pods: &str) -> Option<String> {
     let (first, owner) = operated.first().and_then(|budget| Some((budget, budget.operator.as_ref()?)))?;
     let owner = format!("{} {}", owner.kind, owner.name);
     Some(if others.is_empty() {
-        format!("ask the team that runs the operator of {owner} why it writes several budgets for {pods}")
+        format!("ask the team that runs the operator of {owner} why it writes several PDBs for {pods}")
     } else {
         let selectors = if others.len() == 1 { "its selector" } else { "their selectors" };
         format!(

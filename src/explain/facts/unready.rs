@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use jiff::Timestamp;
 
-use crate::api::{after, kubectl_object, shell_word};
+use crate::api::{Command, Message, Remedy, after, compose};
 use crate::cluster::{Cluster, ContainerTrouble, Pod};
-use crate::explain::messages::{self, count, instant, list};
+use crate::explain::messages::{self, count, list};
 use crate::explain::snapshot::Snapshot;
 
 /// Whether time helps a pod that is not Ready.
@@ -55,36 +55,40 @@ pub fn is_slow_to_create(snapshot: &Snapshot<'_>, pod: &Pod) -> bool {
 }
 
 /// The remedy for a pod whose containers are not created.
-pub fn read_events(pod: &Pod) -> String {
-    format!(
-        "read the events of {} (kubectl describe {} -n {}): a slow image pull ends by itself, but FailedMount, FailedAttachVolume \
-         and FailedCreatePodSandBox may need repair",
-        pod.name,
-        kubectl_object("pod", &pod.name),
-        shell_word(&pod.namespace)
-    )
+pub fn read_events(pod: &Pod) -> Remedy {
+    let text = format!(
+        "a slow image pull ends by itself, but FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair, so read \
+         the events of {}",
+        pod.name
+    );
+    Remedy::run(text, Command::on_object("describe", "pod", &pod.namespace, &pod.name))
 }
 
 /// A pod, its node and its problem: `web-0 on node-a (CrashLoopBackOff, 5 restarts)`.
-pub fn with_problem(cluster: &Cluster, pod: &Pod) -> String {
-    format!("{} ({})", messages::pod(pod), problem(cluster, pod))
+pub fn with_problem(cluster: &Cluster, pod: &Pod) -> Message {
+    compose!("{} ({})", messages::pod(pod), problem(cluster, pod))
 }
 
 /// The problem of a pod that is not Ready.
-pub fn problem(cluster: &Cluster, pod: &Pod) -> String {
-    cause(cluster, pod).unwrap_or_else(|| duration(pod))
+pub fn problem(cluster: &Cluster, pod: &Pod) -> Message {
+    let since = pod.trouble.as_ref().and_then(|trouble| trouble.unready_since);
+    match (of_containers(pod), since) {
+        (Some(trouble), Some(since)) => compose!("{trouble}, not Ready since {}", since),
+        _ => cause(cluster, pod).map_or_else(|| duration(pod), Message::from),
+    }
+}
+
+fn of_containers(pod: &Pod) -> Option<String> {
+    let trouble = pod.trouble.as_ref()?;
+    let restarts = (trouble.restarts > 0).then(|| count(trouble.restarts, "restart"));
+    let parts: Vec<String> = trouble.waiting.iter().map(ToString::to_string).chain(restarts).collect();
+    (!parts.is_empty()).then(|| parts.join(", "))
 }
 
 /// Why a pod is not Ready, if it or its node shows that.
 pub fn cause(cluster: &Cluster, pod: &Pod) -> Option<String> {
-    let since = pod.trouble.as_ref().and_then(|trouble| trouble.unready_since);
-    if let Some(trouble) = &pod.trouble {
-        let restarts = (trouble.restarts > 0).then(|| count(trouble.restarts, "restart"));
-        let parts: Vec<String> = trouble.waiting.iter().map(ToString::to_string).chain(restarts).collect();
-        if !parts.is_empty() {
-            let since = since.map(|since| format!("not Ready since {}", instant(since)));
-            return Some(parts.into_iter().chain(since).collect::<Vec<_>>().join(", "));
-        }
+    if let Some(trouble) = of_containers(pod) {
+        return Some(trouble);
     }
     let node = pod.node.as_ref().and_then(|name| cluster.node(name));
     match node {
@@ -95,11 +99,11 @@ pub fn cause(cluster: &Cluster, pod: &Pod) -> Option<String> {
 }
 
 /// Since when a pod is not Ready.
-pub fn duration(pod: &Pod) -> String {
+fn duration(pod: &Pod) -> Message {
     match (pod.trouble.as_ref().and_then(|trouble| trouble.unready_since), pod.created) {
-        (Some(since), _) => format!("not Ready since {}", instant(since)),
-        (None, Some(created)) => format!("not Ready, created {}", instant(created)),
-        (None, None) => "not Ready".to_owned(),
+        (Some(since), _) => compose!("not Ready since {}", since),
+        (None, Some(created)) => compose!("not Ready, created {}", created),
+        (None, None) => "not Ready".into(),
     }
 }
 

@@ -1,6 +1,7 @@
 //! The first sentence about a budget that blocks a pod: its name, its field and its numbers.
 
 use super::case::Case;
+use crate::api::{Message, compose};
 use crate::budget::{Cause, Numbers};
 use crate::cluster::{Pdb, Scale};
 use crate::explain::facts::budget::BudgetDetails;
@@ -59,7 +60,7 @@ pub fn sentence(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
 /// `Budget shop/web (maxUnavailable 1 of 3)`.
 pub fn name(details: &BudgetDetails<'_>) -> String {
     let field = messages::field_of_pods(details.budget, &details.state.computed);
-    format!("Budget {} ({field})", messages::budget(details.budget))
+    format!("PDB {} ({field})", messages::budget(details.budget))
 }
 
 /// `expected 3, healthy 3, desired 2, allowed 1`.
@@ -87,11 +88,11 @@ fn in_flight(case: &Case<'_, '_>, budget: &Pdb) -> String {
 }
 
 /// A sentence about pods that need repair too, unless the `missing` pods of the same message block the budget alone.
-pub fn also_unready(case: &Case<'_, '_>, details: &BudgetDetails<'_>, missing: usize) -> String {
+pub fn also_unready(case: &Case<'_, '_>, details: &BudgetDetails<'_>, missing: usize) -> Message {
     let failing = &details.unhealthy.failing;
     if failing.is_empty() || !details.allows_without(missing) {
-        return String::new();
+        return Message::default();
     }
-    let pods = messages::list(failing, |pod| unready::with_problem(case.snapshot.cluster, pod));
-    format!(" Also unready: {pods}.")
+    let pods = Message::list(failing, |pod| unready::with_problem(case.snapshot.cluster, pod));
+    compose!(" Also unready: {}.", pods)
 }

@@ -5,13 +5,13 @@ use jiff::{SignedDuration, Timestamp};
 use super::budget_numbers;
 use super::case::Case;
 use super::stale::CHECK_CONTROLLER;
-use crate::api::{Outlook, after};
+use crate::api::{Command, Message, Outlook, Remedy, after, compose};
 use crate::budget::{Cause, seems_operated};
 use crate::cluster::{Cluster, Pdb, Pod};
 use crate::explain::facts::budget::{self, BudgetDetails, UnhealthyPods};
 use crate::explain::facts::owners::Owner;
 use crate::explain::facts::{deletions, unready};
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::{Clock, messages};
 
 /// The API server deletes a pod right after it has accepted the eviction. Later the deletion has failed.
@@ -27,23 +27,25 @@ pub fn budget_unhealthy(case: &Case<'_, '_>) -> Option<Explanation> {
     }
     let itself = failing.iter().any(|pod| pod.uid == case.pod.uid).then_some(case.pod);
     let others: Vec<&Pod> = failing.iter().copied().filter(|pod| pod.uid != case.pod.uid).collect();
-    let mut message = budget_numbers::sentence(case, details);
+    let mut message = Message::from(budget_numbers::sentence(case, details));
     if !others.is_empty() {
-        let others = messages::list(&others, |pod| unready::with_problem(cluster, pod));
-        message = format!("{message} Unready: {others}.");
+        let others = Message::list(&others, |pod| unready::with_problem(cluster, pod));
+        message = compose!("{} Unready: {}.", message, others);
     }
     if let Some(pod) = itself {
         let problem = unready::problem(cluster, pod);
-        message = format!(
-            "{message} This pod is unready itself ({problem}), and the budget allows the eviction of unready pods only while healthy ≥ \
-             desired > 0 (unhealthyPodEvictionPolicy: IfHealthyBudget)."
+        message = compose!(
+            "{} This pod is unready itself ({}), and the PDB allows the eviction of unready pods only while healthy ≥ \
+             desired > 0 (unhealthyPodEvictionPolicy: IfHealthyBudget).",
+            message,
+            problem
         );
     }
     let broken: Vec<&Pod> = itself.into_iter().chain(others).collect();
     let mut remedy = unready::repair(cluster, &broken);
     if itself.is_some() && details.budget.operator.is_none() {
         let name = messages::budget(details.budget);
-        remedy = format!("{remedy}, or set unhealthyPodEvictionPolicy: AlwaysAllow in budget {name}");
+        remedy = format!("{remedy}, or set unhealthyPodEvictionPolicy: AlwaysAllow in PDB {name}");
     }
     Some(Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) })
 }
@@ -66,10 +68,10 @@ pub fn budget_exhausted(case: &Case<'_, '_>) -> Option<Explanation> {
 
 /// Explains an exhausted budget. Of the pod, only the cause in its verdict may matter.
 fn exhausted(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Explanation {
-    let message = budget_numbers::sentence(case, details) + &being_replaced(case, details);
+    let message = compose!("{}{}", budget_numbers::sentence(case, details), being_replaced(case, details));
     if !details.stuck.is_empty() && !details.recovers() {
-        let remedy = deletions::remedy(&case.snapshot, &details.stuck);
-        return Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) };
+        let remedy = deletions::next_step(&case.snapshot, &details.stuck);
+        return Explanation { outlook: Outlook::MayClear, message, remedy };
     }
     let unsure = perhaps_not_replaced(case.snapshot.cluster, details, &message)
         .or_else(|| scale_unread(details, &message))
@@ -85,7 +87,7 @@ fn exhausted(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Explanation {
 fn perhaps_not_replaced(
     cluster: &Cluster,
     details: &BudgetDetails<'_>,
-    message: &str,
+    message: &Message,
 ) -> Option<Explanation> {
     let unsure = details.perhaps_not_replaced(cluster);
     if unsure.is_empty() || details.allows_without(unsure.len()) {
@@ -98,15 +100,16 @@ fn perhaps_not_replaced(
     let others = details.state.best_case.healthy.saturating_sub(unsure);
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
-            "{message} {owner} has no scale, so perhaps nothing replaces {pods}, and then the budget can never allow an \
-             eviction."
+        message: compose!(
+            "{} {owner} has no scale, so perhaps nothing replaces {pods}, and then the PDB can never allow an \
+             eviction.",
+            message
         ),
         remedy: Remedy::other(if details.budget.operator.is_some() {
             format!("check that the operator of {owner} replaces its pods")
         } else {
             format!(
-                "check that {owner} replaces its pods; if not, in budget {} write minAvailable: {} instead of {}",
+                "check that {owner} replaces its pods; if not, in PDB {} write minAvailable: {} instead of {}",
                 messages::budget(details.budget),
                 others.saturating_sub(1).max(0),
                 messages::field(details.budget)
@@ -119,7 +122,7 @@ fn perhaps_not_replaced(
 fn perhaps_not_created(
     case: &Case<'_, '_>,
     details: &BudgetDetails<'_>,
-    message: &str,
+    message: &Message,
 ) -> Option<Explanation> {
     let starting = details.unhealthy.starting.iter().copied();
     let slow: Vec<&Pod> = starting.filter(|pod| unready::is_slow_to_create(&case.snapshot, pod)).collect();
@@ -127,13 +130,13 @@ fn perhaps_not_created(
     let names = messages::list(&slow, |pod| pod.name.to_string());
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!("{message} Still in ContainerCreating: {names}."),
-        remedy: Remedy::other(unready::read_events(first)),
+        message: compose!("{} Still in ContainerCreating: {names}.", message),
+        remedy: unready::read_events(first),
     })
 }
 
 /// The scale of an owner could not be read, and the present numbers do not show that the budget recovers.
-fn scale_unread(details: &BudgetDetails<'_>, message: &str) -> Option<Explanation> {
+fn scale_unread(details: &BudgetDetails<'_>, message: &Message) -> Option<Explanation> {
     if details.state.best_case.unread_scales.is_empty() || details.allows_after_replacements() {
         return None;
     }
@@ -146,10 +149,10 @@ fn scale_unread(details: &BudgetDetails<'_>, message: &str) -> Option<Explanatio
     };
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!("{message}{unread} No pod is starting or being replaced that would help."),
+        message: compose!("{}{unread} No pod is starting or being replaced that would help.", message),
         remedy: Remedy::other(format!(
             "grant the drainplan controller (for kubectl drainplan explain: your user) the verb get on the scale subresource \
-             of {owners}, or with --from add the object and its CustomResourceDefinition: only the scale shows whether budget \
+             of {owners}, or with --from add the object and its CustomResourceDefinition: only the scale shows whether PDB \
              {} can ever allow an eviction",
             messages::budget(details.budget)
         )),
@@ -160,13 +163,11 @@ fn scale_unread(details: &BudgetDetails<'_>, message: &str) -> Option<Explanatio
 fn wait(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
     let name = messages::budget(details.budget);
     if case.verdict.cause == Cause::StillProcessing {
-        return format!(
-            "nothing to change: wait until the disruption controller has processed budget {name}"
-        );
+        return format!("nothing to change: wait until the disruption controller has processed PDB {name}");
     }
     if details.stale.is_some() {
         return format!(
-            "nothing to change yet: the disruption controller updates budget {name} within seconds; if not, {CHECK_CONTROLLER}"
+            "nothing to change yet: the disruption controller updates PDB {name} within seconds; if not, {CHECK_CONTROLLER}"
         );
     }
     let unhealthy = &details.unhealthy;
@@ -175,49 +176,52 @@ fn wait(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
     let counted_until =
         unhealthy.evicted.iter().filter_map(|pod| counted_until(clock, details.budget, pod)).min();
     let wait = match counted_until.filter(|_| only_counted) {
-        Some(until) => format!("nothing to change: wait until {}", messages::instant(until)),
+        Some(_) => "nothing to change: wait until the PDB no longer counts the eviction".to_owned(),
         None => "nothing to change: wait until the replacements are Ready".to_owned(),
     };
     if seems_operated(case.snapshot.cluster, details.budget) {
         return wait;
     }
-    format!("{wait}; to drain faster, let budget {name} allow more evictions at once")
+    format!("{wait}; to drain faster, let PDB {name} allow more evictions at once")
 }
 
 /// A sentence about the pods that are replaced, or the owners that have too few.
-fn being_replaced(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> String {
+fn being_replaced(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Message {
     let UnhealthyPods { terminating, evicted, starting, .. } = &details.unhealthy;
-    let pods: Vec<String> = evicted
+    let pods: Vec<Message> = evicted
         .iter()
         .map(|pod| evicted_pod(case.snapshot.clock, details.budget, pod))
         .chain(terminating.iter().map(|pod| deletions::describe(&case.snapshot, pod)))
         .chain(starting.iter().map(|pod| starting_pod(pod)))
         .collect();
     if !pods.is_empty() {
-        return format!(" Being replaced or starting: {}.", messages::list(&pods, Clone::clone));
+        return compose!(" Being replaced or starting: {}.", Message::list(&pods, Clone::clone));
     }
     let owners = details.owners.iter();
     let short: Vec<String> =
         owners.filter_map(|owner| Some(owner.shortage(case.snapshot.cluster)?.of(owner))).collect();
-    if short.is_empty() { String::new() } else { format!(" {}.", messages::list(&short, Clone::clone)) }
+    if short.is_empty() { Message::default() } else { compose!(" {}.", messages::list(&short, Clone::clone)) }
 }
 
-fn evicted_pod(clock: &Clock, budget: &Pdb, pod: &Pod) -> String {
+fn evicted_pod(clock: &Clock, budget: &Pdb, pod: &Pod) -> Message {
     let name = messages::pod(pod);
     let Some(accepted) = budget.status.disrupted_pods.get(&pod.name) else {
-        return format!("{name} (eviction sent)");
+        return compose!("{name} (eviction sent)");
     };
-    let accepted = messages::instant(*accepted);
-    match counted_until(clock, budget, pod).map(messages::instant) {
-        None => format!("{name} (eviction accepted {accepted})"),
+    let accepted = Message::from(*accepted);
+    match counted_until(clock, budget, pod).map(Message::from) {
+        None => compose!("{name} (eviction accepted {})", accepted),
         Some(until) if budget::is_successor(budget, pod) => {
-            format!(
-                "{name} (Ready, but counted as evicted until {until}, because the previous pod of that name was)"
+            compose!(
+                "{name} (Ready, but counted as evicted until {}, because the previous pod of that name was)",
+                until
             )
         }
         Some(until) => {
-            format!(
-                "{name} (eviction accepted {accepted}, but the pod was not deleted; it counts as evicted until {until})"
+            compose!(
+                "{name} (eviction accepted {}, but the pod was not deleted; it counts as evicted until {})",
+                accepted,
+                until
             )
         }
     }
@@ -230,10 +234,10 @@ fn counted_until(clock: &Clock, budget: &Pdb, pod: &Pod) -> Option<Timestamp> {
     stays.then(|| after(*accepted, crate::budget::DELETION_TIMEOUT))
 }
 
-fn starting_pod(pod: &Pod) -> String {
+fn starting_pod(pod: &Pod) -> Message {
     match pod.created {
-        Some(created) => format!("{} (starting since {})", messages::pod(pod), messages::instant(created)),
-        None => messages::pod(pod),
+        Some(created) => compose!("{} (starting since {})", messages::pod(pod), created),
+        None => messages::pod(pod).into(),
     }
 }
 
@@ -246,20 +250,20 @@ pub fn budget_refused(case: &Case<'_, '_>) -> Option<Explanation> {
     let name = messages::budget(budget);
     let message = match case.verdict.cause {
         Cause::TooManyDisruptedPods => format!(
-            "Budget {name} lists {} evictions that the disruption controller has not confirmed. The server refuses \
+            "PDB {name} lists {} evictions that the disruption controller has not confirmed. The server refuses \
              evictions while there are more than 2000 (403).",
             budget.status.disrupted_pods.len()
         ),
         _ => format!(
-            "Budget {name} reports disruptionsAllowed {}. The server refuses evictions while it is below 0 (403).",
+            "PDB {name} reports disruptionsAllowed {}. The server refuses evictions while it is below 0 (403).",
             budget.status.disruptions_allowed
         ),
     };
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message,
+        message: message.into(),
         remedy: Remedy::other(
-            "check that kube-controller-manager runs: its disruption controller corrects the budget's status",
+            "check that kube-controller-manager runs: its disruption controller corrects the PDB's status",
         ),
     })
 }
@@ -275,14 +279,14 @@ fn unknown_budget(case: &Case<'_, '_>) -> Option<Explanation> {
     let namespace = &case.pod.namespace;
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "A PodDisruptionBudget does not allow this eviction ({}): {}.",
             refusal.code,
             messages::quote(&refusal.message)
         ),
-        remedy: Remedy::other(format!(
-            "get the permission to list poddisruptionbudgets and the owners of pods, which shows whether waiting helps; kubectl \
-             get pdb --namespace {namespace} lists the budgets"
-        )),
+        remedy: Remedy::run(
+            "get the permission to list poddisruptionbudgets and the owners of pods, which shows whether waiting helps; then list the PDBs",
+            Command::kubectl(["get", "pdb", "-n", namespace]),
+        ),
     })
 }

@@ -17,8 +17,8 @@ mod sync_failed;
 mod terminating;
 
 use super::facts::{owners, stateful_sets};
-use super::judgement::{Explanation, Remedy};
-use crate::api::{Outlook, PodAction, Reason};
+use super::judgement::Explanation;
+use crate::api::{Outlook, PodAction, Reason, Remedy, compose};
 use crate::budget::Cause;
 use crate::cluster::RestartPolicy;
 use case::Case;
@@ -122,6 +122,7 @@ fn with_next_blocker(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
             outlook: found.outlook.max(next.outlook),
             remedy: Remedy {
                 text: format!("{}; also {}", found.remedy.text, next.remedy.text),
+                command: next.remedy.command,
                 offers_plan_edit: found.remedy.offers_plan_edit || next.remedy.offers_plan_edit,
                 kind: if found.outlook == Outlook::WillClear { next.remedy.kind } else { found.remedy.kind },
             },
@@ -139,7 +140,7 @@ fn after_limit(case: &Case<'_, '_>, found: Explanation) -> Explanation {
     match first(&evicted, |_| true) {
         Some((_, next)) if next.outlook != Outlook::WillClear => Explanation {
             outlook: Outlook::MayClear,
-            message: format!("{} That eviction would have to wait: {}", found.message, next.message),
+            message: compose!("{} That eviction would have to wait: {}", found.message, next.message),
             remedy: next.remedy,
         },
         _ => found,
@@ -158,13 +159,13 @@ fn unless_deleted_anyway(case: &Case<'_, '_>, found: Explanation) -> Explanation
         );
         return Explanation {
             outlook: Outlook::MayClear,
-            message: format!("{} It may finish by itself.", found.message),
+            message: compose!("{} It may finish by itself.", found.message),
             remedy: Remedy { text, ..found.remedy },
         };
     }
     match may_be_deleted(case) {
         Some(why) => {
-            Explanation { outlook: Outlook::MayClear, message: format!("{} {why}", found.message), ..found }
+            Explanation { outlook: Outlook::MayClear, message: compose!("{} {why}", found.message), ..found }
         }
         None => found,
     }

@@ -5,12 +5,12 @@ use std::sync::Arc;
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::{Outlook, after};
+use crate::api::{Command, Outlook, Remedy, after, compose};
 use crate::budget::{self, Cause};
 use crate::cluster::{Amount, Cluster, Pdb, Workload, WorkloadKind};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::{self, Owner};
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 
 /// Several budgets select the pod.
@@ -21,14 +21,14 @@ pub fn multiple_budgets(case: &Case<'_, '_>) -> Option<Explanation> {
         if are_being_replaced(case, &budgets) {
             return Explanation {
                 outlook: Outlook::WillClear,
-                message: format!("An operator is replacing the budget of this pod, so several budgets select it for a moment: {names}."),
-                remedy: Remedy::wait("nothing to change: wait until the operator has deleted the old budget"),
+                message: compose!("An operator is replacing the PDB of this pod, so several PDBs select it for a moment: {names}."),
+                remedy: Remedy::wait("nothing to change: wait until the operator has deleted the old PDB"),
             };
         }
         Explanation {
             outlook: Outlook::NeverClears,
-            message: format!(
-                "{} budgets select this pod: {names}. The Eviction API refuses every pod with more than one budget (500).",
+            message: compose!(
+                "{} PDBs select this pod: {names}. The Eviction API refuses every pod with more than one PDB (500).",
                 case.verdict.budgets.len()
             ),
             remedy: Remedy::edit_budget(owners::keep_operators_budget(&budgets, "this pod").unwrap_or_else(|| {
@@ -63,8 +63,8 @@ pub fn overlapping_budgets(cluster: &Cluster, budget: &Pdb) -> Option<Explanatio
         let names = messages::list(&others, |budget| messages::budget(budget));
         Explanation {
             outlook: Outlook::NeverClears,
-            message: format!(
-                "Budget {} selects {} that {names} {} too, and the Eviction API refuses every pod with more than one budget \
+            message: compose!(
+                "PDB {} selects {} that {names} {} too, and the Eviction API refuses every pod with more than one PDB \
                  (500): {}.",
                 messages::budget(budget),
                 messages::count(pods.len(), "pod"),
@@ -113,28 +113,41 @@ pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
 pub fn never_allows(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Explanation> {
     let budget = details.budget;
     let best_case = &details.state.best_case;
+    if let Some(absent) = best_case.absent.iter().find_map(|uid| cluster.workload(uid)) {
+        let kind = format!("{:?}", absent.kind);
+        let describe = Command::on_object("describe", &kind.to_lowercase(), &absent.namespace, &absent.name);
+        return Some(Explanation {
+            outlook: Outlook::MayClear,
+            message: compose!(
+                "{} allows no eviction until {kind} {} has its pods. It has none now.",
+                name(details),
+                absent.name
+            ),
+            remedy: Remedy::run("if that lasts, find out why it creates no pod", describe),
+        });
+    }
     let never = |message, remedy: String| {
         Some(Explanation { outlook: Outlook::NeverClears, message, remedy: Remedy::edit_budget(remedy) })
     };
     if best_case.never_allows && best_case.neither_field {
         let name = messages::budget(budget);
         return never(
-            format!(
-                "Budget {name} has neither minAvailable nor maxUnavailable, so it can never allow an eviction."
+            compose!(
+                "PDB {name} has neither minAvailable nor maxUnavailable, so it can never allow an eviction."
             ),
-            format!("write maxUnavailable: 1 in budget {name}"),
+            format!("write maxUnavailable: 1 in PDB {name}"),
         );
     }
     if best_case.never_allows && !best_case.unread_scales.is_empty() {
         return never(
-            format!(
+            compose!(
                 "{} can never allow an eviction: it requires as many healthy pods as {} {}, whatever the scale.",
                 name(details),
                 messages::list(&details.owners, Owner::name),
                 if details.owners.len() == 1 { "wants" } else { "want" },
             ),
             format!(
-                "in budget {} write maxUnavailable: 1 instead of {}",
+                "in PDB {} write maxUnavailable: 1 instead of {}",
                 messages::budget(budget),
                 messages::field(budget)
             ),
@@ -156,7 +169,7 @@ pub fn never_allows(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Ex
         details.owners.iter().map(|owner| owner.replicas).chain(uncounted.iter().map(|of| of.replicas));
     let scale = replicas.try_fold(0_i32, |sum, replicas| Some(sum.saturating_add(replicas?)));
     never(
-        format!(
+        compose!(
             "{} can never allow an eviction: it requires {}, and {} can have {} at most.",
             name(details),
             messages::count(best_case.required, "healthy pod"),
@@ -184,7 +197,7 @@ fn allow_one(budget: &Pdb, healthy: i32, scale: Option<i32>) -> String {
         }
         _ => String::new(),
     };
-    format!("in budget {name} write {change} instead of {}{downtime}{scale_up}", messages::field(budget))
+    format!("in PDB {name} write {change} instead of {}{downtime}{scale_up}", messages::field(budget))
 }
 
 /// The budget counts by scale, and the scales of its pods' owners add up to 0.
@@ -218,12 +231,12 @@ fn expects_no_pod(details: &BudgetDetails<'_>) -> Option<Explanation> {
     let alive = details.unowned.iter().filter(|pod| !pod.finished()).count();
     Some(Explanation {
         outlook: Outlook::NeverClears,
-        message: format!(
+        message: compose!(
             "{} allows no eviction: it counts the replicas of controllers, and {counted}.",
             name(details)
         ),
         remedy: Remedy::edit_budget(format!(
-            "in budget {} write minAvailable: {} instead of {}",
+            "in PDB {} write minAvailable: {} instead of {}",
             messages::budget(budget),
             alive.saturating_sub(1),
             messages::field(budget)

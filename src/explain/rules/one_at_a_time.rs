@@ -3,11 +3,11 @@
 use jiff::Timestamp;
 
 use super::case::Case;
-use crate::api::{Outlook, after};
+use crate::api::{Outlook, Remedy, after, compose};
 use crate::budget::Cause;
 use crate::cluster::{OwnerRef, Pod};
 use crate::explain::facts::owners;
-use crate::explain::judgement::{Explanation, Remedy, Treatment};
+use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 
 /// Another pod of the owner is missing, and still has time to be replaced.
@@ -24,13 +24,13 @@ pub fn awaiting_replacement(case: &Case<'_, '_>) -> Option<Explanation> {
     let owner = owners::top_name(case.snapshot.cluster, owner);
     Some(Explanation {
         outlook: Outlook::WillClear,
-        message: format!(
-            "No budget selects this pod, so the plan evicts the pods of {owner} one at a time (spec.pods.unbudgeted). The next \
+        message: compose!(
+            "No PDB selects this pod, so the plan evicts the pods of {owner} one at a time (spec.pods.unbudgeted). The next \
              eviction waits for {awaited}, at most until {} (spec.pods.unbudgetedWait: {wait}).",
-            messages::instant(until)
+            until
         ),
         remedy: Remedy::wait(format!(
-            "nothing to change: wait for the replacement; to evict more pods at once, write a budget for the pods of {owner}"
+            "nothing to change: wait for the replacement; to evict more pods at once, write a PDB for the pods of {owner}"
         )),
     })
 }

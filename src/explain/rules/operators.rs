@@ -2,13 +2,14 @@
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::{Outlook, PodAction, kubectl_object};
+use crate::api::words::capitalized;
+use crate::api::{Command, Outlook, PodAction, Remedy, compose};
 use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::refusals;
 use crate::explain::facts::storage::is_local_storage;
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 use crate::scheduler::is_tied_to;
 
@@ -29,8 +30,8 @@ fn changes_budget(case: &Case<'_, '_>) -> Option<Explanation> {
     }
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
-            "{} allows no eviction without {}, which can run only on this node. {} probably changes the budget when it sees the drain.",
+        message: compose!(
+            "{} allows no eviction without {}, which can run only on this node. {} probably changes the PDB when it sees the drain.",
             name(details),
             messages::list(pending, |pod| pod.name.to_string()),
             capitalized(&operator(owner)),
@@ -55,7 +56,7 @@ fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
     if let Some(database) = budget::single_instance(case.snapshot.cluster, case.pod) {
         return Some(Explanation {
             outlook: Outlook::MayClear,
-            message: format!(
+            message: compose!(
                 "{} allows no eviction{why}, and {} {} has only one instance. Its operator cannot switch to another one, so this pod \
                  blocks its node, or is down while it moves.",
                 name(details),
@@ -63,7 +64,7 @@ fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
                 database.name
             ),
             remedy: Remedy::other(
-                "add a second instance, or accept the downtime and turn off the budget in the operator's settings (CloudNativePG: \
+                "add a second instance, or accept the downtime and turn off the PDB in the operator's settings (CloudNativePG: \
                  spec.enablePDB: false)",
             ),
         });
@@ -71,8 +72,8 @@ fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
     if budget.operator.is_some() && is_local_storage(case.snapshot.cluster, case.pod) {
         return Some(Explanation {
             outlook: Outlook::MayClear,
-            message: format!(
-                "{} allows no eviction{why}. {} probably changes the budget when the storage on the other nodes has recovered.",
+            message: compose!(
+                "{} allows no eviction{why}. {} probably changes the PDB when the storage on the other nodes has recovered.",
                 name(details),
                 capitalized(&operator(owner))
             ),
@@ -92,7 +93,7 @@ fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
         .map_or_else(String::new, |refusal| format!(" Its answer: {}.", messages::quote(&refusal.message)));
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "{} allows no eviction{why}. {how} when it sees the cordon or the eviction request.{answer}{}",
             name(details),
             without_successor(case.snapshot.cluster, case.pod).unwrap_or_default()
@@ -117,25 +118,24 @@ fn without_successor(cluster: &Cluster, pod: &Pod) -> Option<String> {
 }
 
 fn wait_for(owner: Option<&OwnerRef>, pod: &Pod) -> Remedy {
-    Remedy::wait(format!(
-        "wait for {}; if the pod stays, {}",
-        operator(owner),
-        where_to_look(owner, &pod.namespace)
-    ))
+    let look = where_to_look(owner, &pod.namespace);
+    Remedy::wait(format!("wait for {}; if the pod stays, {}", operator(owner), look.text)).by(look.command)
 }
 
 /// The remedy after an operator has not reacted in time. A single instance keeps its own remedy.
-pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<String> {
+pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<Remedy> {
     if budget::single_instance(cluster, pod).is_some() {
         return None;
     }
     let owner = budget::operator(cluster, cluster.budgets_of(pod).next()?, pod);
-    Some(format!(
-        "find out why {} did not react: {}; once it is repaired, or if it needs more time, raise spec.timeouts.operator to try \
-         this node again at once",
+    let look = where_to_look(owner, &pod.namespace);
+    let text = format!(
+        "once {} is repaired, or if it needs more time, raise spec.timeouts.operator to try this node again at once; to find out why \
+         it did not react, {}",
         operator(owner),
-        where_to_look(owner, &pod.namespace)
-    ))
+        look.text
+    );
+    Some(Remedy { text, ..look })
 }
 
 /// `the operator of Cluster db`. No owner is known if only a rule of the plan tells of the operator.
@@ -146,11 +146,6 @@ fn operator(owner: Option<&OwnerRef>) -> String {
     } else {
         format!("the operator that assigns roles in {} {}", owner.kind, owner.name)
     }
-}
-
-fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map(char::to_uppercase).into_iter().flatten().chain(letters).collect()
 }
 
 /// Whether time does not make the budget allow an eviction. A budget that nobody owns and that cannot be computed is a
@@ -168,11 +163,11 @@ fn never_allows(details: &BudgetDetails<'_>, has_rule: bool) -> bool {
 }
 
 /// The command that shows a custom resource, also where other groups have the same kind; or the operator's log.
-fn where_to_look(owner: Option<&OwnerRef>, namespace: &str) -> String {
+fn where_to_look(owner: Option<&OwnerRef>, namespace: &str) -> Remedy {
     let Some(owner) = owner.filter(|owner| owner.is_custom()) else {
-        return "look at the log of that operator".to_owned();
+        return Remedy::other("look at the log of that operator");
     };
     let (group, _) = owner.api_version.split_once('/').unwrap_or_default();
-    let object = kubectl_object(&format!("{}.{group}", owner.kind.to_lowercase()), &owner.name);
-    format!("run kubectl describe {object} -n {namespace}")
+    let kind = format!("{}.{group}", owner.kind.to_lowercase());
+    Remedy::run("run", Command::on_object("describe", &kind, namespace, &owner.name))
 }

@@ -6,11 +6,12 @@ use jiff::SignedDuration;
 
 use super::case::Case;
 use crate::api::{
-    Eviction, Outlook, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, RemedyKind, after, names,
+    Eviction, Message, Outlook, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Remedy,
+    RemedyKind, after, compose, names,
 };
 use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
 use crate::explain::clock::Clock;
-use crate::explain::judgement::{Explanation, Remedy, Treatment};
+use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 use crate::explain::snapshot::Snapshot;
 
@@ -148,18 +149,14 @@ pub fn protected(case: &Case<'_, '_>) -> Option<Explanation> {
     // The pod template of a Job cannot be changed.
     let has_template = pod.owner.as_ref().is_some_and(|owner| &*owner.kind != "Job");
     let (outlook, until) = match pod.protected_until() {
-        Some(until) => (Outlook::WillClear, format!(" until {}", messages::instant(until))),
-        None if protection.lasts.is_some() => {
-            (Outlook::MayClear, " for that time after its start".to_owned())
-        }
-        None => (Outlook::NeverClears, String::new()),
+        Some(until) => (Outlook::WillClear, compose!(" until {}", until)),
+        None if protection.lasts.is_some() => (Outlook::MayClear, " for that time after its start".into()),
+        None => (Outlook::NeverClears, Message::default()),
     };
     let kind = if outlook == Outlook::WillClear { RemedyKind::Wait } else { RemedyKind::Other };
     Some(Explanation {
         outlook,
-        message: format!(
-            "The annotation {annotation} protects this pod{until}, and the plan honours that (spec.pods.protected: Honor)."
-        ),
+        message: compose!("The annotation {annotation} protects this pod{}, and the plan honours that (spec.pods.protected: Honor).", until),
         remedy: Remedy::new(kind, format!(
             "once eviction is safe, remove the annotation from this pod{}, or set spec.pods.protected: Ignore in the \
              plan, which evicts all protected pods on its nodes",
@@ -195,7 +192,7 @@ pub fn unmanaged(case: &Case<'_, '_>) -> Option<Explanation> {
         };
         Explanation {
             outlook: Outlook::NeverClears,
-            message: format!("{why}, and {refused}."),
+            message: compose!("{why}, and {refused}."),
             remedy: Remedy {
                 text: format!(
                     "delete the pod by hand, run it by a Deployment or another controller, or {}",
@@ -239,7 +236,7 @@ pub fn local_data(case: &Case<'_, '_>) -> Option<Explanation> {
     };
     waits.then(|| Explanation {
         outlook: Outlook::NeverClears,
-        message: format!(
+        message: compose!(
             "An eviction deletes the data in this pod's emptyDir {} {}, and {refused}.",
             if kept.len() == 1 { "volume" } else { "volumes" },
             messages::list(kept, ToString::to_string),
@@ -258,7 +255,8 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
         return Some(Explanation {
             outlook: Outlook::MayClear,
             message: "This pod belongs to a Job of a DrainPlan, and an eviction would fail that Job."
-                .to_owned(),
+                .to_owned()
+                .into(),
             remedy: Remedy::wait(format!(
                 "nothing to change: wait until the pod has finished; to evict it now, remove its label {}",
                 names::JOB
@@ -269,7 +267,7 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
     if let Some(limit) = rule.and_then(PodRule::completion_limit) {
         return Some(Explanation {
             outlook: Outlook::WillClear,
-            message: format!(
+            message: compose!(
                 "The plan waits until this pod has finished or is deleted, and evicts it {limit} after the start of its node \
                  (atMost in spec.pods.rules)."
             ),
@@ -285,7 +283,7 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(if pod.restart_policy == RestartPolicy::Always {
         Explanation {
             outlook: Outlook::NeverClears,
-            message: format!("{waits}. It never finishes: restartPolicy Always restarts its containers."),
+            message: compose!("{waits}. It never finishes: restartPolicy Always restarts its containers."),
             remedy: Remedy::edit_plan(if case.policy.is_command {
                 format!(
                     "change the rule in spec.pods.rules, or the label {DRAIN_LABEL}, that matches this pod"
@@ -300,7 +298,7 @@ pub fn awaiting_completion(case: &Case<'_, '_>) -> Option<Explanation> {
     } else {
         Explanation {
             outlook: Outlook::MayClear,
-            message: format!("{waits}."),
+            message: compose!("{waits}."),
             remedy: Remedy::wait("nothing to change: wait until the pod has finished; to evict it now, change the rule or the label").or_edit_plan(),
         }
     })

@@ -2,9 +2,9 @@
 
 use super::case::Case;
 use super::surge;
-use crate::api::Outlook;
+use crate::api::{Outlook, Remedy, compose};
 use crate::explain::facts::refusals::{Kind, between, guard};
-use crate::explain::judgement::{Explanation, Remedy, Treatment};
+use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages::quote;
 use crate::memory::{Permission, Refusal};
 
@@ -43,7 +43,7 @@ fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
             };
             Some(Explanation {
                 outlook: Outlook::NeverClears,
-                message: format!(
+                message: compose!(
                     "{who} may not {verb} {resource} in namespace {} (SelfSubjectAccessReview{why}), so the server refuses \
                      every {request} there (403).",
                     pod.namespace
@@ -56,7 +56,7 @@ fn eviction_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
             let refusal = refusal(case, Kind::Forbidden)?;
             Some(Explanation {
                 outlook: Outlook::MayClear,
-                message: format!("The server forbids the eviction (403): {}.", quote(&refusal.message)),
+                message: compose!("The server forbids the eviction (403): {}.", quote(&refusal.message)),
                 remedy: Remedy::other(
                     "grant the user in this message the verb create on pods/eviction (API group \"\")",
                 ),
@@ -70,7 +70,7 @@ fn read_forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
     let message = &refusal(case, Kind::Forbidden)?.message;
     message.contains("cannot get resource \"pods\"").then(|| Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "The pod must be read before its eviction, but the server forbids that (403): {}.",
             quote(message)
         ),
@@ -83,7 +83,7 @@ pub fn admission_denied(case: &Case<'_, '_>) -> Option<Explanation> {
     let refusal = refusal(case, Kind::AdmissionDenied)?;
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!("Admission denied the eviction ({}): {}.", refusal.code, quote(&refusal.message)),
+        message: compose!("Admission denied the eviction ({}): {}.", refusal.code, quote(&refusal.message)),
         remedy: Remedy::other(match guard(&refusal.message) {
             Some(guard) => {
                 format!("ask the team that runs {guard} to move this pod, or to allow its eviction")
@@ -103,7 +103,7 @@ pub fn admission_unavailable(case: &Case<'_, '_>) -> Option<Explanation> {
     };
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "The server could not call an admission webhook for evictions ({}): {}.",
             refusal.code,
             quote(&refusal.message)
@@ -117,7 +117,7 @@ pub fn api_throttled(case: &Case<'_, '_>) -> Option<Explanation> {
     let refusal = refusal(case, Kind::ApiThrottled)?;
     Some(Explanation {
         outlook: Outlook::WillClear,
-        message: format!(
+        message: compose!(
             "The API server is too busy for the eviction ({}): {}.",
             refusal.code,
             quote(&refusal.message)
@@ -135,7 +135,7 @@ pub fn server_error(case: &Case<'_, '_>) -> Option<Explanation> {
     if refusal.code == 0 {
         return Some(Explanation {
             outlook: Outlook::MayClear,
-            message: format!("The server did not answer the eviction request: {quoted}."),
+            message: compose!("The server did not answer the eviction request: {quoted}."),
             remedy: Remedy::wait(
                 "nothing to change: drainplan tries again; if it lasts, check the API server, its admission webhooks \
                      and the network",
@@ -145,7 +145,7 @@ pub fn server_error(case: &Case<'_, '_>) -> Option<Explanation> {
     let reason = if refusal.reason.is_empty() { String::new() } else { format!(" {}", refusal.reason) };
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!("The server refused the eviction ({}{reason}): {quoted}.", refusal.code),
+        message: compose!("The server refused the eviction ({}{reason}): {quoted}.", refusal.code),
         remedy: Remedy::other("look for this error in the log of the API server"),
     })
 }

@@ -5,13 +5,13 @@ use jiff::Timestamp;
 use super::budget_numbers;
 use super::case::Case;
 
-use crate::api::{Outlook, kubectl_object};
+use crate::api::{Command, Message, Outlook, Remedy, compose};
 use crate::cluster::{Pod, Text};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::{self, Owner, Shortage};
 use crate::explain::facts::refusals::{between, guard};
 use crate::explain::facts::{deletions, stateful_sets, unready};
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 
 /// The pod's owner wants fewer pods than it has, and deletes some of them.
@@ -27,15 +27,15 @@ pub fn owner_scaling_down(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(match at.lasting_since(&surplus.anomaly) {
         _ if !awaited.is_empty() => Explanation {
             outlook: Outlook::MayClear,
-            message: format!(
+            message: compose!(
                 "{message}, one by one, and waits for {}.",
-                messages::list(&awaited, |pod| with_problem(case, pod))
+                Message::list(&awaited, |pod| with_problem(case, pod))
             ),
             remedy: Remedy::other(help(case, &awaited)),
         },
         Some(since) => Explanation {
             outlook: Outlook::MayClear,
-            message: format!("{message}, but has deleted none since at least {}.", messages::instant(since)),
+            message: compose!("{message}, but has deleted none since at least {}.", since),
             remedy: Remedy::other(format!(
                 "check that {} runs",
                 owners::controller_of(cluster, &owner.uid, &format!("{} {}", owner.kind, owner.name))
@@ -43,7 +43,7 @@ pub fn owner_scaling_down(case: &Case<'_, '_>) -> Option<Explanation> {
         },
         None => Explanation {
             outlook: Outlook::WillClear,
-            message: message + ", and deletes the others itself.",
+            message: compose!("{message}, and deletes the others itself."),
             remedy: Remedy::wait(format!(
                 "nothing to change: wait until {} has scaled down",
                 owners::with_parent(cluster, owner)
@@ -53,12 +53,12 @@ pub fn owner_scaling_down(case: &Case<'_, '_>) -> Option<Explanation> {
 }
 
 /// A pod that a StatefulSet waits for, and its problem.
-fn with_problem(case: &Case<'_, '_>, pod: &Pod) -> String {
+fn with_problem(case: &Case<'_, '_>, pod: &Pod) -> Message {
     match (&pod.node, &pod.unschedulable) {
         _ if pod.terminating() => deletions::describe(&case.snapshot, pod),
-        _ if pod.finished() => format!("{} (finished)", messages::pod(pod)),
+        _ if pod.finished() => compose!("{} (finished)", messages::pod(pod)),
         (None, Some(why)) => {
-            format!("{} (Pending: {})", pod.name, messages::quote_scheduler(why))
+            compose!("{} (Pending: {})", pod.name, messages::quote_scheduler(why))
         }
         _ => unready::with_problem(case.snapshot.cluster, pod),
     }
@@ -102,7 +102,7 @@ fn creation_fails(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Ex
     });
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "{} {failures}.{}",
             budget_numbers::sentence(case, details),
             budget_numbers::also_unready(case, details, missing)
@@ -142,8 +142,8 @@ fn none_created(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
         .collect();
     let (first, _, _) = lasting.first()?;
     let missing = lasting.iter().map(|(_, shortage, _)| shortage.missing()).sum();
-    let shortages = messages::list(&lasting, |(owner, shortage, since)| {
-        format!("{}, and has created none since at least {}", shortage.of(owner), messages::instant(*since))
+    let shortages = Message::list(&lasting, |(owner, shortage, since)| {
+        compose!("{}, and has created none since at least {}", shortage.of(owner), *since)
     });
     // A StatefulSet creates a pod only when those before it are Ready.
     let cluster = case.snapshot.cluster;
@@ -151,20 +151,20 @@ fn none_created(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Expl
     let awaited: Vec<&Pod> = sets.flat_map(|set| stateful_sets::awaited_to_create(cluster, set)).collect();
     let (more, remedy) = if awaited.is_empty() {
         let namespace = &details.budget.namespace;
-        let object = kubectl_object(&first.kind.to_lowercase(), &first.name);
-        let remedy = format!(
-            "read the events of {} (kubectl describe {object} -n {namespace}), and check that {} runs",
-            first.name(),
-            owners::controller_of(cluster, &first.uid, &first.name())
+        let text = format!(
+            "check that {} runs, and read the events of {}",
+            owners::controller_of(cluster, &first.uid, &first.name()),
+            first.name()
         );
-        (budget_numbers::also_unready(case, details, missing), remedy)
+        let describe = Command::on_object("describe", &first.kind.to_lowercase(), namespace, &first.name);
+        (budget_numbers::also_unready(case, details, missing), Remedy::run(text, describe))
     } else {
-        let pods = messages::list(&awaited, |pod| with_problem(case, pod));
-        let more = format!(" A StatefulSet creates its pods in order, and waits for {pods}.");
-        (more, help(case, &awaited))
+        let pods = Message::list(&awaited, |pod| with_problem(case, pod));
+        let more = compose!(" A StatefulSet creates its pods in order, and waits for {}.", pods);
+        (more, Remedy::other(help(case, &awaited)))
     };
-    let message = format!("{} {shortages}.{more}", budget_numbers::sentence(case, details));
-    Some(Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) })
+    let message = compose!("{} {}.{}", budget_numbers::sentence(case, details), shortages, more);
+    Some(Explanation { outlook: Outlook::MayClear, message, remedy })
 }
 
 /// The scheduler finds no node for a new pod.
@@ -178,7 +178,7 @@ pub fn replacement_pending(case: &Case<'_, '_>) -> Option<Explanation> {
     let why = pending.iter().find_map(|pod| pod.unschedulable.as_deref()).unwrap_or_default();
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "{} The scheduler finds no node for {names}: {}.{}",
             budget_numbers::sentence(case, details),
             messages::quote_scheduler(why),

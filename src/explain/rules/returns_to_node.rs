@@ -1,10 +1,10 @@
 //! Pods that a cordon does not keep away from their node.
 
 use super::case::Case;
-use crate::api::Outlook;
+use crate::api::{Outlook, Remedy, compose};
 use crate::cluster::Node;
 use crate::explain::facts::owners;
-use crate::explain::judgement::{Explanation, Remedy, Treatment};
+use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 
 /// The remedy for pods that belong to their node.
@@ -41,7 +41,7 @@ pub fn returns_to_node(case: &Case<'_, '_>) -> Option<Explanation> {
     };
     Some(Explanation {
         outlook: if fitting.is_empty() { Outlook::NeverClears } else { Outlook::MayClear },
-        message: format!(
+        message: compose!(
             "This pod tolerates the cordon (node.kubernetes.io/unschedulable), and its node selector, node affinity and \
              tolerations allow no other Ready node{but}. After an eviction, its replacement would return to {node}."
         ),

@@ -2,11 +2,11 @@
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::{Outlook, kubectl_object};
+use crate::api::{Command, Outlook, Remedy, compose};
 use crate::budget::{self, Cause};
 use crate::cluster::OwnerRef;
 use crate::explain::facts::owners;
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 
 /// The budget allows an eviction by its own numbers, and none if it counted the owners without pods.
@@ -28,7 +28,7 @@ pub fn budget_shrunk(case: &Case<'_, '_>) -> Option<Explanation> {
     let numbers = &state.computed.numbers;
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "{} reports disruptionsAllowed {} only because it no longer counts {names}, whose evicted pods were not replaced: \
              it expects {} instead of {}. With {names} it would require {} and has {}, so no more pods are evicted.{why}",
             name(details),
@@ -38,15 +38,16 @@ pub fn budget_shrunk(case: &Case<'_, '_>) -> Option<Explanation> {
             messages::count(corrected.desired, "healthy pod"),
             numbers.current_healthy,
         ),
-        remedy: Remedy::other(remedy(&uncounted, &budget.namespace, &names)),
+        remedy: remedy(&uncounted, &budget.namespace, &names),
     })
 }
 
-fn remedy(owners: &[&OwnerRef], namespace: &str, names: &str) -> String {
-    let describe = owners.first().map_or_else(String::new, |owner| {
-        let object = kubectl_object(&owner.kind.to_lowercase(), &owner.name);
-        format!(" (kubectl describe {object} -n {namespace})")
-    });
-    let (creates, it_is) = if owners.len() == 1 { ("creates", "it is") } else { ("create", "they are") };
-    format!("find out why {names} {creates} no pod{describe}, or scale to 0 if {it_is} not needed")
+fn remedy(owners: &[&OwnerRef], namespace: &str, names: &str) -> Remedy {
+    let describe = owners
+        .first()
+        .map(|owner| Command::on_object("describe", &owner.kind.to_lowercase(), namespace, &owner.name));
+    let (creates, it_is) =
+        if owners.len() == 1 { ("it creates", "it is") } else { ("they create", "they are") };
+    Remedy::other(format!("scale {names} to 0 if {it_is} not needed, or find out why {creates} no pod"))
+        .by(describe)
 }

@@ -3,11 +3,11 @@
 use super::budget_numbers::{self, name};
 use super::case::Case;
 use super::never_allows::overlapping_budgets;
-use crate::api::{Outlook, after, kubectl_object};
+use crate::api::{Command, Message, Outlook, Remedy, after, compose};
 use crate::budget::Numbers;
 use crate::cluster::Pdb;
 use crate::explain::facts::budget::BudgetDetails;
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 use crate::explain::snapshot::Snapshot;
 
@@ -26,12 +26,12 @@ pub fn unobserved_spec(snapshot: &Snapshot<'_>, budget: &Pdb) -> Option<Explanat
     let until = after(since, snapshot.thresholds.stale);
     snapshot.clock.has_come(until).then(|| Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
-            "Budget {} ({}) was written at {}, and the disruption controller has not processed it since (generation {}, \
+        message: compose!(
+            "PDB {} ({}) was written at {}, and the disruption controller has not processed it since (generation {}, \
              observed {}), so the server refuses evictions.",
             messages::budget(budget),
             messages::field(budget),
-            messages::instant(since),
+            since,
             budget.generation,
             budget.status.observed_generation
         ),
@@ -41,43 +41,42 @@ pub fn unobserved_spec(snapshot: &Snapshot<'_>, budget: &Pdb) -> Option<Explanat
 
 /// The status has been wrong for too long.
 fn wrong_status(case: &Case<'_, '_>, details: &BudgetDetails<'_>) -> Option<Explanation> {
-    let since = messages::instant(case.snapshot.lasting_since(details.stale.as_ref()?)?);
+    let since = Message::from(case.snapshot.lasting_since(details.stale.as_ref()?)?);
     let budget = details.budget;
     if budget.behind() {
-        let message = format!(
-            "{} was changed, and the disruption controller has not processed it since at least {since} (generation {}, \
+        let message = compose!(
+            "{} was changed, and the disruption controller has not processed it since at least {} (generation {}, \
              observed {}), so the server refuses evictions.",
             name(details),
+            since,
             budget.generation,
             budget.status.observed_generation
         );
         let remedy = CHECK_CONTROLLER.to_owned();
         return Some(Explanation { outlook: Outlook::MayClear, message, remedy: Remedy::other(remedy) });
     }
-    let message = format!(
-        "{} has had an outdated status since at least {since}: it reports {}, but should report {}.",
+    let message = compose!(
+        "{} has had an outdated status since at least {}: it reports {}, but should report {}.",
         name(details),
+        since,
         budget_numbers::list(&Numbers::reported(budget)),
-        budget_numbers::list(&details.state.computed.numbers),
+        budget_numbers::list(&details.state.computed.numbers)
     );
     let (why, remedy) = match overlapping_budgets(case.snapshot.cluster, budget) {
         // Before Kubernetes 1.38 the controller updates only one of the budgets of a pod (`disruption.go: getPdbForPod`).
         Some(overlap) => (
-            format!(
-                " The disruption controller updates only one of the budgets of a pod. {}",
-                overlap.message
-            ),
+            compose!(" The disruption controller updates only one of the PDBs of a pod. {}", overlap.message),
             overlap.remedy,
         ),
         // Any change makes the controller compute the budget. It may have missed a pod that another budget selected, too.
         None => (
-            String::new(),
-            Remedy::other(format!(
-                "have it computed again: kubectl annotate {} -n {} checked=yes; if it stays outdated, {CHECK_CONTROLLER}",
-                kubectl_object("pdb", &budget.name),
-                budget.namespace
-            )),
+            Message::default(),
+            Remedy::run(
+                format!("{CHECK_CONTROLLER}, and have the PDB computed again"),
+                Command::on_object("annotate", "pdb", &budget.namespace, &budget.name)
+                    .and([&*format!("checked={}", budget.resource_version), "--overwrite"]),
+            ),
         ),
     };
-    Some(Explanation { outlook: Outlook::MayClear, message: message + &why, remedy })
+    Some(Explanation { outlook: Outlook::MayClear, message: compose!("{}{}", message, why), remedy })
 }

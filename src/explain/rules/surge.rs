@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use super::case::Case;
 use super::never_allows::{multiple_budgets, never_allows};
-use crate::api::{Outlook, PodAction, PodPolicy, Reason, Surge, names};
+use crate::api::{Outlook, PodAction, PodPolicy, Reason, Remedy, Surge, compose, names};
 use crate::budget;
 use crate::cluster::{Cluster, Pod, PodKey, Startup, Text, Workload, WorkloadKind};
 use crate::explain::facts::{owners, unready};
-use crate::explain::judgement::{Explanation, Remedy, Treatment};
+use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
 use crate::memory::Permission;
 
@@ -30,7 +30,7 @@ pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
     };
     Some(Explanation {
         outlook: if slow.is_some() { Outlook::MayClear } else { Outlook::WillClear },
-        message: format!(
+        message: compose!(
             "{why}. So the plan moves this pod with an extra replica (spec.pods.surge): Deployment {name} runs {} instead of \
              {replicas} until the new pod is Ready{}. Then this pod is deleted.{starting}",
             messages::count(replicas.saturating_add(1), "replica"),
@@ -38,7 +38,7 @@ pub fn awaiting_surge(case: &Case<'_, '_>) -> Option<Explanation> {
         ),
         remedy: slow.map_or_else(
             || Remedy::wait("nothing to change: the plan does this while it drains the node"),
-            |pod| Remedy::other(unready::read_events(pod)),
+            unready::read_events,
         ),
     })
 }
@@ -58,7 +58,8 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
              deployments/scale and pods in namespace {}.",
             case.policy.surge.unwrap_or_default(),
             case.pod.namespace
-        ),
+        )
+        .into(),
         remedy: Remedy::other(
             "install the component manifests/components/surge (Helm: --set components.surge=true), or set \
                  spec.pods.surge: Never",
@@ -80,7 +81,7 @@ pub fn with_obstacle(case: &Case<'_, '_>, reason: Reason, found: Explanation) ->
     match deployment(case.snapshot.cluster, case.pod) {
         Ok(_) => found,
         Err(why) => Explanation {
-            message: format!("{} An extra replica (spec.pods.surge) does not help: {why}.", found.message),
+            message: compose!("{} An extra replica (spec.pods.surge) does not help: {why}.", found.message),
             ..found
         },
     }
@@ -111,12 +112,12 @@ fn blocker(case: &Case<'_, '_>) -> Option<String> {
         return None;
     }
     if is_singleton(case.snapshot.cluster, pod, case.policy) {
-        return Some("This is the only pod of its Deployment, and no budget selects it".to_owned());
+        return Some("This is the only pod of its Deployment, and no PDB selects it".to_owned());
     }
     if multiple_budgets(case).is_some() {
         let names = messages::list(&case.verdict.budgets, |name| format!("{}/{name}", pod.namespace));
         return Some(format!(
-            "{} budgets select this pod ({names}), and the Eviction API refuses every pod with more than one budget",
+            "{} PDBs select this pod ({names}), and the Eviction API refuses every pod with more than one PDB",
             case.verdict.budgets.len()
         ));
     }
@@ -130,7 +131,7 @@ fn blocker(case: &Case<'_, '_>) -> Option<String> {
     never_allows(cluster, details)?;
     let name = messages::budget(budget);
     let field = messages::field(budget);
-    Some(format!("Budget {name} ({field}) can never allow an eviction"))
+    Some(format!("PDB {name} ({field}) can never allow an eviction"))
 }
 
 /// Returns the Deployment that can move a pod with an extra replica, or why none can.
@@ -146,10 +147,7 @@ fn deployment<'a>(cluster: &'a Cluster, pod: &Pod) -> Result<&'a Arc<Workload>, 
     }
     let with_pods = cluster.replica_sets_of(&deployment.uid).filter(|set| set.replicas > 0);
     if with_pods.count() > 1 {
-        return Err(format!(
-            "{} is in a rollout, which has to end first (kubectl rollout status or undo)",
-            name()
-        ));
+        return Err(format!("{} is in a rollout, which has to end first", name()));
     }
     let is_bound_to_node = |claim: &&Text| {
         let key = PodKey { namespace: pod.namespace.clone(), name: (*claim).clone() };

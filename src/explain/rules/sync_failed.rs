@@ -2,12 +2,12 @@
 
 use super::budget_numbers::name;
 use super::case::Case;
-use crate::api::Outlook;
+use crate::api::{Outlook, Remedy, compose};
 use crate::budget;
 use crate::cluster::{Amount, Cluster, Pdb, Pod, Text};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::owners::Owner;
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 
 /// Requirements that make a selector leave out the pods of Jobs.
@@ -46,8 +46,8 @@ pub fn cannot_be_computed(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opt
     if let Some(correction) = correct_spec(budget) {
         return Some(Explanation {
             outlook: Outlook::NeverClears,
-            message: head,
-            remedy: Remedy::edit_budget(format!("in budget {budget_name} {correction}")),
+            message: head.into(),
+            remedy: Remedy::edit_budget(format!("in PDB {budget_name} {correction}")),
         });
     }
     let obstacles = obstacles(cluster, details);
@@ -56,9 +56,9 @@ pub fn cannot_be_computed(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opt
     if is_over && !requires_all {
         return Some(Explanation {
             outlook: Outlook::MayClear,
-            message: format!("{head} The cause is gone by now."),
+            message: compose!("{head} The cause is gone by now."),
             remedy: Remedy::edit_budget(format!(
-                "annotate budget {budget_name}, so that the disruption controller tries again"
+                "annotate PDB {budget_name}, so that the disruption controller tries again"
             )),
         });
     }
@@ -83,7 +83,7 @@ pub fn cannot_be_computed(cluster: &Cluster, details: &BudgetDetails<'_>) -> Opt
     }
     Some(Explanation {
         outlook: if lasting || requires_all { Outlook::NeverClears } else { Outlook::MayClear },
-        message: head + &cause + if requires_all { REQUIRES_ALL } else { "" },
+        message: (head + &cause + if requires_all { REQUIRES_ALL } else { "" }).into(),
         remedy: Remedy::edit_budget(remedy),
     })
 }
@@ -160,7 +160,7 @@ fn write_a_number(cluster: &Cluster, budget: &Pdb) -> String {
     let pods = i32::try_from(pods).unwrap_or(i32::MAX);
     let number = budget::desired_of(budget, pods).unwrap_or(0).min(pods.saturating_sub(1)).max(0);
     format!(
-        "in budget {} write minAvailable: {number} instead of {}",
+        "in PDB {} write minAvailable: {number} instead of {}",
         messages::budget(budget),
         messages::field(budget)
     )
@@ -190,12 +190,11 @@ fn remedy(cluster: &Cluster, budget: &Pdb, obstacles: &[Obstacle<'_>]) -> String
                     format!("wait until {name} ends, then delete it (or set its ttlSecondsAfterFinished)")
                 }
             };
-            format!("{passing}, or append to matchExpressions of budget {budget}: {WITHOUT_JOBS}")
+            format!("{passing}, or append to matchExpressions of PDB {budget}: {WITHOUT_JOBS}")
         }
-        "DaemonSet" => format!(
-            "exclude the pods of {name} from the selector of budget {budget}, or {}",
-            write_a_number()
-        ),
+        "DaemonSet" => {
+            format!("exclude the pods of {name} from the selector of PDB {budget}, or {}", write_a_number())
+        }
         "ReplicaSet" | "Deployment" | "StatefulSet" | "ReplicationController" if !*lasting => {
             format!("{name} is gone: delete the pods that it left behind")
         }

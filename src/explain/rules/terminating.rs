@@ -3,12 +3,12 @@
 use jiff::Timestamp;
 
 use super::case::Case;
-use crate::api::Outlook;
+use crate::api::{Message, Outlook, Remedy, compose};
 use crate::budget::Cause;
 use crate::cluster::{Deletion, OUT_OF_SERVICE, Pod};
 use crate::explain::facts::deletions::{self, Unconfirmed};
 use crate::explain::facts::refusals;
-use crate::explain::judgement::{Explanation, Remedy};
+use crate::explain::judgement::Explanation;
 use crate::explain::messages;
 
 /// The pod garbage collection, as messages name it.
@@ -32,12 +32,12 @@ pub fn namespace_terminating(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(match remaining {
         None => Explanation {
             outlook: Outlook::WillClear,
-            message: format!("{message} deletes this pod."),
+            message: compose!("{message} deletes this pod."),
             remedy: Remedy::wait(format!("nothing to change: wait until namespace {name} is gone")),
         },
         Some(why) => Explanation {
             outlook: Outlook::MayClear,
-            message: format!(
+            message: compose!(
                 "{message}, which deletes its pods, reports a problem: {}.",
                 messages::quote(why)
             ),
@@ -61,9 +61,9 @@ pub fn finalizer_holds(case: &Case<'_, '_>) -> Option<Explanation> {
     let names = messages::list(&pod.finalizers, ToString::to_string);
     Some(Explanation {
         outlook: Outlook::MayClear,
-        message: format!(
+        message: compose!(
             "Deleted at {} with grace period 0, but the object is kept by {} {names}.",
-            messages::instant(deletion.at),
+            deletion.at,
             if pod.finalizers.len() == 1 { "finalizer" } else { "finalizers" },
         ),
         remedy: Remedy::other(deletions::remove_finalizers(pod)),
@@ -73,37 +73,41 @@ pub fn finalizer_holds(case: &Case<'_, '_>) -> Option<Explanation> {
 /// No kubelet confirms that the containers have ended.
 pub fn kubelet_unreachable(case: &Case<'_, '_>) -> Option<Explanation> {
     let pod = case.pod;
-    let by = messages::instant(pod.deletion?.at);
+    let by = Message::from(pod.deletion?.at);
     Some(match deletions::unconfirmed(case.snapshot.cluster, pod)? {
         Unconfirmed::Silent(node) => Explanation {
             outlook: Outlook::MayClear,
-            message: format!(
-                "This pod should be gone by {by}, but the kubelet of {} does not report (Ready is Unknown), so nobody confirms \
+            message: compose!(
+                "This pod should be gone by {}, but the kubelet of {} does not report (Ready is Unknown), so nobody confirms \
                  that its containers have ended.",
+                by,
                 node.name
             ),
-            remedy: Remedy::other(deletions::bring_back(&[&node.name])),
+            remedy: deletions::bring_back(&[&node.name]),
         },
         Unconfirmed::OutOfService(node) => garbage_collected(
             pod,
-            format!(
-                "This pod should be gone by {by}. Its node {} is not Ready (Ready is {}) and has the taint {OUT_OF_SERVICE}, so \
+            compose!(
+                "This pod should be gone by {}. Its node {} is not Ready (Ready is {}) and has the taint {OUT_OF_SERVICE}, so \
                  {COLLECTION} marks the pod Failed and deletes it within 20 s.",
-                node.name, node.ready
+                by,
+                node.name,
+                node.ready
             ),
         ),
         Unconfirmed::NodeGone(node) => garbage_collected(
             pod,
-            format!(
-                "This pod should be gone by {by}. Its node {node} does not exist any more, so {COLLECTION} marks the pod Failed \
-                 and deletes it 40 to 80 s after the node."
+            compose!(
+                "This pod should be gone by {}. Its node {node} does not exist any more, so {COLLECTION} marks the pod Failed \
+                 and deletes it 40 to 80 s after the node.",
+                by
             ),
         ),
     })
 }
 
 /// Garbage collection deletes the pod, but does not remove its finalizers.
-fn garbage_collected(pod: &Pod, message: String) -> Explanation {
+fn garbage_collected(pod: &Pod, message: Message) -> Explanation {
     if pod.finalizers.is_empty() {
         let remedy = "nothing to change: wait for the pod garbage collection; if it takes longer, check that \
                       kube-controller-manager runs";
@@ -112,7 +116,7 @@ fn garbage_collected(pod: &Pod, message: String) -> Explanation {
     let names = messages::list(&pod.finalizers, ToString::to_string);
     Explanation {
         outlook: Outlook::MayClear,
-        message: format!("{message} After that its finalizers still keep the object: {names}."),
+        message: compose!("{} After that its finalizers still keep the object: {names}.", message),
         remedy: Remedy::other(deletions::remove_finalizers(pod)),
     }
 }
@@ -122,9 +126,9 @@ pub fn terminating(case: &Case<'_, '_>) -> Option<Explanation> {
     let (deletion, overdue_at) = deletion(case)?;
     (!case.snapshot.clock.has_come(overdue_at)).then(|| Explanation {
         outlook: Outlook::WillClear,
-        message: format!(
+        message: compose!(
             "Terminating, and should be gone by {} (grace period {} s).",
-            messages::instant(deletion.at),
+            deletion.at,
             deletion.grace_seconds
         ),
         remedy: Remedy::wait("nothing to change: wait until its containers have ended"),
@@ -135,18 +139,20 @@ pub fn terminating(case: &Case<'_, '_>) -> Option<Explanation> {
 pub fn terminating_overdue(case: &Case<'_, '_>) -> Option<Explanation> {
     let (deletion, overdue_at) = deletion(case)?;
     let pod = case.pod;
-    let overdue = format!(
+    let overdue = compose!(
         "Terminating, and overdue since {}: the grace period of {} s ended at {}",
-        messages::instant(overdue_at),
+        overdue_at,
         deletion.grace_seconds,
-        messages::instant(deletion.at)
+        deletion.at
     );
     let message = match pod.node.as_deref() {
-        None => format!(
-            "{overdue}. The pod has no node, so {COLLECTION} has to delete it, which it tries every 20 s."
+        None => compose!(
+            "{}. The pod has no node, so {COLLECTION} has to delete it, which it tries every 20 s.",
+            overdue
         ),
-        Some(node) => format!(
-            "{overdue}, and the kubelet of {node} has not confirmed that its containers have ended.{}",
+        Some(node) => compose!(
+            "{}, and the kubelet of {node} has not confirmed that its containers have ended.{}",
+            overdue,
             taint_without_effect(case).unwrap_or_default()
         ),
     };

@@ -24,11 +24,11 @@ fn a_status_that_stays_wrong_is_stale_after_thirty_seconds() {
         "web-0",
         Reason::BudgetStale,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 3) has had an outdated status since at least 2026-12-01T09:59:30Z: it \
+        "PDB shop/web (maxUnavailable 1 of 3) has had an outdated status since at least 2026-12-01T09:59:30Z: it \
          reports expected 3, healthy 2, desired 2, allowed 0, but should report expected 3, healthy 3, desired 2, \
          allowed 1.",
-        "have it computed again: kubectl annotate pdb web -n shop checked=yes; if it stays outdated, check that \
-         kube-controller-manager runs and is not overloaded",
+        "check that kube-controller-manager runs and is not overloaded, and have the PDB computed again: kubectl annotate pdb/web \
+         -n shop checked= --overwrite",
     );
     // Another status shows that the controller works.
     let world = world.change_budget(|budget| budget.status.current_healthy = 1);
@@ -46,7 +46,7 @@ fn an_unobserved_spec_of_unknown_age_is_stale_after_thirty_seconds() {
         "web-0",
         Reason::BudgetStale,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 3) was changed, and the disruption controller has not processed it \
+        "PDB shop/web (maxUnavailable 1 of 3) was changed, and the disruption controller has not processed it \
          since at least 2026-12-01T09:59:30Z (generation 2, observed 1), so the server refuses evictions.",
         "check that kube-controller-manager runs and is not overloaded",
     );
@@ -58,7 +58,7 @@ fn overlapping_budgets_explain_an_outdated_status() {
     let requirement = Requirement { key: "tier".into(), operator: Operator::In, values: vec!["x".into()] };
     let selector = Some(Selector { requirements: vec![requirement] });
     let budget = BudgetKey { namespace: "shop".into(), name: "web".into() };
-    let web = Pdb::clone(world.cluster.budget(&budget).expect("the budget is there"));
+    let web = Pdb::clone(world.cluster.budget(&budget).expect("the PDB is there"));
     world.cluster.apply_budget(Pdb { name: "tier".into(), selector, ..web });
     let world = world.seen_for(60, "web-0");
     assert_eq!(world.reason("web-1"), Some(Reason::MultipleBudgets));
@@ -77,10 +77,9 @@ fn an_owner_that_creates_no_pods_for_thirty_seconds_is_named() {
         "web-7d-0",
         Reason::ReplacementMissing,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. \
+        "PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. \
          Deployment web has 2 of 3 pods, and has created none since at least 2026-12-01T09:59:30Z.",
-        "read the events of Deployment web (kubectl describe deployment web -n shop), and \
-         check that kube-controller-manager runs",
+        "check that kube-controller-manager runs, and read the events of Deployment web: kubectl describe deployment/web -n shop",
     );
     // A new pod is starting, which only takes time.
     let world = world.pod("web-7d-3", Some(owner("apps/v1", "ReplicaSet", "web-7d")));
@@ -97,14 +96,13 @@ fn a_stateful_set_creates_its_pods_in_order() {
         "web-1",
         Reason::ReplacementMissing,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 1, desired 2. \
+        "PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 1, desired 2. \
          StatefulSet web has 2 of 3 pods, and has created none since at least 2026-12-01T09:59:30Z. A StatefulSet \
          creates its pods in order, and waits for web-0 on node-a (CrashLoopBackOff, 5 restarts).",
         "repair web-0 on node-a",
     );
     // Pods behind the missing one do not matter, and with podManagementPolicy Parallel none does.
-    let events = "read the events of StatefulSet web (kubectl describe statefulset web -n shop), and check that \
-                  kube-controller-manager runs";
+    let events = "check that kube-controller-manager runs, and read the events of StatefulSet web";
     let behind = || World::new().stateful_set("web", 3).without("web-1").crashing("web-2");
     let behind = behind().budget("web", "maxUnavailable: 1").seen_for(30, "web-0");
     assert_eq!(behind.judge("web-0").wait.map(|wait| wait.remedy).as_deref(), Some(events));

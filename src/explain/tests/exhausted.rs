@@ -10,7 +10,7 @@ fn crashing_pods_exhaust_a_budget() {
         "web-0",
         Reason::BudgetUnhealthy,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 2, desired 2. Unready: \
+        "PDB shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 2, desired 2. Unready: \
          web-2 on node-a (CrashLoopBackOff, 5 restarts).",
         "repair web-2 on node-a",
     );
@@ -24,12 +24,12 @@ fn an_unhealthy_budget_blocks_its_unready_pods() {
         "web-0",
         Reason::BudgetUnhealthy,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 0, desired 1. Unready: \
+        "PDB shop/web (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 0, desired 1. Unready: \
          web-1 on node-a (CrashLoopBackOff, 5 restarts). This pod is unready itself (CrashLoopBackOff, 5 restarts), \
-         and the budget allows the eviction of unready pods only while healthy ≥ desired > 0 \
+         and the PDB allows the eviction of unready pods only while healthy ≥ desired > 0 \
          (unhealthyPodEvictionPolicy: IfHealthyBudget).",
         "repair web-0 on node-a and web-1 on node-a, or set unhealthyPodEvictionPolicy: \
-         AlwaysAllow in budget shop/web",
+         AlwaysAllow in PDB shop/web",
     );
     world.change_budget(|budget| budget.unhealthy_policy = UnhealthyPolicy::AlwaysAllow).goes("web-0");
 }
@@ -41,10 +41,10 @@ fn unready_pods_use_the_allowance_when_none_is_desired() {
         "web-0",
         Reason::BudgetUnhealthy,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 1) allows no eviction now: expected 1, healthy 0, desired 0. This pod \
-         is unready itself (CrashLoopBackOff, 5 restarts), and the budget allows the eviction of unready pods only \
+        "PDB shop/web (maxUnavailable 1 of 1) allows no eviction now: expected 1, healthy 0, desired 0. This pod \
+         is unready itself (CrashLoopBackOff, 5 restarts), and the PDB allows the eviction of unready pods only \
          while healthy ≥ desired > 0 (unhealthyPodEvictionPolicy: IfHealthyBudget).",
-        "repair web-0 on node-a, or set unhealthyPodEvictionPolicy: AlwaysAllow in budget \
+        "repair web-0 on node-a, or set unhealthyPodEvictionPolicy: AlwaysAllow in PDB \
          shop/web",
     );
 }
@@ -65,10 +65,10 @@ fn an_unready_pod_is_not_the_reason_when_replacements_suffice() {
         "web-0",
         Reason::BudgetExhausted,
         Outlook::WillClear,
-        "Budget shop/web (maxUnavailable 3 of 10) allows no eviction now: expected 10, healthy 7, desired 7. Being \
+        "PDB shop/web (maxUnavailable 3 of 10) allows no eviction now: expected 10, healthy 7, desired 7. Being \
          replaced or starting: web-1 on node-a (terminating, gone by 2026-12-01T10:00:20Z) and web-2 on node-b \
          (starting since 2026-12-01T09:59:55Z).",
-        "nothing to change: wait until the replacements are Ready; to drain faster, let budget shop/web allow more \
+        "nothing to change: wait until the replacements are Ready; to drain faster, let PDB shop/web allow more \
          evictions at once",
     );
     // With 3 crashing pods the budget allows no eviction even when all others are Ready.
@@ -77,7 +77,7 @@ fn an_unready_pod_is_not_the_reason_when_replacements_suffice() {
         "web-0",
         Reason::BudgetUnhealthy,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 3 of 10) allows no eviction now: expected 10, healthy 5, desired 7. \
+        "PDB shop/web (maxUnavailable 3 of 10) allows no eviction now: expected 10, healthy 5, desired 7. \
          Unready: web-7 on node-a (CrashLoopBackOff, 5 restarts), web-8 on node-a (CrashLoopBackOff, 5 restarts) and \
          web-9 on node-a (CrashLoopBackOff, 5 restarts).",
         "repair web-7 on node-a, web-8 on node-a and web-9 on node-a",
@@ -100,7 +100,7 @@ fn a_young_pod_on_a_node_that_is_not_ready_is_not_starting() {
         "web-0",
         Reason::BudgetUnhealthy,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Unready: \
+        "PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Unready: \
          web-1 on node-b (its node is not Ready).",
         "bring node-b back",
     );
@@ -122,11 +122,14 @@ fn messages_say_since_when_a_pod_is_not_ready() {
     };
     let says =
         |message: String, part: &str| assert!(message.contains(part), "{part} is missing in: {message}");
-    says(unready(ContainerTrouble::default()), "web-1 on node-a (not Ready since 2026-12-01T09:58:30Z)");
+    says(
+        unready(ContainerTrouble::default()).whole(),
+        "web-1 on node-a (not Ready since 2026-12-01T09:58:30Z)",
+    );
     let looping =
         ContainerTrouble { restarts: 5, waiting: Some("CrashLoopBackOff".into()), unready_since: None };
     let ails = "web-1 on node-a (CrashLoopBackOff, 5 restarts, not Ready since 2026-12-01T09:58:30Z)";
-    says(unready(looping), ails);
+    says(unready(looping).whole(), ails);
 }
 
 #[test]
@@ -177,9 +180,9 @@ fn an_accepted_eviction_exhausts_a_budget() {
         "web-1",
         Reason::BudgetExhausted,
         Outlook::WillClear,
-        "Budget shop/web (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being \
+        "PDB shop/web (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being \
          replaced or starting: web-0 on node-a (eviction accepted 2026-12-01T09:59:59Z).",
-        "nothing to change: wait until the replacements are Ready; to drain faster, let budget shop/web allow more \
+        "nothing to change: wait until the replacements are Ready; to drain faster, let PDB shop/web allow more \
          evictions at once",
     );
     // The deletion after the eviction failed, for example because a webhook denied it.
@@ -187,10 +190,10 @@ fn an_accepted_eviction_exhausts_a_budget() {
         "web-1",
         Reason::BudgetExhausted,
         Outlook::WillClear,
-        "Budget shop/web (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being \
+        "PDB shop/web (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being \
          replaced or starting: web-0 on node-a (eviction accepted 2026-12-01T09:59:00Z, but the pod was not deleted; it \
          counts as evicted until 2026-12-01T10:01:00Z).",
-        "nothing to change: wait until 2026-12-01T10:01:00Z; to drain faster, let budget shop/web allow more evictions \
+        "nothing to change: wait until the PDB no longer counts the eviction; to drain faster, let PDB shop/web allow more evictions \
          at once",
     );
 }
@@ -210,10 +213,10 @@ fn evictions_in_flight_exhaust_a_budget() {
         "web-0",
         Reason::BudgetExhausted,
         Outlook::WillClear,
-        "Budget shop/web (maxUnavailable 1 of 3) allows no eviction now, although it reports disruptionsAllowed 1: \
+        "PDB shop/web (maxUnavailable 1 of 3) allows no eviction now, although it reports disruptionsAllowed 1: \
          expected 3, healthy 3, desired 2, 1 eviction in flight. Being replaced or starting: web-2 on node-a \
          (eviction sent).",
-        "nothing to change: wait until the replacements are Ready; to drain faster, let budget shop/web allow more \
+        "nothing to change: wait until the replacements are Ready; to drain faster, let PDB shop/web allow more \
          evictions at once",
     );
     assert_eq!(world.judge("web-0").verdict.code, 201);
@@ -228,9 +231,9 @@ fn a_missing_replacement_is_named() {
         "web-7d-0",
         Reason::BudgetExhausted,
         Outlook::WillClear,
-        "Budget shop/web (minAvailable 2 of 2) allows no eviction now: expected 2, healthy 2, desired 2. Deployment \
+        "PDB shop/web (minAvailable 2 of 2) allows no eviction now: expected 2, healthy 2, desired 2. Deployment \
          web has 2 of 3 pods.",
-        "nothing to change: wait until the replacements are Ready; to drain faster, let budget shop/web allow more \
+        "nothing to change: wait until the replacements are Ready; to drain faster, let PDB shop/web allow more \
          evictions at once",
     );
 }
@@ -245,9 +248,9 @@ fn an_unobserved_spec_is_stale_after_thirty_seconds() {
         "web-7d-0",
         Reason::BudgetExhausted,
         Outlook::WillClear,
-        "Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: the disruption controller has not processed \
+        "PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: the disruption controller has not processed \
          its latest spec (generation 2, observed 1).",
-        "nothing to change: wait until the disruption controller has processed budget \
+        "nothing to change: wait until the disruption controller has processed PDB \
          shop/web",
     );
     let late = |seconds| {
@@ -261,7 +264,7 @@ fn an_unobserved_spec_is_stale_after_thirty_seconds() {
         "web-7d-0",
         Reason::BudgetStale,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable: 1) was written at 2026-12-01T09:59:30Z, and the disruption controller has \
+        "PDB shop/web (maxUnavailable: 1) was written at 2026-12-01T09:59:30Z, and the disruption controller has \
          not processed it since (generation 2, observed 1), so the server refuses evictions.",
         "check that kube-controller-manager runs and is not overloaded",
     );
@@ -279,9 +282,9 @@ fn an_outdated_status_is_quoted() {
         "web-0",
         Reason::BudgetExhausted,
         Outlook::WillClear,
-        "Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 2, desired 1 (its \
+        "PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 2, desired 1 (its \
          status still reports expected 2, healthy 1, desired 1, allowed 0).",
-        "nothing to change yet: the disruption controller updates budget shop/web within seconds; if not, check that \
+        "nothing to change yet: the disruption controller updates PDB shop/web within seconds; if not, check that \
          kube-controller-manager runs and is not overloaded",
     );
 }
@@ -298,7 +301,7 @@ fn an_unreadable_scale_is_named() {
         "kv-0",
         Reason::BudgetExhausted,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1) allows no eviction now: expected 0, healthy 0, desired 0. The scale of \
+        "PDB shop/web (maxUnavailable 1) allows no eviction now: expected 0, healthy 0, desired 0. The scale of \
          Store kv (“stores.db.example.dev \"kv\" is forbidden: User \"ops\" cannot get resource \"stores/scale\"”) \
          could not be read, so these are the reported numbers. No pod is starting or being replaced that would help.",
         UNREAD,
@@ -307,7 +310,7 @@ fn an_unreadable_scale_is_named() {
 
 const UNREAD: &str = "grant the drainplan controller (for kubectl drainplan explain: your user) the verb get on the \
                       scale subresource of Store kv, or with --from add the object and its CustomResourceDefinition: \
-                      only the scale shows whether budget shop/web can ever allow an eviction";
+                      only the scale shows whether PDB shop/web can ever allow an eviction";
 
 /// Three pods of an owner whose scale was not read, under a budget with these reported numbers.
 fn unread(field: &str, expected: i32, healthy: i32, desired: i32) -> World {
@@ -330,7 +333,7 @@ fn without_a_scale_only_replacements_on_their_way_count() {
         "kv-0",
         Reason::BudgetExhausted,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 3 of 3) allows no eviction now: expected 3, healthy 3, desired 3. The scale \
+        "PDB shop/web (minAvailable 3 of 3) allows no eviction now: expected 3, healthy 3, desired 3. The scale \
          of Store kv could not be read. No pod is starting or being replaced that would help.",
         UNREAD,
     );
@@ -353,9 +356,9 @@ fn a_budget_that_requires_all_pods_needs_no_scale() {
         "kv-0",
         Reason::BudgetNeverAllows,
         Outlook::NeverClears,
-        "Budget shop/web (maxUnavailable 0) can never allow an eviction: it requires as many healthy pods as Store \
+        "PDB shop/web (maxUnavailable 0) can never allow an eviction: it requires as many healthy pods as Store \
          kv wants, whatever the scale.",
-        "in budget shop/web write maxUnavailable: 1 instead of maxUnavailable: 0",
+        "in PDB shop/web write maxUnavailable: 1 instead of maxUnavailable: 0",
     );
     for field in ["maxUnavailable: 0%", "minAvailable: 100%", "minAvailable: 101%"] {
         assert_eq!(all(field).reason("kv-0"), Some(Reason::BudgetNeverAllows), "{field}");
@@ -375,8 +378,8 @@ fn limits_of_the_server_are_explained() {
         "web-7d-0",
         Reason::BudgetRefused,
         Outlook::MayClear,
-        "Budget shop/web reports disruptionsAllowed -1. The server refuses evictions while it is below 0 (403).",
-        "check that kube-controller-manager runs: its disruption controller corrects the budget's status",
+        "PDB shop/web reports disruptionsAllowed -1. The server refuses evictions while it is below 0 (403).",
+        "check that kube-controller-manager runs: its disruption controller corrects the PDB's status",
     );
     let crowded = world().change_budget(|budget| {
         budget.status.disrupted_pods = (0..2001).map(|number| (format!("x-{number}").into(), NOW)).collect();
@@ -385,9 +388,9 @@ fn limits_of_the_server_are_explained() {
         "web-7d-0",
         Reason::BudgetRefused,
         Outlook::MayClear,
-        "Budget shop/web lists 2001 evictions that the disruption controller has not confirmed. The server refuses \
+        "PDB shop/web lists 2001 evictions that the disruption controller has not confirmed. The server refuses \
          evictions while there are more than 2000 (403).",
-        "check that kube-controller-manager runs: its disruption controller corrects the budget's status",
+        "check that kube-controller-manager runs: its disruption controller corrects the PDB's status",
     );
 }
 
@@ -435,10 +438,10 @@ fn pods_of_owners_without_a_scale_may_not_be_replaced() {
         "fleet-3",
         Reason::BudgetExhausted,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 3 of 4) allows no eviction now: expected 4, healthy 3, desired 3. Being \
+        "PDB shop/web (minAvailable 3 of 4) allows no eviction now: expected 4, healthy 3, desired 3. Being \
          replaced or starting: fleet-0 on node-a (terminating, gone by 2026-12-01T10:00:30Z). Fleet web has no \
-         scale, so perhaps nothing replaces fleet-0, and then the budget can never allow an eviction.",
-        "check that Fleet web replaces its pods; if not, in budget shop/web write minAvailable: 2 instead of \
+         scale, so perhaps nothing replaces fleet-0, and then the PDB can never allow an eviction.",
+        "check that Fleet web replaces its pods; if not, in PDB shop/web write minAvailable: 2 instead of \
          minAvailable: 3",
     );
     // With a scale the replacement is certain.

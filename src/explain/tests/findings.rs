@@ -10,7 +10,7 @@ impl World {
         let clock = Clock::new(NOW);
         let explainer = Explainer::new(&self.cluster, &memory, &clock, &thresholds);
         let key = BudgetKey { namespace: "shop".into(), name: "web".into() };
-        let budget = self.cluster.budget(&key).expect("the budget is there");
+        let budget = self.cluster.budget(&key).expect("the PDB is there");
         let found = explainer.problems(budget).into_iter();
         found.map(|found| (found.finding, found.message, found.remedy)).collect()
     }
@@ -39,9 +39,9 @@ fn never_allows() {
     let world = World::new().deployment("web", 3).budget("web", "minAvailable: 3");
     world.finds(
         Finding::NeverAllows,
-        "Budget shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 \
+        "PDB shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 \
          healthy pods, and Deployment web (3 replicas) can have 3 at most.",
-        "in budget shop/web write maxUnavailable: 1 instead of minAvailable: 3, or run at \
+        "in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 3, or run at \
          least 4 replicas",
     );
     // The problem is found although the budget blocks no pod now.
@@ -62,12 +62,12 @@ fn sync_failed_and_jobs() {
     let [_, (_, message, remedy)] = findings.as_slice() else { panic!("two findings") };
     assert_eq!(
         message,
-        "Budget shop/web selects pods of Job cleanup: Jobs have no scale, and their \
+        "PDB shop/web selects pods of Job cleanup: Jobs have no scale, and their \
          finished pods are never healthy."
     );
     assert_eq!(
         remedy,
-        "append to matchExpressions of budget shop/web: {key: \
+        "append to matchExpressions of PDB shop/web: {key: \
          batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: job-name, operator: \
          DoesNotExist}"
     );
@@ -81,8 +81,8 @@ fn overlaps() {
         .budget("chart", "minAvailable: 1");
     world.finds(
         Finding::Overlaps,
-        "Budget shop/web selects 3 pods that shop/chart selects too, and the Eviction API refuses every pod with \
-         more than one budget (500): web-7d-0, web-7d-1 and web-7d-2.",
+        "PDB shop/web selects 3 pods that shop/chart selects too, and the Eviction API refuses every pod with \
+         more than one PDB (500): web-7d-0, web-7d-1 and web-7d-2.",
         "delete one of shop/web and shop/chart, or narrow its selector",
     );
 }
@@ -92,18 +92,18 @@ fn selects_nothing() {
     let world = || World::new().budget("web", "minAvailable: 1");
     world().finds(
         Finding::SelectsNothing,
-        "Budget shop/web protects no pod: no pod in its namespace matches app=web.",
-        "correct the selector of budget shop/web, or delete it",
+        "PDB shop/web protects no pod: no pod in its namespace matches app=web.",
+        "correct the selector of PDB shop/web, or delete it",
     );
     world().stateful_set("web", 0).finds(
         Finding::SelectsNothing,
-        "Budget shop/web protects no pod now: StatefulSet web has 0 replicas.",
+        "PDB shop/web protects no pod now: StatefulSet web has 0 replicas.",
         "nothing to change if that is intended",
     );
     world().change_budget(|budget| budget.selector = None).finds(
         Finding::SelectsNothing,
-        "Budget shop/web protects no pod: it has no selector.",
-        "correct the selector of budget shop/web, or delete it",
+        "PDB shop/web protects no pod: it has no selector.",
+        "correct the selector of PDB shop/web, or delete it",
     );
     let of = |key: &str, operator, values: &[&str]| Requirement {
         key: key.into(),
@@ -120,9 +120,9 @@ fn selects_nothing() {
     let world = world().change_budget(|budget| budget.selector = Some(Selector { requirements }));
     world.finds(
         Finding::SelectsNothing,
-        "Budget shop/web protects no pod: no pod in its namespace matches app=web,tier in (a,b),stage notin \
+        "PDB shop/web protects no pod: no pod in its namespace matches app=web,tier in (a,b),stage notin \
          (dev),team,!canary.",
-        "correct the selector of budget shop/web, or delete it",
+        "correct the selector of PDB shop/web, or delete it",
     );
 }
 
@@ -131,9 +131,9 @@ fn counts_none() {
     let world = World::new().pod("one", None).budget("web", "minAvailable: 50%");
     world.finds(
         Finding::CountsNone,
-        "Budget shop/web (minAvailable 50% of 0 = 0) allows no eviction: it counts the replicas of controllers, and \
+        "PDB shop/web (minAvailable 50% of 0 = 0) allows no eviction: it counts the replicas of controllers, and \
          its pods have no controller (one).",
-        "in budget shop/web write minAvailable: 0 instead of minAvailable: 50%",
+        "in PDB shop/web write minAvailable: 0 instead of minAvailable: 50%",
     );
 }
 
@@ -143,10 +143,10 @@ fn blocks_unhealthy() {
     let world = world.budget("web", "minAvailable: 1");
     world.finds(
         Finding::BlocksUnhealthy,
-        "Budget shop/web blocks unready pods: web-7d-0 on node-a (CrashLoopBackOff, 5 restarts) and web-7d-1 on \
+        "PDB shop/web blocks unready pods: web-7d-0 on node-a (CrashLoopBackOff, 5 restarts) and web-7d-1 on \
          node-a (CrashLoopBackOff, 5 restarts). It allows their eviction only while healthy ≥ desired > 0, and has \
          healthy 0, desired 1.",
-        "set unhealthyPodEvictionPolicy: AlwaysAllow in budget shop/web",
+        "set unhealthyPodEvictionPolicy: AlwaysAllow in PDB shop/web",
     );
     let world = world.change_budget(|budget| budget.unhealthy_policy = UnhealthyPolicy::AlwaysAllow);
     assert_eq!(world.findings(), []);
@@ -161,7 +161,7 @@ fn stale() {
         });
     world.finds(
         Finding::Stale,
-        "Budget shop/web (maxUnavailable: 1) was written at 2026-12-01T09:59:30Z, and the disruption controller has \
+        "PDB shop/web (maxUnavailable: 1) was written at 2026-12-01T09:59:30Z, and the disruption controller has \
          not processed it since (generation 2, observed 1), so the server refuses evictions.",
         "check that kube-controller-manager runs and is not overloaded",
     );
@@ -176,7 +176,7 @@ fn three_overlapping_budgets_are_named_together() {
     let clock = Clock::new(NOW);
     let explainer = Explainer::new(&world.cluster, &memory, &clock, &thresholds);
     let key = BudgetKey { namespace: "shop".into(), name: "web".into() };
-    let found = explainer.problems(world.cluster.budget(&key).expect("the budget is there"));
+    let found = explainer.problems(world.cluster.budget(&key).expect("the PDB is there"));
     let remedies: Vec<&str> = found.iter().map(|found| found.remedy.as_str()).collect();
     let keep = "keep one of shop/web, shop/a and shop/b for these pods: delete the others, or narrow their selectors";
     assert_eq!(remedies, [keep]);

@@ -92,7 +92,7 @@ fn an_overdue_pod_without_a_node_is_garbage_collected() {
 #[test]
 fn a_silent_kubelet_blocks_the_replacement_of_a_stateful_sets_pod() {
     let numbers =
-        "Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1.";
+        "PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1.";
     terminating("Unknown", false, ago(-20)).budget("web", "maxUnavailable: 1").waits(
         "web-1",
         Reason::BudgetExhausted,
@@ -101,7 +101,8 @@ fn a_silent_kubelet_blocks_the_replacement_of_a_stateful_sets_pod() {
             "{numbers} Being replaced or starting: web-0 on node-a (terminating, but the kubelet of node-a does not \
              report)."
         ),
-        "bring node-a back; or, once the machine is confirmed to be off: kubectl taint node node-a \
+        "bring node-a back; or, once the machine is confirmed to be off, give its node the taint node.kubernetes.io/out-of-service: \
+         kubectl taint node node-a \
          node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
     );
     // Garbage collection deletes the pod, so time helps.
@@ -143,7 +144,7 @@ fn held_by_a_finalizer() -> World {
 
 #[test]
 fn a_stuck_pod_of_a_stateful_set_needs_more_than_time() {
-    let head = "Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. \
+    let head = "PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. \
                 Being replaced or starting: web-0 on node-a (terminating,";
     let perhaps = |world: World, fate: &str, remedy: &str| {
         let message = format!("{head} {fate}).");

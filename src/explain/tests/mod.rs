@@ -168,7 +168,7 @@ impl World {
     /// Changes the budget `web` as it stands, its status included.
     fn change_budget(mut self, edit: impl FnOnce(&mut Pdb)) -> Self {
         let key = BudgetKey { namespace: "shop".into(), name: "web".into() };
-        let mut budget = Pdb::clone(self.cluster.budget(&key).expect("the budget is there"));
+        let mut budget = Pdb::clone(self.cluster.budget(&key).expect("the PDB is there"));
         edit(&mut budget);
         self.cluster.apply_budget(budget);
         self
@@ -220,8 +220,8 @@ impl World {
     #[track_caller]
     fn waits(&self, pod: &str, reason: Reason, outlook: Outlook, message: &str, remedy: &str) {
         let wait = self.judge(pod).wait.expect("the pod waits");
-        assert_eq!(wait.message, message);
-        assert_eq!(wait.remedy, remedy);
+        assert_eq!(wait.message.text(), message);
+        assert_eq!(wait.next_step().to_string(), remedy);
         assert_eq!((wait.reason, wait.outlook), (reason, outlook));
     }
 }

@@ -12,8 +12,8 @@ fn two_budgets_on_one_pod_are_refused() {
         "web-7d-0",
         Reason::MultipleBudgets,
         Outlook::NeverClears,
-        "2 budgets select this pod: shop/chart and shop/web. The Eviction API refuses every pod with more than one \
-         budget (500).",
+        "2 PDBs select this pod: shop/chart and shop/web. The Eviction API refuses every pod with more than one \
+         PDB (500).",
         "keep one of shop/chart and shop/web: delete the others, or exclude this pod from their selectors",
     );
     assert_eq!(world.judge("web-7d-0").verdict.code, 500);
@@ -30,10 +30,10 @@ fn a_running_job_makes_a_budget_uncomputable() {
             pod,
             Reason::BudgetSyncFailed,
             Outlook::MayClear,
-            "Budget shop/web (minAvailable 50%) allows no eviction, because the disruption controller cannot compute \
+            "PDB shop/web (minAvailable 50%) allows no eviction, because the disruption controller cannot compute \
              it: “jobs.batch does not implement the scale subresource”. Cause: cleanup-x on node-a (Job cleanup).",
             "wait until Job cleanup ends, then delete it (or set its ttlSecondsAfterFinished), or append to \
-             matchExpressions of budget shop/web: {key: batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: \
+             matchExpressions of PDB shop/web: {key: batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: \
              job-name, operator: DoesNotExist}",
         );
     }
@@ -52,9 +52,9 @@ fn a_finished_job_makes_a_budget_uncomputable_until_deleted() {
         "web-7d-0",
         Reason::BudgetSyncFailed,
         Outlook::NeverClears,
-        "Budget shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
+        "PDB shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
          “jobs.batch does not implement the scale subresource”. Cause: archive-x on node-a (Job archive, finished).",
-        "delete Job archive, or append to matchExpressions of budget shop/web: {key: \
+        "delete Job archive, or append to matchExpressions of PDB shop/web: {key: \
          batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: job-name, operator: \
          DoesNotExist}",
     );
@@ -108,9 +108,9 @@ fn daemon_set_pods_make_a_budget_uncomputable() {
         "web-7d-0",
         Reason::BudgetSyncFailed,
         Outlook::NeverClears,
-        "Budget shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
+        "PDB shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
          “daemonsets.apps does not implement the scale subresource”. Cause: agent-x on node-a (DaemonSet agent).",
-        "exclude the pods of DaemonSet agent from the selector of budget shop/web, or in budget shop/web write \
+        "exclude the pods of DaemonSet agent from the selector of PDB shop/web, or in PDB shop/web write \
          minAvailable: 1 instead of maxUnavailable: 1",
     );
 }
@@ -126,10 +126,10 @@ fn a_kind_without_scale_makes_a_budget_uncomputable() {
         "kv-0",
         Reason::BudgetSyncFailed,
         Outlook::NeverClears,
-        "Budget shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
+        "PDB shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
          “stores.db.example.dev does not implement the scale subresource”. Cause: kv-0 on node-a (Store kv) and kv-1 \
          on node-a (Store kv).",
-        "in budget shop/web write minAvailable: 1 instead of maxUnavailable: 1, or add the scale subresource to the \
+        "in PDB shop/web write minAvailable: 1 instead of maxUnavailable: 1, or add the scale subresource to the \
          kind Store",
     );
     // The remedy keeps the amount as it is, but at most one less than the number of pods.
@@ -142,7 +142,7 @@ fn a_kind_without_scale_makes_a_budget_uncomputable() {
         world = world.budget("web", asked);
         let wait = world.judge("kv-0").wait.expect("it waits");
         assert!(
-            wait.remedy.starts_with(&format!("in budget shop/web write minAvailable: {number} ")),
+            wait.remedy.starts_with(&format!("in PDB shop/web write minAvailable: {number} ")),
             "{asked}"
         );
     }
@@ -165,7 +165,7 @@ fn orphaned_pods_make_a_budget_uncomputable() {
         "web-7d-0",
         Reason::BudgetSyncFailed,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
+        "PDB shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it: \
          “found no controllers for pod \"orphan-x\"”. Cause: orphan-x on node-a (StatefulSet orphan).",
         "StatefulSet orphan is gone: delete the pods that it left behind",
     );
@@ -183,9 +183,9 @@ fn a_past_sync_failure_needs_a_new_sync() {
         "web-7d-0",
         Reason::BudgetSyncFailed,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 3) allows no eviction, because the disruption controller cannot \
+        "PDB shop/web (maxUnavailable 1 of 3) allows no eviction, because the disruption controller cannot \
          compute it: “no matches for kind \"Member\" in version \"x.example.dev/v1\"”. The cause is gone by now.",
-        "annotate budget shop/web, so that the disruption controller tries again",
+        "annotate PDB shop/web, so that the disruption controller tries again",
     );
 }
 
@@ -199,46 +199,46 @@ fn budgets_that_require_all_pods_never_allow_an_eviction() {
     };
     assert_eq!(
         said(1, "minAvailable: 1"),
-        "Budget shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and \
-         Deployment web (1 replica) can have 1 at most.\nin budget shop/web write maxUnavailable: 1 instead of \
+        "PDB shop/web (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and \
+         Deployment web (1 replica) can have 1 at most.\nin PDB shop/web write maxUnavailable: 1 instead of \
          minAvailable: 1 (its only pod is then down while it is replaced), or run at least 2 replicas"
     );
     assert_eq!(
         said(3, "minAvailable: 3"),
-        "Budget shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 \
-         healthy pods, and Deployment web (3 replicas) can have 3 at most.\nin budget \
+        "PDB shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 \
+         healthy pods, and Deployment web (3 replicas) can have 3 at most.\nin PDB \
          shop/web write maxUnavailable: 1 instead of minAvailable: 3, or run at least 4 \
          replicas"
     );
     assert_eq!(
         said(2, "minAvailable: 100%"),
-        "Budget shop/web (minAvailable 100% of 2 = 2) can never allow an eviction: it \
+        "PDB shop/web (minAvailable 100% of 2 = 2) can never allow an eviction: it \
          requires 2 healthy pods, and Deployment web (2 replicas) can have 2 at most.\nin \
-         budget shop/web write maxUnavailable: 1 instead of minAvailable: 100%"
+         PDB shop/web write maxUnavailable: 1 instead of minAvailable: 100%"
     );
     assert_eq!(
         said(1, "minAvailable: 80%"),
-        "Budget shop/web (minAvailable 80% of 1 = 1) can never allow an eviction: it requires 1 healthy pod, and \
-         Deployment web (1 replica) can have 1 at most.\nin budget shop/web write maxUnavailable: 1 instead of \
+        "PDB shop/web (minAvailable 80% of 1 = 1) can never allow an eviction: it requires 1 healthy pod, and \
+         Deployment web (1 replica) can have 1 at most.\nin PDB shop/web write maxUnavailable: 1 instead of \
          minAvailable: 80% (its only pod is then down while it is replaced)"
     );
     assert_eq!(
         said(6, "maxUnavailable: 0"),
-        "Budget shop/web (maxUnavailable 0 of 6) can never allow an eviction: it requires \
-         6 healthy pods, and Deployment web (6 replicas) can have 6 at most.\nin budget \
+        "PDB shop/web (maxUnavailable 0 of 6) can never allow an eviction: it requires \
+         6 healthy pods, and Deployment web (6 replicas) can have 6 at most.\nin PDB \
          shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
     );
     assert_eq!(
         said(3, "minAvailable: 5"),
-        "Budget shop/web (minAvailable 5 of 3) can never allow an eviction: it requires 5 \
-         healthy pods, and Deployment web (3 replicas) can have 3 at most.\nin budget \
+        "PDB shop/web (minAvailable 5 of 3) can never allow an eviction: it requires 5 \
+         healthy pods, and Deployment web (3 replicas) can have 3 at most.\nin PDB \
          shop/web write maxUnavailable: 1 instead of minAvailable: 5, or run at least 6 \
          replicas"
     );
     assert_eq!(
         said(3, ""),
-        "Budget shop/web has neither minAvailable nor maxUnavailable, so it can never allow an eviction.\nwrite \
-         maxUnavailable: 1 in budget shop/web"
+        "PDB shop/web has neither minAvailable nor maxUnavailable, so it can never allow an eviction.\nwrite \
+         maxUnavailable: 1 in PDB shop/web"
     );
 }
 
@@ -250,10 +250,10 @@ fn all_owners_of_a_budget_are_named() {
         "a-0",
         Reason::BudgetNeverAllows,
         Outlook::NeverClears,
-        "Budget shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 \
+        "PDB shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 \
          healthy pods, and StatefulSet a (1 replica), StatefulSet b (1 replica) and 1 pod \
          without a controller can have 3 at most.",
-        "in budget shop/web write maxUnavailable: 1 instead of minAvailable: 3",
+        "in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 3",
     );
 }
 
@@ -266,9 +266,9 @@ fn a_budget_over_pods_without_controllers_counts_none() {
         "one",
         Reason::BudgetCountsNone,
         Outlook::NeverClears,
-        "Budget shop/web (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its \
+        "PDB shop/web (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its \
          pods have no controller (one and two).",
-        "in budget shop/web write minAvailable: 1 instead of maxUnavailable: 1",
+        "in PDB shop/web write minAvailable: 1 instead of maxUnavailable: 1",
     );
     // The same with unready pods.
     let world = world.crashing("one").crashing("two");
@@ -285,9 +285,9 @@ fn a_pod_without_a_controller_is_blocked_when_all_scales_are_zero() {
         "lone",
         Reason::BudgetCountsNone,
         Outlook::NeverClears,
-        "Budget shop/web (maxUnavailable 0 of 0) allows no eviction: it counts the replicas of controllers, and \
+        "PDB shop/web (maxUnavailable 0 of 0) allows no eviction: it counts the replicas of controllers, and \
          these add up to 0: StatefulSet web (0 replicas), and no controller for lone.",
-        "in budget shop/web write minAvailable: 0 instead of maxUnavailable: 0",
+        "in PDB shop/web write minAvailable: 0 instead of maxUnavailable: 0",
     );
     assert_eq!(world.reason("web-0"), Some(Reason::OwnerScalingDown));
 }
@@ -300,7 +300,7 @@ fn an_invalid_amount_never_clears() {
         assert_eq!((wait.reason, wait.outlook), (Reason::BudgetSyncFailed, Outlook::NeverClears), "{field}");
         let written = field.split(':').next().unwrap_or_default();
         let remedy = format!(
-            "in budget shop/web write a number of pods, such as {written}: 1, or a whole percentage, such as {written}: \
+            "in PDB shop/web write a number of pods, such as {written}: 1, or a whole percentage, such as {written}: \
              \"50%\""
         );
         assert_eq!(wait.remedy, remedy, "{field}");
@@ -327,8 +327,8 @@ fn a_budget_that_selects_some_pods_of_an_owner_says_so() {
     let wait = world.judge("web-7d-0").wait.expect("it waits");
     assert_eq!(
         wait.message,
-        "Budget shop/web (maxUnavailable 1 of 4) can never allow an eviction: it requires 3 healthy pods, and Deployment web \
-         (3 replicas, of which the budget selects 1) and StatefulSet db (1 replica) can have 2 at most."
+        "PDB shop/web (maxUnavailable 1 of 4) can never allow an eviction: it requires 3 healthy pods, and Deployment web \
+         (3 replicas, of which the PDB selects 1) and StatefulSet db (1 replica) can have 2 at most."
     );
 }
 
@@ -345,4 +345,17 @@ fn an_uncomputable_budget_that_requires_all_pods_has_two_remedies() {
     for field in ["maxUnavailable: 0", "maxUnavailable: 0%", "minAvailable: 100%"] {
         assert_eq!(said(field), (Outlook::NeverClears, true), "{field}");
     }
+}
+
+#[test]
+fn a_workload_without_pods_may_still_fill_a_shared_budget() {
+    let mut world = World::new().deployment("web", 2).budget("web", "minAvailable: 2");
+    let outlook = |world: &World| world.judge("web-7d-0").wait.unwrap().outlook;
+    assert_eq!(outlook(&world), Outlook::NeverClears);
+    let web = world.cluster.workloads().find(|workload| &*workload.name == "web").unwrap();
+    let late = Workload { name: "late".into(), uid: "late".into(), ..Workload::clone(web) };
+    world.cluster.apply_workload(late.clone());
+    assert_eq!(outlook(&world), Outlook::MayClear);
+    world.cluster.apply_workload(Workload { replicas: 0, ..late });
+    assert_eq!(outlook(&world), Outlook::NeverClears);
 }

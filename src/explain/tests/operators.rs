@@ -27,9 +27,9 @@ fn an_operator_moves_the_pods_of_its_own_budget() {
         "db-0",
         Reason::AwaitingOperator,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself \
+        "PDB shop/web (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself \
          when it sees the cordon or the eviction request.",
-        "wait for the operator of Cluster db; if the pod stays, run kubectl describe cluster.pg.example.dev db -n \
+        "wait for the operator of Cluster db; if the pod stays, run: kubectl describe cluster.pg.example.dev/db -n \
          shop",
     );
     world.goes("db-1");
@@ -44,9 +44,9 @@ fn a_primary_names_the_replicas_that_cannot_take_over() {
         "db-0",
         Reason::AwaitingOperator,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself \
+        "PDB shop/web (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself \
          when it sees the cordon or the eviction request. No other instance can take over now: db-1 is not Ready and db-2 has no node.",
-        "wait for the operator of Cluster db; if the pod stays, run kubectl describe cluster.pg.example.dev db -n shop",
+        "wait for the operator of Cluster db; if the pod stays, run: kubectl describe cluster.pg.example.dev/db -n shop",
     );
 }
 
@@ -78,8 +78,7 @@ fn no_remedy_changes_a_budget_of_an_operator() {
             }
             world = world.change_budget(|budget| budget.operator = Some(Arc::clone(&operator)));
             let Some(wait) = world.judge("db-0").wait else { continue };
-            let changes =
-                ["in budget", "Available: ", "Unavailable: ", "AlwaysAllow", "allow more", "selector"];
+            let changes = ["in PDB", "Available: ", "Unavailable: ", "AlwaysAllow", "allow more", "selector"];
             let told = changes.iter().find(|change| wait.remedy.contains(**change));
             assert_eq!(told, None, "{field}, {scale}, {broken}: {}", wait.remedy);
             assert_ne!(wait.outlook, Outlook::NeverClears, "{field}: {}", wait.message);
@@ -113,7 +112,7 @@ fn an_operator_moves_the_role_that_a_budget_selects() {
         "web-0",
         Reason::AwaitingOperator,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 100% of 2 = 2) allows no eviction. It selects a role among the pods of \
+        "PDB shop/web (minAvailable 100% of 2 = 2) allows no eviction. It selects a role among the pods of \
          StatefulSet web, and an operator probably gives that role to another pod when it sees the cordon or the eviction \
          request.",
         "wait for the operator that assigns roles in StatefulSet web; if the pod stays, look at the log of that operator",
@@ -158,9 +157,9 @@ fn an_operator_moves_pods_of_kinds_without_scale() {
         "im-0",
         Reason::AwaitingOperator,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 1 of 1) allows no eviction. The operator of Manager im probably moves this pod itself \
+        "PDB shop/web (minAvailable 1 of 1) allows no eviction. The operator of Manager im probably moves this pod itself \
          when it sees the cordon or the eviction request.",
-        "wait for the operator of Manager im; if the pod stays, run kubectl describe manager.storage.example.dev im \
+        "wait for the operator of Manager im; if the pod stays, run: kubectl describe manager.storage.example.dev/im \
          -n shop",
     );
     assert_eq!(world("Manager", none()).findings(), []);
@@ -188,7 +187,7 @@ fn an_uncomputable_budget_of_an_operator_says_why() {
     let wait = world.judge("db-0").wait.expect("it waits");
     assert_eq!(wait.reason, Reason::AwaitingOperator);
     let why = format!(
-        "Budget shop/web (minAvailable 1 of 1) allows no eviction, because the disruption controller cannot compute it: \
+        "PDB shop/web (minAvailable 1 of 1) allows no eviction, because the disruption controller cannot compute it: \
          “{sync_failed}”. The operator of Cluster db probably moves this pod itself"
     );
     assert!(wait.message.starts_with(&why), "{}", wait.message);

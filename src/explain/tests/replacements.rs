@@ -23,7 +23,7 @@ fn an_unschedulable_replacement_is_named() {
         "pg-0",
         Reason::ReplacementPending,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. The \
+        "PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. The \
          scheduler finds no node for pg-1: “0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) didn't \
          match pod anti-affinity rules.”.",
         "give pg-1 a node: add one that fits, uncordon one that no plan drains, or relax the pod's affinity, \
@@ -56,7 +56,7 @@ fn the_failure_to_create_replacements_is_quoted() {
         "web-7d-0",
         Reason::ReplacementMissing,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. \
+        "PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. \
          Deployment web has 2 of 3 pods: “pods \"web-7d-\" is forbidden: exceeded quota: team, requested: pods=1, \
          used: pods=2, limited: pods=2”.",
         "raise ResourceQuota shop/team, or free some of it, so that Deployment web can create pods",
@@ -83,9 +83,9 @@ fn scaling_down_will_clear() {
         "web-0",
         Reason::BudgetNeverAllows,
         Outlook::NeverClears,
-        "Budget shop/web (maxUnavailable 0 of 1) can never allow an eviction: it requires \
+        "PDB shop/web (maxUnavailable 0 of 1) can never allow an eviction: it requires \
          1 healthy pod, and StatefulSet web (1 replica) can have 1 at most.",
-        "in budget shop/web write maxUnavailable: 1 instead of maxUnavailable: 0 (its only pod is then down while it \
+        "in PDB shop/web write maxUnavailable: 1 instead of maxUnavailable: 0 (its only pod is then down while it \
          is replaced)",
     );
     let mut world = World::new().stateful_set("web", 3).crashing("web-1");
@@ -96,7 +96,7 @@ fn scaling_down_will_clear() {
         "web-0",
         Reason::OwnerScalingDown,
         Outlook::MayClear,
-        "Budget shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. \
+        "PDB shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. \
          StatefulSet web is scaling down from 3 to 2 pods, one by one, and waits for web-1 on node-a \
          (CrashLoopBackOff, 5 restarts).",
         "repair web-1 on node-a",
@@ -109,7 +109,7 @@ fn scaling_down_will_clear() {
         "web-0",
         Reason::OwnerScalingDown,
         Outlook::WillClear,
-        "Budget shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. \
+        "PDB shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. \
          StatefulSet web is scaling down from 3 to 2 pods, and deletes the others itself.",
         "nothing to change: wait until StatefulSet web has scaled down",
     );
@@ -157,17 +157,16 @@ fn two_problems_that_block_a_budget_together_may_clear() {
         "web-7d-0",
         Reason::ReplacementMissing,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 2 of 4) allows no eviction now: expected 4, healthy 2, desired 2. \
+        "PDB shop/web (maxUnavailable 2 of 4) allows no eviction now: expected 4, healthy 2, desired 2. \
          Deployment web has 3 of 4 pods, and has created none since at least 2026-12-01T09:59:30Z. Also unready: \
          web-7d-3 on node-a (CrashLoopBackOff, 5 restarts).",
-        "read the events of Deployment web (kubectl describe deployment web -n shop), and check that \
-         kube-controller-manager runs",
+        "check that kube-controller-manager runs, and read the events of Deployment web: kubectl describe deployment/web -n shop",
     );
     held(world().change("web-7d-2", unschedulable)).waits(
         "web-7d-0",
         Reason::ReplacementPending,
         Outlook::MayClear,
-        "Budget shop/web (maxUnavailable 2 of 4) allows no eviction now: expected 4, healthy 2, desired 2. The \
+        "PDB shop/web (maxUnavailable 2 of 4) allows no eviction now: expected 4, healthy 2, desired 2. The \
          scheduler finds no node for web-7d-2: “0/3 nodes are available: 1 node(s) were unschedulable, 2 node(s) \
          didn't match pod anti-affinity rules.”. Also unready: web-7d-3 on node-a (CrashLoopBackOff, 5 restarts).",
         "give web-7d-2 a node: add one that fits, uncordon one that no plan drains, or relax the pod's affinity, topology spread, selector or requests",

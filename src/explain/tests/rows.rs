@@ -51,12 +51,13 @@ fn rows_without_a_case_are_shown_by_unit_tests() {
     for (name, world, pod) in worlds() {
         let row: Row = rows.remove(name).unwrap_or_else(|| panic!("no row {name} that a unit test decides"));
         let wait = world.judge(pod).wait.expect("the pod waits");
+        let remedy = Some(wait.next_step().to_string());
         let said = Said {
             reason: wait.reason.to_string(),
             outlook: format!("{:?}", wait.outlook),
             budgets: wait.budgets.iter().map(ToString::to_string).collect(),
-            message: wait.message,
-            remedy: Some(wait.remedy),
+            message: wait.message.whole(),
+            remedy,
         };
         assert_eq!(row.compare(&said), Ok(()), "{name}");
     }

@@ -72,7 +72,8 @@ fn a_silent_kubelet_is_the_reason() {
         Outlook::MayClear,
         "This pod should be gone by 2026-12-01T10:00:20Z, but the kubelet of node-a does not report (Ready is \
          Unknown), so nobody confirms that its containers have ended.",
-        "bring node-a back; or, once the machine is confirmed to be off: kubectl taint \
+        "bring node-a back; or, once the machine is confirmed to be off, give its node the taint node.kubernetes.io/out-of-service: \
+         kubectl taint \
          node node-a node.kubernetes.io/out-of-service=nodeshutdown:NoExecute",
     );
 }

@@ -135,7 +135,7 @@ fn a_refused_pod_names_the_next_blocker_too() {
     assert_eq!(remedy(web().budget("web", "maxUnavailable: 1")), "");
     assert_eq!(
         remedy(web().budget("web", "maxUnavailable: 0")),
-        "; also in budget shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
+        "; also in PDB shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
     );
     assert_eq!(
         remedy(web().budget("gold", "maxUnavailable: 1").budget("silver", "maxUnavailable: 1")),
@@ -147,7 +147,7 @@ fn a_refused_pod_names_the_next_blocker_too() {
         wait.map(|wait| wait.remedy).as_deref(),
         Some(
             "delete the pod by hand, run it by a Deployment or another controller, or set spec.pods.unmanaged: Evict \
-             in the plan; also in budget shop/web write minAvailable: 0 instead of maxUnavailable: 1"
+             in the plan; also in PDB shop/web write minAvailable: 0 instead of maxUnavailable: 1"
         )
     );
 }

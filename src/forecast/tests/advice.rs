@@ -124,3 +124,10 @@ fn the_advice_stops_at_its_bound_with_any_number_of_workers() {
         assert!(trials.has_stopped && workers.batches.lock().unwrap().iter().sum::<usize>() == 2);
     }
 }
+
+#[test]
+fn a_guess_does_not_fail_a_plan_with_a_short_timeout() {
+    let spec = json!({"nodes": {"names": ["a"]}, "timeouts": {"maintenance": "4m"}, "afterDrain": {"waitFor": "Reboot"}});
+    let forecast = forecast(&Objects::nodes(&["a", "spare"]).ask(&spec)).unwrap();
+    assert!(forecast.seconds.is_some_and(|seconds| (120..180).contains(&seconds)), "{forecast:#?}");
+}

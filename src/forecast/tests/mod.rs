@@ -549,12 +549,9 @@ fn the_page_explains_its_bars_and_the_time_after_the_last_node() {
         .service("db", &["b"], 40)
         .budget("db", &json!({"minAvailable": 1}));
     let html = page(&forecast(&objects.ask(&over(&["a", "b"]))).unwrap());
+    assert!(!html.contains("waits for PDB shop/db"), "the legend has only what the timeline shows: {html}");
     assert!(
-        !html.contains("waits for budget shop/db"),
-        "the legend has only what the timeline shows: {html}"
-    );
-    assert!(
-        html.contains(">A</span> waits for budget shop/web") && html.contains("The plan goes on for 15m"),
+        html.contains(">A</span> waits for PDB shop/web") && html.contains("The plan goes on for 15m"),
         "{html}"
     );
 }

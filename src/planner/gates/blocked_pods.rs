@@ -3,7 +3,7 @@
 use jiff::SignedDuration;
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{NodeReason, Outlook, Reason};
+use crate::api::{Message, NodeReason, Outlook, Reason};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -30,7 +30,7 @@ pub fn hold(
 }
 
 /// Names a database with one instance in a preflight. A real plan tries its node, because some operators accept the downtime.
-fn single_instance(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<String> {
+fn single_instance(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<Message> {
     if !draft.is_preflight() {
         return None;
     }
@@ -51,13 +51,13 @@ pub fn without_room(
     stranded::check(draft, ctx, node, pods).map(|message| blocked(ctx, message))
 }
 
-fn blocked(ctx: &Context<'_>, message: String) -> Hold {
+fn blocked(ctx: &Context<'_>, message: impl Into<Message>) -> Hold {
     let ends = if ctx.mode.gives_up_early { Ends::Never } else { Ends::ByChange };
     Hold::new(NodeReason::Blocked, Scope::Unavailable, ends, message)
 }
 
 /// Returns why a node that starts now would miss its deadline. It can start later, when the protection ends soon enough.
-fn protected(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) -> Option<String> {
+fn protected(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &mut EvictablePods) -> Option<Message> {
     let mut first = None;
     let mut count = 0;
     let timeout = draft.plan.spec.node_timeout();

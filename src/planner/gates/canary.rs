@@ -8,7 +8,9 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::control_plane;
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{Canary, CanaryPhase, DrainPlanSpec, NodePhase, NodeReason, WarningReason, after};
+use crate::api::{
+    Canary, CanaryPhase, DrainPlanSpec, Message, NodePhase, NodeReason, WarningReason, after, compose,
+};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, SoakEnd};
 use crate::planner::draft::PlanDraft;
@@ -77,7 +79,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
         let message = messages::canaries_lost(&draft.state.lost_canaries);
         let if_failed = Some(messages::no_canary_passed(&draft.state.lost_canaries));
         return Some(Hold {
-            if_failed,
+            if_failed: if_failed.map(Message::from),
             ..Hold::new(NodeReason::AwaitingCanary, Scope::Plan, Ends::ByChange, message)
         });
     }
@@ -86,7 +88,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
         return of_earlier_run(draft, ctx);
     }
     let joins = || !are_started(draft, ctx) && !control_plane::goes_first(draft, ctx, &node.name);
-    let message = (!joins()).then(|| messages::awaiting_canary(&observed, draft.canary.as_deref()))?;
+    let message = (!joins()).then(|| messages::awaiting_canary(&observed, draft.canary.as_ref()))?;
     // A worker is the canary if no member of the control plane could be started. The other workers then do not wait for the members.
     let delays_workers = observed.iter().any(|name| ctx.cluster.is_control_plane(name));
     let ends = match in_phase(draft, CanaryPhase::Observed)
@@ -103,7 +105,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
 fn of_earlier_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
     ctx.found.soaks.get(draft.name())?.iter().find_map(|(name, end)| {
         let SoakEnd::At(at) = *end else { return None };
-        let why = format!("{name}: {}", messages::canary_soaks(at));
+        let why = compose!("{name}: {}", messages::canary_soaks(at));
         Some(Hold::new(
             NodeReason::AwaitingCanary,
             Scope::Plan,
@@ -154,10 +156,10 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             lose(draft, &name);
         } else if let Some((why, deadline)) = awaited(draft, ctx, &name, &state) {
             all_pass = false;
-            draft.canary.get_or_insert_with(|| format!("{name}: {why}"));
+            draft.canary.get_or_insert_with(|| compose!("{name}: {}", why));
             if deadline.is_some_and(|at| !ctx.is_before(at)) {
                 state.maintenance.left_cordoned = ctx.found.failures.get(&name).is_some_and(|it| !it.retried);
-                let message = messages::canary_failed(&name, state.maintenance.left_cordoned, &why);
+                let message = messages::canary_failed(&why);
                 transition::apply(
                     &mut draft.state,
                     &name,
@@ -207,7 +209,7 @@ fn awaited(
     ctx: &Context<'_>,
     name: &Text,
     state: &NodeState,
-) -> Option<(String, Option<Timestamp>)> {
+) -> Option<(Message, Option<Timestamp>)> {
     let spec = &draft.plan.spec;
     let latest = after(soaked_at(spec, state), spec.maintenance_timeout().value());
     let (why, deadline) = match end_of(draft, ctx, name, state) {
@@ -219,13 +221,13 @@ fn awaited(
             (failure.cause.as_str(), ctx.now)
         }
         _ if let Some(worse) = ctx.found.unhealthy.get(name) => {
-            (worse.cause.as_str(), after(worse.fails_at, QUIET + CORDON_TIME))
+            (worse.cause.text(), after(worse.fails_at, QUIET + CORDON_TIME))
         }
         _ if ctx.cluster.node(name).is_none() => ("its Node object was deleted", latest),
-        _ if ctx.will_be_released(name) => return Some(("a plan works on it".to_owned(), None)),
+        _ if ctx.will_be_released(name) => return Some(("a plan works on it".into(), None)),
         SoakEnd::Unknown => ("its watch has not begun", latest),
     };
-    Some((why.to_owned(), Some(deadline)))
+    Some((why.into(), Some(deadline)))
 }
 
 /// Returns when a canary passes at the earliest.

@@ -135,7 +135,7 @@ fn status_of(draft: &PlanDraft<'_>, check: &Check, sample: Option<&Sample>, now:
     let old = old.and_then(|old| old.checks.iter().find(|old| old.name == check.name));
     let (result, since, message) = match sample {
         Some(last) if now >= last.outdated_at() => {
-            (CheckResult::Outdated, last.outdated_at(), messages::check_outdated(last.asked_at))
+            (CheckResult::Outdated, last.outdated_at(), messages::check_outdated())
         }
         Some(last) => (last.verdict.result, last.since, last.verdict.message.clone()),
         // A new leader keeps a bad result until it knows better.

@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
 use super::{shared_checks, window};
-use crate::api::{CheckResult, NodeReason, StallReason, after};
+use crate::api::{CheckResult, Message, NodeReason, StallReason, after, compose};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
@@ -62,12 +62,12 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
 }
 
 /// Returns a hold by the checks. `timeouts.checks` is its deadline.
-pub fn waiting(message: String) -> Hold {
+pub fn waiting(message: impl Into<Message>) -> Hold {
     Hold::new(NodeReason::AwaitingCheck, Scope::Plan, Ends::ByItself, message)
 }
 
 /// Describes the checks that do not pass now.
-pub fn failing(draft: &PlanDraft<'_>) -> Option<String> {
+pub fn failing(draft: &PlanDraft<'_>) -> Option<Message> {
     let statuses = draft.hooks.checks.iter().map(|(status, _)| status);
     let mut failing: Vec<_> = statuses.filter(|status| status.result != CheckResult::Passing).collect();
     failing.sort_by_key(|status| status.result == CheckResult::Unknown);
@@ -126,12 +126,13 @@ pub fn deadline(draft: &PlanDraft<'_>) -> Option<Timestamp> {
 }
 
 /// Returns why the plan ends, if it has waited for `timeouts.checks`.
-pub fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
+pub fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
     let deadline = deadline(draft)?;
     ctx.wake(deadline);
     let awaited = draft.hooks.awaited.as_ref().filter(|_| ctx.now >= deadline)?;
-    Some(format!(
-        "the checks did not pass within {} (timeouts.checks): {awaited}",
-        draft.plan.spec.checks_timeout()
+    Some(compose!(
+        "the checks did not pass within {} (timeouts.checks): {}",
+        draft.plan.spec.checks_timeout().to_string(),
+        awaited
     ))
 }

@@ -6,7 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
 use super::members;
-use crate::api::{NodePhase, NodeReason, WaitFor, WarningReason};
+use crate::api::{Message, NodePhase, NodeReason, WaitFor, WarningReason, compose};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
@@ -49,7 +49,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
 }
 
 /// No other node runs an API server, or no other node runs etcd.
-fn only_member(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<String> {
+fn only_member(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<Message> {
     let is_only = |has: &dyn Fn(&Node) -> bool| {
         has(node) && cluster.control_plane_nodes().all(|other| other.name == node.name || !has(other))
     };
@@ -58,18 +58,18 @@ fn only_member(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<
     } else {
         is_only(&|member| runs_etcd(cluster, member)).then_some("etcd")?
     };
-    (!draft.plan.spec.allows_control_plane_outage()).then(|| messages::only_control_plane(role))
+    (!draft.plan.spec.allows_control_plane_outage()).then(|| messages::only_control_plane(draft.name(), role))
 }
 
 /// The node is one of exactly two members of etcd. The majority of two is two, so neither is spare.
-fn second_of_two(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<String> {
+fn second_of_two(draft: &PlanDraft<'_>, cluster: &Cluster, node: &Node) -> Option<Message> {
     if draft.plan.spec.allows_control_plane_outage() || !runs_etcd(cluster, node) {
         return None;
     }
     let mut others =
         cluster.control_plane_nodes().filter(|other| other.name != node.name && runs_etcd(cluster, other));
     let other = others.next()?;
-    others.next().is_none().then(|| messages::two_etcd_members(&other.name))
+    others.next().is_none().then(|| messages::two_etcd_members(draft.name(), &other.name))
 }
 
 /// k3s and RKE2 give the nodes of etcd a role. kubeadm, kOps and OpenShift only run a static pod, such as `etcd-NODE`.
@@ -78,23 +78,28 @@ fn runs_etcd(cluster: &Cluster, node: &Node) -> bool {
 }
 
 /// Returns why a member is unavailable.
-fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<String> {
+fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<Message> {
     if ctx.found.abandoned_orders.contains(&member.name)
         && let Some(order) = Order::on(member)
     {
-        return Some(format!("may go down for an earlier request until {}", order.deadline));
+        return Some(compose!("may go down for an earlier request until {}", order.deadline));
     }
-    if ctx.taken.holders.contains_key(&member.name) {
-        return Some("is held by a plan".to_owned());
+    if let Some(holder) = ctx.taken.holders.get(&member.name) {
+        let state = if holder.uid == draft.uid() {
+            "in progress".to_owned()
+        } else {
+            messages::held_by(&holder.name, holder.is_command)
+        };
+        return Some(compose!("is {state}"));
     }
     if !member.is_ready() {
-        return Some("is not Ready".to_owned());
+        return Some("is not Ready".into());
     }
     if let Some(problem) = members::hidden_problem(ctx, member) {
-        return Some(problem.to_owned());
+        return Some(problem.into());
     }
     if let Some(pod) = static_pods(ctx.cluster, member).find(|pod| !pod.ready) {
-        return Some(format!("has a problem: {}", ctx.explainer.not_ready(pod)));
+        return Some(compose!("has a problem: {}", ctx.explainer.not_ready(pod)));
     }
     if keepers::is_left(member) {
         return Some(messages::member_left_cordoned(&member.name));
@@ -103,7 +108,7 @@ fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<St
 }
 
 /// Names a static pod of etcd or of the API server that only this member lacks. Its manifest may have been moved away.
-fn missing_component(draft: &PlanDraft<'_>, cluster: &Cluster, member: &Node) -> Option<String> {
+fn missing_component(draft: &PlanDraft<'_>, cluster: &Cluster, member: &Node) -> Option<Message> {
     let peers: Vec<_> = cluster
         .control_plane_nodes()
         .filter(|other| other.name != member.name && is_alike(member, other) && is_alike(other, member))
@@ -113,7 +118,7 @@ fn missing_component(draft: &PlanDraft<'_>, cluster: &Cluster, member: &Node) ->
     }
     for component in ["etcd", "kube-apiserver"] {
         if !runs(cluster, member, component) && peers.iter().all(|peer| runs(cluster, peer, component)) {
-            return Some(format!(
+            return Some(compose!(
                 "lacks the static pod of {component} that the others have (if that is intended, set pace.allowControlPlaneOutage)"
             ));
         }
@@ -128,14 +133,14 @@ fn runs(cluster: &Cluster, node: &Node, component: &str) -> bool {
 }
 
 /// The Node of a new member is Ready before all its static pods exist.
-fn incomplete_new_member(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<String> {
+fn incomplete_new_member(draft: &PlanDraft<'_>, ctx: &Context<'_>, member: &Node) -> Option<Message> {
     let started = draft.state.started_at?;
     let is_new = |node: &Node| node.created.is_some_and(|created| created > started);
     let older = ctx.cluster.control_plane_nodes().filter(|other| !is_new(other) && is_alike(other, member));
     let expected =
         older.filter(|_| is_new(member)).map(|other| static_pods(ctx.cluster, other).count()).min()?;
     let has = static_pods(ctx.cluster, member).count();
-    (has < expected).then(|| format!("is new and has {has} of {expected} static pods"))
+    (has < expected).then(|| compose!("is new and has {has} of {expected} static pods"))
 }
 
 /// Any tenant can create a pod with the annotation of a mirror pod. No kubelet starts such a pod, so it never gets a status.
@@ -153,7 +158,7 @@ fn is_alike(member: &Node, other: &Node) -> bool {
 }
 
 /// The Node of a member was deleted, and none has joined in its place. All other members are healthy.
-fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<String> {
+fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Message> {
     let before = usize::try_from(ctx.found.control_plane_members).unwrap_or(0);
     let now = ctx.cluster.control_plane_nodes().count();
     if now >= before {
@@ -162,7 +167,7 @@ fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Opt
     let stays = |member: &&Arc<Node>| !draft.selection.contains(&member.name) && is_alike(member, node);
     let may_return = ctx.taken.going_down.iter().any(|name| ctx.cluster.node(name).is_none());
     let is_safe = !may_return && ctx.cluster.control_plane_nodes().filter(stays).count() >= QUORUM;
-    (!is_safe).then(|| messages::members_missing(now, before))
+    (!is_safe).then(|| messages::members_missing(now, before).into())
 }
 
 // --- waitFor: Upgrade. No kubelet may be newer than an API server. ---

@@ -2,13 +2,13 @@
 
 use jiff::Timestamp;
 
-use crate::api::NodeReason;
+use crate::api::{Message, NodeReason};
 
 /// Why a node may not go on now.
 #[derive(Debug, Clone, PartialEq)]
 pub struct Hold {
     pub reason: NodeReason,
-    pub message: String,
+    pub message: Message,
     pub scope: Scope,
     pub ends: Ends,
     /// Whether the node is still one of the next ones, which get the pending taint.
@@ -18,7 +18,7 @@ pub struct Hold {
     /// Whether the plans that come later in turn must not prolong the wait.
     pub keeps_turn: bool,
     /// The message for a node that fails with this hold, if `message` would no longer be true.
-    pub if_failed: Option<String>,
+    pub if_failed: Option<Message>,
 }
 
 /// Which nodes a hold is about.
@@ -67,10 +67,10 @@ pub enum Moment {
 }
 
 impl Hold {
-    pub fn new(reason: NodeReason, scope: Scope, ends: Ends, message: String) -> Self {
+    pub fn new(reason: NodeReason, scope: Scope, ends: Ends, message: impl Into<Message>) -> Self {
         Self {
             reason,
-            message,
+            message: message.into(),
             scope,
             ends,
             is_upcoming: true,

@@ -44,7 +44,7 @@ pub fn follow(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let worse = failed.map(|(name, _)| name).chain(ctx.found.unhealthy.keys());
     let worse: Vec<WorseNode> = worse.filter_map(|name| entry(draft, ctx, name)).take(MAX_NODES).collect();
     draft.state.worse_nodes.extend(worse);
-    add_stop(draft);
+    add_stop(draft, ctx);
 }
 
 fn entry(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<WorseNode> {
@@ -73,7 +73,7 @@ pub fn lose_in_maintenance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &
     if was_worse && has_routine_work(&draft.plan.spec) {
         let node = new_entry(name, &state.uid, state.drained_at.unwrap_or(ctx.now));
         lose(draft, ctx, node);
-        add_stop(draft);
+        add_stop(draft, ctx);
     }
 }
 
@@ -88,7 +88,7 @@ fn lose(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: WorseNode) {
     listed.insert(0, WorseNode { lost_at: Some(as_stored(ctx.now)), stops, ..node });
 }
 
-fn add_stop(draft: &mut PlanDraft<'_>) {
+fn add_stop(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let Some(WorseNode { name, lost_at: Some(at), stops: true, .. }) = draft.state.worse_nodes.first() else {
         return;
     };
@@ -106,7 +106,7 @@ fn add_stop(draft: &mut PlanDraft<'_>) {
         outlook: messages::SECOND_IN_A_ROW.to_owned(),
         recovers_at: None,
     };
-    draft.stops.insert(0, stops::stalling(draft, failed));
+    draft.stops.insert(0, stops::stalling(draft, ctx, failed));
 }
 
 /// Warns of the last loss.

@@ -3,7 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{NodePhase, NodeReason, after};
+use crate::api::{Message, NodePhase, NodeReason, after};
 use crate::cluster::Node;
 use crate::memory::Heartbeat;
 use crate::planner::context::Context;
@@ -31,7 +31,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
     None
 }
 
-fn waiting(ends: Ends, message: String) -> Hold {
+fn waiting(ends: Ends, message: impl Into<Message>) -> Hold {
     Hold::new(NodeReason::AwaitingMembers, Scope::Node, ends, message)
 }
 

@@ -89,7 +89,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("earlier requests", &[Queue, Start], EachNode(|c| c.round.earlier_orders(c.draft, c.ctx, c.node))),
     Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
-    Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.ctx, c.node))),
+    Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.draft, c.ctx, c.node))),
     Gate("nodes kept cordoned", &[Queue, Start], EachNode(|c| slots::kept_out(c.draft, c.ctx, c.node, &c.round.in_progress))),
     Gate("node health", &[Queue, Start], EachNode(|c| c.draft.health.hold(c.node).filter(|_| !stops::is_repair(c.draft, c.ctx, c.node)))),
     Gate("replacements", &[Queue, Start], EachNode(|c| c.round.replacements.hold(c.draft, c.ctx, c.node))),

@@ -8,7 +8,7 @@ use kube::ResourceExt as _;
 
 use super::hold::{Ends, Hold, Scope};
 use super::{replacements, slots};
-use crate::api::{MovedOwner, NodeReason};
+use crate::api::{Message, MovedOwner, NodeReason};
 use crate::budget::scaled_owner;
 use crate::cluster::{Node, OwnerRef, Text};
 use crate::planner::context::Context;
@@ -117,7 +117,7 @@ impl OtherPlans {
     }
 }
 
-fn waiting(has_deadline: bool, message: String) -> Hold {
+fn waiting(has_deadline: bool, message: impl Into<Message>) -> Hold {
     let hold =
         Hold::new(NodeReason::AwaitingOtherPlan, Scope::Node, Ends::by_itself_if(has_deadline), message);
     Hold { keeps_turn: has_deadline, ..hold }

@@ -17,7 +17,7 @@ use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{MovedOwner, NodeReason, Then, after};
+use crate::api::{Message, MovedOwner, NodeReason, Then, after, compose};
 use crate::cluster::{Node, Placement, Pod, Startup, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
@@ -34,7 +34,7 @@ const MARGIN: SignedDuration = SignedDuration::from_secs(30);
 /// The nodes that replacements hold back.
 #[derive(Debug, Default)]
 pub struct Replacements {
-    all: Option<String>,
+    all: Option<Message>,
     /// Whether the awaited pods are starting, once a hold has needed to know.
     are_starting: OnceCell<bool>,
     nodes: HashMap<Text, Rc<ShortOwner>>,
@@ -46,7 +46,7 @@ struct ShortOwner {
     owner: Arc<MovedOwner>,
     /// How many available pods it needs.
     awaited: i32,
-    message: OnceCell<String>,
+    message: OnceCell<Message>,
 }
 
 impl Replacements {
@@ -98,7 +98,7 @@ impl Replacements {
     }
 
     /// Returns a hold that ends when replacements are available. Their time counts only after the last node in progress has ended.
-    pub fn waiting(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, message: String) -> Hold {
+    pub fn waiting(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, message: impl Into<Message>) -> Hold {
         let will_have = |(owner, awaited): (&Arc<MovedOwner>, i32)| {
             owner.gone_since.is_some() || ctx.explainer.will_have(&moved_owners::reference(owner), awaited)
         };
@@ -113,14 +113,15 @@ impl Replacements {
 }
 
 /// Says which pods an owner lacks after the evictions of a plan.
-pub fn describe(ctx: &Context<'_>, plan: &str, owner: &MovedOwner, awaited: i32) -> String {
+pub fn describe(ctx: &Context<'_>, plan: &str, owner: &MovedOwner, awaited: i32) -> Message {
     let lacks = match owner.gone_since {
-        Some(_) => format!("{} {} was deleted, and may be created again", owner.kind, owner.name),
+        Some(_) => compose!("{} {} was deleted, and may be created again", owner.kind, owner.name),
         None => ctx.explainer.lacks(&moved_owners::reference(owner), awaited),
     };
-    format!(
-        "pods that {plan} moved are not back (pace.awaitReplacements), namespace {}: {lacks}",
-        owner.namespace
+    compose!(
+        "pods that {plan} moved are not back (pace.awaitReplacements), namespace {}: {}",
+        owner.namespace,
+        lacks
     )
 }
 

@@ -3,20 +3,21 @@
 use std::collections::BTreeSet;
 
 use super::hold::{Ends, Hold, Scope};
-use crate::api::{NodeReason, Then, WaitFor};
+use crate::api::{Message, NodeReason, Then, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
+use crate::planner::messages::remedies;
 use crate::planner::pods::daemon_pods;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch::has_drained_label;
 use crate::planner::state::plan_state::NodeState;
 
 /// Returns the hold of a node that waits for its turn. The nodes in progress have deadlines, also those of other plans.
-pub fn waiting(ctx: &Context<'_>, message: String) -> Hold {
+pub fn waiting(ctx: &Context<'_>, message: impl Into<Message>) -> Hold {
     Hold::new(NodeReason::AwaitingSlot, Scope::Turn, Ends::by_itself_if(ctx.will_release_any()), message)
 }
 
@@ -105,7 +106,7 @@ pub fn after_orders(
 }
 
 /// Says until when the order on a node is awaited.
-pub fn earlier_order(ctx: &Context<'_>, name: &str) -> String {
+pub fn earlier_order(ctx: &Context<'_>, name: &str) -> Message {
     let order = ctx.cluster.node(name).and_then(|node| Order::on(node));
     messages::slot_of_order(name, order.map(|order| order.deadline))
 }
@@ -120,28 +121,37 @@ pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -
 }
 
 /// Holds a node while all plans together have as many nodes cordoned as they may.
-pub fn cordon_limit(ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+pub fn cordon_limit(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let limit = ctx.max_cordoned();
     let is_full = ctx.taken.cordoned.len() >= limit && !ctx.taken.cordoned.contains(&node.name);
     if !is_full {
         return None;
     }
-    let message = messages::too_many_cordoned(&ctx.taken.cordoned, limit);
+    // A higher limit would not help a plan whose own slots are in use.
+    let message = if draft.state.in_progress().count() >= draft.slots() {
+        messages::awaiting_slot(draft.slots())
+    } else {
+        messages::too_many_cordoned(&ctx.taken.cordoned, limit)
+    };
     Some(waiting(ctx, with_release(ctx, message, ctx.taken.cordoned.iter())))
 }
 
 /// Adds the remedy if one of the nodes that use the slots waits for a person.
-pub fn with_release<'n>(ctx: &Context<'_>, message: String, nodes: impl Iterator<Item = &'n Text>) -> String {
+pub fn with_release<'n>(
+    ctx: &Context<'_>,
+    message: String,
+    nodes: impl Iterator<Item = &'n Text>,
+) -> Message {
     for name in nodes.filter(|name| ctx.taken.in_maintenance.contains(*name)) {
         if let Some(holder) = ctx.taken.holders.get(name)
             && ctx
                 .plan_named(&holder.name)
                 .is_some_and(|known| known.plan.spec.wait_for() == WaitFor::Release)
         {
-            return messages::with_release(&message, &holder.name, name);
+            return Message::from(message).with(remedies::release(name, &holder.name));
         }
     }
-    message
+    message.into()
 }
 
 /// Holds a node while the status has no space for its DaemonSet pods and static pods.

@@ -1,18 +1,19 @@
 //! Routine work waits while a node is worse than before its maintenance. This file says which plans wait for which nodes.
 
-use jiff::SignedDuration;
-
 use super::canary;
 use super::hold::{Ends, Hold, Scope};
 use crate::api::{
-    DrainPlan, NodePhase, NodeReason, StallReason, StopEnd, StoppingNode, WarningReason, after,
+    DrainPlan, Message, NodePhase, NodeReason, Problem, StallReason, StopEnd, StoppingNode, WarningReason,
+    after, compose,
 };
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::{PlanDraft, Stop};
 use crate::planner::lifecycle::transition::{self, Next};
 use crate::planner::messages;
+use crate::planner::messages::remedies;
 use crate::planner::node_record::format::{Failure, FailureKind, NodeRecord, QUIET, Reach, WorkResult};
+use crate::planner::node_record::health::Health;
 use crate::planner::node_record::work::{MAX_CAUSE, has_routine_work};
 use crate::planner::node_record::{recovery, released};
 use crate::planner::state::claims::Claim;
@@ -20,9 +21,6 @@ use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::record::{self, Outcome, Record};
 use crate::planner::state::seconds::as_stored;
 use crate::planner::state::selection::{fault_on, selects};
-
-/// A node that is unhealthy for less, as during the rollout of a DaemonSet, is not worth a warning.
-const SHORT: SignedDuration = SignedDuration::from_mins(1);
 
 /// Finds the nodes that a plan waits for, the failed ones first.
 pub fn find(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
@@ -38,14 +36,12 @@ pub fn find(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         }
     }
     draft.stops.sort_by_key(|stop| !stop.stalls());
-    let mut lasting = Vec::new();
+
     for (name, unhealthy) in &ctx.found.unhealthy {
         let Some(stop) = ctx.cluster.node(name).and_then(|node| of_watch(draft, ctx, node, unhealthy)) else {
             continue;
         };
-        if !ctx.is_before(after(unhealthy.since, SHORT)) {
-            lasting.push(name);
-        }
+
         draft.stops.push(stop);
     }
     // A plan that takes the failed node itself has a warning about its cordon.
@@ -57,8 +53,12 @@ pub fn find(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let passed_over =
         messages::failures_passed_over(&older, true).or(messages::failures_passed_over(&tolerated, false));
     draft.state.set_warning(WarningReason::FailurePassedOver, passed_over);
-    draft.state.set_warning(WarningReason::WatchedNodeUnhealthy, messages::watched_nodes_unhealthy(&lasting));
-    draft.state.set_warning(WarningReason::RecordUnreadable, messages::records_unreadable(&unreadable));
+    let reason = WarningReason::RecordUnreadable;
+    draft.set_problem(
+        reason,
+        messages::records_unreadable(&unreadable)
+            .map(|text| Problem::error(reason.as_str(), text).on(&unreadable)),
+    );
 }
 
 fn is_tolerated(failure: &Failure) -> bool {
@@ -128,19 +128,13 @@ fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &F
             messages::awaiting_retried(&node.name, until),
         )
     } else {
-        stalling(draft, describe(draft, ctx, node, record, failure))
+        stalling(draft, ctx, describe(draft, ctx, node, failure))
     };
     Some(Stop { spares_faults: failure.stops == Reach::AllPlans, may_be_retried: is_edited, ..stop })
 }
 
 /// Says what has failed, and how its stop ends.
-fn describe(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    record: Option<&NodeRecord>,
-    failure: &Failure,
-) -> StoppingNode {
+fn describe(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Failure) -> StoppingNode {
     let spec = &draft.plan.spec;
     let may_end = recovery::may_end_by_itself(ctx, failure);
     let (end, recovers_at) = if may_end && failure.work_done {
@@ -152,27 +146,47 @@ fn describe(
     } else {
         (StopEnd::Retry, None)
     };
-    let last = record.and_then(|record| record.last_failure.as_deref());
+    let holder =
+        ctx.taken.holders.get(&node.name).filter(|holder| !holder.is_command && holder.name != failure.plan);
+    let problem = Health::of(ctx, node, &failure.baseline).problem(ctx);
     StoppingNode {
         name: node.name.to_string(),
         plan: messages::bounded(failure.plan.clone(), MAX_CAUSE),
         failed_at: as_stored(failure.at),
         cause: messages::bounded(failure.cause.clone(), MAX_CAUSE),
-        problem: None,
-        retried_by: None,
+        problem: problem.map(|problem| messages::bounded(problem.text().to_owned(), MAX_CAUSE)),
+        retried_by: holder.map(|holder| messages::bounded(holder.name.clone(), MAX_CAUSE)),
         ends_by: end.to_string(),
-        outlook: messages::bounded(messages::outlook(failure, last, end, may_end), 2 * MAX_CAUSE),
+        outlook: messages::outlook(failure, end, may_end).to_owned(),
         recovers_at: recovers_at.map(as_stored),
     }
 }
 
-/// Returns the stop for a node that has failed.
-pub fn stalling(draft: &PlanDraft<'_>, failed: StoppingNode) -> Stop {
-    let stop = waiting(
-        &failed.name,
-        Ends::ByChange,
-        messages::stopped_by(draft.name(), &failed, draft.repeats() || draft.state.started_at.is_none()),
-    );
+/// Returns the stop for a node that has failed. A plan that ends with its run says elsewhere how to retry it.
+pub fn stalling(draft: &PlanDraft<'_>, ctx: &Context<'_>, failed: StoppingNode) -> Stop {
+    let mut message = messages::stopped_by(&failed);
+    if draft.repeats() || draft.state.started_at.is_none() {
+        let author = ctx.plan_named(&failed.plan).map(|known| &*known.plan);
+        let was_undone = ctx
+            .found
+            .failures
+            .get(failed.name.as_str())
+            .is_some_and(|it| it.kind == Some(FailureKind::Undone));
+        let update = ctx
+            .cache
+            .records
+            .all
+            .get(failed.name.as_str())
+            .and_then(|it| messages::failed_update(it.last_failure.as_ref()?));
+        message = compose!(
+            "{}. {}{}",
+            message,
+            update.map(|update| format!("The node failed with {update}. ")),
+            failed.outlook
+        );
+        message.remedies = remedies::end_stop(draft.name(), author, &failed, was_undone);
+    }
+    let stop = waiting(&failed.name, Ends::ByChange, message);
     Stop { failed: Some(failed), ..stop }
 }
 
@@ -194,7 +208,7 @@ fn of_watch(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, unhealthy: &U
     ))
 }
 
-fn waiting(node: &str, ends: Ends, message: String) -> Stop {
+fn waiting(node: &str, ends: Ends, message: impl Into<Message>) -> Stop {
     let hold = Hold {
         is_upcoming: false,
         delays_workers: false,
@@ -255,7 +269,7 @@ fn stops_all<'n>(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     names: impl Iterator<Item = &'n Text>,
-) -> Option<String> {
+) -> Option<Message> {
     let first = draft.stops.first().filter(|stop| stop.stalls())?;
     let mut nodes = names.filter_map(|name| ctx.cluster.node(name));
     if nodes.any(|node| stop_of(draft, ctx, node).is_none_or(|stop| !stop.stalls())) {
@@ -287,7 +301,7 @@ pub fn stall(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 /// Says why a run ends although nodes are left, if it does.
-pub fn ends_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
+pub fn ends_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
     draft.stops.first()?;
     let draining = draft.state.nodes.iter().filter(|(_, state)| state.phase == NodePhase::Draining);
     let mut left = draft.pending_nodes().chain(draining.map(|(name, _)| name)).peekable();
@@ -312,13 +326,13 @@ pub fn list_late_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             continue;
         }
         let next = if record.result == Some(WorkResult::RebootedLater) {
-            Next::Fail(NodeReason::MaintenanceJobFailed, messages::rebooted_after_job(name, true))
+            Next::Fail(NodeReason::MaintenanceJobFailed, messages::rebooted_after_job())
         } else if record.result != Some(WorkResult::FailedLater) {
             continue;
         } else if state.is_observed() {
-            Next::Fail(NodeReason::CanaryFailed, messages::canary_failed(name, true, &failure.cause))
+            Next::Fail(NodeReason::CanaryFailed, messages::canary_failed(&failure.cause.as_str().into()))
         } else {
-            Next::Fail(NodeReason::FailedAfterReturn, messages::failed_after_return(name, &failure.cause))
+            Next::Fail(NodeReason::FailedAfterReturn, messages::failed_after_return(&failure.cause))
         };
         let mut state = state.into_owned();
         state.maintenance.left_cordoned = true;

@@ -2,13 +2,14 @@
 
 use super::hold::{Ends, Hold, Moment, Scope};
 use super::slots;
-use crate::api::NodeReason;
+use crate::api::{NodeReason, compose};
 use crate::cluster::{FOREIGN_DRAIN, Node, REMOVAL_TAINTS};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers::Keeper;
 use crate::planner::cordon::rules::Claimant;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
+use crate::planner::messages::remedies;
 
 /// The condition by which other programs announce their maintenance.
 const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
@@ -16,14 +17,16 @@ const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 /// Holds a node that another plan has claimed, or that another tool removes or maintains.
 pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
     let message = match ctx.taken.holders.get(&node.name) {
-        _ if moment == Moment::Maintenance => removal(node).filter(|_| draft.plan.spec.expects_return())?,
-        Some(_) if slots::may_take_over(draft, ctx, node) => work_of_others(draft, node)?,
+        _ if moment == Moment::Maintenance => {
+            removal(node).filter(|_| draft.plan.spec.expects_return())?.into()
+        }
+        Some(_) if slots::may_take_over(draft, ctx, node) => work_of_others(draft, node)?.into(),
         // The plan of such an order may be deleted, and this plan may have its name.
         Some(by) if by.uid != draft.uid() && ctx.found.abandoned_orders.contains(&node.name) => {
             slots::earlier_order(ctx, &node.name)
         }
-        Some(by) if by.uid != draft.uid() => messages::held_by(&by.name, by.is_command),
-        _ if ctx.mode.protects_cluster => work_of_others(draft, node)?,
+        Some(by) if by.uid != draft.uid() => messages::held_by(&by.name, by.is_command).into(),
+        _ if ctx.mode.protects_cluster => work_of_others(draft, node)?.into(),
         _ => return None,
     };
     let ends = Ends::by_itself_if(ctx.will_be_released(&node.name));
@@ -53,11 +56,10 @@ fn work_of_others(draft: &PlanDraft<'_>, node: &Node) -> Option<String> {
 /// Holds a node that somebody else keeps cordoned, if the plan leaves such nodes alone. It is skipped when no other node is left.
 pub fn cordoned(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
     let message = match (Claimant { plan: draft.plan, node }).yields_to()? {
-        Keeper::Foreign | Keeper::Command => messages::cordoned_by_other(),
-        keeper => format!(
-            "{keeper}, so this plan leaves the node alone; when it is repaired: kubectl uncordon {}",
-            node.name
-        ),
+        Keeper::Foreign | Keeper::Command => messages::cordoned_by_other().into(),
+        keeper => compose!("{keeper}, so this plan leaves the node alone")
+            .with(remedies::look_at_node(&node.name))
+            .with(remedies::uncordon(&node.name)),
     };
     Some(Hold::new(NodeReason::CordonedByOther, Scope::Unavailable, Ends::Never, message))
 }
@@ -84,5 +86,5 @@ pub fn not_ready(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
     let is_dead = !node.is_ready() && draft.plan.spec.awaits_restart();
     let message = is_dead.then(|| messages::dead_before_its_turn(&node.ready))?;
     let hold = Hold::new(NodeReason::NodeNotReady, Scope::Unavailable, Ends::Never, message);
-    Some(Hold { if_failed: Some(messages::still_dead(&node.ready)), ..hold })
+    Some(Hold { if_failed: Some(messages::still_dead(&node.ready).into()), ..hold })
 }

@@ -1,6 +1,6 @@
 //! Whether the work that `afterDrain.waitFor` names has been done on a node.
 
-use crate::api::{DrainPlanSpec, NodeStage, WaitFor, names};
+use crate::api::{DrainPlanSpec, Message, NodeStage, WaitFor, names};
 use crate::cluster::Node;
 use crate::planner::messages;
 use crate::planner::state::plan_state::NodeState;
@@ -8,7 +8,7 @@ use crate::planner::state::plan_state::NodeState;
 /// The state of the work, with a sentence for the status.
 pub enum AwaitedWork {
     Done(String),
-    Missing(NodeStage, String),
+    Missing(NodeStage, Message),
 }
 
 impl AwaitedWork {
@@ -24,16 +24,15 @@ impl AwaitedWork {
                     Self::Missing(NodeStage::AwaitingRelease, messages::not_released(&node.name, plan, other))
                 }
             },
-            WaitFor::Deletion => Self::Missing(
-                NodeStage::AwaitingDeletion,
-                "waits for the deletion of the Node object".to_owned(),
-            ),
+            WaitFor::Deletion => {
+                Self::Missing(NodeStage::AwaitingDeletion, "waits for the deletion of the Node object".into())
+            }
             WaitFor::Reboot if state.has_rebooted(node) => Self::Done("rebooted".to_owned()),
             WaitFor::Reboot if is_complete && !spec.always_reboots() => {
                 Self::Done("the Job needed no reboot".to_owned())
             }
             WaitFor::Reboot => {
-                Self::Missing(NodeStage::AwaitingReboot, messages::not_rebooted(&node.boot_id))
+                Self::Missing(NodeStage::AwaitingReboot, messages::not_rebooted(&node.boot_id).into())
             }
             WaitFor::Upgrade if state.has_restarted(spec, node) => Self::Done(messages::upgraded(
                 state.kubelet_version.as_deref().unwrap_or_default(),
@@ -44,7 +43,7 @@ impl AwaitedWork {
             }
             WaitFor::Upgrade => Self::Missing(
                 NodeStage::AwaitingUpgrade,
-                messages::not_upgraded(&node.kubelet_version, target, is_complete),
+                messages::not_upgraded(&node.kubelet_version, target, is_complete).into(),
             ),
         }
     }

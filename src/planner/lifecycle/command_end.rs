@@ -4,7 +4,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{Outlook, Reason, after};
+use crate::api::{Message, Outlook, Reason, after};
 use crate::budget::Cause;
 use crate::explain::Treatment;
 use crate::memory::Refusal;
@@ -20,7 +20,7 @@ const TRIES_AFTER_ERRORS: u32 = 6;
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 
 /// Returns why a command ends the drain of a node that it started at `since`: no pod is left whose eviction can succeed.
-pub fn reason(ctx: &Context<'_>, since: Timestamp, pods: &EvictablePods) -> Option<String> {
+pub fn reason(ctx: &Context<'_>, since: Timestamp, pods: &EvictablePods) -> Option<Message> {
     // A pod that waits for its turn shares the fate of the earlier ones.
     let mut earlier = pods.pods.iter().filter(|judged| {
         judged.judgement.wait.as_ref().is_none_or(|wait| wait.reason != Reason::AwaitingOrder)

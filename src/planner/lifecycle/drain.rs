@@ -7,7 +7,7 @@ use super::jobs::{self, Unfinished};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
 use super::{command_end, maintenance, volumes};
-use crate::api::{JobStep, NodeReason, NodeStage};
+use crate::api::{JobStep, Message, NodeReason, NodeStage};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::cordon::{claim, keepers};
@@ -29,8 +29,8 @@ use crate::planner::{messages, needs};
 enum Left {
     /// Pods, or the API server has not confirmed yet that there are none.
     Pods,
-    Volumes(String),
-    Returns(String),
+    Volumes(Message),
+    Returns(Message),
     /// Nothing is left on the node, but something has failed elsewhere since it was started.
     Hold(Hold),
 }
@@ -50,7 +50,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     let Some(node) = ctx.cluster.node(&step.name).filter(|node| *node.uid == *step.state.uid) else {
         return Next::Skip(
             NodeReason::NodeGone,
-            messages::node_deleted(&step.name, ctx.cluster.pods_on(&step.name).count()),
+            messages::node_deleted(&step.name, ctx.cluster.pods_on(&step.name).count()).into(),
         );
     };
     if !draft.selection.contains(&node.name) {
@@ -148,7 +148,7 @@ impl Drain<'_, '_> {
     fn await_release(self, claim: Claim<'_>) -> Next {
         let message = messages::claim_remains(claim.plan);
         if self.ctx.now >= self.deadline {
-            return Next::Fail(NodeReason::TimedOut, message);
+            return Next::Fail(NodeReason::TimedOut, message.into());
         }
         if self.draft.must_stop_for_window() {
             return Next::Requeue(Requeue::GivenUp);
@@ -165,7 +165,10 @@ impl Drain<'_, '_> {
         if ctx.now >= deadline {
             let earlier = earlier
                 .map(|name| format!("the plan could not uncordon node {name}, which still uses the slot"));
-            return Next::Fail(NodeReason::TimedOut, refused.or(earlier).unwrap_or_else(|| pods.timed_out()));
+            return Next::Fail(
+                NodeReason::TimedOut,
+                refused.or(earlier).map_or_else(|| pods.timed_out(), Message::from),
+            );
         }
         let is_unwanted =
             gates::unavailable::cordoned(draft, node).is_some() || needs::has_cleared(draft, node);
@@ -179,7 +182,7 @@ impl Drain<'_, '_> {
         Next::Stay(Wait::new(
             NodeStage::Cordoning,
             refused.is_some().then_some(NodeReason::CordonRefused),
-            refused,
+            refused.unwrap_or_default(),
         ))
     }
 
@@ -195,10 +198,10 @@ impl Drain<'_, '_> {
     fn empty(self, step: &mut Step, pods: &EvictablePods) -> Next {
         let Self { draft, ctx, node, since, deadline } = self;
         if keepers::has_lost_cordon(node) && ctx.now < deadline {
-            return Next::Stay(Wait::new(NodeStage::Cordoning, None, None));
+            return Next::Stay(Wait::new(NodeStage::Cordoning, None, ""));
         }
         if !node.unschedulable {
-            return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name));
+            return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name).into());
         }
         let Some(left) = self.left(&mut step.state, pods) else {
             step.warning = accepted_returns::warning(draft, ctx, &node.name);
@@ -227,7 +230,8 @@ impl Drain<'_, '_> {
         if !pods.pods.is_empty() || !ctx.memory.evictions.is_empty_confirmed(&node.name, since) {
             return Some(Left::Pods);
         }
-        let volumes = volumes::attached(&draft.plan.spec, ctx.cluster, node, state).map(Left::Volumes);
+        let volumes = volumes::attached(&draft.plan.spec, ctx.cluster, node, state)
+            .map(|why| Left::Volumes(why.into()));
         let returns = returning_pods::awaited(ctx, state, deadline).map(Left::Returns);
         let hold = || {
             draft.plan.spec.has_maintenance().then(|| gates::hold(draft, ctx, node, Moment::Maintenance))?
@@ -283,7 +287,7 @@ impl Drain<'_, '_> {
 impl Left {
     fn wait(&self) -> Wait {
         match self {
-            Self::Pods => Wait::new(NodeStage::Evicting, None, None),
+            Self::Pods => Wait::new(NodeStage::Evicting, None, ""),
             Self::Volumes(why) => Wait::new(NodeStage::Detaching, NodeReason::VolumesAttached, why.clone()),
             Self::Returns(why) => {
                 Wait::new(NodeStage::AwaitingReturns, NodeReason::PodsMayReturn, why.clone())

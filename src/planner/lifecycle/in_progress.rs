@@ -86,7 +86,13 @@ fn finish(draft: &mut PlanDraft<'_>, now: Timestamp, step: Step, next: Next) {
     for (other, Refilled { uid, message, pods }) in refilled {
         let done =
             NodeState { uid, drained_at: None, ..draft.state.node(&other).unwrap_or_default().into_owned() };
-        transition::apply(&mut draft.state, &other, done, Next::Fail(NodeReason::PodsArrived, message), now);
+        transition::apply(
+            &mut draft.state,
+            &other,
+            done,
+            Next::Fail(NodeReason::PodsArrived, message.into()),
+            now,
+        );
         draft.pods.insert(other, pods);
     }
     transition::apply(&mut draft.state, &name, state, next, now);

@@ -17,7 +17,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::step::Step;
 use super::transition::{self, Next};
-use crate::api::{JobPhase, JobStatus, JobStep, NodePhase, NodeReason, after};
+use crate::api::{JobPhase, JobStatus, JobStep, Message, NodePhase, NodeReason, after, compose};
 use crate::cluster::{Pod, Text};
 use crate::memory::JobView;
 use crate::planner::context::Context;
@@ -33,8 +33,8 @@ const MAX_NAME: usize = 63;
 
 /// Why a node cannot go on.
 pub enum Unfinished {
-    Waiting(String),
-    Failed(String),
+    Waiting(Message),
+    Failed(Message),
 }
 
 /// Returns the Job of a node for a step.
@@ -123,9 +123,9 @@ pub fn run(
         JobPhase::Succeeded | JobPhase::Cancelled => Ok(()),
         JobPhase::Pending | JobPhase::Running => Err(Unfinished::Waiting(describe(job, ctx))),
         JobPhase::Interrupted if step == JobStep::Maintenance => {
-            Err(Unfinished::Waiting(job.message.clone()))
+            Err(Unfinished::Waiting(messages::ended_job(job)))
         }
-        JobPhase::Interrupted | JobPhase::Failed => Err(Unfinished::Failed(job.message.clone())),
+        JobPhase::Interrupted | JobPhase::Failed => Err(Unfinished::Failed(messages::ended_job(job))),
     }
 }
 
@@ -194,7 +194,7 @@ fn start(job: &mut JobStatus, ctx: &Context<'_>) {
 }
 
 /// Says what a Job does that has not ended.
-fn describe(job: &JobStatus, ctx: &Context<'_>) -> String {
+fn describe(job: &JobStatus, ctx: &Context<'_>) -> Message {
     let problem = match ctx.memory.jobs.get(&job.name) {
         Some(JobView::Running(Some(problem)) | JobView::Unknown(problem)) => Some(problem.as_str()),
         _ => None,
@@ -251,7 +251,7 @@ fn advance_left(job: &mut JobStatus, ctx: &Context<'_>, may_start: bool) {
         enter(job, JobPhase::Cancelled, String::new(), ctx.now);
     } else if !job.phase.has_ended() && ctx.now >= job.deadline.0 {
         let message = describe(job, ctx);
-        enter(job, JobPhase::Failed, message, ctx.now);
+        enter(job, JobPhase::Failed, message.text().to_owned(), ctx.now);
     } else if !job.phase.has_ended() {
         ctx.wake(job.deadline.0);
         if may_start {
@@ -308,12 +308,13 @@ fn report_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
 }
 
 /// Describes a Job that is left from a node that is no longer in progress.
-pub fn left_behind(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
+pub fn left_behind(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
     let left = left_nodes(draft);
     let jobs = || draft.state.jobs.iter().filter(|job| left.contains(&job.node));
-    Some(match jobs().find(|job| !job.phase.has_ended()) {
-        Some(job) => format!("node {}: {}", job.node, describe(job, ctx)),
-        None => format!("waits until the Jobs of node {} are cleaned up", jobs().next()?.node),
+    Some(if let Some(job) = jobs().find(|job| !job.phase.has_ended()) {
+        compose!("node {}: {}", job.node, describe(job, ctx))
+    } else {
+        compose!("waits until the Jobs of node {} are cleaned up", jobs().next()?.node)
     })
 }
 

@@ -13,7 +13,7 @@ use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
 use super::vanished;
 use crate::api::{
-    DrainPlanSpec, JobPhase, JobStatus, JobStep, NodeReason, NodeStage, WaitFor, WarningReason,
+    DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodeReason, NodeStage, WaitFor, WarningReason,
 };
 use crate::cluster::Node;
 use crate::planner::context::Context;
@@ -49,11 +49,11 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
     let (stage, awaited) = if spec.leave_load_balancers().is_some() {
         (NodeStage::LeavingLoadBalancers, messages::leaving_load_balancers(None))
     } else if spec.job(JobStep::Maintenance).is_some() {
-        (NodeStage::MaintenanceJob, format!("waits for its Job ({})", JobStep::Maintenance))
+        (NodeStage::MaintenanceJob, format!("waits for its Job ({})", JobStep::Maintenance).into())
     } else {
         match AwaitedWork::on(draft.name(), spec, node, state, false) {
             AwaitedWork::Missing(stage, awaited) => (stage, awaited),
-            AwaitedWork::Done(event) => (NodeStage::AwaitingReady, event),
+            AwaitedWork::Done(event) => (NodeStage::AwaitingReady, event.into()),
         }
     };
     Next::Maintain(Wait::new(stage, None, awaited))
@@ -91,16 +91,13 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         }
         step.state.maintenance.paused = false;
         let message = messages::awaiting_return(&spec.nodes);
-        Progress::Waiting(NodeStage::AwaitingRegistration, Some(NodeReason::NodeGone), message)
+        Progress::Waiting(NodeStage::AwaitingRegistration, Some(NodeReason::NodeGone), message.into())
     };
     let is_untouched = node.as_ref().is_some_and(|node| is_untouched(node, step));
     match progress {
         Progress::Over(_) if step.state.maintenance.booted_again => {
             step.state.maintenance.left_cordoned = true;
-            Next::Fail(
-                NodeReason::FailedAfterReturn,
-                messages::failed_after_return(&step.name, messages::MAY_BE_UNDONE),
-            )
+            Next::Fail(NodeReason::FailedAfterReturn, messages::failed_after_return(messages::MAY_BE_UNDONE))
         }
         Progress::Over(how) => {
             if spec.may_miss_reboot() {
@@ -125,7 +122,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         Progress::Waiting(NodeStage::AwaitingReboot, ..)
             if is_untouched && let Some(why) = node.as_deref().and_then(reboot_delay) =>
         {
-            withdraw(step, &why)
+            withdraw(step, &why.into())
         }
         Progress::Waiting(stage, _, awaited) => time_out(spec, ctx, node.as_deref(), step, stage, &awaited),
     }
@@ -142,7 +139,7 @@ fn is_untouched(node: &Node, step: &Step) -> bool {
 }
 
 /// Takes back a request. That counts as a failed drain.
-fn withdraw(step: &mut Step, why: &str) -> Next {
+fn withdraw(step: &mut Step, why: &Message) -> Next {
     for job in &mut step.jobs {
         job.reported = job.step == JobStep::Maintenance;
     }
@@ -264,7 +261,7 @@ fn time_out(
     node: Option<&Node>,
     step: &mut Step,
     stage: NodeStage,
-    awaited: &str,
+    awaited: &Message,
 ) -> Next {
     if stage == NodeStage::AwaitingRecovery
         && let Some(fault) = node.and_then(|node| fault_on(spec, node))
@@ -287,7 +284,7 @@ fn time_out(
     let has_begun = has_started_job(step) || node.and_then(order::begun_in_boot).is_some();
     let may_cancel = !is_ordered || (stage == NodeStage::AwaitingReboot && !has_begun);
     if may_cancel && !is_broken && node.is_some_and(|node| is_uncordoned_by_hand(node, &step.state)) {
-        return Next::Fail(NodeReason::UncordonedByHand, messages::maintenance_cancelled(&step.name));
+        return Next::Fail(NodeReason::UncordonedByHand, messages::maintenance_cancelled(&step.name).into());
     }
     // A Job that the reboot or the upgrade has cut off counts as finished.
     let has_restarted = node.is_none_or(|node| step.state.has_restarted(spec, node));
@@ -296,24 +293,16 @@ fn time_out(
         .iter()
         .any(|job| !job.phase.has_ended() || (job.phase == JobPhase::Interrupted && !has_restarted))
     {
-        return fail_by_job(
-            spec,
-            step,
-            stage,
-            &messages::maintenance_timed_out(&timeout, &step.name, false, awaited),
-        );
+        return fail_by_job(spec, step, stage, &messages::maintenance_timed_out(&timeout, awaited));
     }
     let stays =
         node.is_some_and(|node| is_broken || spec.is_standing() || (is_ordered && node.unschedulable));
     step.state.maintenance.left_cordoned = stays;
-    Next::Fail(
-        NodeReason::MaintenanceTimedOut,
-        messages::maintenance_timed_out(&timeout, &step.name, stays, awaited),
-    )
+    Next::Fail(NodeReason::MaintenanceTimedOut, messages::maintenance_timed_out(&timeout, awaited))
 }
 
 /// Fails a node because of a Job. If any work has begun, the node stays cordoned: it may be Ready and still not in order.
-fn fail_by_job(spec: &DrainPlanSpec, step: &mut Step, stage: NodeStage, why: &str) -> Next {
+fn fail_by_job(spec: &DrainPlanSpec, step: &mut Step, stage: NodeStage, why: &Message) -> Next {
     let mut has_open_job = false;
     for job in &mut step.jobs {
         job.reported = match job.step {
@@ -326,7 +315,7 @@ fn fail_by_job(spec: &DrainPlanSpec, step: &mut Step, stage: NodeStage, why: &st
     }
     let stays = spec.is_standing() || step.state.maintenance.ordered.is_some() || has_open_job;
     step.state.maintenance.left_cordoned = stays;
-    Next::Fail(NodeReason::MaintenanceJobFailed, messages::maintenance_job_failed(&step.name, why, stays))
+    Next::Fail(NodeReason::MaintenanceJobFailed, why.clone())
 }
 
 fn is_uncordoned_by_hand(node: &Node, state: &NodeState) -> bool {

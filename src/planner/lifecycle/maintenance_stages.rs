@@ -8,8 +8,8 @@ use super::awaited_work::AwaitedWork;
 use super::jobs::{self, Unfinished};
 use super::step::Step;
 use crate::api::{
-    DrainPlanSpec, JobPhase, JobStep, NodeReason, NodeSignal, NodeStage, Then, WaitFor, WarningReason, after,
-    names,
+    DrainPlanSpec, JobPhase, JobStep, Message, NodeReason, NodeSignal, NodeStage, Then, WaitFor,
+    WarningReason, after, compose, names,
 };
 use crate::cluster::{Node, Pod};
 use crate::planner::context::Context;
@@ -18,6 +18,7 @@ use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::hold::{Hold, Moment};
+use crate::planner::messages::remedies;
 use crate::planner::node_record::format::{NodeRecord, State};
 use crate::planner::node_record::work;
 use crate::planner::pods::daemon_pods::{self, NotHealthy};
@@ -39,9 +40,9 @@ const USUAL_WAIT: SignedDuration = SignedDuration::from_mins(1);
 /// The progress of a maintenance, with a sentence.
 pub enum Progress {
     Over(String),
-    Waiting(NodeStage, Option<NodeReason>, String),
+    Waiting(NodeStage, Option<NodeReason>, Message),
     /// A Job has failed.
-    Failed(NodeStage, String),
+    Failed(NodeStage, Message),
     /// The order could be given now, but the work would not have enough time.
     TooLate,
 }
@@ -51,7 +52,7 @@ enum Stage {
     /// The time is unknown until the node has the label for load balancers.
     LeavingLoadBalancers(Option<Timestamp>),
     Job,
-    Work(NodeStage, String),
+    Work(NodeStage, Message),
     NotReady(String),
     NodePods(String),
     /// The work is done, and the machine may stay off.
@@ -110,7 +111,7 @@ impl<'s> Maintenance<'s, '_> {
             Stage::Work(stage, awaited) => self.await_work(step, &arrived, stage, awaited),
             Stage::NotReady(event) => {
                 let message = messages::not_ready(&event, &self.node.ready);
-                (Progress::Waiting(NodeStage::AwaitingReady, None, message), Call::Nobody)
+                (Progress::Waiting(NodeStage::AwaitingReady, None, message.into()), Call::Nobody)
             }
             Stage::NodePods(event) => (self.await_pods(&mut step.state, &event), Call::Nobody),
             Stage::Finished(event) => (Progress::Over(event), Call::Nobody),
@@ -124,7 +125,7 @@ impl<'s> Maintenance<'s, '_> {
             Progress::Over(event) if let Some(fault) = self.remaining_fault() => (
                 NodeStage::AwaitingRecovery,
                 Some(NodeReason::AwaitingRecovery),
-                messages::fault_remains(&event, fault),
+                messages::fault_remains(&event, fault).into(),
             ),
             Progress::Failed(stage, why) if self.awaits_claim() => (stage, None, why),
             end => return end,
@@ -277,7 +278,7 @@ impl<'s> Maintenance<'s, '_> {
         let call = if is_due && obstacle.is_none() { Call::Job } else { Call::Nobody };
         let may_start = call == Call::Job && Order::on(node) == self.order(step, call);
         let unfinished = match jobs::run(draft, ctx, step, JobStep::Maintenance, deadline, may_start) {
-            Ok(()) => Unfinished::Waiting("the plan no longer has a Job for the maintenance".to_owned()),
+            Ok(()) => Unfinished::Waiting("the plan no longer has a Job for the maintenance".into()),
             Err(Unfinished::Waiting(why)) => Unfinished::Waiting(self.explain(obstacle, why).1),
             Err(failure) => failure,
         };
@@ -290,12 +291,12 @@ impl<'s> Maintenance<'s, '_> {
         step: &mut Step,
         arrived: &[String],
         stage: NodeStage,
-        mut awaited: String,
+        mut awaited: Message,
     ) -> (Progress, Call) {
         let node = self.node;
         let mut reason = None;
         if !node.is_ready() {
-            awaited = format!("{}, and {awaited}", messages::node_not_ready(&node.ready));
+            awaited = compose!("{}, and {}", messages::node_not_ready(&node.ready), awaited);
         } else if order::is_declined(node) && !self.spec.always_reboots() {
             // A Job may have scheduled the reboot itself, so that refusal calls nobody.
             if !has_started_job(step) {
@@ -303,9 +304,9 @@ impl<'s> Maintenance<'s, '_> {
             }
             awaited = messages::reboot_declined(&awaited);
         } else if let Some(why) = reboot_delay(node) {
-            awaited = format!("{awaited}; the reboot is delayed: {why}");
+            awaited = compose!("{}; the reboot is delayed: {why}", awaited);
         } else if order::begun_in_boot(node).is_some() {
-            awaited = format!("{awaited}; the reboot agent has asked the machine to reboot");
+            awaited = compose!("{}; the reboot agent has asked the machine to reboot", awaited);
         }
         // A second label would make a tool repeat a reboot that has begun.
         let has_begun =
@@ -324,7 +325,7 @@ impl<'s> Maintenance<'s, '_> {
         (Progress::Waiting(stage, reason, awaited), call)
     }
 
-    fn explain(self, obstacle: Option<Obstacle>, awaited: String) -> (Option<NodeReason>, String) {
+    fn explain(self, obstacle: Option<Obstacle>, awaited: Message) -> (Option<NodeReason>, Message) {
         match obstacle {
             Some(Obstacle::Uncordoned) => (
                 Some(NodeReason::UncordonedByHand),
@@ -332,9 +333,9 @@ impl<'s> Maintenance<'s, '_> {
             ),
             Some(Obstacle::Suspended) => (
                 None,
-                format!("{awaited}: the plan is suspended (kubectl drainplan resume {})", self.draft.name()),
+                compose!("{}: the plan is suspended", awaited).with(remedies::resume(self.draft.name())),
             ),
-            Some(Obstacle::Gate(hold)) => (Some(hold.reason), format!("{awaited}: {}", hold.message)),
+            Some(Obstacle::Gate(hold)) => (Some(hold.reason), compose!("{}: {}", awaited, hold.message)),
             Some(Obstacle::TooLate) => (None, messages::too_late_for_reboot(self.deadline)),
             Some(Obstacle::Pods | Obstacle::Unmarked) | None => (None, awaited),
         }
@@ -468,7 +469,7 @@ impl<'s> Maintenance<'s, '_> {
         if (!may_uncordon || state.has_restart_order()) && self.awaits_claim() {
             let message =
                 format!("{event}; waits until the Node object has its cordon and its annotations again");
-            return Progress::Waiting(NodeStage::AwaitingRegistration, None, message);
+            return Progress::Waiting(NodeStage::AwaitingRegistration, None, message.into());
         }
         state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now));
         if ctx.cache.records.all.get(&node.name).is_some_and(|record| record.is_in_work() && record.accepted)

@@ -27,6 +27,7 @@ pub mod set_up;
 pub mod start;
 pub mod step;
 pub mod transition;
+pub mod unhealthy;
 pub mod vanished;
 pub mod versions;
 pub mod volumes;

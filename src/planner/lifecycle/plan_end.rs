@@ -5,7 +5,7 @@
 
 use super::transition::{self, Next, Requeue};
 use super::{jobs, retry};
-use crate::api::{NodePhase, NodeReason, PlanPhase, StallReason, after};
+use crate::api::{Message, NodePhase, NodeReason, PlanPhase, StallReason, after, compose};
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::gates::hold::{Ends, Hold, Scope};
@@ -14,7 +14,7 @@ use crate::planner::messages;
 
 /// Why a plan ends early.
 struct EarlyEnd {
-    message: String,
+    message: Message,
     /// The reason for which draining nodes fail; `None` makes them pending again.
     fails: Option<NodeReason>,
 }
@@ -49,7 +49,7 @@ fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<EarlyEnd> {
     let timeout = draft.plan.spec.timeouts.as_ref()?.plan.clone()?;
     let deadline = after(draft.state.started_at?, timeout.value());
     (!ctx.is_before(deadline)).then(|| EarlyEnd {
-        message: format!("the plan took longer than {timeout} (timeouts.plan)"),
+        message: compose!("the plan took longer than {timeout} (timeouts.plan)"),
         fails: Some(NodeReason::TimedOut),
     })
 }
@@ -65,14 +65,14 @@ fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
         }
         _ => format!("the maintenance of node {name} has timed out, so the plan drains no more nodes"),
     };
-    Some(EarlyEnd { message, fails: None })
+    Some(EarlyEnd { message: message.into(), fails: None })
 }
 
 fn too_many_failed(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let failed = draft.state.count(NodePhase::Failed);
     let limit = draft.plan.spec.max_failed_nodes(draft.total);
     (failed > limit).then(|| EarlyEnd {
-        message: format!("{failed} nodes failed and maxFailedNodes allows {limit}"),
+        message: compose!("{failed} nodes failed and maxFailedNodes allows {limit}"),
         fails: None,
     })
 }

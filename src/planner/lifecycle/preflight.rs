@@ -61,15 +61,16 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.pods.extend(pods.map(|pods| (name.clone(), pods)));
         draft.pending.insert(name, hold);
     }
-    draft.foreseen.impact = total.lines();
+    draft.foreseen.add_impact(&total, draft.name());
     let can_start = |name: &&Text| draft.passes_preflight(name);
     if let Some(worker) = nodes.iter().filter(can_start).find(|name| !ctx.cluster.is_control_plane(name)) {
         control_plane::warn_of_skew(draft, ctx, worker);
     }
     versions::warn(draft, ctx);
     capacity::check(draft, ctx);
-    for (reason, warning) in set_up::warnings(draft.plan, ctx, &nodes) {
-        draft.state.warn(reason, warning);
+    for problem in set_up::problems(draft.plan, ctx, &nodes) {
+        draft.state.add_warning(problem.to_warning());
+        draft.problems.push(problem);
     }
     if draft.preflight == Preflight::Incomplete && has_result(draft) {
         // Answers of the API server expire, and it is asked again. The last result counts meanwhile.

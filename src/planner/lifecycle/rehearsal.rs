@@ -7,8 +7,8 @@ use jiff::SignedDuration;
 
 use super::{preflight, set_up};
 use crate::api::{
-    CheckResult, DrainPlan, DrainPlanSpec, DrainPlanStatus, NodeReason, PlanWarning, Reason, StallReason,
-    WarningReason, after,
+    CheckResult, DrainPlan, DrainPlanSpec, DrainPlanStatus, NodeReason, PlanWarning, Problem, Reason,
+    StallReason, WarningReason, after,
 };
 use crate::cluster::Text;
 use crate::planner::cache::known_rehearsal::{Foreseen, KnownRehearsal, Obstacle};
@@ -37,7 +37,7 @@ pub fn warn(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     draft.state.warnings.retain(|warning| !warning.is_of_rehearsal());
     let known = ctx.cache.rehearsals.remove(draft.uid());
     // A warning lasts through the runs of a repeating plan, so that it is no news after each of them.
-    let is_wanted = waits(draft) || (draft.repeats() && !written.warnings.is_empty());
+    let is_wanted = draft.is_waiting() || (draft.repeats() && !written.warnings.is_empty());
     let is_invalid = matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
     if !is_wanted || is_invalid || !ctx.settings.rehearses {
         return;
@@ -54,7 +54,7 @@ pub fn warn(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     }
     draft.foreseen = known.result.clone().unwrap_or(written);
     draft.state.warnings.append(&mut draft.foreseen.warnings);
-    if !waits(draft) {
+    if !draft.is_waiting() {
         draft.foreseen.impact.clear();
     }
     ctx.cache.rehearsals.insert(draft.uid().to_owned(), known);
@@ -65,14 +65,7 @@ fn as_written(status: &DrainPlanStatus) -> Foreseen {
         warnings: status.warnings.iter().filter(|warning| warning.is_of_rehearsal()).cloned().collect(),
         causes: status.would_block.clone(),
         impact: status.impact.clone(),
-    }
-}
-
-fn waits(draft: &PlanDraft<'_>) -> bool {
-    if draft.state.finished.is_some() {
-        draft.repeats() && draft.is_between_runs()
-    } else {
-        draft.stands_by() || draft.is_scheduled()
+        problems: status.problems().iter().filter(|problem| problem.foreseen).cloned().collect(),
     }
 }
 
@@ -116,7 +109,7 @@ fn check_node(trial: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehears
         return;
     }
     let Some(checked) = preflight::check(trial, ctx, &name) else { return };
-    let mut found = obstacles(ctx, &name, &checked);
+    let mut found = obstacles(ctx, trial.name(), &name, &checked);
     found.retain(|new| !new.may_be_of_drain || before.iter().any(|old| old.cause == new.cause));
     found.sort_by(|a, b| a.cause.cmp(&b.cause));
     found.dedup_by(|a, b| a.cause == b.cause);
@@ -127,22 +120,22 @@ fn check_node(trial: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehears
 }
 
 /// Returns what would keep a node from being drained.
-fn obstacles(ctx: &Context<'_>, name: &Text, checked: &CheckedNode) -> Vec<Obstacle> {
+fn obstacles(ctx: &Context<'_>, plan: &str, name: &Text, checked: &CheckedNode) -> Vec<Obstacle> {
     let pods = checked.pods.iter().flat_map(|pods| &pods.pods);
-    let mut found: Vec<Obstacle> = pods.filter_map(|judged| of_pod(ctx, judged)).collect();
+    let mut found: Vec<Obstacle> = pods.filter_map(|judged| of_pod(ctx, plan, judged)).collect();
     let hold = &checked.hold;
     let is_of_pods = hold.reason == NodeReason::Blocked;
     if hold.reason.fails_preflight() && hold.ends > Ends::ByItself && (found.is_empty() || !is_of_pods) {
         found.push(Obstacle {
             cause: hold.reason.to_string(),
-            advice: format!("node {name}: {}", hold.message),
+            problem: Problem::error(hold.reason.as_str(), messages::of_nodes(&[name], &hold.message)),
             may_be_of_drain: !is_of_pods && !ctx.taken.holders.is_empty(),
         });
     }
     found
 }
 
-fn of_pod(ctx: &Context<'_>, judged: &JudgedPod) -> Option<Obstacle> {
+fn of_pod(ctx: &Context<'_>, plan: &str, judged: &JudgedPod) -> Option<Obstacle> {
     // A pod that only waits for its turn is no cause of its own.
     let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason != Reason::AwaitingOrder)?;
     let is_lasting =
@@ -153,7 +146,12 @@ fn of_pod(ctx: &Context<'_>, judged: &JudgedPod) -> Option<Obstacle> {
     let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
     Some(Obstacle {
         cause: messages::cause(wait.reason.as_str(), &judged.pod.namespace, &budgets),
-        advice: messages::would_stay(&workload_name(ctx.cluster, &judged.pod), wait),
+        problem: messages::would_stay(
+            plan,
+            &judged.pod.namespace,
+            &workload_name(ctx.cluster, &judged.pod),
+            wait,
+        ),
         may_be_of_drain: !is_lasting && is_being_moved(ctx, judged),
     })
 }
@@ -168,41 +166,58 @@ fn is_being_moved(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
 
 /// Returns the result of a pass over these nodes.
 fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, nodes: &[Text]) -> Foreseen {
-    let causes = by_cause(&known.blocked);
-    let mut warnings = Vec::new();
-    if !causes.is_empty() {
-        warnings.push((
-            WarningReason::NodesWouldBlock,
-            messages::would_be_blocked(known.blocked.len(), nodes.len(), &causes),
-        ));
+    let (causes, blockers): (Vec<&str>, Vec<Problem>) = by_cause(&known.blocked).into_iter().unzip();
+    let mut foreseen = Foreseen {
+        causes: causes.into_iter().take(MAX_CAUSES).map(str::to_owned).collect(),
+        ..Foreseen::default()
+    };
+    if !blockers.is_empty() {
+        let summary = messages::would_be_blocked(known.blocked.len(), nodes.len());
+        let reason = WarningReason::NodesWouldBlock.as_str();
+        foreseen.warnings.push(PlanWarning {
+            reason: reason.to_owned(),
+            message: messages::with_causes(&summary, &blockers),
+        });
+        foreseen.problems.push(Problem::error(reason, "").titled(summary));
+        foreseen.problems.extend(blockers.into_iter().take(MAX_CAUSES));
     }
-    warnings.extend(set_up::warnings(draft.plan, ctx, nodes));
     let mut checks = draft.hooks.checks.iter().map(|(check, _)| check);
-    if let Some(check) =
-        checks.find(|check| matches!(check.result, CheckResult::NoObjects | CheckResult::Forbidden))
-    {
-        warnings
-            .push((WarningReason::CheckCannotPass, messages::check_cannot_pass(&check.name, &check.message)));
+    let check = checks.find(|check| matches!(check.result, CheckResult::NoObjects | CheckResult::Forbidden));
+    let check = check.map(|it| {
+        Problem::error(
+            WarningReason::CheckCannotPass.as_str(),
+            messages::check_cannot_pass(&it.name, &it.message),
+        )
+    });
+    for problem in set_up::problems(draft.plan, ctx, nodes).into_iter().chain(check) {
+        foreseen.warnings.push(problem.to_warning());
+        foreseen.problems.push(problem);
     }
-    Foreseen {
-        warnings: warnings
-            .into_iter()
-            .map(|(reason, message)| PlanWarning { reason: reason.to_string(), message })
-            .collect(),
-        causes: causes.iter().take(MAX_CAUSES).map(|(cause, _)| (*cause).to_owned()).collect(),
-        impact: std::mem::take(&mut known.impact).lines(),
+    foreseen.add_impact(&std::mem::take(&mut known.impact), draft.name());
+    for problem in &mut foreseen.problems {
+        problem.foreseen = true;
     }
+    foreseen
 }
 
-/// Returns each cause with its number of nodes and one advice, the most frequent first.
-fn by_cause(blocked: &BTreeMap<Text, Vec<Obstacle>>) -> Vec<(&str, (usize, &str))> {
-    let mut causes: BTreeMap<&str, (usize, &str)> = BTreeMap::new();
-    for Obstacle { cause, advice, .. } in blocked.values().flatten() {
-        let (nodes, example) = causes.entry(cause).or_insert((0, advice));
-        *nodes += 1;
-        *example = advice.as_str().min(example);
+/// Returns each cause with one problem for all its nodes, the most frequent first.
+fn by_cause(blocked: &BTreeMap<Text, Vec<Obstacle>>) -> Vec<(&str, Problem)> {
+    let mut causes: BTreeMap<&str, (&Problem, Vec<&Text>)> = BTreeMap::new();
+    for (node, obstacles) in blocked {
+        for Obstacle { cause, problem, .. } in obstacles {
+            let (example, nodes) = causes.entry(cause).or_insert((problem, Vec::new()));
+            // The example must not depend on where its pod runs.
+            *example = std::cmp::min_by_key(*example, problem, |it| it.message.text());
+            nodes.push(node);
+        }
     }
     let mut causes = Vec::from_iter(causes);
-    causes.sort_by_key(|(_, (nodes, _))| std::cmp::Reverse(*nodes));
-    causes
+    causes.sort_by_key(|(_, (_, nodes))| std::cmp::Reverse(nodes.len()));
+    let problem = |example: &Problem, nodes: Vec<&Text>| {
+        example
+            .clone()
+            .titled(messages::would_block(example, nodes.len()))
+            .on(nodes.iter().take(Problem::MAX_NODES))
+    };
+    causes.into_iter().map(|(cause, (example, nodes))| (cause, problem(example, nodes))).collect()
 }

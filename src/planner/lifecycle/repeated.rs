@@ -23,8 +23,8 @@ pub fn record(draft: &mut PlanDraft<'_>, node: &str, now: Timestamp) {
     state.maintained.retain(|known| is_recent(&known.at));
     if let Some(known) = state.maintained.iter_mut().find(|known| known.name == node) {
         let first = known.before.replace(std::mem::replace(&mut known.at, at));
-        if let Some(first) = first.filter(is_recent) {
-            state.warn(WarningReason::MaintainedAgain, messages::maintained_again(node, first.0));
+        if first.as_ref().is_some_and(is_recent) {
+            state.warn(WarningReason::MaintainedAgain, messages::maintained_again(node));
         }
         return;
     }

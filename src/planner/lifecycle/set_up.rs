@@ -2,7 +2,7 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlan, DrainPlanSpec, JobStep, WaitFor, WarningReason, names};
+use crate::api::{DrainPlan, DrainPlanSpec, JobStep, Problem, WaitFor, WarningReason, names};
 use crate::cluster::{Cluster, Node, Text};
 use crate::planner::context::Context;
 use crate::planner::messages;
@@ -14,13 +14,16 @@ const COMPONENT: &str = "drainplan-reboot";
 const STARTING: SignedDuration = SignedDuration::from_mins(2);
 
 /// Returns the warnings about a plan with these nodes.
-pub fn warnings(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(WarningReason, String)> {
+pub fn problems(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<Problem> {
     let mut warnings = of_reboots(plan, ctx, nodes);
     if let Some(key) = plan.spec.topology_key()
         && !nodes.is_empty()
         && nodes.iter().filter_map(|name| ctx.cluster.node(name)).all(|node| node.labels.get(key).is_none())
     {
-        warnings.push((WarningReason::UnknownTopologyKey, messages::unknown_topology_key(key)));
+        warnings.push(Problem::warning(
+            WarningReason::UnknownTopologyKey.as_str(),
+            messages::unknown_topology_key(key),
+        ));
     }
     warnings
 }
@@ -35,10 +38,10 @@ fn is_mistyped(plan: &DrainPlan, cluster: &Cluster, key: &str) -> bool {
     key.starts_with("drainp") && key.contains('/') && ![names::REBOOT_REQUIRED, names::STATE].contains(&key)
 }
 
-fn of_reboots(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(WarningReason, String)> {
+fn of_reboots(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<Problem> {
     let spec = &plan.spec;
     if let Some(key) = labels(spec).find(|key| is_mistyped(plan, ctx.cluster, key)) {
-        return vec![(WarningReason::UnknownLabel, messages::unknown_label(key))];
+        return vec![Problem::error(WarningReason::UnknownLabel.as_str(), messages::unknown_label(key))];
     }
     let is_on_label = labels(spec).any(|key| key == names::REBOOT_REQUIRED);
     let has_job = spec.job(JobStep::Maintenance).is_some();
@@ -48,15 +51,25 @@ fn of_reboots(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(Warni
         let without: Vec<&Text> =
             up.filter(|node| !has_agent(ctx.cluster, node, ctx.now)).map(|node| &node.name).collect();
         if !without.is_empty() {
-            warnings.push((WarningReason::NoRebootAgent, messages::no_reboot_agent(&without, nodes.len())));
+            warnings.push(
+                Problem::error(
+                    WarningReason::NoRebootAgent.as_str(),
+                    messages::no_reboot_agent(&without, nodes.len()),
+                )
+                .on(without.iter().take(Problem::MAX_NODES)),
+            );
         }
         if !spec.has_maintenance() {
-            warnings.push((WarningReason::RebootUnknown, messages::orders_no_reboot()));
+            warnings
+                .push(Problem::warning(WarningReason::RebootUnknown.as_str(), messages::orders_no_reboot()));
         }
     } else if spec.wait_for() == WaitFor::Reboot && !has_job && !has_rebooted_a_node(plan) {
         let unknown = up.filter(|node| node.labels.get(names::REBOOT_REQUIRED).is_none()).count();
         if unknown > 0 {
-            warnings.push((WarningReason::RebootUnknown, messages::reboot_unknown(unknown, nodes.len())));
+            warnings.push(Problem::warning(
+                WarningReason::RebootUnknown.as_str(),
+                messages::reboot_unknown(unknown, nodes.len()),
+            ));
         }
     }
     warnings

@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::early_reboot;
 use super::transition::{self, Next};
 use super::{volumes, warnings};
-use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after};
+use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after, compose};
 use crate::cluster::{Node, Text};
 use crate::planner::cache::last_search::LastSearch;
 use crate::planner::context::{Context, Holder};
@@ -309,7 +309,7 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
         fail_pending(draft, ctx);
     } else if best == Ends::ByChange {
         let fate = messages::blocked_nodes_fail(draft.holds().count(), fails_at);
-        let message = format!("no drain can begin; {fate}; {}", summary::pending(draft));
+        let message = compose!("no drain can begin; {}; {}", fate, summary::pending(draft));
         draft.stall(StallReason::AllBlocked, message);
     }
 }

@@ -2,7 +2,7 @@
 
 use jiff::Timestamp;
 
-use crate::api::{NodePhase, NodeReason, NodeStage, UnansweredNode, YieldedNode};
+use crate::api::{Message, NodePhase, NodeReason, NodeStage, UnansweredNode, YieldedNode};
 use crate::cluster::Text;
 use crate::planner::state::plan_state::{NodeState, PlanState};
 
@@ -20,9 +20,9 @@ pub enum Next {
     UpToDate(String),
     /// It stays cordoned, because its fault has outlasted a maintenance, or has come back.
     KeepOut(String),
-    Fail(NodeReason, String),
+    Fail(NodeReason, Message),
     /// Its Node object is gone, or somebody else has cordoned it.
-    Skip(NodeReason, String),
+    Skip(NodeReason, Message),
     /// It is Pending again.
     Requeue(Requeue),
 }
@@ -31,7 +31,7 @@ pub enum Next {
 pub struct Wait {
     pub stage: NodeStage,
     pub reason: Option<NodeReason>,
-    pub message: Option<String>,
+    pub message: Option<Message>,
 }
 
 /// Why a node is Pending again. Pending nodes have no state, so the status remembers two of the causes in lists of their own.
@@ -43,12 +43,13 @@ pub enum Requeue {
 }
 
 impl Wait {
-    pub fn new(
-        stage: NodeStage,
-        reason: impl Into<Option<NodeReason>>,
-        message: impl Into<Option<String>>,
-    ) -> Self {
-        Self { stage, reason: reason.into(), message: message.into() }
+    /// An empty message means that the stage says all.
+    pub fn new(stage: NodeStage, reason: impl Into<Option<NodeReason>>, message: impl Into<Message>) -> Self {
+        Self {
+            stage,
+            reason: reason.into(),
+            message: Some(message.into()).filter(|it| !it.text().is_empty()),
+        }
     }
 }
 
@@ -59,10 +60,12 @@ pub fn apply(plan: &mut PlanState, name: &Text, mut node: NodeState, next: Next,
         Next::Start(stage) => (NodePhase::Draining, Some(stage), None, None),
         Next::Stay(wait) => waiting(node.phase, wait),
         Next::Maintain(wait) => waiting(NodePhase::Maintenance, wait),
-        Next::Done(message) => (NodePhase::Done, None, None, message),
+        Next::Done(message) => (NodePhase::Done, None, None, message.map(Message::from)),
         Next::Fail(reason, message) => (NodePhase::Failed, None, Some(reason), Some(message)),
-        Next::UpToDate(message) => (NodePhase::Done, None, Some(NodeReason::UpToDate), Some(message)),
-        Next::KeepOut(message) => (NodePhase::Done, None, Some(NodeReason::SignalReturned), Some(message)),
+        Next::UpToDate(message) => (NodePhase::Done, None, Some(NodeReason::UpToDate), Some(message.into())),
+        Next::KeepOut(message) => {
+            (NodePhase::Done, None, Some(NodeReason::SignalReturned), Some(message.into()))
+        }
         Next::Skip(reason, message) => (NodePhase::Skipped, None, Some(reason), Some(message)),
         Next::Requeue(why) => {
             remember(plan, name, why);

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use super::transition::Next;
-use crate::api::{DrainPlanSpec, NodeReason, WaitFor};
+use crate::api::{DrainPlanSpec, NodeReason, WaitFor, compose};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
@@ -52,7 +52,7 @@ pub fn end(
         state.maintenance.replaced_by = Some(new.name.to_string());
         format!(", and the new node {} is Ready in its place", new.name)
     };
-    Some(Next::Skip(NodeReason::NodeGone, format!("node {name} was deleted during maintenance{how}")))
+    Some(Next::Skip(NodeReason::NodeGone, compose!("node {name} was deleted during maintenance{how}")))
 }
 
 /// Returns a Ready node that has joined since the node was empty, and has not taken the place of another one.

@@ -2,11 +2,11 @@
 
 use jiff::Timestamp;
 
-use super::maintenance::stays_cordoned;
-use crate::api::words::{instant, list};
+use super::remedies;
+use crate::api::words::list;
 use crate::api::{
-    Check, CheckResult, CheckStatus, DrainPlanSpec, JobPhase, JobStatus, JobStep, PlanDuration, WaitFor,
-    names,
+    Check, CheckResult, CheckStatus, DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, PlanDuration,
+    WaitFor, compose, names,
 };
 
 // --- checks ---
@@ -26,12 +26,12 @@ pub fn check_incomplete(name: &str) -> String {
 }
 
 /// A check has had no answer for too long.
-pub fn check_outdated(last: Timestamp) -> String {
-    format!("its last result is from {}", instant(last))
+pub fn check_outdated() -> String {
+    "it has had no recent result".to_owned()
 }
 
 /// Checks do not pass.
-pub fn checks_failing(first: &CheckStatus, others: &[&CheckStatus]) -> String {
+pub fn checks_failing(first: &CheckStatus, others: &[&CheckStatus]) -> Message {
     let verb = match first.result {
         CheckResult::Passing => "passes",
         CheckResult::Failing => "fails",
@@ -40,18 +40,18 @@ pub fn checks_failing(first: &CheckStatus, others: &[&CheckStatus]) -> String {
         CheckResult::Error => "has an error",
         CheckResult::Invalid => "is invalid",
         CheckResult::Outdated => "is outdated",
-        CheckResult::Unknown => return format!("check {} has not been evaluated yet", first.name),
+        CheckResult::Unknown => return compose!("check {} has not been evaluated yet", first.name),
     };
-    let since = first.since.as_ref().map(|since| format!(" since {}", instant(since.0))).unwrap_or_default();
+    let since = first.since.as_ref().map(|since| compose!(" since {}", since.0)).unwrap_or_default();
     let others: Vec<&String> = others.iter().map(|check| &check.name).collect();
     let others =
         if others.is_empty() { String::new() } else { format!(" (also not passing: {})", list(&others)) };
-    format!("check {} {verb}{since}{others}: {}", first.name, first.message)
+    compose!("check {} {verb}{}{others}: {}", first.name, since, first.message)
 }
 
 /// A check passes, but not for long enough.
-pub fn check_must_last(name: &str, until: Timestamp) -> String {
-    format!("check {name} passes, and must go on passing until {}", instant(until))
+pub fn check_must_last(name: &str, until: Timestamp) -> Message {
+    compose!("check {name} passes, and must go on passing until {}", until)
 }
 
 /// A plan with the same check works on a node.
@@ -72,25 +72,27 @@ fn the_job(job: &JobStatus) -> String {
     format!("Job {} ({})", job.name, job.step)
 }
 
-fn logs(job: &JobStatus) -> String {
-    format!("kubectl logs -n {} job/{} --all-containers", job.namespace, job.name)
-}
-
 /// A Job has not ended. `is_late`: it has reached its deadline.
-pub fn awaiting_job(job: &JobStatus, problem: Option<&str>, is_late: bool) -> String {
+pub fn awaiting_job(job: &JobStatus, problem: Option<&str>, is_late: bool) -> Message {
     let detail = problem.map(|problem| format!(": {problem}")).unwrap_or_default();
-    match (job.phase, problem) {
+    let text = match (job.phase, problem) {
         (JobPhase::Pending, Some(_)) => format!("{} cannot be created{detail}", the_job(job)),
         (JobPhase::Pending, None) => format!("{} has not started", the_job(job)),
         _ if is_late => format!("{} had not ended at its deadline, and is deleted{detail}", the_job(job)),
         (_, Some(_)) => format!("waits for {}{detail}", the_job(job)),
-        (_, None) => format!("waits for {}; see `{}`", the_job(job), logs(job)),
+        (_, None) => return compose!("waits for {}", the_job(job)).with(remedies::log_of_job(job)),
+    };
+    let message = Message::from(text);
+    if problem.is_some() && job.phase != JobPhase::Pending {
+        message.with(remedies::look_at_job(job))
+    } else {
+        message
     }
 }
 
 /// A Job has failed.
 pub fn job_failed(job: &JobStatus, how: &str) -> String {
-    format!("{} failed: {how}; see `{}`", the_job(job), logs(job))
+    format!("{} failed: {how}", the_job(job))
 }
 
 /// A Job has ended without a started container.
@@ -105,7 +107,7 @@ pub fn job_interrupted(job: &JobStatus, how: &str, spec: &DrainPlanSpec) -> Stri
         (None, WaitFor::Upgrade) => "the kubelet has no new version",
         (None, _) => "the node has not rebooted",
     };
-    format!("{} was cut off ({how}), and {missing}; see `{}`", the_job(job), logs(job))
+    format!("{} was cut off ({how}), and {missing}", the_job(job))
 }
 
 /// A template that runs on the node does not admit it.
@@ -130,19 +132,15 @@ pub fn job_deleted(job: &JobStatus) -> String {
     format!("{} was deleted before its result was known, and is not run again", the_job(job))
 }
 
-/// A Job has failed on a node in maintenance.
-pub fn maintenance_job_failed(node: &str, why: &str, stays: bool) -> String {
-    format!("{why}{}", stays_cordoned(node, stays))
-}
-
-/// Returns what the message of a failed node says about its Job, without the advice about the cordon.
-pub fn failed_job_of(node: &str, message: Option<&str>) -> String {
-    message.unwrap_or("its Job failed").replace(&stays_cordoned(node, true), "")
-}
-
 /// A Job has failed after the plan was finished with its node.
-pub fn job_failed_too(before: Option<String>, job: &JobStatus) -> String {
-    before.map_or_else(|| job.message.clone(), |before| format!("{before}. Then {}", job.message))
+pub fn job_failed_too(before: Option<Message>, job: &JobStatus) -> Message {
+    Message::join([before.unwrap_or_default(), ended_job(job)], ". Then ")
+}
+
+/// Says how a Job has ended without success, and where to read why.
+pub fn ended_job(job: &JobStatus) -> Message {
+    let look = if job.not_started { remedies::look_at_job(job) } else { remedies::log_of_job(job) };
+    Message::from(job.message.as_str()).with(look)
 }
 
 /// A failed Job ends the plan.
@@ -151,10 +149,9 @@ pub fn job_ends_plan(node: &str) -> String {
 }
 
 /// A node has rebooted soon after its Job and its uncordon.
-pub fn rebooted_after_job(node: &str, stays: bool) -> String {
-    format!(
+pub fn rebooted_after_job() -> Message {
+    compose!(
         "the machine rebooted after its Job had ended and the plan had uncordoned the node. If the Job reboots machines, the plan \
-         needs afterDrain.waitFor: Reboot{}",
-        stays_cordoned(node, stays)
+         needs afterDrain.waitFor: Reboot"
     )
 }

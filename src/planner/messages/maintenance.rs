@@ -1,61 +1,57 @@
 //! Sentences about nodes in maintenance.
 
-use std::borrow::Cow;
-
 use jiff::Timestamp;
 
-use crate::api::words::{count, instant, list, plural};
-use crate::api::{KubeletVersion, NodePhase, NodeStatus, Nodes, PlanDuration, names};
+use super::remedies;
+use crate::api::words::{count, list, plural};
+use crate::api::{
+    Command, KubeletVersion, Message, NodePhase, NodeStatus, Nodes, PlanDuration, compose, names,
+};
 use crate::cluster::Text;
 
 /// Says what a node in progress does. The message of a node in maintenance has only the cause of its wait.
-pub fn in_progress(node: &NodeStatus) -> Cow<'_, str> {
-    let message = node.message.as_deref().unwrap_or("in progress");
-    let deadline = node.deadline.as_ref().filter(|_| node.phase == NodePhase::Maintenance);
-    deadline.map_or(message.into(), |at| format!("in maintenance until {}: {message}", instant(at.0)).into())
+pub fn in_progress(node: &NodeStatus) -> Message {
+    let message = node.said().unwrap_or_else(|| "in progress".into());
+    match node.deadline.as_ref().filter(|_| node.phase == NodePhase::Maintenance) {
+        Some(at) => compose!("in maintenance with the deadline {}: {}", at.0, message),
+        None => message,
+    }
 }
 
 /// Pods have arrived on a node in maintenance.
-pub fn pods_arrived(pods: &[String], is_announced: bool, awaited: &str) -> String {
+pub fn pods_arrived(pods: &[String], is_announced: bool, awaited: &Message) -> Message {
     let then = if is_announced {
-        format!("The maintenance may interrupt them; {awaited}")
+        compose!("The maintenance may interrupt them; {}", awaited)
     } else {
-        format!("The node gets the label {} only when these pods are gone", names::STATE)
+        compose!("The node gets the label {} only when these pods are gone", names::STATE)
     };
-    format!(
-        "the node is no longer empty: the cordon did not keep away {} ({}). {then}",
+    compose!(
+        "the node is no longer empty: the cordon did not keep away {} ({}). {}",
         count(pods.len(), "pod"),
-        list(pods)
+        list(pods),
+        then
     )
 }
 
 /// Maintenance was not over at its deadline.
-pub fn maintenance_timed_out(timeout: &PlanDuration, node: &str, stays: bool, awaited: &str) -> String {
-    format!(
-        "maintenance took longer than {timeout} (timeouts.maintenance): {awaited}{}",
-        stays_cordoned(node, stays)
-    )
+pub fn maintenance_timed_out(timeout: &PlanDuration, awaited: &Message) -> Message {
+    let mut message = compose!("maintenance took longer than {timeout} (timeouts.maintenance): {}", awaited);
+    // It is too late for a command that would have ended the wait.
+    message.remedies.retain(|remedy| remedy.command.as_ref().is_none_or(Command::only_reads));
+    message
 }
 
 /// The plan has withdrawn its request.
-pub fn not_begun(why: &str) -> String {
-    format!("the maintenance could not begin, so the plan has withdrawn its request: {why}")
-}
-
-/// Returns one more sentence if a failed node stays cordoned.
-pub(super) fn stays_cordoned(node: &str, stays: bool) -> String {
-    if stays {
-        format!(". The node was left cordoned; `kubectl uncordon {node}` accepts it as it is")
-    } else {
-        String::new()
-    }
+pub fn not_begun(why: &Message) -> Message {
+    compose!("the maintenance could not begin, so the plan has withdrawn its request: {}", why)
 }
 
 /// The node waits for load balancers. The time is unknown until the node has the label.
-pub fn leaving_load_balancers(until: Option<Timestamp>) -> String {
-    let when = until.map_or_else(|| "afterwards".to_owned(), |until| format!("at {}", instant(until)));
-    format!(
-        "waits for load balancers to remove the node (afterDrain.leaveLoadBalancers); the maintenance begins {when}"
+pub fn leaving_load_balancers(until: Option<Timestamp>) -> Message {
+    let when = until.map_or_else(|| "afterwards".into(), |until| compose!("at {}", until));
+    compose!(
+        "waits for load balancers to remove the node (afterDrain.leaveLoadBalancers); the maintenance begins {}",
+        when
     )
 }
 
@@ -118,21 +114,18 @@ pub fn devices_unread(driver: &str) -> String {
 }
 
 /// A deleted plan waits for a node whose reboot or upgrade it has ordered.
-pub fn deleted_when_back(node: &NodeStatus) -> String {
-    let name = &node.name;
-    format!(
-        "the plan is deleted when node {name} is back, because the plan has requested its reboot or upgrade \
-         (`kubectl uncordon {name}` ends this wait); the node is {}",
-        in_progress(node)
-    )
+pub fn deleted_when_back(node: &NodeStatus) -> Message {
+    compose!(
+        "the plan is deleted when node {} is back or uncordoned, because the plan has requested its reboot or upgrade; the node is {}",
+        node.name, in_progress(node)
+    ).with(remedies::uncordon(&node.name))
 }
 
 /// The third maintenance of a node within a day begins.
-pub fn maintained_again(node: &str, since: Timestamp) -> String {
+pub fn maintained_again(node: &str) -> String {
     format!(
-        "the plan maintains node {node} for the third time since {}: check that the maintenance removes the label, taint or \
-         condition by which the plan selects the node",
-        instant(since)
+        "the plan maintains node {node} for the third time within 24 hours: check that the maintenance removes the label, taint or \
+         condition by which the plan selects the node"
     )
 }
 
@@ -161,12 +154,9 @@ pub fn not_ready(so_far: &str, ready: &str) -> String {
 }
 
 /// Nobody has released the node for this plan.
-pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> String {
-    let (other, overwrite) = match released_for {
-        Some(other) => (format!(" (it is released for plan {other})"), " --overwrite"),
-        None => (String::new(), ""),
-    };
-    format!("waits for a release{other}: kubectl annotate{overwrite} node {node} {}={plan}", names::RELEASE)
+pub fn not_released(node: &str, plan: &str, released_for: Option<&str>) -> Message {
+    let other = released_for.map(|other| format!(" (it is released for plan {other})"));
+    compose!("waits for a release{}", other).with(remedies::release(node, plan))
 }
 
 /// The node stays cordoned after maintenance.
@@ -182,11 +172,12 @@ pub fn left_cordoned(node: &str, plan: &str, ready: &str) -> String {
 }
 
 /// Somebody has uncordoned a node in maintenance.
-pub fn uncordoned_in_maintenance(node: &str, awaited: &str) -> String {
-    format!(
-        "somebody has uncordoned the node, so pods may arrive and no more work is requested (to go on, run `kubectl cordon {node}`, \
-         and uncordon it yourself afterwards); {awaited}"
+pub fn uncordoned_in_maintenance(node: &str, awaited: &Message) -> Message {
+    compose!(
+        "somebody has uncordoned the node, so pods may arrive and no more work is requested; {}",
+        awaited
     )
+    .with(remedies::cordon_again(node))
 }
 
 /// A node that somebody has uncordoned has reached its deadline without a maintenance.
@@ -197,26 +188,26 @@ pub fn maintenance_cancelled(node: &str) -> String {
 }
 
 /// An order uses a slot, although no node in progress stands for it.
-pub fn slot_of_order(node: &str, deadline: Option<Timestamp>) -> String {
-    let deadline = deadline.map(|deadline| format!(" at {}", instant(deadline))).unwrap_or_default();
-    format!(
-        "an earlier request to maintain node {node} may still be carried out; it uses a slot until the node is back or reaches its deadline{deadline}"
+pub fn slot_of_order(node: &str, deadline: Option<Timestamp>) -> Message {
+    let deadline = deadline.map(|deadline| compose!(" at {}", deadline)).unwrap_or_default();
+    compose!(
+        "an earlier request to maintain node {node} may still be carried out; it uses a slot until the node is back or reaches its deadline{}",
+        deadline
     )
 }
 
 /// The plan has given up a node without knowing whether its maintenance has worked.
-pub fn after_unfinished(node: &str) -> String {
-    format!(
-        "node {node} is kept cordoned with an unfinished maintenance, and goes first (if it is healthy and no work is pending: \
-         kubectl uncordon {node})"
-    )
+pub fn after_unfinished(node: &str) -> Message {
+    compose!("node {node} is kept cordoned with an unfinished maintenance, and goes first")
+        .with(remedies::look_at_node(node))
+        .with(remedies::uncordon(node))
 }
 
 /// The reboot of a control-plane node may still come, or has left it broken.
-pub fn member_left_cordoned(node: &str) -> String {
-    format!(
-        "is kept cordoned after a failed or unfinished maintenance (when it is healthy: kubectl uncordon {node})"
-    )
+pub fn member_left_cordoned(node: &str) -> Message {
+    compose!("is kept cordoned after a failed or unfinished maintenance")
+        .with(remedies::look_at_node(node))
+        .with(remedies::uncordon(node))
 }
 
 /// A node has rebooted twice for one order.
@@ -235,18 +226,18 @@ pub fn started_again(node: &str, timeout: &PlanDuration) -> String {
 }
 
 /// A request that was taken back does not return shortly before the deadline.
-pub fn too_late_for_reboot(deadline: Timestamp) -> String {
-    format!(
+pub fn too_late_for_reboot(deadline: Timestamp) -> Message {
+    compose!(
         "too little of timeouts.maintenance is left for a reboot; the node can start again at {}",
-        instant(deadline)
+        deadline
     )
 }
 
 /// A node that is done still uses the slot.
-pub fn rejoining_load_balancers(until: Timestamp) -> String {
-    format!(
+pub fn rejoining_load_balancers(until: Timestamp) -> Message {
+    compose!(
         "a node that has returned keeps its slot until {}, so that load balancers can add it again (afterDrain.leaveLoadBalancers)",
-        instant(until)
+        until
     )
 }
 
@@ -259,9 +250,9 @@ pub fn window_skips_load_balancers(needed: jiff::SignedDuration) -> String {
 }
 
 /// The rest of the window is too short for a node whose pods wait for load balancers.
-pub fn no_time_for_load_balancers(closes: Timestamp, needed: jiff::SignedDuration) -> String {
-    format!(
+pub fn no_time_for_load_balancers(closes: Timestamp, needed: jiff::SignedDuration) -> Message {
+    compose!(
         "drains must end at {}, and this one may take {needed:#} (timeouts.node and afterDrain.leaveLoadBalancers)",
-        instant(closes)
+        closes
     )
 }

@@ -5,7 +5,9 @@ mod maintenance;
 mod needs;
 mod other_plans;
 mod outage;
+mod problems;
 mod rehearsal;
+pub mod remedies;
 mod room;
 mod stops;
 mod surge;
@@ -16,6 +18,7 @@ pub use maintenance::*;
 pub use needs::*;
 pub use other_plans::*;
 pub use outage::*;
+pub use problems::*;
 pub use rehearsal::*;
 pub use room::*;
 pub use stops::*;
@@ -29,22 +32,27 @@ use std::borrow::Cow;
 use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{
-    LastRun, Nodes, Outlook, PlanDuration, PlanPhase, Reason, RemedyKind, WaitingPod, names, visible_line,
+    LastRun, Message, Nodes, Outlook, PlanDuration, PlanPhase, Reason, Remedy, RemedyKind, WaitingPod,
+    compose, names, visible_line,
 };
 use crate::cluster::{Pdb, Pod};
 use crate::explain::Wait;
 use crate::memory::{ExpectedCourse, Saving};
 
+const NEXT_PLAN: &str = "only a new plan or the next run takes the node again";
+
 // --- plans ---
 
 /// The plan selects no node.
-pub fn no_nodes(nodes: &Nodes) -> String {
-    if nodes.selector.is_some() {
-        "nodes.selector matches no node: correct the selector, label the nodes, or set nodes.whenNone: Complete"
-            .to_owned()
+pub fn no_nodes(nodes: &Nodes) -> Message {
+    let text = if nodes.selector.is_some() {
+        compose!(
+            "nodes.selector matches no node: correct the selector, label the nodes, or set nodes.whenNone: Complete"
+        )
     } else {
-        format!("there is no node named {}: correct nodes.names", list(&nodes.names))
-    }
+        compose!("there is no node named {}: correct nodes.names", list(&nodes.names))
+    };
+    text.with(remedies::list_nodes())
 }
 
 /// Some names in the spec match no node. Each may have a suggestion behind it.
@@ -65,11 +73,11 @@ pub fn too_many_nodes(selected: usize, limit: usize) -> String {
 }
 
 /// No window is open.
-pub fn awaiting_window(only_exclusions: bool, opens: Option<Timestamp>) -> String {
+pub fn awaiting_window(only_exclusions: bool, opens: Option<Timestamp>) -> Message {
     match opens {
-        Some(opens) if only_exclusions => format!("an exclusion is in force until {}", instant(opens)),
-        Some(opens) => format!("no window is open; the next one opens at {}", instant(opens)),
-        None => "no window is open, and none will ever open: correct windows and exclusions".to_owned(),
+        Some(opens) if only_exclusions => compose!("an exclusion is in force until {}", opens),
+        Some(opens) => compose!("no window is open; the next one opens at {}", opens),
+        None => "no window is open, and none will ever open: correct windows and exclusions".into(),
     }
 }
 
@@ -103,14 +111,14 @@ pub fn window_too_short(
     closes: Timestamp,
     needed: &PlanDuration,
     opens: Option<Timestamp>,
-) -> String {
+) -> Message {
     let (closing, opening) = if only_exclusions {
         ("an exclusion begins at", "it ends at")
     } else {
         ("the window closes at", "the next one opens at")
     };
-    let next = opens.map_or_else(String::new, |opens| format!("; {opening} {}", instant(opens)));
-    format!("{closing} {} and a node may take {needed} (timeouts.node){next}", instant(closes))
+    let next = opens.map(|opens| compose!("; {opening} {}", opens));
+    compose!("{closing} {} and a node may take {needed} (timeouts.node){}", closes, next)
 }
 
 /// A repeated plan whose window never closes has no second run.
@@ -145,11 +153,11 @@ pub fn idles(until: Timestamp, why: &str) -> String {
 }
 
 /// Says what becomes of the blocked nodes of an idle plan.
-pub fn blocked_nodes_fail(nodes: usize, at: Option<Timestamp>) -> String {
-    let Some(at) = at else { return "the window closes before timeouts.idle has passed".to_owned() };
+pub fn blocked_nodes_fail(nodes: usize, at: Option<Timestamp>) -> Message {
+    let Some(at) = at else { return "the window closes before timeouts.idle has passed".into() };
     let fail = plural(nodes, "fails", "fail");
     let their = plural(nodes, "its", "their");
-    format!("{} {fail} at {} unless {their} blockers are removed", count(nodes, "node"), instant(at))
+    compose!("{} {fail} at {} unless {their} blockers are removed", count(nodes, "node"), at)
 }
 
 // --- nodes that are not started ---
@@ -207,28 +215,29 @@ pub fn awaiting_domain(key: &str, domain: &str, node: &str) -> String {
 }
 
 /// The pause after the last node is not over.
-pub fn awaiting_soak(node: Option<&str>, since: Timestamp, until: Timestamp) -> String {
+pub fn awaiting_soak(node: Option<&str>, since: Timestamp, until: Timestamp) -> Message {
     let what = node.map_or_else(|| "the last run".to_owned(), |node| format!("node {node}"));
-    format!("{what} was done at {}; the next drain begins at {} (pace.soak)", instant(since), instant(until))
+    compose!("{what} was done at {}; the next drain begins at {} (pace.soak)", since, until)
 }
 
 /// Adds why these replacements hold back all nodes, also in the fastest order.
-pub fn unusual_start(awaiting: &str) -> String {
-    format!("{awaiting}; a replacement that is overdue or in trouble holds back all nodes")
+pub fn unusual_start(awaiting: &Message) -> Message {
+    compose!("{}; a replacement that is overdue or in trouble holds back all nodes", awaiting)
 }
 
 /// Pods on the nodes in progress will use a budget for a long time.
 pub fn long_queue(budget: &Pdb) -> String {
     format!(
-        "pods on the nodes in progress will need budget {}/{} for more than half of timeouts.node (pace.order: Fastest)",
+        "pods on the nodes in progress will need PDB {}/{} for more than half of timeouts.node (pace.order: Fastest)",
         budget.namespace, budget.name
     )
 }
 
 /// Adds to the message of a protected pod that its node cannot wait for the end of the protection.
-pub fn protected_too_long(message: &str, timeout: &PlanDuration) -> String {
-    format!(
-        "{message} The protection ends too late, because the drain of the node may take only {timeout} (timeouts.node)."
+pub fn protected_too_long(message: &Message, timeout: &PlanDuration) -> Message {
+    compose!(
+        "{} The protection ends too late, because the drain of the node may take only {timeout} (timeouts.node).",
+        message
     )
 }
 
@@ -238,28 +247,30 @@ pub fn too_many_moved(owners: usize) -> String {
 }
 
 /// Some pods cannot be evicted. `first` is a sentence about one of them.
-pub fn blocked(pods: usize, first: &str) -> String {
+pub fn blocked(pods: usize, first: &Message) -> Message {
     let blocked = format!("not started: {} cannot be evicted", count(pods, "pod"));
-    if pods == 1 { format!("{blocked}: {first}") } else { format!("{blocked}; first {first}") }
+    if pods == 1 { compose!("{blocked}: {}", first) } else { compose!("{blocked}; first {}", first) }
 }
 
 /// The node was uncordoned because an operator did not move its pod. `pod` is a sentence about that pod.
 pub fn operator_timed_out(
-    pod: &str,
+    pod: &Message,
     at: Timestamp,
     timeout: SignedDuration,
     next: Option<Timestamp>,
-) -> String {
+) -> Message {
     let again = next.map_or_else(
         || {
             "That was the third time, so the node is started again only when the spec of the plan changes"
-                .to_owned()
+                .into()
         },
-        |next| format!("The next try is at {}, with twice the time", instant(next)),
+        |next| compose!("The next try is at {}, with twice the time", next),
     );
-    format!(
-        "uncordoned at {}: an operator did not move its pod within {timeout:#} (timeouts.operator). {again}; {pod}",
-        instant(at)
+    compose!(
+        "uncordoned at {}: an operator did not move its pod within {timeout:#} (timeouts.operator). {}; {}",
+        at,
+        again,
+        pod
     )
 }
 
@@ -273,8 +284,8 @@ pub fn jobs_fail(node: &str, jobs: &[String]) -> String {
 }
 
 /// A command gives up a node that it has begun to drain.
-pub fn given_up(pods: usize, first: &str) -> String {
-    format!("{} cannot be evicted: {first}", count(pods, "pod"))
+pub fn given_up(pods: usize, first: &Message) -> Message {
+    compose!("{} cannot be evicted: {}", count(pods, "pod"), first)
 }
 
 /// A command leaves pods on a drained node.
@@ -317,20 +328,21 @@ pub fn left(pods: usize, waiting: usize, first: Option<&WaitingPod>) -> String {
 }
 
 /// Operators have to move some pods first.
-pub fn awaiting_operators(pods: usize, deadline: Timestamp) -> String {
-    format!(
+pub fn awaiting_operators(pods: usize, deadline: Timestamp) -> Message {
+    compose!(
         "waits until {} for {} to move {} (timeouts.operator)",
-        instant(deadline),
+        deadline,
         plural(pods, "an operator", "operators"),
         count(pods, "pod")
     )
 }
 
 /// Another plan has drained the node before.
-pub fn drained_again(plan: &str, at: Option<Timestamp>) -> String {
-    match at {
-        Some(at) => format!("plan {plan} drained this node at {}; it is drained again", instant(at)),
-        None => format!("plan {plan} has kept this node cordoned; it is drained again"),
+pub fn drained_again(plan: &str, at: Option<Timestamp>) -> Message {
+    if let Some(at) = at {
+        compose!("plan {plan} drained this node at {}; it is drained again", at)
+    } else {
+        compose!("plan {plan} has kept this node cordoned; it is drained again")
     }
 }
 
@@ -350,15 +362,16 @@ pub fn node_deleted(node: &str, pods: usize) -> String {
 }
 
 /// The node was not empty at its deadline. `first` is a sentence about a pod that waits.
-pub fn timed_out(pods: usize, first: Option<String>) -> String {
+pub fn timed_out(pods: usize, first: Option<Message>) -> Message {
     let left = format!("{} left at the deadline", count(pods, "pod"));
     match first {
         _ if pods == 0 => {
             "no pod was seen on the node at the deadline, but the API server had not confirmed that"
                 .to_owned()
+                .into()
         }
-        Some(first) => format!("{left}: {first}"),
-        None => format!("{left}: nothing blocked them, but they were still there"),
+        Some(first) => compose!("{left}: {}", first),
+        None => compose!("{left}: nothing blocked them, but they were still there"),
     }
 }
 
@@ -368,8 +381,8 @@ pub fn uncordoned_by_hand(node: &str) -> String {
 }
 
 /// A gate holds an empty node.
-pub fn maintenance_waits(why: &str) -> String {
-    format!("the node is empty, and its maintenance waits: {why}")
+pub fn maintenance_waits(why: &Message) -> Message {
+    compose!("the node is empty, and its maintenance waits: {}", why)
 }
 
 /// The API server does not let the plan cordon a node.
@@ -380,7 +393,7 @@ pub fn cordon_refused(why: &str) -> String {
 /// The claim of a deleted plan or of a killed command is still on a node.
 pub fn claim_remains(owner: &str) -> String {
     format!(
-        "the controller has not yet removed the claim of {owner}, which no longer exists; its log says if the API server refuses that"
+        "the controller has not yet removed the claim of {owner}, which no longer exists; the log of the controller says if the API server refuses that"
     )
 }
 
@@ -406,12 +419,12 @@ pub fn attachments_unused(node: &str, unused: &[String]) -> String {
 }
 
 /// The node has no pods, and the replacement of one may come back.
-pub fn may_return(owner: Option<&str>, until: Timestamp) -> String {
-    format!(
+pub fn may_return(owner: Option<&str>, until: Timestamp) -> Message {
+    compose!(
         "no pods are left, but the pods of {} tolerate the cordon and may come back. The node waits until they are on other \
          nodes, at most until {}",
         owner.unwrap_or("an owner"),
-        instant(until)
+        until
     )
 }
 
@@ -427,19 +440,20 @@ pub fn refilled(pod: &Pod, from: &str) -> String {
 // --- pods that are deleted at the deadline ---
 
 /// Adds to the message of a waiting pod that it will be deleted.
-pub fn deleted_at_deadline(message: &str) -> String {
-    format!(
-        "{message} At the deadline of the node the plan deletes this pod (spec.onNodeTimeout: DeletePods)."
+pub fn deleted_at_deadline(message: &Message) -> Message {
+    compose!(
+        "{} At the deadline of the node the plan deletes this pod (spec.onNodeTimeout: DeletePods).",
+        message
     )
 }
 
 /// Adds to the message of a waiting pod that it will not be deleted.
-pub fn not_deleted_at_deadline(message: &str, namespace: &str) -> String {
-    format!(
-        "{message} At the deadline of the node the plan does not delete this pod (spec.onNodeTimeout: DeletePods), because \
-         namespace {namespace} has no label {label}=true. To allow it: kubectl label namespace {namespace} {label}=true.",
-        label = names::ALLOW_DELETE
-    )
+pub fn not_deleted_at_deadline(message: &Message, namespace: &str) -> Message {
+    compose!(
+        "{} At the deadline of the node the plan does not delete this pod (spec.onNodeTimeout: DeletePods), because namespace \
+         {namespace} has no label {}=true.",
+        message, names::ALLOW_DELETE
+    ).with(remedies::allow_deletions(namespace))
 }
 
 // --- pods ---
@@ -478,41 +492,41 @@ pub fn of_pods(pods: &[&WaitingPod], name: impl Fn(&WaitingPod) -> String) -> St
 
 /// Extends the remedy for a budget that only finished pods of the same node keep from being computed.
 pub fn finished_pods_first(remedy: &str) -> String {
-    format!("a drain evicts the finished pods first; if the budget stays broken, {remedy}")
+    format!("a drain evicts the finished pods first; if the PDB stays broken, {remedy}")
 }
 
-/// Returns the remedy of a pod as a sentence. Waiting helps no more once the node has ended.
-pub fn remedy(wait: &Wait, node_has_ended: bool) -> (RemedyKind, String) {
-    let (kind, mut text) = match wait.outlook {
+/// Returns the remedy of a pod. Waiting helps no more once the node has ended.
+pub fn remedy(wait: &Wait, node_has_ended: bool) -> Remedy {
+    match wait.outlook {
         Outlook::WillClear if node_has_ended => {
-            (RemedyKind::EditPlan, "more time may help: write longer timeouts in the next plan".to_owned())
+            Remedy::edit_plan("more time may help: write longer timeouts in the next plan")
         }
-        _ if node_has_ended && wait.offers_plan_edit => (wait.remedy_kind, for_next_plan(&wait.remedy)),
-        _ => (wait.remedy_kind, wait.remedy.clone()),
-    };
-    text.get_mut(..1).into_iter().for_each(str::make_ascii_uppercase);
-    (kind, text)
+        _ if node_has_ended && wait.offers_plan_edit => {
+            Remedy { text: format!("{}; {NEXT_PLAN}", wait.remedy), ..wait.next_step() }
+        }
+        _ => wait.next_step(),
+    }
+}
+
+/// Returns the message of a pod with its remedy.
+pub fn of_wait(wait: &Wait, node_has_ended: bool) -> Message {
+    let remedy = Some(remedy(wait, node_has_ended)).filter(|remedy| !remedy.text.is_empty());
+    remedy.into_iter().fold(wait.message.clone(), Message::with)
 }
 
 /// Joins the message and the remedy of a pod.
 #[must_use]
 pub fn pod_message(wait: &Wait, node_has_ended: bool) -> String {
-    let message = wait.message.trim_end_matches('.');
-    let (_, remedy) = remedy(wait, node_has_ended);
-    if remedy.is_empty() { message.to_owned() } else { format!("{message}. {remedy}") }
+    of_wait(wait, node_has_ended).whole()
 }
 
 /// Adapts advice to a node that has ended. No change of the spec starts it again, and an ended plan refuses each change.
-pub fn for_next_plan(advice: &str) -> String {
-    format!("{advice}; only a new plan or the next run takes the node again")
-}
-
-/// Says how to go on after a plan has failed.
-pub fn retry(plan: &str, has_unstarted: bool) -> String {
-    let flag = if has_unstarted { " --unstarted" } else { "" };
-    format!(
-        "`kubectl drainplan retry {plan}{flag}` makes a new plan for these nodes, and its --set changes the spec"
-    )
+pub fn for_next_plan(advice: &Message) -> Message {
+    let mut advice = advice.clone();
+    for remedy in advice.remedies.iter_mut().filter(|remedy| remedy.kind == RemedyKind::EditPlan) {
+        remedy.command = None;
+    }
+    advice.with(Remedy::wait(NEXT_PLAN))
 }
 
 /// Shortens a text to `limit` bytes. Every message of a status passes through here, so control characters in foreign texts are escaped.

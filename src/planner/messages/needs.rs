@@ -2,8 +2,8 @@
 
 use jiff::Timestamp;
 
-use crate::api::words::{count, instant, list, plural};
-use crate::api::{NeedState, Needs, NodeNeed, NodeSignal};
+use crate::api::words::{count, list, plural};
+use crate::api::{Message, NeedState, Needs, NodeNeed, NodeSignal, compose};
 use crate::cluster::Text;
 
 /// The cause of a node that lacks the target version.
@@ -12,62 +12,62 @@ pub fn lacks_version(version: &str) -> String {
 }
 
 /// A signal has not held for long enough.
-pub fn signal_must_last(until: Timestamp) -> String {
-    format!(
+pub fn signal_must_last(until: Timestamp) -> Message {
+    compose!(
         "the node's condition, taint or label must last until {} before the drain starts (nodes.when[].for)",
-        instant(until)
+        until
     )
 }
 
 /// Names the nodes whose signals have not held for long enough, if there are any.
-pub fn observed(needs: &Needs) -> String {
+pub fn observed(needs: &Needs) -> Message {
     let mut observed = needs.nodes.iter().filter(|node| node.state == NeedState::Observed);
-    let Some(first) = observed.next() else { return String::new() };
-    let until = first.until.as_ref().map(|at| instant(at.0)).unwrap_or_default();
+    let Some(first) = observed.next() else { return Message::default() };
+    let until = first.until.as_ref().map(|at| Message::from(at.0)).unwrap_or_default();
     let others = match observed.count() {
         0 => String::new(),
         others => format!(", and signals of {} are observed", count(others, "more node")),
     };
-    format!("{} will be drained if its {} lasts until {until}{others}", first.name, first.cause)
+    compose!("{} will be drained if its {} lasts until {}{others}", first.name, first.cause, until)
 }
 
 /// Says why the plan does not take a node that needs it.
-pub fn need_is_held(node: &NodeNeed) -> String {
+pub fn need_is_held(node: &NodeNeed) -> Message {
     let name = &node.name;
-    let until = node.until.as_ref().map(|at| instant(at.0));
+    let until = node.until.as_ref().map(|at| Message::from(at.0));
     match (node.state, until) {
-        (NeedState::AwaitingRetry, Some(until)) => format!("{name} is not tried again before {until}"),
+        (NeedState::AwaitingRetry, Some(until)) => compose!("{name} is not tried again before {}", until),
         (NeedState::UncordonedByHand, Some(until)) => {
-            format!("somebody has uncordoned {name}, so it is left alone until {until}")
+            compose!("somebody has uncordoned {name}, so it is left alone until {}", until)
         }
         (NeedState::UncordonedByHand, None) => {
-            format!(
+            compose!(
                 "somebody has uncordoned {name}, so it is left alone until its {} has cleared once",
                 node.cause
             )
         }
         (NeedState::CordonedByOther, _) => {
-            format!(
+            compose!(
                 "a person or another plan keeps {name} cordoned, so it is left alone (nodes.whenCordoned)"
             )
         }
         (NeedState::NotReady, _) => {
-            format!(
+            compose!(
                 "{name} is not Ready, so evicted pods would never finish terminating: repair or delete the node"
             )
         }
-        _ => format!("{name} is being released"),
+        _ => compose!("{name} is being released"),
     }
 }
 
 /// The next run waits after one that has ended early, or whose results are not stored yet.
-pub fn next_run_waits(was_cut_short: bool, until: Timestamp) -> String {
+pub fn next_run_waits(was_cut_short: bool, until: Timestamp) -> Message {
     if was_cut_short {
-        format!("the last run has ended early, so the next one starts at {}", instant(until))
+        compose!("the last run has ended early, so the next one starts at {}", until)
     } else {
-        format!(
+        compose!(
             "the next run starts when the results of the last one are stored on its nodes, or at {}",
-            instant(until)
+            until
         )
     }
 }
@@ -120,8 +120,7 @@ pub fn need_remains(nodes: &[Text]) -> String {
 /// A fault has come back.
 pub fn signal_returned(node: &str) -> String {
     format!(
-        "node {node} reports a fault again within 24 hours of its repair, so the plan drains the node and keeps it cordoned. When \
-         the node is healthy, run: kubectl uncordon {node}"
+        "node {node} reports a fault again within 24 hours of its repair, so the plan drains the node and keeps it cordoned"
     )
 }
 
@@ -132,10 +131,7 @@ pub fn fault_remains(event: &str, fault: &NodeSignal) -> String {
 
 /// The maintenance has not ended the fault of a node.
 pub fn not_repaired(node: &str, fault: &NodeSignal) -> String {
-    format!(
-        "node {node} still has the {fault} after its maintenance, so the plan keeps it cordoned. When the node is healthy, run: \
-         kubectl uncordon {node}"
-    )
+    format!("node {node} still has the {fault} after its maintenance, so the plan keeps it cordoned")
 }
 
 /// A standing plan keeps as many nodes cordoned as it may.

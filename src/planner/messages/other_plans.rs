@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::api::names;
 use crate::api::words::{MAX_NAMES, count, list_first, plural};
 use crate::cluster::{OwnerRef, Text};
 
@@ -43,13 +42,5 @@ pub fn limited_by_controller(limit: usize) -> String {
     format!(
         "the controller allows only {} at once, which is less than pace.maxConcurrentNodes: raise maxCordonedNodes in the chart",
         count(limit, "cordoned node")
-    )
-}
-
-/// Adds how to end a maintenance that only a person ends.
-pub fn with_release(message: &str, plan: &str, node: &str) -> String {
-    format!(
-        "{message}. When the work on {node} is done: kubectl annotate node {node} {}={plan}",
-        names::RELEASE
     )
 }

@@ -2,17 +2,18 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::maintenance::stays_cordoned;
-use crate::api::words::{count, instant, list};
+use super::remedies;
+use crate::api::words::{count, list};
+use crate::api::{Message, compose};
 use crate::cluster::{Pdb, Pod, Text};
 
 // --- pods that stay ---
 
 /// The node is Ready after its maintenance, and its pods are not.
-pub fn awaiting_node_pods(event: &str, why: &str, is_uncordoned: bool) -> String {
+pub fn awaiting_node_pods(event: &str, why: &Message, is_uncordoned: bool) -> Message {
     let uncordoned =
         if is_uncordoned { ". It is uncordoned for evicted pods that find no other node" } else { "" };
-    format!("{event}, but not back (afterDrain.awaitNodePods): {why}{uncordoned}")
+    compose!("{event}, and waits to be healthy (afterDrain.awaitNodePods): {}{uncordoned}", why)
 }
 
 /// The node itself is not Ready.
@@ -40,13 +41,14 @@ pub fn pod_with_restarts(pod: &Pod) -> String {
 }
 
 /// The node and its pods are Ready, but not for long enough.
-pub fn settling(time: SignedDuration, until: Timestamp, last: Option<&str>) -> String {
-    match last {
-        Some(last) => format!(
+pub fn settling(time: SignedDuration, until: Timestamp, last: Option<&str>) -> Message {
+    if let Some(last) = last {
+        compose!(
             "its pods must stay Ready for {time:#} without a restart, until {}; the last to start was {last}",
-            instant(until)
-        ),
-        None => format!("it must stay Ready for {time:#}, until {}", instant(until)),
+            until
+        )
+    } else {
+        compose!("it must stay Ready for {time:#}, until {}", until)
     }
 }
 
@@ -70,7 +72,7 @@ pub fn daemon_budget(
     let nodes = (!nodes.is_empty()).then(|| format!("; in progress: {}", list(nodes)));
     let unready = unready.map(|pod| format!("; {pod}: repair it, or set spec.pods.daemonSetBudgets: Ignore"));
     format!(
-        "budget {}/{} needs {desired} of {expected} DaemonSet pods Ready, and would have {left} without this node{}{}",
+        "PDB {}/{} needs {desired} of {expected} DaemonSet pods Ready, and would have {left} without this node{}{}",
         budget.namespace,
         budget.name,
         nodes.unwrap_or_default(),
@@ -81,7 +83,7 @@ pub fn daemon_budget(
 /// A budget could never allow one node.
 pub fn daemon_budget_exceeded(budget: &Pdb) -> String {
     format!(
-        "budget {}/{} never allows a DaemonSet pod to be down; the plan takes one node with such a pod at a time anyway",
+        "PDB {}/{} never allows a DaemonSet pod to be down; the plan takes one node with such a pod at a time anyway",
         budget.namespace, budget.name
     )
 }
@@ -89,29 +91,26 @@ pub fn daemon_budget_exceeded(budget: &Pdb) -> String {
 // --- the control plane ---
 
 /// No other node has this role.
-pub fn only_control_plane(role: &str) -> String {
-    format!(
-        "this is the only {role} node: add another one, remove it from the plan, or accept an outage of the API server with \
-         spec.pace.allowControlPlaneOutage: true"
-    )
+pub fn only_control_plane(plan: &str, role: &str) -> Message {
+    compose!("this is the only {role} node").with(remedies::allow_outage(plan))
 }
 
 /// Only one other node runs etcd.
-pub fn two_etcd_members(other: &str) -> String {
-    format!(
-        "etcd has only two members, on this node and on {other}, and loses its quorum when either is down: add a third member, or \
-         accept an outage of the API server with spec.pace.allowControlPlaneOutage: true"
+pub fn two_etcd_members(plan: &str, other: &str) -> Message {
+    compose!(
+        "etcd has only two members, on this node and on {other}, and loses its quorum when either is down"
     )
+    .with(remedies::allow_outage(plan))
 }
 
 /// Another control-plane node is unavailable.
-pub fn control_plane_at_risk(other: &str, problem: &str) -> String {
-    format!("control-plane node {other} {problem}, and only one of them may be unavailable at a time")
+pub fn control_plane_at_risk(other: &str, problem: &Message) -> Message {
+    compose!("control-plane node {other} {}, and only one of them may be unavailable at a time", problem)
 }
 
 /// Another member has just come back.
-pub fn member_just_back(other: &str, until: jiff::Timestamp) -> String {
-    format!("control-plane node {other} is just back, and must stay healthy until {}", instant(until))
+pub fn member_just_back(other: &str, until: jiff::Timestamp) -> Message {
+    compose!("control-plane node {other} is just back, and must stay healthy until {}", until)
 }
 
 /// Another member has shown no sign of life since this one is empty.
@@ -171,22 +170,20 @@ pub fn canaries_lost(nodes: &[String]) -> String {
 }
 
 /// A node waits for the canaries. `why` is about one of them that is done.
-pub fn awaiting_canary(canaries: &[&Text], why: Option<&str>) -> String {
-    match why {
-        Some(why) => format!("waits for the canary (pace.canary) {why}"),
-        None => format!("waits for the canary (pace.canary) {}", list(canaries)),
+pub fn awaiting_canary(canaries: &[&Text], why: Option<&Message>) -> Message {
+    if let Some(why) = why {
+        compose!("waits for the canary (pace.canary) {}", why)
+    } else {
+        compose!("waits for the canary (pace.canary) {}", list(canaries))
     }
 }
 
 /// A canary waits only for the time.
-pub fn canary_soaks(until: Timestamp) -> String {
-    format!("it is observed until {}", instant(until))
+pub fn canary_soaks(until: Timestamp) -> Message {
+    compose!("it is observed until {}", until)
 }
 
 /// A canary has failed.
-pub fn canary_failed(node: &str, stays: bool, why: &str) -> String {
-    format!(
-        "the canary has not stayed healthy for the whole of pace.canary.soak: {why}{}",
-        stays_cordoned(node, stays)
-    )
+pub fn canary_failed(why: &Message) -> Message {
+    compose!("the canary has not stayed healthy for the whole of pace.canary.soak: {}", why)
 }

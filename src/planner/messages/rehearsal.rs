@@ -1,7 +1,11 @@
 //! Sentences about what would fail if a waiting plan ran now.
 
-use crate::api::words::{count, list, plural, shorten};
-use crate::api::{ImpactKind, Reason, names};
+use std::collections::BTreeSet;
+
+use super::problems::budgets_of;
+use super::remedies;
+use crate::api::words::{count, list, plural};
+use crate::api::{ImpactKind, Message, Problem, Reason, Remedy, compose, names};
 use crate::cluster::Text;
 use crate::explain::Wait;
 
@@ -9,28 +13,49 @@ use crate::explain::Wait;
 const MAX_CAUSES: usize = 3;
 const MAX_ADVICE: usize = 600;
 
-/// Says what to change about a workload whose pod would stay on its node.
-pub fn would_stay(workload: &str, wait: &Wait) -> String {
-    let what = match wait.reason {
-        Reason::LocalData => ", whose emptyDir data an eviction deletes",
-        Reason::Unmanaged => ", which no controller would replace",
-        _ => "",
+/// Returns the problem of a workload whose pod would stay on its node. It names no pod, so that a rollout changes no status.
+pub fn would_stay(plan: &str, namespace: &str, workload: &str, wait: &Wait) -> Problem {
+    let message = match wait.reason {
+        Reason::BudgetNeverAllows => wait.message.clone(),
+        Reason::LocalData => compose!("{workload} has emptyDir data, which an eviction deletes"),
+        Reason::Unmanaged => compose!("{workload} has no controller that would replace it"),
+        _ => compose!("{workload} cannot leave its node"),
     };
-    format!("{workload}{what}: {}", wait.remedy)
+    let message = message.with(remedies::for_pod(wait.next_step(), wait.reason, namespace, Some(plan)));
+    Problem {
+        objects: budgets_of(wait.reason, namespace, &wait.budgets),
+        ..Problem::error(wait.reason.as_str(), message)
+    }
 }
 
-/// Nodes would be blocked. Each cause has its number of nodes, and an example with the remedy.
-pub fn would_be_blocked(blocked: usize, all: usize, causes: &[(&str, (usize, &str))]) -> String {
-    let mut sentences = vec![format!("{blocked} of {} would be blocked", count(all, "node"))];
-    for (cause, (nodes, advice)) in causes.iter().take(MAX_CAUSES) {
-        let advice = shorten(advice.trim_end_matches('.').to_owned(), MAX_ADVICE);
-        sentences.push(format!("On {} the cause is {cause}. For {advice}", count(*nodes, "node")));
+/// The summary about one cause.
+pub fn would_block(Problem { reason, objects, .. }: &Problem, number: usize) -> String {
+    let nodes = count(number, "node");
+    if !objects.is_empty() {
+        format!("PDB {} would block {nodes} ({reason})", list(objects))
+    } else if Reason::parse(reason).is_some() {
+        format!("pods would block {nodes} ({reason})")
+    } else if number == 1 {
+        // The message of a gate is short, and names its node.
+        String::new()
+    } else {
+        format!("{nodes} could not start ({reason})")
     }
-    let others: Vec<&str> = causes.iter().skip(MAX_CAUSES).map(|(cause, _)| *cause).collect();
-    if !others.is_empty() {
-        sentences.push(format!("kubectl drainplan explain --all also explains {}", list(&others)));
+}
+
+/// The summary about all causes.
+pub fn would_be_blocked(blocked: usize, all: usize) -> String {
+    format!("{blocked} of {} would be blocked", count(all, "node"))
+}
+
+/// Adds the first causes to that summary, for `status.warnings`.
+pub fn with_causes(summary: &str, causes: &[Problem]) -> String {
+    let mut sentences = vec![summary.to_owned()];
+    sentences.extend(causes.iter().take(MAX_CAUSES).map(|cause| cause.to_message().line(MAX_ADVICE)));
+    if causes.len() > MAX_CAUSES {
+        sentences.push(format!("status.problems has {}", count(causes.len() - MAX_CAUSES, "more cause")));
     }
-    sentences.join(". ")
+    sentences.join("; ")
 }
 
 /// A plan waits for a label with the prefix of drainplan that does not exist.
@@ -42,15 +67,15 @@ pub fn unknown_label(key: &str) -> String {
 }
 
 /// Nodes lack the sign of a working agent.
-pub fn no_reboot_agent(nodes: &[&Text], all: usize) -> String {
-    format!(
-        "{} of {} {} no working reboot agent ({}), so nothing would ask for a reboot or do one. Install or upgrade the reboot \
-         component (Helm: components.reboot=true), or check its pods: kubectl -n drainplan-reboot get pods -o wide",
+pub fn no_reboot_agent(nodes: &[&Text], all: usize) -> Message {
+    compose!(
+        "{} of {} {} no working reboot agent ({}), so nothing would ask for a reboot or do one",
         nodes.len(),
         count(all, "node"),
         plural(nodes.len(), "has", "have"),
         list(nodes)
     )
+    .with(remedies::check_reboot_component())
 }
 
 /// A plan waits for reboots that the component would not do.
@@ -69,24 +94,57 @@ pub fn orders_no_reboot() -> String {
         .to_owned()
 }
 
-/// Says what a run costs these objects, and how to avoid that.
-pub fn impact(kind: ImpactKind, names: &[&String]) -> String {
-    let examples = list(names);
-    let workloads = count(names.len(), "workload");
-    match kind {
-        ImpactKind::WorkloadDown => format!(
-            "{workloads} will have no Ready pod for a while: {examples}. Run a second replica with a PDB, set pods.surge: Singletons \
-             in a plan, or add nodes"
-        ),
-        ImpactKind::WorkLost => format!(
-            "the running work of {workloads} will be lost: {examples}. To let such pods finish, give a plan a rule with the action \
-             AwaitCompletion in pods.rules"
-        ),
-        ImpactKind::LoadBalancerTarget => format!(
-            "nodes will reboot while they are targets of {}: {examples}. Set afterDrain.leaveLoadBalancers, such as 3m",
-            count(names.len(), "LoadBalancer Service")
-        ),
+/// Why a workload has no Ready pod for a while.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Outage {
+    OneReplica,
+    OnOneNode,
+    NoRoom,
+    Tied,
+    NoController,
+}
+
+impl Outage {
+    /// Returns the cause in words, and what avoids it.
+    pub fn words(self) -> (&'static str, &'static str) {
+        match self {
+            Self::OneReplica => {
+                ("one replica", "run a second replica with a PDB, or set pods.surge: Singletons in a plan")
+            }
+            Self::OnOneNode => ("all replicas on one node", "give replicas that share a node a PDB"),
+            Self::NoRoom => ("no room on other nodes", "add a node for the pods that find no room"),
+            Self::Tied => ("tied to its node", "run a replica of a tied pod on another node"),
+            Self::NoController => {
+                ("no controller", "create a pod without a controller again after the drain")
+            }
+        }
     }
+}
+
+/// Says what a run costs these objects, and how to avoid that.
+pub fn impact(kind: ImpactKind, objects: Vec<String>, outages: &BTreeSet<Outage>) -> Problem {
+    let workloads = count(objects.len(), "workload");
+    let (summary, remedies) = match kind {
+        ImpactKind::WorkloadDown => (
+            format!("{workloads} will have no Ready pod for a while"),
+            outages.iter().map(|outage| Remedy::other(outage.words().1)).collect(),
+        ),
+        ImpactKind::WorkLost => (
+            format!("the running work of {workloads} will be lost"),
+            vec![Remedy::edit_plan(
+                "to let such pods finish, give a plan a rule with the action AwaitCompletion in pods.rules",
+            )],
+        ),
+        ImpactKind::LoadBalancerTarget => (
+            format!(
+                "nodes will reboot while they are targets of {}",
+                count(objects.len(), "LoadBalancer Service")
+            ),
+            vec![Remedy::edit_plan("set afterDrain.leaveLoadBalancers, such as 3m")],
+        ),
+    };
+    let message = remedies.into_iter().fold(Message::from(list(&objects)), Message::with);
+    Problem { objects, summary, ..Problem::warning(kind.as_str(), message) }
 }
 
 /// No node has the label that should group the nodes.

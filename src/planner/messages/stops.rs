@@ -2,11 +2,11 @@
 
 use jiff::Timestamp;
 
-use super::maintenance::stays_cordoned;
-use crate::api::words::{instant, list, plural};
-use crate::api::{StopEnd, StoppingNode, names};
+use super::remedies;
+use crate::api::words::{list, plural};
+use crate::api::{Message, StopEnd, StoppingNode, compose, names};
 use crate::cluster::{Pod, Text};
-use crate::planner::node_record::format::{Failure, FailureKind, LastFailure};
+use crate::planner::node_record::format::{Failure, FailureKind, LastFailure, Versions};
 
 /// The cause of a failure although the node may be healthy now.
 pub const MAY_BE_UNDONE: &str =
@@ -14,9 +14,8 @@ pub const MAY_BE_UNDONE: &str =
 pub const SECOND_IN_A_ROW: &str = "This is the second failure in a row, so the plan waits for you.";
 
 /// A machine has booted without an order.
-pub fn machine_must_stay_quiet(until: Timestamp) -> String {
-    format!("the machine has booted again without a request, and must stay up until {}", instant(until))
-}
+pub const MACHINE_MUST_STAY_QUIET: &str =
+    "the machine has booted again without a request, and must stay up for ten minutes";
 
 /// A worse node was deleted.
 pub fn node_lost(node: &str, stops: bool) -> String {
@@ -31,36 +30,36 @@ pub fn node_lost(node: &str, stops: bool) -> String {
 }
 
 /// A pod is Ready between its crashes.
-pub fn pod_must_stay_quiet(pod: &Pod, crashes: i32, until: Timestamp) -> String {
-    format!(
-        "pod {}/{} has restarted {crashes} times, and must stay up until {}",
+pub fn pod_must_stay_quiet(pod: &Pod, crashes: i32) -> Message {
+    compose!(
+        "pod {}/{} has restarted {crashes} times, and must stay up for ten minutes",
         pod.namespace,
-        pod.name,
-        instant(until)
+        pod.name
     )
+    .with(remedies::look_at_pod(pod))
 }
 
 /// A plan waits for a watched node. `fails_at` is absent for a node that stays in service beyond its deadline.
-pub fn awaiting_watched(node: &str, plan: &str, cause: &str, fails_at: Option<Timestamp>) -> String {
-    let deadline =
-        fails_at.map(|at| format!(", and the node can fail at {} (timeouts.maintenance)", instant(at)));
-    format!(
-        "node {node} is unhealthy after its maintenance by plan {plan}: {cause}. The plan goes on when the node is healthy{}",
+pub fn awaiting_watched(node: &str, plan: &str, cause: &Message, fails_at: Option<Timestamp>) -> Message {
+    let deadline = fails_at.map(|at| compose!(", and the node can fail at {} (timeouts.maintenance)", at));
+    compose!(
+        "node {node} is unhealthy after its maintenance by plan {plan}: {}. The plan goes on when the node is healthy{}",
+        cause,
         deadline.unwrap_or_default()
     )
 }
 
 /// A plan waits for a node that has recovered, or was retried.
-pub fn awaiting_retried(node: &str, until: Option<Timestamp>) -> String {
-    let until = until.map(|at| format!(", until {}", instant(at))).unwrap_or_default();
-    format!("node {node} has failed before, and must stay healthy for ten minutes in service{until}")
+pub fn awaiting_retried(node: &str, until: Option<Timestamp>) -> Message {
+    let until = until.map(|at| compose!(", until {}", at)).unwrap_or_default();
+    compose!("node {node} has failed before, and must stay healthy for ten minutes in service{}", until)
 }
 
-/// Names the update of a failure, and says how its stop ends. `may_end`: it needs no person once its work is done.
-pub fn outlook(failure: &Failure, last: Option<&LastFailure>, end: StopEnd, may_end: bool) -> String {
-    let sentence = match failure.kind {
+/// Says how the stop for a failure ends. `may_end`: it needs no person once its work is done.
+pub fn outlook(failure: &Failure, end: StopEnd, may_end: bool) -> &'static str {
+    match failure.kind {
         _ if end == StopEnd::Recovery => {
-            "The stop ends by itself when the node has been healthy for ten minutes."
+            "The failure ends by itself when the node has been healthy for ten minutes."
         }
         _ if may_end => {
             "The plan has not seen the work done. Unless the node still comes back with a new kernel or kubelet, the plan waits for you."
@@ -73,38 +72,35 @@ pub fn outlook(failure: &Failure, last: Option<&LastFailure>, end: StopEnd, may_
         Some(FailureKind::RolledBack) => {
             "The node is back on its earlier version, but the other nodes may still get the update."
         }
-        Some(FailureKind::Health | FailureKind::Accepted) | None => "This stop does not end by itself.",
-    };
-    format!("{}{sentence}", last.and_then(update_of).unwrap_or_default())
+        Some(FailureKind::Health | FailureKind::Accepted) | None => "This failure does not end by itself.",
+    }
 }
 
-fn update_of(LastFailure { before, after, .. }: &LastFailure) -> Option<String> {
-    let after = after.as_ref()?;
+/// Names what an update has changed: `kernel 6.2 (before: 6.1)`.
+pub fn update(before: &Versions, after: &Versions) -> Option<String> {
     let parts = [("kubelet", &before.kubelet, &after.kubelet), ("kernel", &before.kernel, &after.kernel)];
     let (part, old, new) = parts.into_iter().find(|(_, old, new)| old != new && !old.is_empty())?;
-    Some(format!("The node failed with {part} {new} (before: {old}). "))
+    Some(format!("{part} {new} (before: {old})"))
 }
 
-/// A failure stops a plan. A plan that does not `continue` ends with its run, and its status says how to retry it.
-pub fn stopped_by(stopped: &str, node: &StoppingNode, continues: bool) -> String {
-    let StoppingNode { name, plan, cause, outlook, .. } = node;
-    let failure = format!(
-        "the maintenance of node {name} by plan {plan} has failed ({cause}), and might break the next node too"
-    );
-    let accept = format!("kubectl drainplan resume {stopped} --accept");
-    match StopEnd::parse(&node.ends_by) {
-        _ if !continues => failure,
-        Some(StopEnd::Recovery) => format!(
-            "{failure}. {outlook} If you reboot the node to repair it, then run: kubectl drainplan retry {plan}"
-        ),
-        Some(StopEnd::Acceptance) => format!(
-            "{failure}. {outlook} Remove or correct the update on the other nodes. Then run: {accept}"
-        ),
-        Some(StopEnd::Retry) | None => format!(
-            "{failure}. {outlook} Correct the cause first. Then retry the node (kubectl drainplan retry {plan}), or accept it as it \
-             is ({accept})"
-        ),
+/// Names the update with which a node has failed.
+pub fn failed_update(last: &LastFailure) -> Option<String> {
+    update(&last.before, last.after.as_ref()?)
+}
+
+/// The summary about a node that lacks something now.
+pub fn is_unhealthy(node: &str, update: Option<&str>) -> String {
+    match update {
+        Some(update) => format!("{node} is unhealthy on {update}"),
+        None => format!("{node} is unhealthy after its maintenance"),
     }
+}
+
+/// A failure stops a plan.
+pub fn stopped_by(StoppingNode { name, plan, cause, .. }: &StoppingNode) -> Message {
+    compose!(
+        "the maintenance of node {name} by plan {plan} has failed ({cause}), and might break the next node too"
+    )
 }
 
 /// A failed node is back in service.
@@ -113,59 +109,54 @@ pub fn stop_has_ended(node: &str) -> String {
 }
 
 /// Adds the other nodes that stop a plan.
-pub fn with_more_failures(first: &str, others: &[&Text]) -> String {
+pub fn with_more_failures(first: &Message, others: &[&Text]) -> Message {
     if others.is_empty() {
         first.to_owned()
     } else {
-        format!("{first}. The plan also waits for {}", list(others))
+        compose!("{}. The plan also waits for {}", first, list(others))
     }
 }
 
 /// A node has not passed its watch.
-pub fn failed_after_return(node: &str, cause: &str) -> String {
-    format!("the node did not stay healthy after its maintenance: {cause}{}", stays_cordoned(node, true))
+pub fn failed_after_return(cause: &str) -> Message {
+    compose!("the node did not stay healthy after its maintenance: {cause}")
 }
 
 /// A plan goes on although nodes have failed.
 pub fn failures_passed_over(nodes: &[&Text], is_newer: bool) -> Option<String> {
-    let first = nodes.first()?;
+    nodes.first()?;
     let why = if is_newer {
         "this plan was created afterwards, and it might break more nodes"
     } else {
         "at least 50 times as many nodes have stayed healthy after the same run"
     };
-    Some(format!(
-        "the maintenance of {} has failed. The plan goes on, because {why}. When the node is repaired: kubectl uncordon {first}",
-        list(nodes)
-    ))
+    Some(format!("the maintenance of {} has failed. The plan goes on, because {why}", list(nodes)))
 }
 
-/// Watched nodes have been unhealthy for a while.
-pub fn watched_nodes_unhealthy(nodes: &[&Text]) -> Option<String> {
-    let first = nodes.first()?;
-    Some(format!(
-        "{} {} unhealthy soon after a maintenance, so the plan starts no routine work: kubectl get pods -A --field-selector \
-         spec.nodeName={first}",
-        list(nodes),
-        plural(nodes.len(), "is", "are")
-    ))
+/// Nodes have been unhealthy for a while.
+pub fn watched_nodes_unhealthy(nodes: &[&String]) -> Option<String> {
+    let are = plural(nodes.len(), "is", "are");
+    (!nodes.is_empty()).then(|| {
+        format!("{} {are} unhealthy soon after a maintenance, so the update may be bad", list(nodes))
+    })
 }
 
 /// The records of nodes cannot be read.
-pub fn records_unreadable(nodes: &[&Text]) -> Option<String> {
-    let first = nodes.first()?;
-    Some(format!(
-        "the annotation {key} of {} is unreadable or too long, and may have recorded a failure. No plan maintains such a node until \
-         you have checked it and removed the annotation: kubectl annotate node {first} {key}-",
-        list(nodes),
-        key = names::MAINTENANCE
-    ))
+pub fn records_unreadable(nodes: &[&Text]) -> Option<Message> {
+    let remedy = remedies::remove_record(nodes.first()?);
+    let text = compose!(
+        "the annotation {} of {} is unreadable or too long, and may have recorded a failure. No plan maintains such a node",
+        names::MAINTENANCE,
+        list(nodes)
+    );
+    Some(text.with(remedy))
 }
 
 /// The reboot component does not carry out an order.
-pub fn reboot_declined(awaited: &str) -> String {
-    format!(
-        "{awaited}; the reboot component has declined, because the machine needs no reboot. Unless a Job or another tool reboots it, \
-         set afterDrain.reboot: Always"
+pub fn reboot_declined(awaited: &Message) -> Message {
+    compose!(
+        "{}; the reboot component has declined, because the machine needs no reboot. Unless a Job or another tool reboots it, \
+         set afterDrain.reboot: Always",
+        awaited
     )
 }

@@ -2,18 +2,18 @@
 
 use jiff::Timestamp;
 
-use crate::api::SurgedDeployment;
-use crate::api::words::{count, instant};
+use crate::api::words::count;
+use crate::api::{Message, SurgedDeployment, compose};
 
 /// Adds to the message of a waiting pod why it did not move with an extra replica.
-pub fn surge_failed(message: &str, at: Timestamp, why: &str, retry_at: Option<Timestamp>) -> String {
-    let next = retry_at.map_or_else(
-        || "It is not tried again".to_owned(),
-        |at| format!("The next try is at {}", instant(at)),
-    );
-    format!(
-        "{message} The move with an extra replica (spec.pods.surge) failed at {}: {why}. {next}.",
-        instant(at)
+pub fn surge_failed(message: &Message, at: Timestamp, why: &str, retry_at: Option<Timestamp>) -> Message {
+    let next =
+        retry_at.map_or_else(|| "It is not tried again".into(), |at| compose!("The next try is at {}", at));
+    compose!(
+        "{} The move with an extra replica (spec.pods.surge) failed at {}: {why}. {}.",
+        message,
+        at,
+        next
     )
 }
 

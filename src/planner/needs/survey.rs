@@ -8,7 +8,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use super::verdict::{Judge, Verdict};
 use super::watched::{Watched, WatchedNode};
 use crate::api::words::number;
-use crate::api::{DrainPlan, NeedState, Needs, NodeNeed};
+use crate::api::{DrainPlan, Message, NeedState, Needs, NodeNeed};
 use crate::cluster::Text;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::PlanState;
@@ -51,7 +51,7 @@ pub struct Wanted {
 /// Why a standing plan has no run.
 pub struct Standby {
     pub reason: &'static str,
-    pub message: String,
+    pub message: Message,
     pub until: Option<Timestamp>,
 }
 

@@ -5,8 +5,7 @@ use serde_json::Value;
 
 use super::format::{Baseline, Failure, FailureKind, NodeRecord, Reach, State};
 use super::health::faults;
-use crate::api::words::instant;
-use crate::api::{DrainPlan, NodeStage, WaitFor, names};
+use crate::api::{DrainPlan, Message, NodeStage, WaitFor, compose, names};
 use crate::cluster::Node;
 use crate::planner::cordon::failed;
 use crate::planner::cordon::keepers::{self, Keeper};
@@ -20,7 +19,7 @@ use crate::planner::state::selection::{fault_on, selects};
 #[derive(Debug)]
 pub struct Acceptance {
     pub node: String,
-    pub problem: String,
+    pub problem: Message,
     /// What becomes of the node, as a sentence.
     pub effect: String,
     /// A JSON patch that tests the resourceVersion; `None` if the node cannot be accepted now.
@@ -34,7 +33,7 @@ impl Acceptance {
         let mut record = NodeRecord::on(node).ok()??;
         let awaited = awaited_pods(plan, node).filter(|_| record.is_in_work());
         let is_returning = awaited.is_some();
-        let problem = awaited.or_else(|| problem(plan, node, &record))?;
+        let problem = awaited.map(Message::from).or_else(|| problem(plan, node, &record))?;
         record.accepted = true;
         let (effect, patch) = if let Some(claim) = Claim::on(node).filter(|_| !is_returning) {
             (format!("it cannot be accepted while {} works on it", claim.plan), None)
@@ -65,7 +64,7 @@ fn awaited_pods(plan: &DrainPlan, node: &Node) -> Option<String> {
     listed.message.clone().filter(|_| is_worse)
 }
 
-fn problem(plan: &DrainPlan, node: &Node, record: &NodeRecord) -> Option<String> {
+fn problem(plan: &DrainPlan, node: &Node, record: &NodeRecord) -> Option<Message> {
     if let Some(failure) = record.failure.as_ref().filter(|it| stops::applies(plan, node, Some(record), it)) {
         let now = if failure.kind == Some(FailureKind::RolledBack) {
             "it is back on its earlier version; "
@@ -74,11 +73,11 @@ fn problem(plan: &DrainPlan, node: &Node, record: &NodeRecord) -> Option<String>
         } else {
             ""
         };
-        return Some(format!("{now}its maintenance failed at {} ({})", instant(failure.at), failure.cause));
+        return Some(compose!("{now}its maintenance failed at {} ({})", failure.at, failure.cause));
     }
     let since = record.watch()?.unhealthy_since?;
     stops::is_concerned(plan, node, Some(record), false)
-        .then(|| format!("it has been unhealthy since {}", instant(since)))
+        .then(|| compose!("it has been unhealthy since {}", since))
 }
 
 fn end_stop<'n>(

@@ -220,7 +220,7 @@ fn fail(
     kind: FailureKind,
     unhealthy: &Unhealthy,
 ) -> Request {
-    let cause = messages::bounded(unhealthy.cause.clone(), MAX_CAUSE);
+    let cause = messages::bounded(unhealthy.cause.text().to_owned(), MAX_CAUSE);
     let mut new = record.new_failure(as_stored(ctx.now).0, cause);
     new.kind = Some(kind);
     new.only_pods = unhealthy.only_pods;

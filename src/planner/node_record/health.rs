@@ -6,10 +6,11 @@ use jiff::Timestamp;
 
 use super::devices;
 use super::format::{Baseline, QUIET, Stable, short};
-use crate::api::{DrainPlan, DrainPlanSpec};
-use crate::cluster::{Cluster, Node, Pod};
+use crate::api::{DrainPlan, DrainPlanSpec, Message};
+use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::messages;
+use crate::planner::messages::remedies;
 use crate::planner::state::seconds::next_second;
 use crate::planner::state::selection::{selects, shows, watched_faults};
 
@@ -20,6 +21,7 @@ const MAX_CONDITIONS: usize = 16;
 
 /// How a node compares with its baseline.
 pub struct Health<'a> {
+    node: Text,
     /// Why the node cannot take pods.
     pub machine: Option<String>,
     /// The pods that it should have, by their keys. `None` is a pod that does not exist.
@@ -33,7 +35,7 @@ impl<'a> Health<'a> {
         let cluster = ctx.cluster;
         if !node.is_ready() {
             let machine = Some(messages::node_not_ready(&node.ready));
-            return Self { machine, pods: BTreeMap::new(), devices: Vec::new() };
+            return Self { node: node.name.clone(), machine, pods: BTreeMap::new(), devices: Vec::new() };
         }
         let mut pods: BTreeMap<String, Option<&Pod>> =
             baseline.pods.iter().map(|key| (key.clone(), None)).collect();
@@ -44,7 +46,12 @@ impl<'a> Health<'a> {
         }
         pods.retain(|key, pod| is_ready(*pod) || is_wanted(cluster, node, key, pod.is_some()));
         let devices = devices::missing(cluster, node, &baseline.devices).collect();
-        Self { machine: unusable(node, baseline).or_else(|| new_fault(ctx, node, baseline)), pods, devices }
+        Self {
+            node: node.name.clone(),
+            machine: unusable(node, baseline).or_else(|| new_fault(ctx, node, baseline)),
+            pods,
+            devices,
+        }
     }
 
     pub fn is_good(&self) -> bool {
@@ -52,22 +59,23 @@ impl<'a> Health<'a> {
     }
 
     /// Returns the problem for the plans that wait.
-    pub fn unhealthy(&self, cause: String, since: Timestamp, fails_at: Timestamp) -> Unhealthy {
+    pub fn unhealthy(&self, cause: Message, since: Timestamp, fails_at: Timestamp) -> Unhealthy {
         let only_pods = self.machine.is_none();
         let has_static_pods =
-            self.pods.iter().all(|(key, pod)| is_ready(*pod) || key.contains("/daemonset/"));
+            self.pods.iter().all(|(key, pod)| is_ready(*pod) || daemon_set_of(key).is_some());
         let only_daemon_sets = only_pods && self.devices.is_empty() && has_static_pods;
         Unhealthy { cause, only_pods, only_daemon_sets, since, fails_at }
     }
 
     /// Says what is wrong, if anything is.
-    pub fn problem(&self, ctx: &Context<'_>) -> Option<String> {
+    pub fn problem(&self, ctx: &Context<'_>) -> Option<Message> {
         if self.is_good() {
             return None;
         }
         let mut lacking: Vec<_> = self.pods.iter().filter(|(_, pod)| !is_ready(**pod)).collect();
         // A failing pod tells more than those that wait for it.
         lacking.sort_by_key(|(_, pod)| !pod.is_some_and(Pod::is_failing));
+        let first = lacking.iter().find_map(|(_, pod)| **pod);
         let mut problems = Vec::new();
         for (key, pod) in lacking {
             problems.push(match pod {
@@ -77,7 +85,8 @@ impl<'a> Health<'a> {
         }
         problems.extend_from_slice(&self.devices);
         problems.extend(self.machine.clone());
-        Some(messages::list(&problems))
+        let look = first.map_or_else(|| remedies::look_at_node(&self.node), remedies::look_at_pod);
+        Some(Message::from(messages::list(&problems)).with(look))
     }
 
     /// Returns since when the node is healthy without a restart. The checksum also shows restarts that no decision has seen.
@@ -130,6 +139,11 @@ pub fn daemon_set_key(namespace: &str, name: &str) -> String {
     format!("{namespace}/daemonset/{name}")
 }
 
+/// Returns the namespace and the name in the key of a DaemonSet.
+fn daemon_set_of(key: &str) -> Option<(&str, &str)> {
+    key.split_once("/daemonset/")
+}
+
 /// Says why a Ready node cannot take pods.
 fn unusable(node: &Node, baseline: &Baseline) -> Option<String> {
     if node.lacks_network() {
@@ -144,7 +158,7 @@ fn unusable(node: &Node, baseline: &Baseline) -> Option<String> {
 
 /// Whether a node should still have a pod. Only a DaemonSet can say that it should not.
 fn is_wanted(cluster: &Cluster, node: &Node, key: &str, has_pod: bool) -> bool {
-    let Some((namespace, name)) = key.split_once("/daemonset/") else { return true };
+    let Some((namespace, name)) = daemon_set_of(key) else { return true };
     cluster.daemon_set_named(namespace, name).is_some_and(|set| set.wants(node, has_pod))
 }
 

@@ -4,7 +4,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::format::{Baseline, NodeRecord, QUIET, Watch, WatchedPod, short};
 use super::health::{self, Health};
-use crate::api::after;
+use crate::api::{Message, after};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::messages;
@@ -52,7 +52,7 @@ pub fn look(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Wat
     let at_once =
         |cause, since| Unhealthy { cause, only_pods: false, only_daemon_sets: false, since, fails_at: since };
     if has_rebooted_after_job(ctx, node, record, watch) {
-        return Finding::RebootedAfterJob(at_once(messages::rebooted_after_job(&node.name, false), now));
+        return Finding::RebootedAfterJob(at_once(messages::rebooted_after_job(), now));
     }
     if node.is_being_removed() && watch.unhealthy_since.is_none() {
         return Finding::Healthy;
@@ -60,7 +60,7 @@ pub fn look(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Wat
     let just_booted = look_at_boot(ctx, node, record, watch);
     if watch.undone {
         return Finding::Undone(at_once(
-            messages::MAY_BE_UNDONE.to_owned(),
+            messages::MAY_BE_UNDONE.into(),
             *watch.unhealthy_since.get_or_insert(now),
         ));
     }
@@ -109,7 +109,7 @@ fn has_rebooted_after_job(ctx: &Context<'_>, node: &Node, record: &NodeRecord, w
 }
 
 /// Notes a boot that nobody has ordered. Describes a machine that has to stay quiet.
-fn look_at_boot(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Watch) -> Option<String> {
+fn look_at_boot(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut Watch) -> Option<Message> {
     let boot = short(&node.boot_id);
     if has_changed(watch.last_boot.as_deref(), &boot) {
         watch.last_boot = Some(boot);
@@ -118,7 +118,7 @@ fn look_at_boot(ctx: &Context<'_>, node: &Node, record: &NodeRecord, watch: &mut
     }
     watch.undone |= record.after.as_ref().is_some_and(|after| record.before.are_back(after, node));
     let until = after(watch.booted_at?, QUIET);
-    ctx.is_before(until).then(|| messages::machine_must_stay_quiet(until))
+    ctx.is_before(until).then(|| messages::MACHINE_MUST_STAY_QUIET.into())
 }
 
 /// Counts the restarts. Describes a pod that has to stay quiet.
@@ -127,7 +127,7 @@ fn look_at_pods(
     baseline: &Baseline,
     watch: &mut Watch,
     health: &Health<'_>,
-) -> Option<String> {
+) -> Option<Message> {
     let mut restless = None;
     for key in &baseline.pods {
         let Some(&Some(pod)) = health.pods.get(key) else { continue };
@@ -138,8 +138,8 @@ fn look_at_pods(
             seen.crashes = seen.crashes.saturating_add(new_restarts);
             seen.crashed_at = Some(as_stored(ctx.now).0);
         }
-        if let Some(until) = quiet_until(ctx, seen) {
-            restless = Some(messages::pod_must_stay_quiet(pod, seen.crashes, until));
+        if quiet_until(ctx, seen).is_some() {
+            restless = Some(messages::pod_must_stay_quiet(pod, seen.crashes));
         }
     }
     restless

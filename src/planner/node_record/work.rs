@@ -8,7 +8,7 @@ use super::format::{
 };
 use super::health::Health;
 use super::{failure, watch};
-use crate::api::{DrainPlanSpec, JobStep, NodeReason, WaitFor, after, syntax};
+use crate::api::{DrainPlanSpec, JobStep, Message, NodeReason, WaitFor, after, syntax};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::cordon::order::{self, Order};
@@ -109,7 +109,7 @@ impl Work<'_> {
         }
         // New work must not hide what the last work has done to the node, so it counts as a retry.
         if let Some(unhealthy) = ctx.found.unhealthy.get(&node.name) {
-            let cause = messages::bounded(unhealthy.cause.clone(), MAX_CAUSE);
+            let cause = messages::bounded(unhealthy.cause.text().to_owned(), MAX_CAUSE);
             let failure = earlier.new_failure(unhealthy.since, cause);
             if record.failure.is_none() {
                 record.last_failure = Some(Box::new(failure::to_remember(node, &earlier, &failure)));
@@ -208,8 +208,8 @@ impl Work<'_> {
         let inherits_watch = record.watched_until.is_some();
         let is_broken = (ordered.is_some() || inherits_watch) && (is_unstable || !health.is_good());
         let cause = match health.problem(ctx) {
-            Some(problem) => problem,
-            None if is_of_job => messages::failed_job_of(&node.name, state.message.as_deref()),
+            Some(problem) => problem.text().to_owned(),
+            None if is_of_job => state.message.as_ref().map_or("its Job failed", Message::text).to_owned(),
             None if state.maintenance.booted_again => messages::MAY_BE_UNDONE.to_owned(),
             None if is_unstable => "its pods did not stay Ready".to_owned(),
             None if ordered == Some(WaitFor::Reboot) => {

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{DrainPlanSpec, after};
+use crate::api::{DrainPlanSpec, Message, after};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::messages;
@@ -118,14 +118,14 @@ pub fn settling(node: &Node, state: &NodeState) -> SignedDuration {
 /// Why a node is not well.
 pub enum NotHealthy {
     /// The node or some of its pods are not Ready. The sentence names them.
-    NotReady(String),
+    NotReady(Message),
     /// All are Ready, but not for long enough. The sentence names the pod that started last.
     Settling { until: Timestamp, last: Option<String> },
 }
 
 impl NotHealthy {
     /// Describes it. `time` is how long the node has to stay well.
-    pub fn describe(self, time: SignedDuration) -> String {
+    pub fn describe(self, time: SignedDuration) -> Message {
         match self {
             Self::NotReady(why) => why,
             Self::Settling { until, last } => messages::settling(time, until, last.as_deref()),
@@ -160,12 +160,12 @@ pub fn check_stable(
 }
 
 /// Names a pod that still shows its status from before the reboot.
-fn outdated_pod(node: &Node, state: &NodeState, health: &Health<'_>) -> Option<String> {
+fn outdated_pod(node: &Node, state: &NodeState, health: &Health<'_>) -> Option<Message> {
     if !state.has_rebooted(node) {
         return None;
     }
     state.maintenance.node_pods.iter().find_map(|(key, before)| {
         let pod = health.pods.get(key)?.filter(|pod| containers(pod) == *before)?;
-        Some(messages::pod_not_restarted(pod))
+        Some(messages::pod_not_restarted(pod).into())
     })
 }

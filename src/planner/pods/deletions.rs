@@ -153,7 +153,7 @@ fn overridden_budgets(
     let events = budgets.flat_map(|budget| {
         let numbers = ctx.explainer.budget_state(budget).computed.numbers;
         let note = format!(
-            "plan {} has deleted pod {}/{} at the deadline of node {}, although budget {} allowed no eviction: expected {}, healthy \
+            "plan {} has deleted pod {}/{} at the deadline of node {}, although PDB {} allowed no eviction: expected {}, healthy \
              {}, desired {}",
             draft.name(),
             pod.namespace,

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::sync::{Arc, OnceLock};
 
-use crate::api::{Outlook, PodPolicy, Reason, WaitingPod};
+use crate::api::{Message, Outlook, PodPolicy, Reason, WaitingPod, compose};
 use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod, Text};
 use crate::explain::{Judgement, Treatment, Wait};
@@ -135,13 +135,13 @@ impl EvictablePods {
     }
 
     /// Describes the pods that block the start of the node.
-    pub fn blocked(&self, policy: &PodPolicy) -> Option<String> {
+    pub fn blocked(&self, policy: &PodPolicy) -> Option<Message> {
         let first = self.blocking(policy).min_by_key(|judged| judged.rank())?;
         Some(messages::blocked(self.blocking(policy).count(), &first.describe(false)))
     }
 
     /// Describes the pods that are left at the deadline of the node.
-    pub fn timed_out(&self) -> String {
+    pub fn timed_out(&self) -> Message {
         let first = self.worst().map(|judged| judged.describe(true));
         messages::timed_out(self.pods.len(), first)
     }
@@ -220,13 +220,13 @@ impl JudgedPod {
     }
 
     /// Returns a sentence about the pod and its blocker.
-    pub fn describe(&self, node_has_ended: bool) -> String {
+    pub fn describe(&self, node_has_ended: bool) -> Message {
         let name = format!("pod {}/{}", self.pod.namespace, self.pod.name);
         match &self.judgement.wait {
             Some(wait) => {
-                format!("{name} ({}): {}", wait.reason, messages::pod_message(wait, node_has_ended))
+                compose!("{name} ({}): {}", wait.reason.as_str(), messages::of_wait(wait, node_has_ended))
             }
-            None => name,
+            None => name.into(),
         }
     }
 }

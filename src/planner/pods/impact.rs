@@ -4,12 +4,13 @@ use jiff::Timestamp;
 
 use super::moving_pods::{nodes_afterwards, nodes_return};
 use super::stranded::MAX_NODES;
-use crate::api::{DrainPlanSpec, ImpactKind, Outlook, PlanWarning, PodPolicy, Reason, WaitFor};
+use crate::api::{DrainPlanSpec, ImpactKind, Outlook, PlanWarning, PodPolicy, Problem, Reason, WaitFor};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, RestartPolicy};
 use crate::explain::{Clock, Explainer, Treatment};
 use crate::memory::Memory;
 use crate::planner::cache::known_impact::Impact;
 use crate::planner::input::Settings;
+use crate::planner::messages::Outage;
 use crate::planner::state::marks::NO_LOAD_BALANCERS;
 use crate::planner::state::selection::matcher;
 use crate::scheduler::{is_tied_to, without_node_among};
@@ -22,6 +23,17 @@ pub fn of_nodes<'n>(
     settings: &Settings,
     now: Timestamp,
 ) -> Vec<PlanWarning> {
+    problems(cluster, spec, nodes, settings, now).iter().map(Problem::to_warning).collect()
+}
+
+/// Returns the same with all objects that suffer.
+pub fn problems<'n>(
+    cluster: &Cluster,
+    spec: &DrainPlanSpec,
+    nodes: impl IntoIterator<Item = &'n str>,
+    settings: &Settings,
+    now: Timestamp,
+) -> Vec<Problem> {
     let memory = Memory::default();
     let clock = Clock::new(now);
     let explainer = Explainer::new(cluster, &memory, &clock, &settings.thresholds)
@@ -30,7 +42,7 @@ pub fn of_nodes<'n>(
     for node in nodes.into_iter().filter_map(|name| cluster.node(name)) {
         impact.add(of_node(cluster, &explainer, spec, node));
     }
-    impact.lines()
+    impact.problems()
 }
 
 /// Returns what the drain and the maintenance of one node would cost now.
@@ -42,11 +54,11 @@ pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpe
             continue;
         }
         if pod.restart_policy != RestartPolicy::Always {
-            if drain.evicts(pod) {
+            if drain.evicts(pod) && !is_hook_of_chart(pod) {
                 impact.insert(ImpactKind::WorkLost, workload_name(cluster, pod));
             }
         } else if let Some(why) = drain.outage(pod) {
-            impact.insert(ImpactKind::WorkloadDown, format!("{} ({why})", workload_name(cluster, pod)));
+            impact.insert_outage(&workload_name(cluster, pod), why);
         }
     }
     if spec.wait_for() == WaitFor::Reboot
@@ -65,6 +77,11 @@ pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpe
         }
     }
     impact
+}
+
+/// Whether the pod applies the chart's plan. It still runs during the first rehearsal of that plan, and ends seconds later.
+fn is_hook_of_chart(pod: &Pod) -> bool {
+    pod.labels.get("app.kubernetes.io/name").is_some_and(|name| &**name == "drainplan-reboot-plan")
 }
 
 /// Names the workload of a pod, so that a rollout changes no status.
@@ -99,12 +116,12 @@ impl Drain<'_, '_> {
     }
 
     /// Says why the workload of a pod would have no Ready pod for a while, if that is so.
-    fn outage(&self, pod: &Pod) -> Option<&'static str> {
+    fn outage(&self, pod: &Pod) -> Option<Outage> {
         if !pod.ready || self.has_protecting_budget(pod) {
             return None;
         }
         let Some(owner) = self.cluster.workload_of(pod) else {
-            return if self.evicts(pod) { Some("no controller") } else { None };
+            return if self.evicts(pod) { Some(Outage::NoController) } else { None };
         };
         let mut pods = self.cluster.pods_of(&owner.uid);
         let has_pod_elsewhere = pods.any(|other| other.node != pod.node && self.serves(other));
@@ -112,15 +129,15 @@ impl Drain<'_, '_> {
             return None;
         }
         if is_tied_to(self.cluster, pod, self.node) {
-            Some("tied to its node")
+            Some(Outage::Tied)
         } else if self.finds_no_room(pod) {
-            Some("no room on other nodes")
+            Some(Outage::NoRoom)
         } else if has_pod_elsewhere {
             None
         } else if self.cluster.pods_of(&owner.uid).any(|other| other.uid != pod.uid && self.serves(other)) {
-            Some("all replicas on one node")
+            Some(Outage::OnOneNode)
         } else {
-            Some("one replica")
+            Some(Outage::OneReplica)
         }
     }
 

@@ -19,7 +19,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
 use super::{last_pods, switchovers};
-use crate::api::{DrainPlanSpec, Reason, UnansweredNode, after};
+use crate::api::{DrainPlanSpec, Message, Reason, UnansweredNode, after, compose};
 use crate::budget;
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use crate::explain::{is_denied, may_be_storage};
@@ -152,7 +152,7 @@ pub fn unanswered(
     ctx: &Context<'_>,
     node: &Node,
     pods: &mut EvictablePods,
-) -> Option<String> {
+) -> Option<Message> {
     let Some(failed_try) = failed_try(draft, node) else { return busy_elsewhere(draft, ctx, pods) };
     let next = retry_at(&draft.plan.spec, failed_try);
     if next.is_some_and(|at| ctx.now >= at) {
@@ -177,7 +177,7 @@ pub fn unanswered(
 }
 
 /// Returns why a node is not started: it needs an operator that has not moved its pod from an unanswered node.
-fn busy_elsewhere(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<String> {
+fn busy_elsewhere(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<Message> {
     if draft.policy.evicts_others() {
         return None;
     }
@@ -186,7 +186,7 @@ fn busy_elsewhere(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods
             let mut siblings =
                 ctx.cluster.pods_on(node).filter(|other| have_one_operator(ctx.cluster, &judged.pod, other));
             if siblings.any(|sibling| awaits_operator(draft, ctx, sibling)) {
-                return Some(format!(
+                return Some(compose!(
                     "an operator has not moved its pod from node {node} in time, and is probably the one that has to move a pod here. \
                      This node is started when that pod has moved, or with spec.pods.whenBlocked: EvictOthers; {}",
                     judged.describe(false)

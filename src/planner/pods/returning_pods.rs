@@ -15,7 +15,7 @@ use jiff::{SignedDuration, Timestamp};
 use super::accepted_returns::{MAX_RETURNS, returns};
 use super::evictable_pods::EvictablePods;
 use super::judge;
-use crate::api::{NodePhase, Outlook, Reason, ReturnedPod, Then, after};
+use crate::api::{Message, NodePhase, Outlook, Reason, ReturnedPod, Then, after};
 use crate::cluster::{Cluster, Node, Pod, Scale, Text};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
@@ -91,7 +91,7 @@ pub fn update(
 /// Returns why an empty node is not drained yet: new pods of an owner may still be scheduled to it.
 ///
 /// The wait ends at the node's deadline at the latest.
-pub fn awaited(ctx: &Context<'_>, state: &mut NodeState, deadline: Timestamp) -> Option<String> {
+pub fn awaited(ctx: &Context<'_>, state: &mut NodeState, deadline: Timestamp) -> Option<Message> {
     let cluster = ctx.cluster;
     let mut owners = state.tolerating.iter().chain(&state.returned);
     let owner = owners.find(|listed| !has_all_pods_bound(cluster, &listed.owner))?.owner.as_str();

@@ -5,32 +5,16 @@ use crate::api::{DrainPlanStatus, NodeStatus, Outlook, PlanPhase, StoppingNode, 
 use crate::cluster::PodKey;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages;
-use crate::planner::node_record::health::Health;
-use crate::planner::node_record::work::MAX_CAUSE;
 
 const MAX_STOPPING: usize = 10;
 
 /// Returns the failed nodes that the plan waits for. A plan that ends keeps its status for ever, so it lists none.
-pub fn stopped_by(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<StoppingNode> {
+pub fn stopped_by(draft: &PlanDraft<'_>) -> Vec<StoppingNode> {
     if !draft.continues() {
         return Vec::new();
     }
     let failed = draft.stops.iter().filter_map(|stop| stop.failed.clone());
-    failed.take(MAX_STOPPING).map(|node| with_present_state(ctx, node)).collect()
-}
-
-fn with_present_state(ctx: &Context<'_>, mut listed: StoppingNode) -> StoppingNode {
-    let name = listed.name.as_str();
-    let Some((node, failure)) = ctx.cluster.node(name).zip(ctx.found.failures.get(name)) else {
-        return listed;
-    };
-    let holder =
-        ctx.taken.holders.get(name).filter(|holder| !holder.is_command && holder.name != failure.plan);
-    listed.retried_by = holder.map(|holder| messages::bounded(holder.name.clone(), MAX_CAUSE));
-    let problem = Health::of(ctx, node, &failure.baseline).problem(ctx);
-    listed.problem = problem.map(|problem| messages::bounded(problem, MAX_CAUSE));
-    listed
+    failed.take(MAX_STOPPING).collect()
 }
 
 /// Returns the node that stops the plan, what blocks the waiting pods, or else what would block the next run.
@@ -49,7 +33,7 @@ pub fn blocked_on(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanSt
     Some(status.warnings.iter().find(|warning| warning.is_of_rehearsal())?.reason.clone())
 }
 
-fn is_still_held(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &WaitingPod) -> bool {
+pub fn is_still_held(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &WaitingPod) -> bool {
     let key = PodKey { namespace: listed.namespace.as_str().into(), name: listed.pod.as_str().into() };
     let Some(pod) = ctx.cluster.pod(&key) else { return false };
     let judgement = ctx.explainer.judgement(pod, &draft.policy);

@@ -15,8 +15,10 @@ use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::Scope;
 use crate::planner::messages;
+use crate::planner::messages::remedies;
 use crate::planner::needs::survey::Standby;
 use crate::planner::pods::evictable_pods::{JudgedPod, rank_in_status};
+use crate::planner::state::plan_state::NodeState;
 
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
@@ -94,7 +96,7 @@ fn ready(
     if let Some(Standby { reason, message, .. }) = standby(draft, status) {
         let last = status.last_run.as_ref().map(|last| messages::between_runs(last, None));
         let needs = status.needs.as_ref().map(ToString::to_string);
-        let message = join([needs.unwrap_or_default(), message.clone(), last.unwrap_or_default()]);
+        let message = join([needs.unwrap_or_default(), message.whole(), last.unwrap_or_default()]);
         return NewCondition { type_: condition::READY, status: draft.is_at_rest(), reason, message };
     }
     if let Some((completed, message)) = result(draft, status) {
@@ -103,7 +105,7 @@ fn ready(
     }
     let (reason, message) = match (status.phase, &draft.stalled) {
         (Some(PlanPhase::Suspended), _) => ("Suspended", suspended(status, unfinished)),
-        (_, Some(Stall(reason, message))) => (reason.as_str(), message.clone()),
+        (_, Some(Stall(reason, message))) => (reason.as_str(), message.whole()),
         _ if draft.is_preflight() => ("PreflightOnly", summary::preflight(draft)),
         (Some(PlanPhase::Scheduled), None) => ("AwaitingWindow", progress(draft, status, expected)),
         _ => (activity(draft, status), progress(draft, status, expected)),
@@ -131,7 +133,7 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
     let completed = phase == PlanPhase::Completed;
     let message = match &status.last_run {
         Some(last) if draft.plan.spec.is_standing() => {
-            let next = draft.standby.as_ref().map(|standby| standby.message.clone());
+            let next = draft.standby.as_ref().map(|standby| standby.message.whole());
             join([messages::between_runs(last, None), next.unwrap_or_default()])
         }
         Some(last) if draft.repeats() => {
@@ -147,7 +149,15 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
         }
         _ => {
             let has_unstarted = status.node_counts.as_ref().is_some_and(|counts| counts.pending > 0);
-            join([result_message(draft, status, completed), messages::retry(draft.name(), has_unstarted)])
+            join([
+                result_message(draft, status, completed),
+                remedies::retry_run(
+                    draft.plan,
+                    has_unstarted && !draft.state.nodes.values().any(NodeState::maintenance_failed),
+                    &[],
+                )
+                .to_string(),
+            ])
         }
     };
     Some((completed, message))
@@ -167,7 +177,7 @@ pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed
         summary::failed(status),
         summary::kept_out(draft),
         pending,
-        ending.unwrap_or_default(),
+        ending.unwrap_or_default().whole(),
         summary::warnings(draft),
     ])
 }
@@ -197,7 +207,7 @@ fn activity(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> &'static str {
 fn stalled(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewCondition> {
     let (reason, message) = match (result(draft, status), &draft.stalled) {
         (Some((false, message)), _) => ("Failed", message),
-        (None, Some(Stall(reason, message))) => (reason.as_str(), message.clone()),
+        (None, Some(Stall(reason, message))) => (reason.as_str(), message.whole()),
         (Some((true, _)), _) | (None, None) => return None,
     };
     Some(NewCondition { type_: condition::STALLED, status: true, reason, message })
@@ -213,7 +223,7 @@ fn window_open(draft: &PlanDraft<'_>, expected: Option<&ExpectedCourse>) -> Opti
     } else {
         let closed = messages::awaiting_window(draft.window.only_exclusions, draft.window.next_opens());
         let expected = expected.and_then(messages::expected_course);
-        (false, "Closed", join([closed, expected.unwrap_or_default()]))
+        (false, "Closed", join([closed.whole(), expected.unwrap_or_default()]))
     };
     Some(NewCondition { type_: condition::WINDOW_OPEN, status, reason, message })
 }
@@ -238,7 +248,7 @@ fn checks_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
         return None;
     }
     let (status, reason, message) = match checks::failing(draft) {
-        Some(failing) => (false, "NotPassing", failing),
+        Some(failing) => (false, "NotPassing", failing.whole()),
         None => (true, "Passing", "all checks pass".to_owned()),
     };
     Some(NewCondition { type_: condition::CHECKS_PASSED, status, reason, message })
@@ -307,11 +317,12 @@ fn counts(status: &DrainPlanStatus) -> String {
 
 /// Says what is in progress, why other nodes are not started, and why the plan has no expected end.
 fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> String {
-    let ending = draft.ending.as_ref().map(|why| format!("the plan ends: {why}")).unwrap_or_default();
+    let ending =
+        draft.ending.as_ref().map(|why| format!("the plan ends: {}", why.whole())).unwrap_or_default();
     let declined = expected.and_then(|course| course.declined.as_ref());
     // After the last node, no pending node says what the plan waits for.
     let last_check = draft.hooks.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
-    let last_canary = draft.canary.as_deref().filter(|_| draft.pending_nodes().next().is_none());
+    let last_canary = draft.canary.as_ref().filter(|_| draft.pending_nodes().next().is_none());
     let gives_up = checks::deadline(draft).filter(|_| checks::failing(draft).is_some());
     let gives_up =
         gives_up.map(|at| format!("the plan fails at {} (timeouts.checks)", messages::instant(at)));
@@ -321,8 +332,8 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
         counts(status),
         summary::in_progress(status),
         summary::pending(draft),
-        last_check.or(draft.hooks.last_job.clone()).unwrap_or_default(),
-        last_canary.map(|why| messages::awaiting_canary(&[], Some(why))).unwrap_or_default(),
+        last_check.or(draft.hooks.last_job.clone()).unwrap_or_default().whole(),
+        last_canary.map(|why| messages::awaiting_canary(&[], Some(why))).unwrap_or_default().whole(),
         gives_up.unwrap_or_default(),
         summary::warnings(draft),
         no_end,

@@ -7,7 +7,8 @@ use super::conditions::ENDING;
 use super::team_events::{self, holds_up};
 use crate::api::{
     CheckStatus, DrainPlanStatus, JobPhase, JobStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook,
-    PlanPhase, PlanWarning, Reason, StallReason, SurgedDeployment, WaitingPod, WarningReason, condition,
+    PlanPhase, PlanWarning, Reason, StallReason, StoppingNode, SurgedDeployment, WaitingPod, WarningReason,
+    condition,
 };
 use crate::cluster::Node;
 use crate::planner::event::{PlanEvent, Severity, Subject};
@@ -36,6 +37,8 @@ pub fn between(plan: &str, old: Option<&DrainPlanStatus>, new: &DrainPlanStatus)
         events.extend(of_node(plan, before.get(node.name.as_str()).copied(), node, cause));
     }
     events.extend(of_dead_nodes(old, new));
+    let back = recovered(old, new).map(|node| messages::stop_has_ended(&node.name));
+    events.extend(back.map(|note| on_plan(Severity::Normal, "NodeRecovered", "Uncordon", note)));
     events.extend(of_yielded_nodes(old, new));
     events.extend(of_surges(plan, old, new));
     events.extend(of_checks(old, new));
@@ -53,6 +56,18 @@ pub fn between(plan: &str, old: Option<&DrainPlanStatus>, new: &DrainPlanStatus)
 pub fn left_cordoned(plan: &str, node: &Node) -> Vec<PlanEvent> {
     let note = messages::left_cordoned(&node.name, plan, &node.ready);
     on_plan_and_node(&node.name, &node.uid, (Severity::Warning, "NodeLeftCordoned", "KeepCordoned"), &note)
+}
+
+/// Returns the failed nodes whose stop has just ended while they were healthy.
+pub(super) fn recovered<'s>(
+    old: &'s DrainPlanStatus,
+    new: &DrainPlanStatus,
+) -> impl Iterator<Item = &'s StoppingNode> {
+    old.stopped_by.iter().filter(|node| {
+        node.recovers_at.is_some()
+            && new.stopped_by.iter().all(|other| other.name != node.name)
+            && new.worse_nodes.iter().all(|other| other.name != node.name || other.lost_at.is_none())
+    })
 }
 
 fn on_plan_and_node(
@@ -86,7 +101,7 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
     events.extend(new.warnings.iter().filter_map(|warning| of_warning(old, warning)));
     for (before, now) in [(of_stall(old), of_stall(new)), (of_idling(old), of_idling(new))] {
         if let Some(now) = now
-            && before.is_none_or(|before| before.reason != now.reason || is_other_stop(&before, &now))
+            && before.is_none_or(|before| before.reason != now.reason || is_other_stop(old, new))
         {
             events.push(now);
         }
@@ -95,8 +110,14 @@ fn of_plan(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
 }
 
 /// Whether other nodes stop the plan than before. Whoever has repaired the first one must hear of the next.
-fn is_other_stop(before: &PlanEvent, now: &PlanEvent) -> bool {
-    now.reason == StallReason::NodeNotBack.as_str() && before.note != now.note
+fn is_other_stop(old: &DrainPlanStatus, new: &DrainPlanStatus) -> bool {
+    // An earlier controller has not stored how a stop ends.
+    let is_same = |a: &StoppingNode, b: &StoppingNode| {
+        a.name == b.name && (a.ends_by == b.ends_by || a.ends_by.is_empty())
+    };
+    let are_same = old.stopped_by.len() == new.stopped_by.len()
+        && old.stopped_by.iter().zip(&new.stopped_by).all(|(a, b)| is_same(a, b));
+    new.stalled_reason() == Some(StallReason::NodeNotBack.as_str()) && !old.stopped_by.is_empty() && !are_same
 }
 
 fn on_plan(severity: Severity, reason: &'static str, action: &'static str, note: String) -> PlanEvent {
@@ -193,7 +214,7 @@ fn of_node(plan: &str, old: Option<&NodeStatus>, new: &NodeStatus, cause: Option
         }
         NodePhase::Maintenance => (
             (Severity::Normal, "NodeInMaintenance", "Wait"),
-            format!("node {name} is {}", messages::in_progress(new)),
+            format!("node {name} is {}", messages::in_progress(new).whole()),
         ),
         NodePhase::Done
             if new.boot_id.is_some() || old.is_some_and(|old| old.phase == NodePhase::Maintenance) =>
@@ -299,7 +320,7 @@ fn of_checks(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Option<PlanEvent> 
         Severity::Warning,
         NodeReason::AwaitingCheck.as_str(),
         "Wait",
-        messages::checks_failing(check, &[]),
+        messages::checks_failing(check, &[]).whole(),
     ))
 }
 
@@ -320,7 +341,7 @@ fn of_jobs(old: &DrainPlanStatus, new: &DrainPlanStatus) -> Vec<PlanEvent> {
         let (severity, reason, note) = match job.phase {
             JobPhase::Running => (Severity::Normal, "JobStarted", format!("{the_job} starts")),
             JobPhase::Succeeded => (Severity::Normal, "JobSucceeded", format!("{the_job} has succeeded")),
-            JobPhase::Failed => (Severity::Warning, "JobFailed", job.message.clone()),
+            JobPhase::Failed => (Severity::Warning, "JobFailed", messages::ended_job(job).whole()),
             JobPhase::Pending | JobPhase::Interrupted | JobPhase::Cancelled => return None,
         };
         let note = format!("node {}: {note}", job.node);

@@ -3,8 +3,15 @@
 use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{DrainPlanStatus, LastRun, LongestWait, NodeStatus, Reason, WaitingPod};
+use crate::api::{
+    DrainPlanSpec, DrainPlanStatus, LastRun, LongestWait, NodePhase, NodeStage, NodeStatus, NodeUpdate,
+    Reason, WaitFor, WaitingPod,
+};
+use crate::planner::context::Context;
 use crate::planner::messages;
+use crate::planner::node_record::format::Versions;
+use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::seconds::as_stored;
 
 /// How many runs a status keeps, and the bytes of each message.
 const MAX_RUNS: usize = 10;
@@ -79,4 +86,29 @@ pub fn earlier_runs(old: &DrainPlanStatus, last: Option<&LastRun>) -> Vec<LastRu
         ..run.clone()
     };
     earlier.take(MAX_RUNS - 1).map(short).collect()
+}
+
+/// Follows the version of a machine through its maintenance.
+pub fn update(
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    name: &str,
+    state: &NodeState,
+    old: Option<&NodeStatus>,
+) -> Option<NodeUpdate> {
+    let known = old.and_then(|old| old.update.clone()).filter(|_| state.drained_at.is_some());
+    let is_followed =
+        state.phase == NodePhase::Maintenance || old.is_some_and(|old| old.phase == NodePhase::Maintenance);
+    let Some(node) = ctx.cluster.node(name).filter(|_| is_followed && state.drained_at.is_some()) else {
+        return known;
+    };
+    let versions = Versions::of(node);
+    let after = if spec.wait_for() == WaitFor::Upgrade { versions.kubelet } else { versions.kernel };
+    let known = known.unwrap_or_else(|| NodeUpdate { before: after.clone(), ..NodeUpdate::default() });
+    let is_done = state.stage >= Some(NodeStage::AwaitingReady);
+    Some(NodeUpdate {
+        after,
+        done_at: known.done_at.or(is_done.then(|| as_stored(ctx.now))),
+        before: known.before,
+    })
 }

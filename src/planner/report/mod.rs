@@ -8,6 +8,8 @@ pub mod events;
 mod history;
 pub mod news;
 pub mod nodes;
+pub mod notice;
+mod problems;
 pub mod size_limit;
 pub mod status;
 pub mod summary;

@@ -3,9 +3,11 @@
 
 use jiff::{SignedDuration, Timestamp};
 
+use super::events::recovered;
+use super::notice::{Notice, end_of_run, start_of_run};
 use crate::api::{
-    DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
-    ReportedProblem, StallReason, WaitingPod, WarningReason,
+    DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodePhase, NodeReason, PlanPhase, Problem,
+    ProblemSeverity, ReportedProblem, StallReason, WarningReason,
 };
 use crate::planner::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
@@ -21,23 +23,16 @@ const REMINDER: SignedDuration = SignedDuration::from_hours(6 * 24);
 /// The causes of a node that is not Ready, and of a run whose drains have failed.
 const DEAD: &str = "NotReady";
 const FAILED: &str = "Failed";
-/// The prefix of an entry of `status.wouldBlock`.
-const WOULD_BLOCK: &str = "NodesWouldBlock: ";
-
-/// What has happened to a plan.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Notice {
-    /// What follows the name of the plan, such as "has failed".
-    pub verb: &'static str,
-    pub sentence: String,
-}
+const UNHEALTHY: &str = WarningReason::WatchedNodeUnhealthy.as_str();
 
 /// A notice that may have been sent before.
 struct Candidate {
     /// The end of a run (0), the stall `AllBlocked` (1) and a blocked node (2) tell of the same pods, so only the lowest rank is sent.
     /// A candidate without a rank is sent beside them.
     rank: Option<u8>,
-    notice: Notice,
+    verb: &'static str,
+    /// What the message says.
+    told: Vec<Problem>,
     /// Whether it is news even if its problems are known.
     is_progress: bool,
     /// The node, which may be empty, and the cause of each problem.
@@ -87,8 +82,11 @@ fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, 
     if WarningReason::parse(&problem.cause).is_some_and(WarningReason::is_of_rehearsal) {
         return is_recent || status.warnings.iter().any(|warning| warning.reason == problem.cause);
     }
-    if let Some(cause) = problem.cause.strip_prefix(WOULD_BLOCK) {
-        return is_recent || status.would_block.iter().any(|present| present == cause);
+    if problem.cause == UNHEALTHY {
+        return is_recent || with_reason(status, UNHEALTHY).any(|it| it.is_on(&problem.node));
+    }
+    if problem.cause.starts_with(WarningReason::NodesWouldBlock.as_str()) {
+        return is_recent || would_block(status).any(|cause| cause == problem.cause);
     }
     if ImpactKind::parse(&problem.cause).is_some() {
         return true;
@@ -123,7 +121,7 @@ pub fn notices(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent])
     });
     let best = news.iter().filter_map(|candidate| candidate.rank).min();
     news.retain(|candidate| candidate.rank.is_none() || candidate.rank == best);
-    start(plan, status).into_iter().chain(news.into_iter().map(|candidate| candidate.notice)).collect()
+    start(plan, status).into_iter().chain(news.into_iter().map(|it| Notice::new(it.verb, it.told))).collect()
 }
 
 /// Returns the start of a run, unless the run only tries again what has failed.
@@ -138,8 +136,7 @@ fn start(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<Notice> {
     if plan.spec.is_standing() && is_retry(status) {
         return None;
     }
-    let needs = status.needs.as_ref().map(|needs| format!("; {needs}")).unwrap_or_default();
-    Some(Notice { verb: "has started", sentence: format!("{}{needs}", status.node_counts.as_ref()?) })
+    Some(Notice::new("has started", vec![start_of_run(status)?]))
 }
 
 /// Whether all nodes of a run have needed the plan since before a failure.
@@ -157,8 +154,7 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
     if plan.spec.preflight_only {
         return Vec::new();
     }
-    let of_plan = events.iter().filter(|event| event.subject == Subject::Plan);
-    let mut candidates: Vec<_> = of_plan.filter_map(|event| candidate(plan, status, events, event)).collect();
+    let mut candidates: Vec<_> = events.iter().flat_map(|event| of_event(plan, status, event)).collect();
     candidates.extend(awaiting_retry(plan, status, events));
     candidates.extend(about_worse_nodes(plan, status));
     candidates.extend(about_next_run(status));
@@ -180,10 +176,8 @@ fn awaiting_retry(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEven
         if is_own && known.iter().all(|old| old.name != node.name) {
             candidates.push(Candidate {
                 rank: None,
-                notice: Notice {
-                    verb: "has a failed node",
-                    sentence: messages::stopped_by(&node.plan, node, true),
-                },
+                verb: "has a failed node",
+                told: errors(status).filter(|it| it.is_on(&node.name)).cloned().collect(),
                 is_progress: false,
                 problems: vec![(node.name.clone(), NodeReason::FailedAfterReturn.as_str().to_owned())],
             });
@@ -192,26 +186,55 @@ fn awaiting_retry(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEven
     candidates
 }
 
-/// Returns the failed nodes that have just recovered, and a loss after which the plan goes on.
+/// Returns the nodes of this plan that are unhealthy, those that have just recovered, and a loss after which the plan goes on.
 fn about_worse_nodes(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Candidate> {
     let Some(old) = &plan.status else { return Vec::new() };
-    let mut notices = Vec::new();
+    let once = |verb, told| Candidate {
+        rank: None,
+        verb,
+        told: vec![told],
+        is_progress: true,
+        problems: Vec::new(),
+    };
+    let mut candidates = Vec::new();
     let lost =
         status.worse_nodes.iter().find(|node| node.lost_at.is_some() && !old.worse_nodes.contains(node));
     if let Some(node) = lost.filter(|node| !node.stops) {
-        notices.push(Notice { verb: "has lost a node", sentence: messages::node_lost(&node.name, false) });
+        let told = Problem::warning(WarningReason::NodeLost.as_str(), messages::node_lost(&node.name, false));
+        candidates.push(once("has lost a node", told.on([&node.name])));
     }
-    for node in old.stopped_by.iter().filter(|node| node.recovers_at.is_some()) {
-        if status.stopped_by.iter().all(|other| other.name != node.name)
-            && lost.is_none_or(|lost| lost.name != node.name)
-        {
-            notices.push(Notice { verb: "has a node back", sentence: messages::stop_has_ended(&node.name) });
-        }
+    for node in recovered(old, status) {
+        let told = Problem::info("NodeRecovered", messages::stop_has_ended(&node.name));
+        candidates.push(once("has a node back", told.on([&node.name])));
     }
-    notices
-        .into_iter()
-        .map(|notice| Candidate { rank: None, notice, is_progress: true, problems: Vec::new() })
-        .collect()
+    // Other plans wait for the same node, and stay silent.
+    let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).map(|node| &node.name);
+    let own = in_progress.chain(status.worse_nodes.iter().map(|node| &node.name));
+    let told: Vec<Problem> =
+        with_reason(status, UNHEALTHY).filter(|it| own.clone().any(|name| it.is_on(name))).cloned().collect();
+    let problems =
+        told.iter().flat_map(|it| &it.nodes).map(|node| (node.clone(), UNHEALTHY.to_owned())).collect();
+    candidates.push(Candidate {
+        rank: None,
+        verb: "has an unhealthy node",
+        told,
+        is_progress: false,
+        problems,
+    });
+    candidates
+}
+
+fn errors(status: &DrainPlanStatus) -> impl Iterator<Item = &Problem> {
+    status.problems().iter().filter(|problem| problem.is_error() && !problem.foreseen)
+}
+
+fn with_reason<'s>(status: &'s DrainPlanStatus, reason: &str) -> impl Iterator<Item = &'s Problem> {
+    status.problems().iter().filter(move |problem| problem.reason == reason)
+}
+
+/// Returns the causes that `status.reported` has for the entries of `status.wouldBlock`.
+fn would_block(status: &DrainPlanStatus) -> impl Iterator<Item = String> {
+    status.would_block.iter().map(|cause| format!("{}: {cause}", WarningReason::NodesWouldBlock))
 }
 
 /// Returns what the rehearsal has found. Each further cause of blocked nodes is news.
@@ -219,122 +242,115 @@ fn about_next_run(status: &DrainPlanStatus) -> Vec<Candidate> {
     let mut candidates = Vec::new();
     let warnings = status.warnings.iter().filter(|warning| warning.is_of_rehearsal());
     for warning in warnings.chain(&status.impact) {
+        let mut told: Vec<Problem> = with_reason(status, &warning.reason).cloned().collect();
+        if told.is_empty() {
+            continue;
+        }
         let mut problems = vec![(String::new(), warning.reason.clone())];
         if warning.reason == WarningReason::NodesWouldBlock.as_str() {
-            problems.extend(
-                status.would_block.iter().map(|cause| (String::new(), format!("{WOULD_BLOCK}{cause}"))),
-            );
+            problems.extend(would_block(status).map(|cause| (String::new(), cause)));
+            let is_cause =
+                |it: &&Problem| it.foreseen && it.is_error() && WarningReason::parse(&it.reason).is_none();
+            told.extend(status.problems().iter().filter(is_cause).cloned());
         }
         let verb = if warning.is_of_rehearsal() {
             "has a warning about its next run"
         } else {
             "will have an impact"
         };
-        let notice = Notice { verb, sentence: warning.message.clone() };
-        candidates.push(Candidate { rank: None, notice, is_progress: false, problems });
+        candidates.push(Candidate { rank: None, verb, told, is_progress: false, problems });
     }
     candidates
 }
 
-fn candidate(
-    plan: &DrainPlan,
-    status: &DrainPlanStatus,
-    events: &[PlanEvent],
-    event: &PlanEvent,
-) -> Option<Candidate> {
-    let mut sentence = event.note.clone();
-    let (rank, verb, problems) = match event.reason {
-        "Completed" | "Failed" => return end(plan, status, event),
-        reason if reason == NodeReason::NodeNotReady.as_str() && event.action == "Skip" => {
-            let dead = status.needs.as_ref()?.nodes.iter().filter(|need| need.state == NeedState::NotReady);
-            (None, "cannot drain a node", dead.map(|need| (need.name.clone(), DEAD.to_owned())).collect())
+fn of_event(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Vec<Candidate> {
+    let candidate = match (&event.subject, event.reason) {
+        (Subject::Node { name, .. }, "NodeBlocked") => {
+            let worst = status.problems().iter().find(|it| it.is_on(name));
+            worst.and_then(|problem| blocked(plan, problem))
         }
-        reason if status.stalled_reason() == Some(reason) => {
-            let is_blocked = reason == StallReason::AllBlocked.as_str();
-            if is_blocked {
-                sentence.extend(remedy(status));
-            }
-            (is_blocked.then_some(1), "is stalled", vec![(String::new(), reason.to_owned())])
+        (Subject::Plan, "Completed" | "Failed") => end(plan, status, event),
+        (Subject::Plan, reason) if reason == NodeReason::NodeNotReady.as_str() && event.action == "Skip" => {
+            dead_nodes(status, event)
         }
-        _ if event.severity == Severity::Warning && event.action == "Wait" => {
-            (Some(2), "is blocked", vec![(String::new(), cause(status, events, event))])
+        (Subject::Plan, reason) if status.stalled_reason() == Some(reason) => Some(Candidate {
+            rank: (reason == StallReason::AllBlocked.as_str()).then_some(1),
+            verb: "is stalled",
+            told: errors(status).chain(with_reason(status, "KeptOut")).cloned().collect(),
+            // The same stall has a second event only if other nodes cause it.
+            is_progress: plan.status.as_ref().and_then(DrainPlanStatus::stalled_reason) == Some(reason),
+            problems: vec![(String::new(), reason.to_owned())],
+        }),
+        (Subject::Plan, reason) if event.severity == Severity::Warning && event.action == "Wait" => {
+            let lasting = with_reason(status, reason).filter(|it| it.severity != ProblemSeverity::Info);
+            return lasting.filter_map(|problem| blocked(plan, problem)).collect();
         }
-        _ => return None,
+        _ => None,
     };
-    // The same stall has a second event only if other nodes cause it.
-    let is_progress = plan.status.as_ref().and_then(DrainPlanStatus::stalled_reason) == Some(event.reason);
-    Some(Candidate { rank, notice: Notice { verb, sentence }, is_progress, problems })
+    Vec::from_iter(candidate)
+}
+
+/// Returns the message about a wait. Each budget and each check gets its own.
+fn blocked(plan: &DrainPlan, problem: &Problem) -> Option<Candidate> {
+    let Problem { reason, objects, .. } = problem;
+    // An earlier controller has stored only the reason.
+    let mut reported = plan.status.iter().flat_map(|old| &old.reported);
+    if !objects.is_empty() && reported.any(|known| known.node.is_empty() && known.cause == *reason) {
+        return None;
+    }
+    let cause =
+        if objects.is_empty() { reason.clone() } else { format!("{reason} of {}", messages::list(objects)) };
+    Some(Candidate {
+        rank: Some(2),
+        verb: "is blocked",
+        told: vec![problem.clone()],
+        is_progress: false,
+        problems: vec![(String::new(), cause)],
+    })
+}
+
+fn dead_nodes(status: &DrainPlanStatus, event: &PlanEvent) -> Option<Candidate> {
+    let dead = status.needs.as_ref()?.nodes.iter().filter(|need| need.state == NeedState::NotReady);
+    let told = Problem::warning(event.reason, event.note.as_str()).on(dead.map(|need| &need.name));
+    let problems = told.nodes.iter().map(|name| (name.clone(), DEAD.to_owned())).collect();
+    Some(Candidate {
+        rank: None,
+        verb: "cannot drain a node",
+        told: vec![told],
+        is_progress: false,
+        problems,
+    })
 }
 
 /// Returns the end of a run. A repeating plan often finds no node that needs it.
 fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<Candidate> {
     let counts = status.node_counts.as_ref().filter(|counts| counts.total > 0)?;
     let reasons = || status.nodes.iter().filter_map(|node| NodeReason::parse(node.reason.as_deref()?));
-    let mut sentence = event.note.clone();
+    let is_told = |it: &&Problem| it.severity != ProblemSeverity::Info && !it.foreseen;
+    let mut told: Vec<Problem> = status.problems().iter().filter(is_told).cloned().collect();
     let mut problems = Vec::new();
-    let unrepaired = status
-        .nodes
-        .iter()
-        .filter(|node| node.reason.as_deref() == Some(NodeReason::SignalReturned.as_str()));
-    let unrepaired: Vec<&str> = unrepaired.filter_map(|node| node.message.as_deref()).collect();
-    let verb = if event.reason == "Failed" {
+    let verb = if event.reason == FAILED {
         let has_broken_node = reasons().any(NodeReason::is_failed_maintenance);
-        if has_broken_node && plan.spec.repeats() {
-            sentence.extend([
-                "; to see how the plan goes on, run: kubectl drainplan status ",
-                plan.metadata.name.as_deref()?,
-            ]);
-        } else {
-            sentence.extend(remedy(status));
-        }
         if plan.spec.is_standing() && !has_broken_node {
             problems = failures(status);
         }
         "has failed"
-    } else if !unrepaired.is_empty() {
-        sentence = unrepaired.join("; ");
+    } else if reasons().any(|reason| reason == NodeReason::SignalReturned) {
         "could not repair a node"
     } else {
+        told.insert(0, end_of_run(plan, status)?);
         "has completed"
     };
     let is_progress = problems.is_empty() || counts.done > 0;
-    Some(Candidate { rank: Some(0), notice: Notice { verb, sentence }, is_progress, problems })
+    Some(Candidate { rank: Some(0), verb, told, is_progress, problems })
 }
 
 /// Returns the problems of a run that has failed.
 fn failures(status: &DrainPlanStatus) -> Vec<(String, String)> {
     let mut failures = vec![(String::new(), FAILED.to_owned())];
     for node in status.nodes.iter().filter(|node| node.phase == NodePhase::Failed) {
-        let cause = worst_pod(node).map(messages::cause_of).or_else(|| node.reason.clone());
+        let cause = node.worst_pod().map(messages::cause_of).or_else(|| node.reason.clone());
         failures.push((node.name.clone(), cause.unwrap_or_default()));
     }
     failures
-}
-
-fn worst_pod(node: &NodeStatus) -> Option<&WaitingPod> {
-    node.waiting.iter().rev().max_by_key(|pod| pod.outlook).map(AsRef::as_ref)
-}
-
-/// Names one pod for each of the first causes, and says what to change.
-fn remedy(status: &DrainPlanStatus) -> Vec<String> {
-    let mut pods: Vec<&WaitingPod> =
-        status.nodes.iter().filter_map(worst_pod).filter(|pod| pod.outlook != Outlook::WillClear).collect();
-    pods.sort_by_key(|pod| &pod.reason);
-    pods.dedup_by_key(|pod| pod.reason.clone());
-    pods.iter()
-        .take(2)
-        .map(|pod| format!("; pod {}/{}: {}", pod.namespace, pod.pod, pod.message.trim_end_matches('.')))
-        .collect()
-}
-
-/// Returns the cause of a wait. For a blocked node it is that of its worst pod.
-fn cause(status: &DrainPlanStatus, events: &[PlanEvent], event: &PlanEvent) -> String {
-    // The node gets the same event as the plan.
-    let node = events.iter().find_map(|twin| match &twin.subject {
-        Subject::Node { name, .. } if twin.reason == "NodeBlocked" && twin.note == event.note => {
-            status.nodes.iter().find(|node| node.name == *name)
-        }
-        _ => None,
-    });
-    node.and_then(worst_pod).map_or(event.reason, |pod| &pod.reason).to_owned()
 }

@@ -5,14 +5,14 @@ use kube::ResourceExt as _;
 use serde::Serialize;
 
 use crate::api::{
-    DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, StallReason, WaitFor,
-    condition, names, shell_word,
+    DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, Problem,
+    Reason, StallReason, WaitFor, WarningReason, compose, condition, names,
 };
 use crate::cluster::{Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
 use crate::planner::messages;
-use crate::planner::node_record::format::{FailureKind, NodeRecord, reboot_required_since};
-use crate::planner::node_record::recovery;
+use crate::planner::messages::remedies;
+use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
 use crate::planner::pods::evictable_pods::rank_in_status;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::record;
@@ -28,6 +28,8 @@ pub struct NodeReport {
     pub kubelet_version: String,
     pub last_maintenance: Option<LastMaintenance>,
     pub last_success: Option<Timestamp>,
+    /// It stays after the node has recovered.
+    pub last_failure: Option<PastFailure>,
     /// Whether the node needs a maintenance.
     pub needed: Option<bool>,
     pub needed_since: Option<Timestamp>,
@@ -52,16 +54,33 @@ pub struct LastMaintenance {
     pub kernel_before: String,
 }
 
+/// The last maintenance of a node that has failed.
+#[derive(Debug, Serialize)]
+pub struct PastFailure {
+    pub time: Timestamp,
+    pub plan: String,
+    pub cause: String,
+    /// What that maintenance had changed, such as `kernel 6.2 (before: 6.1)`.
+    pub update: Option<String>,
+}
+
 /// Why a node does not get its maintenance.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub struct Blocker {
     pub reason: String,
     pub message: String,
+    /// The same, for a terminal.
+    #[serde(skip)]
+    pub problem: Problem,
 }
 
 impl Blocker {
-    fn new(reason: &str, message: String) -> Self {
-        Self { reason: reason.to_owned(), message }
+    fn new(reason: &str, message: impl Into<Message>) -> Self {
+        Self::of(reason, Problem::error(reason, message))
+    }
+
+    fn of(reason: &str, problem: Problem) -> Self {
+        Self { reason: reason.to_owned(), message: problem.to_message().whole(), problem }
     }
 }
 
@@ -92,7 +111,8 @@ struct ComingPlan<'a> {
 pub struct Audit<'a> {
     /// The plan that opens first comes first.
     plans: Vec<ComingPlan<'a>>,
-    knows_plans: bool,
+    /// All plans, if they could be read.
+    all: Option<&'a [DrainPlan]>,
     /// The pods of the reboot component, if they were read.
     agents: Option<&'a Cluster>,
 }
@@ -119,7 +139,7 @@ impl<'a> Audit<'a> {
             coming.push(ComingPlan { plan, selects: Box::new(matcher(&plan.spec.nodes)), opens });
         }
         coming.sort_by_key(|it| (it.plan.spec.suspend, it.opens));
-        Self { plans: coming, knows_plans: plans.is_some(), agents: None }
+        Self { plans: coming, all: plans, agents: None }
     }
 
     /// Adds the pods of the reboot component. Without them, nothing says whether a node lacks its label because it needs no reboot.
@@ -149,6 +169,30 @@ impl<'a> Audit<'a> {
         plans.iter().any(|it| it.watches_updates())
     }
 
+    /// Returns what a plan says about a node.
+    fn told(&self, node: &Node, reason: &str) -> Option<(&'a DrainPlanStatus, &'a Problem)> {
+        let mut statuses = self.plans.iter().filter_map(|it| it.plan.status.as_ref());
+        statuses.find_map(|status| {
+            Some((status, status.problems().iter().find(|it| it.reason == reason && it.is_on(&node.name))?))
+        })
+    }
+
+    fn failure_of(&self, node: &Node, record: &NodeRecord) -> Option<Blocker> {
+        let failure = record.failure.as_ref().filter(|failure| !failure.retried)?;
+        if let Some((status, problem)) = self.told(node, StallReason::NodeNotBack.as_str()) {
+            let recovers =
+                status.stopped_by.iter().any(|it| *it.name == *node.name && it.recovers_at.is_some());
+            return Some(Blocker::of(if recovers { "Recovering" } else { "NeedsRepair" }, problem.clone()));
+        }
+        let author =
+            self.all.into_iter().flatten().find(|plan| plan.metadata.name.as_ref() == Some(&failure.plan));
+        let way_back = author
+            .map_or_else(|| remedies::uncordon(&node.name), |plan| remedies::retry_run(plan, false, &[]));
+        let message =
+            compose!("the maintenance failed ({})", failure.cause).with(remedies::look_at_node(&node.name));
+        Some(Blocker::new("NeedsRepair", message.with(way_back)))
+    }
+
     #[must_use]
     pub fn report(&self, node: &Node) -> NodeReport {
         let record = NodeRecord::on(node);
@@ -156,7 +200,7 @@ impl<'a> Audit<'a> {
         let record = record.ok().flatten();
         let plans: Vec<&ComingPlan<'_>> = self.plans.iter().filter(|it| (it.selects)(node)).collect();
         let next = plans.iter().find(|it| it.would_take(node));
-        let failure = record.as_ref().and_then(|record| failure_of(record, &self.plans));
+        let failure = record.as_ref().and_then(|record| self.failure_of(node, record));
         let needed = if failure.is_some()
             || node.labels.get(names::REBOOT_REQUIRED).is_some()
             || plans.iter().any(|it| it.is_needed_by(node))
@@ -174,17 +218,21 @@ impl<'a> Audit<'a> {
                 .map(|message| Blocker::new("RecordUnreadable", message))
         } else if failure.is_some() && Claim::on(node).is_none() {
             failure
+        } else if let Some((_, problem)) = self.told(node, WarningReason::WatchedNodeUnhealthy.as_str()) {
+            Some(Blocker::of("Unhealthy", problem.clone()))
         } else if let Some(since) = record.as_ref().and_then(|record| record.watch()?.unhealthy_since) {
-            let message = format!(
+            let message = compose!(
                 "the node has been unhealthy since {}, soon after its maintenance, so routine work waits",
-                messages::instant(since)
+                since
             );
             Some(Blocker::new("Unhealthy", message))
         } else if let Some(next) = next {
             next.blocker(node)
-        } else if needed == Some(true) && self.knows_plans {
-            let message = "no plan will take the node; kubectl drainplan reboot does that now";
-            Some(Blocker::new("NoPlan", message.to_owned()))
+        } else if needed == Some(true) && self.all.is_some() {
+            Some(Blocker::new(
+                "NoPlan",
+                compose!("no plan will take the node").with(remedies::reboot(&node.name)),
+            ))
         } else {
             None
         };
@@ -194,6 +242,7 @@ impl<'a> Audit<'a> {
             kubelet_version: node.kubelet_version.to_string(),
             last_maintenance: record.as_ref().and_then(last_maintenance),
             last_success: record.as_ref().and_then(NodeRecord::last_success),
+            last_failure: record.as_ref().and_then(last_failure),
             needed,
             needed_since: times.flatten().min().filter(|_| needed == Some(true)),
             next_plan: next.map(|it| it.plan.name_any()),
@@ -218,24 +267,10 @@ fn last_maintenance(record: &NodeRecord) -> Option<LastMaintenance> {
     })
 }
 
-fn failure_of(record: &NodeRecord, plans: &[ComingPlan<'_>]) -> Option<Blocker> {
-    let failure = record.failure.as_ref().filter(|failure| !failure.retried)?;
-    let repeats = plans.iter().any(|it| it.name() == failure.plan && it.plan.spec.repeats());
-    let may_recover = repeats && failure.kind == Some(FailureKind::Health) && failure.work_done;
-    if let Some(at) = recovery::recovers_at(failure).filter(|_| may_recover) {
-        let message = format!(
-            "the node is healthy again after its failed maintenance, and returns at {}",
-            messages::instant(at)
-        );
-        return Some(Blocker::new("Recovering", message));
-    }
-    let remedy = if may_recover {
-        "the node returns by itself when it has been healthy for ten minutes".to_owned()
-    } else {
-        format!("when the node is repaired, run: kubectl drainplan retry {}", shell_word(&failure.plan))
-    };
-    let message = format!("the maintenance failed ({}); {remedy}", failure.cause);
-    Some(Blocker::new("NeedsRepair", message))
+fn last_failure(record: &NodeRecord) -> Option<PastFailure> {
+    let last = record.last_failure.as_deref()?;
+    let update = messages::failed_update(last);
+    Some(PastFailure { time: last.at, plan: last.plan.clone(), cause: last.cause.clone(), update })
 }
 
 impl ComingPlan<'_> {
@@ -295,23 +330,31 @@ impl ComingPlan<'_> {
     fn blocker_of_plan(&self, status: &DrainPlanStatus) -> Option<Blocker> {
         let name = self.name();
         if let Some(failed) = status.stopped_by.first() {
-            return Some(Blocker::new(
-                "PlanStopped",
-                format!("plan {name} has stopped, because node {} has failed", failed.name),
-            ));
+            let message = compose!("plan {name} has stopped, because node {} has failed", failed.name)
+                .with(remedies::look_at_plan(name));
+            return Some(Blocker::of("PlanStopped", Problem::warning("PlanStopped", message)));
         }
         if self.plan.spec.suspend {
             return Some(Blocker::new(
                 "Suspended",
-                format!("plan {name} is suspended: kubectl drainplan resume {name}"),
+                compose!("plan {name} is paused").with(remedies::resume(name)),
             ));
         }
         let stalled = status.condition(condition::STALLED)?;
         StallReason::parse(&stalled.reason).filter(|stall| *stall != StallReason::AllBlocked)?;
-        Some(Blocker::new(&stalled.reason, format!("plan {name}: {}", stalled.message)))
+        Some(Blocker::new(
+            &stalled.reason,
+            compose!("plan {name}: {}", said(status, &stalled.reason, &stalled.message)),
+        ))
     }
 
     fn blocker_of_node(&self, status: &DrainPlanStatus, node: &Node) -> Option<Blocker> {
+        if let Some(problem) = status.problems().iter().find(|it| it.is_error() && it.is_on(&node.name)) {
+            let reason = if Reason::parse(&problem.reason).is_some() { "Blocked" } else { &problem.reason };
+            if problem.foreseen || !status.run_has_ended() {
+                return Some(Blocker::of(reason, problem.clone()));
+            }
+        }
         let listed = self.listed(node);
         let worst = listed.into_iter().flat_map(NodeStatus::waiting).min_by_key(|pod| rank_in_status(pod));
         if let Some(pod) = worst.filter(|pod| pod.outlook != Outlook::WillClear) {
@@ -334,24 +377,21 @@ impl ComingPlan<'_> {
                 listed.filter(|it| it.reason.as_deref() == Some(NodeReason::MaintenanceNotBegun.as_str()));
             let was_done =
                 need.state == NeedState::AwaitingRetry && record::failed_drain(node, self.name()).is_none();
-            let cause = match withdrawn.and_then(|it| it.message.as_ref()) {
-                Some(why) => format!("; {why}"),
-                None if was_done => {
-                    ", because a standing plan maintains a node at most once in 24 hours".to_owned()
-                }
-                None => String::new(),
+            let cause = match withdrawn.and_then(NodeStatus::said) {
+                Some(why) => Some(compose!("; {}", why)),
+                None => was_done
+                    .then(|| compose!(", because a standing plan maintains a node at most once in 24 hours")),
             };
-            return Some(Blocker::new(&format!("{:?}", need.state), messages::need_is_held(need) + &cause));
+            return Some(Blocker::new(
+                &format!("{:?}", need.state),
+                compose!("{}{}", messages::need_is_held(need), cause),
+            ));
         }
         if let Some(cordoned) = CordonedNode::of(node).filter(|_| self.plan.spec.repeats()) {
             return Some(Blocker::new(cordoned.reason, cordoned.message));
         }
         if let Some(at) = record::failed_drain(node, self.name()) {
-            let message = format!(
-                "the drain failed at {}: kubectl drainplan explain node {}",
-                messages::instant(at),
-                node.name
-            );
+            let message = compose!("the drain failed at {}", at).with(remedies::explain_node(&node.name));
             return Some(Blocker::new("DrainFailed", message));
         }
         if status.run_has_ended() || self.opens.is_some() {
@@ -361,6 +401,18 @@ impl ComingPlan<'_> {
             return Some(Blocker::new(reason, message.clone()));
         }
         let next = status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str())?;
-        Some(Blocker::new(&next.reason, next.message.clone()))
+        Some(Blocker::of(
+            &next.reason,
+            Problem::info(&next.reason, said(status, &next.reason, &next.message)),
+        ))
     }
+}
+
+/// Returns the message of a reason with its parts. An earlier controller has written only the finished one.
+fn said(status: &DrainPlanStatus, reason: &str, finished: &str) -> Message {
+    status
+        .problems()
+        .iter()
+        .find(|it| it.reason == reason)
+        .map_or_else(|| finished.into(), Problem::to_message)
 }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use crate::api::{DrainPlanStatus, NodePhase, NodeReason, NodeStatus, SurgedDeployment};
+use crate::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, Problems, SurgedDeployment};
 use crate::planner::messages;
 use crate::planner::pods::{daemon_pods, moved_owners};
 
@@ -105,6 +105,7 @@ fn drained_and_done_at(node: &NodeStatus) -> Option<Timestamp> {
 }
 
 fn shorten(node: &mut NodeStatus, message: usize, pods: usize) {
+    node.message_parts = None;
     node.message =
         node.message.take().map(|text| messages::bounded(text, message)).filter(|text| !text.is_empty());
     let dropped = node.waiting.len().saturating_sub(pods);
@@ -146,6 +147,7 @@ fn size(status: &DrainPlanStatus) -> usize {
     let reported: usize =
         status.reported.iter().map(|problem| 2 * UID + problem.node.len() + problem.cause.len()).sum();
     CONDITIONS
+        + Problems::MAX_BYTES
         + reported
         + needs
         + maintained
@@ -181,5 +183,7 @@ fn node_size(node: &NodeStatus) -> usize {
         + node.longest_wait.as_ref().map_or(0, |wait| POD + wait.budget.as_ref().map_or(0, String::len))
         + node.name.len()
         + node.message.as_ref().map_or(0, String::len)
+        + node.message_parts.as_ref().map_or(0, Message::size)
+        + node.update.as_ref().map_or(0, |update| 2 * UID + update.before.len() + update.after.len())
         + pods.sum::<usize>()
 }

@@ -11,10 +11,11 @@ use jiff::Timestamp;
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
-use super::{blockers, conditions, history, size_limit};
+use super::{blockers, conditions, history, problems, size_limit};
 use crate::api::{
-    CheckResult, CheckStatus, DrainPlanStatus, LastRun, Needs, NodePhase, NodeReason, NodeStage, NodeStatus,
-    PlanPhase, Reason, StallReason, WaitingFor, WaitingPod, condition, names,
+    CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
+    NodeStatus, PlanPhase, Problem, Problems, Reason, StallReason, WaitingFor, WaitingPod, compose,
+    condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -90,18 +91,21 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
     });
     let message = match (outliving, jobs::left_behind(draft, ctx)) {
         (Some(node), _) => messages::deleted_when_back(node),
-        (None, Some(why)) => format!("the plan is deleted when its Jobs have ended; {why}"),
+        (None, Some(why)) => compose!("the plan is deleted when its Jobs have ended; {}", why),
         (None, None) if status.jobs.is_empty() => {
-            "the plan is deleted when its claims are removed from the nodes".to_owned()
+            "the plan is deleted when its claims are removed from the nodes".into()
         }
-        (None, None) => "the plan is deleted when its Jobs have ended".to_owned(),
+        (None, None) => "the plan is deleted when its Jobs have ended".into(),
     };
     for found in &mut status.conditions {
         found.observed_generation = observed_generation;
         if found.type_ == condition::READY {
-            found.message = messages::bounded(message.clone(), MAX_MESSAGE);
+            found.message = message.line(MAX_MESSAGE);
         }
     }
+    let node_domain = old.problems.as_ref().map(|old| old.node_domain.clone()).unwrap_or_default();
+    status.problems =
+        Some(Problems { node_domain, ..Problems::worst_of(vec![Problem::info("Deleting", message)]) });
     status
 }
 
@@ -139,7 +143,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         warnings: draft.state.warnings.clone(),
         impact: draft.foreseen.impact.clone(),
         would_block: draft.foreseen.causes.clone(),
-        stopped_by: blockers::stopped_by(draft, ctx),
+        stopped_by: blockers::stopped_by(draft),
         worse_nodes: draft.state.worse_nodes.clone(),
         checks: check_results(draft),
         checks_from: draft.state.checks_from.map(Time),
@@ -185,6 +189,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.earlier_runs = history::earlier_runs(old, status.last_run.as_ref());
     let unfinished = ctx.found.unfinished.get(draft.name()).map_or(&[][..], Vec::as_slice);
     status.conditions = conditions::of(draft, &status, &old.conditions, expected, unfinished, ctx.now);
+    status.problems = Some(problems::of(draft, ctx, &status));
     status
 }
 
@@ -225,7 +230,7 @@ fn expected_course<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Option<&'a E
         .filter(|course| course.ends_at.is_none() || course.ends_at >= draft.state.started_at)
 }
 
-/// Returns why the next node does not start. If no node is next, that is the hold with the best prospect.
+/// Returns why the next node does not start.
 fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
     let has_pending = draft.pending_nodes().next().is_some() && draft.state.finished.is_none();
     let is_held = draft.stalled.is_some() || draft.standby.is_some() || draft.plan.spec.suspend;
@@ -238,27 +243,19 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
             (reason.as_str(), message.clone(), None)
         }
         _ if draft.is_preflight() => {
-            ("PreflightOnly", "the plan only checks its nodes (spec.preflightOnly)".to_owned(), None)
+            ("PreflightOnly", "the plan only checks its nodes (spec.preflightOnly)".into(), None)
         }
-        _ if draft.plan.spec.suspend => {
-            ("Suspended", "the plan is suspended (spec.suspend)".to_owned(), None)
-        }
+        _ if draft.plan.spec.suspend => ("Suspended", "the plan is suspended (spec.suspend)".into(), None),
         _ if let Some(standby) = &draft.standby => {
             (standby.reason, standby.message.clone(), standby.until.map(Ends::At))
         }
         _ => {
-            let best = || draft.pending.iter().min_by_key(|(_, hold)| hold.ends).map(|(name, _)| name);
-            let own =
-                draft.next_node.as_ref().or_else(best).and_then(|name| draft.pending.get_key_value(name));
-            let hold = own.map(|(_, hold)| hold).or(draft.others_pending.as_ref())?;
-            let node = own.filter(|_| matches!(hold.scope, Scope::Unavailable | Scope::Node));
-            let message = node
-                .map_or_else(|| hold.message.clone(), |(name, _)| format!("node {name}: {}", hold.message));
-            (hold.reason.as_str(), message, Some(hold.ends))
+            let (node, hold) = draft.next_hold()?;
+            (hold.reason.as_str(), messages::of_nodes(node.as_slice(), &hold.message), Some(hold.ends))
         }
     };
     let until = ends.and_then(Ends::at).map(as_stored);
-    let message = messages::bounded(message, MAX_MESSAGE);
+    let message = message.line(MAX_MESSAGE);
     let fails_at = draft.fails_at.map(as_stored);
     Some(WaitingFor { reason: reason.to_owned(), message, until, fails_at })
 }
@@ -281,13 +278,19 @@ fn between_runs(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.impact.clone_from(&draft.foreseen.impact);
     status.would_block.clone_from(&draft.foreseen.causes);
     status.worse_nodes.clone_from(&draft.state.worse_nodes);
-    status.stopped_by = blockers::stopped_by(draft, ctx);
+    status.stopped_by = blockers::stopped_by(draft);
     status.blocked_on = blockers::blocked_on(draft, ctx, &status);
     status.finished_at = draft.state.finished.filter(|_| !draft.repeats()).map(|(at, _)| Time(at));
     status.next_window = next_window(draft);
     status.needs = needs(draft);
     status.waiting_for = waiting_for(draft);
     status.conditions = conditions::of(draft, &status, &status.conditions, None, &[], now);
+    if !problems::failures::lasts(draft, ctx, &status) {
+        status
+            .conditions
+            .retain(|found| found.type_ != condition::STALLED || StallReason::parse(&found.reason).is_some());
+    }
+    status.problems = Some(problems::of(draft, ctx, &status));
     status
 }
 
@@ -361,7 +364,7 @@ fn started_node(
 ) -> NodeStatus {
     let in_progress = state.is_in_progress();
     let mut node = NodeStatus {
-        message: state.message.clone().map(|message| messages::bounded(message, MAX_MESSAGE)),
+        update: history::update(&draft.plan.spec, ctx, name, state, previous.nodes.get(&**name).copied()),
         deadline: deadline(draft, ctx, state).map(as_stored),
         ..state.to_status(name)
     };
@@ -384,6 +387,7 @@ fn started_node(
         _ => {}
     }
     history::record_waits(&mut node, previous.nodes.get(&**name).copied(), as_stored(ctx.now).0);
+    let mut message = state.message.clone();
     if state.phase == NodePhase::Draining {
         let waiting = pods
             .into_iter()
@@ -393,18 +397,16 @@ fn started_node(
         let pods = pods.map_or(0, |pods| pods.pods.len());
         // The text about attached volumes says already that no pods are left.
         let left = (pods > 0 || state.message.is_none())
-            .then(|| messages::left(pods, waiting, node.waiting().next()));
+            .then(|| messages::left(pods, waiting, node.waiting().next()).into());
         let operators = operators::deadline(draft, state)
             .map(|deadline| messages::awaiting_operators(state.awaited.len(), deadline));
-        let parts = state
-            .message
-            .clone()
-            .into_iter()
-            .chain(left)
-            .chain(operators)
-            .chain(drained_again(draft, ctx, name, state));
-        node.message = Some(messages::bounded(parts.collect::<Vec<_>>().join("; "), MAX_MESSAGE));
+        let parts =
+            message.into_iter().chain(left).chain(operators).chain(drained_again(draft, ctx, name, state));
+        message = Some(Message::join(parts, "; "));
     }
+    node.message = message.as_ref().map(|message| message.line(MAX_MESSAGE));
+    node.message_parts =
+        message.filter(|message| !message.is_plain()).map(|message| message.bounded(MAX_MESSAGE));
     node
 }
 
@@ -421,7 +423,12 @@ fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Opti
 }
 
 /// Says that another plan has drained the node, since this plan was created or with the node still cordoned.
-fn drained_again(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text, state: &NodeState) -> Option<String> {
+fn drained_again(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    name: &Text,
+    state: &NodeState,
+) -> Option<Message> {
     let created = draft.plan.metadata.creation_timestamp.as_ref().map(|time| time.0);
     let kept_by = ctx.cluster.node(name).and_then(|node| node.annotations.get(names::KEPT_CORDONED));
     let drained = ctx.found.drained.get(&state.uid).into_iter().flatten();
@@ -443,11 +450,11 @@ fn is_listed(draft: &PlanDraft<'_>, name: &Text, hold: &Hold) -> bool {
     }
 }
 
-fn pending_node(ctx: &Context<'_>, name: &Text, reason: NodeReason, message: &str) -> NodeStatus {
+fn pending_node(ctx: &Context<'_>, name: &Text, reason: NodeReason, message: &Message) -> NodeStatus {
     NodeStatus {
         uid: ctx.cluster.node(name).map(|node| node.uid.to_string()).unwrap_or_default(),
         reason: Some(reason.to_string()),
-        message: Some(messages::bounded(message.to_owned(), MAX_MESSAGE)),
+        message: Some(message.line(MAX_MESSAGE)),
         name: name.to_string(),
         ..NodeStatus::default()
     }
@@ -504,7 +511,7 @@ fn waiting_pod(
     before: Option<&Arc<WaitingPod>>,
     node_has_ended: bool,
 ) -> Arc<WaitingPod> {
-    let new_message = || messages::bounded(messages::pod_message(wait, node_has_ended), MAX_MESSAGE);
+    let new_message = || messages::of_wait(wait, node_has_ended).line(MAX_MESSAGE);
     let message = if node_has_ended {
         Cow::from(new_message())
     } else {
@@ -515,7 +522,7 @@ fn waiting_pod(
         budgets && before.outlook == wait.outlook && before.remedy_kind.is_some() && before.message == message
     };
     before.filter(is_same).cloned().unwrap_or_else(|| {
-        let (kind, remedy) = messages::remedy(wait, node_has_ended);
+        let remedy = messages::remedy(wait, node_has_ended);
         Arc::new(WaitingPod {
             namespace: judged.pod.namespace.to_string(),
             pod: judged.pod.name.to_string(),
@@ -523,8 +530,9 @@ fn waiting_pod(
             reason: wait.reason.to_string(),
             outlook: wait.outlook,
             message: message.into_owned(),
-            remedy: Some(messages::bounded(remedy, MAX_MESSAGE)).filter(|remedy| !remedy.is_empty()),
-            remedy_kind: Some(kind),
+            remedy: Some(messages::bounded(messages::capitalized(&remedy.to_string()), MAX_MESSAGE))
+                .filter(|remedy| !remedy.is_empty()),
+            remedy_kind: Some(remedy.kind),
             since: Time(since),
         })
     })

@@ -3,7 +3,8 @@
 use std::borrow::Cow;
 
 use crate::api::{
-    DrainPlanStatus, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, PlanWarning, WarningReason,
+    DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, OnNodeTimeout, PlanWarning, WarningReason,
+    compose,
 };
 use crate::cluster::Text;
 use crate::planner::draft::PlanDraft;
@@ -41,7 +42,7 @@ pub fn pending(draft: &PlanDraft<'_>) -> String {
             let cause = messages::cause(wait.reason.as_str(), &blocker.pod.namespace, &budgets);
             Some(format!("{reason} ({cause})"))
         });
-        (&**name, why.map_or_else(|| Cow::from(message.as_str()), Cow::from))
+        (&**name, why.map_or_else(|| Cow::Borrowed(message), |why| Cow::Owned(why.into())))
     });
     group(reasons, 0)
 }
@@ -58,23 +59,27 @@ pub fn warnings(draft: &PlanDraft<'_>) -> String {
 
 /// Names the nodes that this run of a standing plan keeps cordoned, as its spec says.
 pub fn kept_out(draft: &PlanDraft<'_>) -> String {
+    let names: Vec<&str> = kept_out_by_run(draft).map(|name| &**name).collect();
+    messages::kept_cordoned(&names).unwrap_or_default().whole()
+}
+
+/// Returns these nodes.
+pub fn kept_out_by_run<'d>(draft: &'d PlanDraft<'_>) -> impl Iterator<Item = &'d Text> {
     let spec = &draft.plan.spec;
     let is_kept = |state: &NodeState| {
-        (state.was_done() && spec.keeps_nodes_out())
+        state.ended_by(NodeReason::SignalReturned)
+            || (state.was_done() && spec.keeps_nodes_out())
             || (state.ended_by(NodeReason::TimedOut)
                 && spec.is_standing()
                 && spec.on_node_timeout() == OnNodeTimeout::KeepCordoned)
     };
-    let names: Vec<_> =
-        draft.state.nodes.iter().filter(|(_, state)| is_kept(state)).map(|(name, _)| name).collect();
-    let Some(first) = names.first() else { return String::new() };
-    format!("kept cordoned: {} (to bring a node back: kubectl uncordon {first})", messages::list(&names))
+    draft.state.nodes.iter().filter(move |(_, state)| is_kept(state)).map(|(name, _)| name)
 }
 
 /// Says which nodes are in progress.
 pub fn in_progress(status: &DrainPlanStatus) -> String {
     let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress());
-    group(in_progress.map(|node| (node.name.as_str(), messages::in_progress(node))), 0)
+    group(in_progress.map(|node| (node.name.as_str(), Cow::Owned(messages::in_progress(node)))), 0)
 }
 
 /// Says which nodes have failed, and why.
@@ -84,24 +89,23 @@ pub fn failed(status: &DrainPlanStatus) -> String {
     // A broken machine is worse than a drain that has not ended.
     failed.sort_by_key(|node| node.drained_at.is_none());
     group(
-        failed.into_iter().map(|node| (node.name.as_str(), why_failed(node).into())),
+        failed.into_iter().map(|node| (node.name.as_str(), Cow::Owned(why_failed(node)))),
         status.more_failed.len(),
     )
 }
 
-fn why_failed(node: &NodeStatus) -> String {
+fn why_failed(node: &NodeStatus) -> Message {
     let reason = node.reason.as_deref().unwrap_or("Failed");
-    let worst = node.waiting.iter().rev().max_by_key(|pod| pod.outlook);
-    match (worst, &node.message) {
-        (Some(pod), _) => format!("{reason} ({})", messages::cause_of(pod)),
-        (None, Some(message)) => format!("{reason}, {message}"),
-        (None, None) => reason.to_owned(),
+    match (node.worst_pod(), &node.message) {
+        (Some(pod), _) => compose!("{reason} ({})", messages::cause_of(pod)),
+        (None, Some(_)) => compose!("{reason}, {}", messages::of_failed_node(node)),
+        (None, None) => reason.into(),
     }
 }
 
 /// Groups nodes by reason: `a, b, c and 4 more: this; d: that; and 2 more nodes`.
-fn group<'a>(nodes: impl Iterator<Item = (&'a str, Cow<'a, str>)>, not_listed: usize) -> String {
-    let mut groups: Vec<(Cow<'_, str>, Vec<&str>)> = Vec::new();
+fn group<'a>(nodes: impl Iterator<Item = (&'a str, Cow<'a, Message>)>, not_listed: usize) -> String {
+    let mut groups: Vec<(Cow<'_, Message>, Vec<&str>)> = Vec::new();
     for (name, why) in nodes {
         match groups.iter_mut().find(|(known, _)| *known == why) {
             Some((_, names)) => names.push(name),
@@ -113,7 +117,7 @@ fn group<'a>(nodes: impl Iterator<Item = (&'a str, Cow<'a, str>)>, not_listed: u
     let mut parts: Vec<String> = groups
         .into_iter()
         .take(MAX_GROUPS)
-        .map(|(why, names)| format!("{}: {}", messages::list(&names), messages::bounded(why.into(), each)))
+        .map(|(why, names)| format!("{}: {}", messages::list(&names), why.line(each)))
         .collect();
     if rest + not_listed > 0 {
         parts.push(format!("and {}", messages::count(rest + not_listed, "more node")));
@@ -174,8 +178,9 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
         text.extend(["; warning: ", &warning.message]);
     }
     let hooks = checks::failing(draft).or(draft.hooks.template.clone().map(|hold| hold.message));
-    for more in
-        [hooks.unwrap_or_default(), pending(draft), warnings(draft)].iter().filter(|more| !more.is_empty())
+    for more in [hooks.unwrap_or_default().whole(), pending(draft), warnings(draft)]
+        .iter()
+        .filter(|more| !more.is_empty())
     {
         text.extend(["; ", more]);
     }

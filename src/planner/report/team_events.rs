@@ -101,7 +101,7 @@ fn on_budgets(plan: &str, old: &[Blocker<'_>], now: &[Blocker<'_>]) -> Vec<PlanE
         let verb = if blockers.len() == 1 { "waits" } else { "wait" };
         let effect = first.effect(plan);
         let pod = first.pod;
-        let note = format!("{effect} {pods} {verb} for this budget; {}: {}", pod.pod, pod.message);
+        let note = format!("{effect} {pods} {verb} for this PDB; {}: {}", pod.pod, pod.message);
         warning(subject, reason, note)
     };
     blockers.into_iter().filter_map(event).collect()

@@ -10,8 +10,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 use super::claims::Claim;
 use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
-    MaintainedNode, MaintenanceStatus, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage, NodeStatus,
-    PlanPhase, PlanWarning, Predictions, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
+    MaintainedNode, MaintenanceStatus, Message, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage,
+    NodeStatus, PlanPhase, PlanWarning, Predictions, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
     WarningReason, WorseNode, YieldedNode,
 };
 use crate::cluster::{Node, Text};
@@ -128,7 +128,7 @@ pub struct NodeState {
     /// Stage, reason and message of a node in progress are not read back: each decision derives them.
     pub stage: Option<NodeStage>,
     pub reason: Option<String>,
-    pub message: Option<String>,
+    pub message: Option<Message>,
     pub started_at: Option<Timestamp>,
     /// When the node was empty. Its maintenance starts then.
     pub drained_at: Option<Timestamp>,
@@ -274,9 +274,13 @@ impl PlanState {
         yielded.max(unanswered).unwrap_or(0)
     }
 
-    /// Adds a warning, unless it is there. In a full list, the first warning of its kind replaces one of a kind that has several.
+    /// Adds a warning with a reason.
     pub fn warn(&mut self, reason: WarningReason, message: String) {
-        let warning = PlanWarning { reason: reason.to_string(), message };
+        self.add_warning(PlanWarning { reason: reason.to_string(), message });
+    }
+
+    /// Adds a warning, unless it is there. In a full list, the first warning of its kind replaces one of a kind that has several.
+    pub(crate) fn add_warning(&mut self, warning: PlanWarning) {
         let like =
             |one: &PlanWarning| self.warnings.iter().filter(|other| other.reason == one.reason).count();
         if self.warnings.len() >= MAX_WARNINGS
@@ -386,13 +390,13 @@ impl NodeState {
 
     fn of(node: &NodeStatus) -> Self {
         let time = |time: &Option<Time>| time.as_ref().map(|time| time.0);
-        let of_ended = |text: &Option<String>| text.clone().filter(|_| !node.phase.is_in_progress());
+        let has_ended = !node.phase.is_in_progress();
         Self {
             uid: node.uid.clone(),
             phase: node.phase,
             stage: None,
-            reason: of_ended(&node.reason),
-            message: of_ended(&node.message),
+            reason: node.reason.clone().filter(|_| has_ended),
+            message: if has_ended { node.said() } else { None },
             started_at: time(&node.started_at),
             drained_at: time(&node.drained_at),
             boot_id: node.boot_id.clone(),

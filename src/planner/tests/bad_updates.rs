@@ -508,7 +508,7 @@ fn a_late_failure_that_ends_a_run_has_no_message_of_its_own() {
     world.after(1200);
     world.after(60);
     let count = |verb| world.chat.iter().filter(|said| said.contains(verb)).count();
-    assert_eq!((count("run 2 failed"), count("so other nodes wait")), (1, 0), "{:#?}", world.chat);
+    assert_eq!((count("has failed: "), count("has a failed node")), (1, 0), "{:#?}", world.chat);
 }
 
 #[test]

@@ -48,7 +48,7 @@ fn a_canary_that_does_not_stay_well_ends_the_plan() {
     assert_eq!((world.phase("p"), world.state("a").as_str()), (PlanPhase::Failed, "Failed CanaryFailed"));
     world.assert_says("pod shop/agent-a is not Ready (CrashLoopBackOff, 1 restart)");
     assert!(world.cordoned("a") && world.marks("a").contains_key(names::LEFT_CORDONED));
-    world.assert_says("kubectl uncordon a");
+    world.assert_says("The node was left cordoned");
     assert!(!world.changes.iter().any(|(node, change)| node != "a" && change.is_claim()));
 }
 

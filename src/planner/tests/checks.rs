@@ -101,9 +101,7 @@ fn an_old_result_blocks_and_a_restart_keeps_the_deadline() {
     world.reports(CheckResult::Passing, 30);
     world.answer = None;
     world.after(200);
-    world.ready_has(
-        "check ceph is outdated since 2027-01-15T08:02:30Z: its last result is from 2027-01-15T08:00:30Z",
-    );
+    world.ready_has("check ceph is outdated since 2027-01-15T08:02:30Z: it has had no recent result");
     world.memory.probes = crate::memory::CheckAnswers::default();
     world.after(370);
     assert_eq!(world.phase("p"), PlanPhase::Failed);

@@ -38,7 +38,7 @@ fn all_roles_go_one_at_a_time_and_with_their_static_pods() {
         world.assert_says("a is just back");
         world.after(60);
         assert_eq!(world.in_progress(), ["c"], "the broken member costs no quorum");
-        world.assert_says("b: control-plane node c is held by a plan");
+        world.assert_says("b: control-plane node c is in progress");
     }
 }
 

@@ -29,7 +29,7 @@ fn it_does_not_limit_nodes_without_such_a_pod_or_plans_without_maintenance() {
     let mut world = with_budget("Reboot", "minAvailable", 3).node("e");
     world.run(None);
     assert_eq!(world.in_progress(), ["a", "e"]);
-    world.assert_says("budget shop/agent needs 3 of 4 DaemonSet pods Ready, and would have 2 without this node; in progress: a");
+    world.assert_says("PDB shop/agent needs 3 of 4 DaemonSet pods Ready, and would have 2 without this node; in progress: a");
     let mut world = with_budget("Nothing", "minAvailable", 4);
     world.run(None);
     assert_eq!((world.phase("p"), world.status("p").warnings.len()), (PlanPhase::Completed, 0));
@@ -95,7 +95,7 @@ fn a_budget_that_allows_none_allows_one_with_a_warning() {
     let mut world = with_budget("Reboot", "maxUnavailable", 0);
     world.run(None);
     assert_eq!(world.in_progress(), ["a"]);
-    world.assert_says("warning: budget shop/agent never allows a DaemonSet pod to be down");
+    world.assert_says("warning: PDB shop/agent never allows a DaemonSet pod to be down");
     let events = events_between("p", None, world.status("p"));
     assert_eq!(events.iter().filter(|event| event.reason == "DaemonSetBudgetExceeded").count(), 1);
 }

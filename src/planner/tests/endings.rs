@@ -58,7 +58,8 @@ fn one_stuck_node_does_not_stop_the_others() {
     let ready = world.status("p").conditions.iter().find(|c| c.type_ == "Ready").unwrap().message.clone();
     assert_eq!(
         ready,
-        "2 of 3 nodes done, 1 failed; a: Blocked (BudgetNeverAllows of shop/db); `kubectl drainplan retry p` makes a new plan for these nodes, and its --set changes the spec"
+        "2 of 3 nodes done, 1 failed; a: Blocked (BudgetNeverAllows of shop/db); when the cause is corrected, make a new plan for \
+         these nodes: kubectl drainplan retry p"
     );
 }
 

@@ -67,7 +67,7 @@ fn starts_no_node_that_would_spend_its_time_behind_others() {
     let mut world = fleet(&nodes, &[("db", &nodes, 300, Some(1))], 5);
     world.step();
     assert_eq!(world.in_progress(), ["a", "b"]);
-    assert!(ready_message(&world).contains("will need budget shop/db"), "{}", ready_message(&world));
+    assert!(ready_message(&world).contains("will need PDB shop/db"), "{}", ready_message(&world));
 }
 
 /// `web` has pods on a, b and c, and `other` on d. The replacement for a is starting.

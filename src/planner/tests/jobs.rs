@@ -105,8 +105,8 @@ fn a_failed_maintenance_is_undone_and_ends_the_plan() {
     world.ends(JobStep::AfterReturn, JobView::Succeeded);
     assert_eq!(
         world.message_of("a"),
-        "Job a-maintenance-uidp-1 (jobs.maintenance) failed: exit code 100; see `kubectl logs -n jobs job/a-maintenance-uidp-1 \
-         --all-containers`. The node was left cordoned; `kubectl uncordon a` accepts it as it is"
+        "Job a-maintenance-uidp-1 (jobs.maintenance) failed: exit code 100. While the Job exists, read its log: \
+         kubectl logs -n jobs job/a-maintenance-uidp-1 --all-containers"
     );
     assert_eq!(
         (world.phase("p"), world.cordoned("a"), world.cordoned("b")),
@@ -235,7 +235,7 @@ fn a_suspended_plan_starts_no_maintenance() {
         world.running().is_empty()
             && world
                 .message_of("a")
-                .ends_with("has not started: the plan is suspended (kubectl drainplan resume p)")
+                .ends_with("has not started: the plan is suspended. To go on: kubectl drainplan resume p")
     );
     world.edit_plan("p", |plan| plan.spec.suspend = false);
     world.run(None);

@@ -66,14 +66,14 @@ fn writes_the_boot_id_before_it_announces_maintenance() {
 #[test]
 fn a_release_must_name_the_plan() {
     let mut world = maintenance(&json!({"waitFor": "Release"}));
-    assert_eq!(message(&world, "a"), "waits for a release: kubectl annotate node a drainplan.dev/release=p");
+    assert_eq!(
+        message(&world, "a"),
+        "waits for a release. When the work on a is done: \
+         kubectl annotate node a drainplan.dev/release=p --overwrite"
+    );
     annotate(&mut world, "a", names::RELEASE, "q");
     world.run(None);
-    assert!(
-        message(&world, "a").contains("(it is released for plan q): kubectl annotate --overwrite"),
-        "{}",
-        message(&world, "a")
-    );
+    assert!(message(&world, "a").contains("(it is released for plan q)"), "{}", message(&world, "a"));
     annotate(&mut world, "a", names::RELEASE, "p");
     let told = told(&mut world);
     assert_eq!(phase(&world, "a"), NodePhase::Done);
@@ -175,8 +175,7 @@ fn failed_maintenance_ends_the_plan() {
     assert_eq!(world.decide().wake_at, Some(START + SignedDuration::from_secs(600)));
     world.wait(600);
     let told = told(&mut world);
-    let text = "maintenance took longer than 10m (timeouts.maintenance): waits for a reboot; the boot ID is still boot. \
-                The node was left cordoned; `kubectl uncordon a` accepts it as it is";
+    let text = "maintenance took longer than 10m (timeouts.maintenance): waits for a reboot; the boot ID is still boot";
     let node = world.node_status("p", "a");
     assert_eq!((node.reason.as_deref(), node.message.as_deref()), (Some("MaintenanceTimedOut"), Some(text)));
     assert!(told.iter().any(|it| it.reason == "NodeFailed" && it.note.contains(text)), "{told:#?}");
@@ -299,13 +298,14 @@ fn publishes_an_event_about_maintenance() {
     let mut world = World::new().node("a").plan("p", &over(&["a"], &spec));
     let told = told(&mut world);
     let told: Vec<&PlanEvent> = told.iter().filter(|it| it.reason == "NodeInMaintenance").collect();
-    let text = "node a is in maintenance until 2027-01-15T09:00:00Z: waits for a release: kubectl annotate node a drainplan.dev/release=p";
+    let text = "node a is in maintenance with the deadline 2027-01-15T09:00:00Z: waits for a release. When the work on a is done: \
+         kubectl annotate node a drainplan.dev/release=p --overwrite";
     assert_eq!(told.iter().map(|it| it.note.as_str()).collect::<Vec<_>>(), [text; 2]);
     assert!(matches!(told[1].subject, Subject::Node { .. }));
     let ready = world.status("p").conditions.iter().find(|found| found.type_ == "Ready").unwrap().clone();
     assert_eq!((ready.status.as_str(), ready.reason.as_str()), ("False", "AwaitingMaintenance"));
     assert!(
-        ready.message.starts_with("0 of 1 node done, 1 in maintenance; a: in maintenance until"),
+        ready.message.starts_with("0 of 1 node done, 1 in maintenance; a: in maintenance with the deadline"),
         "{ready:?}"
     );
     assert!(world.status("p").conditions.iter().any(|found| found.type_ == "Reconciling"));

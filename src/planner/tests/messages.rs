@@ -188,7 +188,7 @@ fn summarizes_a_failed_plan_in_one_line() {
             condition(&world, "p", type_).1,
             format!(
                 "0 of 10 nodes done, 10 failed; {which}; {}",
-                crate::planner::messages::retry("p", false)
+                crate::planner::messages::remedies::retry_run(&world.plans.readable[0], false, &[])
             )
         );
     }
@@ -262,7 +262,7 @@ fn counts_match_the_listed_pods() {
     assert_eq!(status.blocked_on.as_deref(), Some("shop/db"));
     let (blocked, message) = condition(&world, "p", "DrainBlocked");
     assert_eq!(blocked, "True");
-    assert!(message.starts_with("1 pod: shop/db-0 (BudgetNeverAllows of shop/db): Budget"), "{message}");
+    assert!(message.starts_with("1 pod: shop/db-0 (BudgetNeverAllows of shop/db): PDB"), "{message}");
 }
 
 #[test]
@@ -282,13 +282,13 @@ fn publishes_one_event_on_each_blocking_pod_and_budget() {
     for name in ["web-0", "web-1"] {
         let [(reason, note)] = of(&pod(name))[..] else { panic!("{told:#?}") };
         assert_eq!(reason, "BudgetNeverAllows");
-        let start = "plan p cannot drain node a: this pod cannot be evicted: Budget shop/web (minAvailable 2 of 2) can never";
+        let start = "plan p cannot drain node a: this pod cannot be evicted: PDB shop/web (minAvailable 2 of 2) can never";
         assert!(note.starts_with(start) && note.contains("maxUnavailable: 1"), "{note}");
     }
     let budget = Subject::Budget { namespace: "shop".into(), name: "web".into() };
     let [(reason, note)] = of(&budget)[..] else { panic!("{told:#?}") };
     assert_eq!(reason, "BudgetNeverAllows");
-    let start = "plan p cannot drain node a: 2 pods wait for this budget; web-0: Budget shop/web";
+    let start = "plan p cannot drain node a: 2 pods wait for this PDB; web-0: PDB shop/web";
     assert!(note.starts_with(start), "{note}");
     assert_eq!(of(&pod("fine-0")), []);
 }

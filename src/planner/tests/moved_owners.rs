@@ -128,10 +128,10 @@ fn does_not_use_a_budget_that_forgot_its_missing_owners() {
     assert_eq!((reason.as_str(), outlook), ("BudgetShrunk", Outlook::MayClear));
     assert_eq!(
         message,
-        "Budget shop/web (maxUnavailable 1 of 2) reports disruptionsAllowed 1 only because it no longer counts \
+        "PDB shop/web (maxUnavailable 1 of 2) reports disruptionsAllowed 1 only because it no longer counts \
          ReplicaSet one, whose evicted pods were not replaced: it expects 2 pods instead of 3. With ReplicaSet one \
-         it would require 2 healthy pods and has 2, so no more pods are evicted. Find out why ReplicaSet one creates \
-         no pod (kubectl describe replicaset one -n shop), or scale to 0 if it is not needed"
+         it would require 2 healthy pods and has 2, so no more pods are evicted. Scale ReplicaSet one to 0 \
+         if it is not needed, or find out why it creates no pod: kubectl describe replicaset/one -n shop"
     );
     // Its pod is back.
     let labels = Labels::new([("app".into(), "web".into())]);

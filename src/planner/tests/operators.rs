@@ -167,7 +167,7 @@ fn uncordons_a_node_whose_operator_does_not_react() {
         let waiting = node.waiting.iter().find(|waiting| waiting.pod == pod);
         waiting.map(|waiting| waiting.message.clone()).unwrap()
     };
-    assert!(waits("vm").contains("Find out why the operator of"), "{}", waits("vm"));
+    assert!(waits("vm").contains("why it did not react"), "{}", waits("vm"));
     assert!(!waits("vm").contains("ait for the operator"), "{}", waits("vm"));
     assert!(!world.cordoned("a") && !world.claimed("a"));
     assert_eq!(world.evicted, ["vm refused", "vm refused"]);

@@ -71,6 +71,7 @@ fn reads_the_scale_before_a_node_starts() {
     let answered = |replicas| {
         let budget = Some(("minAvailable", 2));
         let mut world = World::new().node("a").service("kv", &["a", "a"], budget);
+        world.cluster.delete_workload("kv");
         for name in ["kv-0", "kv-1"] {
             let key = crate::cluster::PodKey { namespace: "shop".into(), name: name.into() };
             let mut pod = Pod::clone(world.cluster.pod(&key).unwrap());

@@ -46,9 +46,8 @@ fn blocked_nodes_are_told_once_and_until_they_are_free() {
         let mut world = blocked(&changes);
         let said = warning(&world);
         assert!(
-            said.starts_with(
-                "2 of 3 nodes would be blocked. On 2 nodes the cause is BudgetNeverAllows of shop/db"
-            ) && said.contains("maxUnavailable: 1"),
+            said.starts_with("2 of 3 nodes would be blocked; PDB shop/db would block 2 nodes")
+                && said.contains("maxUnavailable: 1"),
             "{said}"
         );
         assert_eq!(world.status("p").blocked_on.as_deref(), Some("NodesWouldBlock"));
@@ -209,7 +208,7 @@ fn a_stopped_plan_names_its_node_as_it_is_now() {
     world.after(3601);
     assert_eq!(world.status("p").blocked_on.as_deref(), Some("node a"));
     assert!(world.status("p").stopped_by[0].problem.is_some());
-    assert!(world.chat.iter().any(|said| said.contains("(kubectl drainplan retry p)")), "{:#?}", world.chat);
+    assert!(world.chat.iter().any(|said| said.contains("kubectl drainplan retry p")), "{:#?}", world.chat);
     world.set_node("a", |node| node.ready = "True".into());
     world.after(10);
     assert_eq!(world.status("p").stopped_by[0].problem, None);

@@ -74,7 +74,7 @@ fn a_node_is_back_only_with_its_devices() {
         world.set_gpus("a", 0);
         world.maintain("a");
         assert!(
-            world.message_of("a").ends_with("0 of 4 nvidia.com/gpu are allocatable"),
+            world.message_of("a").contains("0 of 4 nvidia.com/gpu are allocatable"),
             "{}",
             world.message_of("a")
         );

@@ -41,7 +41,7 @@ fn the_drain_of_a_sick_node_is_tried_again_behind_its_cordon_and_reported_once()
     world.after(60);
     assert_eq!((world.need("a"), &*world.ready()), (Some(NeedState::AwaitingRetry), "False Failed"));
     let said = world.chat.clone();
-    assert!(said.last().unwrap().contains("pod shop/db-0: Budget shop/db"), "{said:#?}");
+    assert!(said.last().unwrap().contains("pod shop/db-0 (BudgetNeverAllows): PDB shop/db"), "{said:#?}");
     for _ in 0..3 {
         world.after(HOUR);
         world.after(60);
@@ -67,7 +67,7 @@ fn a_plan_that_still_fails_says_so_again_every_six_days() {
         world.after(24 * HOUR);
         world.after(60);
         for said in &world.chat {
-            assert!(said.starts_with("has failed") && said.contains("Budget shop/db"), "{said}");
+            assert!(said.starts_with("has failed") && said.contains("PDB shop/db"), "{said}");
             days.push(day);
         }
     }
@@ -94,7 +94,7 @@ fn the_message_about_a_dead_node_does_not_replace_that_about_a_blocked_one() {
         world.add_label(node, "patch", "");
     }
     world.run(None);
-    for words in ["cannot drain a node: a needs the plan", "Budget shop/db"] {
+    for words in ["cannot drain a node: a needs the plan", "PDB shop/db"] {
         assert_eq!(world.chat.iter().filter(|said| said.contains(words)).count(), 1, "{:#?}", world.chat);
     }
 }

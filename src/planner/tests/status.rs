@@ -224,7 +224,7 @@ fn limits_the_budgets_of_a_pod() {
     world.step();
     let odd = &world.node_status("p", "a").waiting[0];
     assert_eq!((odd.reason.as_str(), odd.budgets.len()), ("MultipleBudgets", 10));
-    assert!(odd.message.starts_with("3000 budgets select this pod"), "{}", odd.message);
+    assert!(odd.message.starts_with("3000 PDBs select this pod"), "{}", odd.message);
     let waiting: Vec<usize> = world.status("p").nodes.iter().map(|node| node.waiting.len()).collect();
     assert_eq!(waiting, [1, 2]);
     assert!(world.status("p").budgets.iter().any(|budget| budget.name == "web"));

@@ -112,7 +112,7 @@ fn the_idle_time_is_that_of_a_node_unless_it_is_set() {
         assert_eq!((world.phase("p"), waiting_for(&world)), (PlanPhase::Failed, None), "{timeouts}");
         let message = world.status("p").nodes[0].message.as_deref().unwrap();
         assert!(
-            message.ends_with("Outage: true; only a new plan or the next run takes the node again"),
+            message.ends_with("Outage: true. Only a new plan or the next run takes the node again"),
             "{message}"
         );
     }
@@ -174,7 +174,7 @@ fn a_waiting_pod_has_its_remedy_apart() {
     let pods = &world.status("p").nodes[0].waiting;
     let kinds: Vec<_> = pods.iter().map(|pod| (&*pod.pod, pod.remedy_kind)).collect();
     assert_eq!(kinds, [("bare", Some(RemedyKind::Other)), ("db-0", Some(RemedyKind::EditBudget))]);
-    assert!(pods[1].remedy.as_ref().unwrap().starts_with("In budget "));
+    assert!(pods[1].remedy.as_ref().unwrap().starts_with("In PDB "));
     assert!(pods.iter().all(|pod| pod.message.ends_with(&format!(". {}", pod.remedy.as_ref().unwrap()))));
 }
 

@@ -84,6 +84,7 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::Release(node, plan) => change_node(world, NodeStep::Release(node, plan)),
         ScenarioStep::StripLabel(node) => by_hand(world, &node, "label removed by hand", strip_label),
         ScenarioStep::Veto(node) => by_hand(world, &node, "node kept cordoned by hand", veto),
+        ScenarioStep::SignAgent(node) => by_hand(world, &node, "agent signed", sign_agent),
         ScenarioStep::Drain(plan, killed_after) => command::start(world, plan, killed_after),
         ScenarioStep::RequireReboot(node) => agent::require_reboot(world, &node),
         ScenarioStep::AddNode(setup) => change_node(world, NodeStep::Add(setup)),
@@ -242,6 +243,10 @@ fn set_condition(world: &mut WorldState, node: &str, kind: &str, is_true: bool) 
 
 fn strip_label(node: &mut Node) {
     node.labels = node.labels.with(names::STATE, None);
+}
+
+fn sign_agent(node: &mut Node) {
+    node.annotations.insert(names::REBOOT_AGENT.into(), "".into());
 }
 
 fn veto(node: &mut Node) {

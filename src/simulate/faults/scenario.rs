@@ -74,6 +74,8 @@ pub enum ScenarioStep {
     KubeletReturns(String),
     /// An update needs a reboot, and the machine has the reboot component.
     RequireReboot(String),
+    /// The reboot component shows on its node that it works.
+    SignAgent(String),
     /// The machine needs no reboot any more, as after a reboot by hand. Its node may still have the label.
     RequireNoReboot(String),
     /// A package manager holds its lock on a machine (true), or releases it.

@@ -164,7 +164,7 @@ impl<'f> Judge<'f> {
         hold(BOUNDED, bytes < 64 << 10, || format!("the status of {name} has {bytes} bytes"))?;
 
         for budget in year.blocked.keys() {
-            if notice.sentence.contains(&format!("shop/{budget}")) {
+            if super::person::names_budget(notice, budget) {
                 self.named.insert(((*budget).to_owned(), name.clone()));
             }
         }
@@ -178,16 +178,18 @@ impl<'f> Judge<'f> {
             let listed =
                 status.nodes.iter().find(|listed| *listed.name == **node && listed.phase != NodePhase::Done);
             // To be left over by a run that has failed is no cause.
+            let is_named = |name: &str| notice.problems.iter().any(|problem| problem.is_on(name));
             let has_cause = match notice.verb {
                 "has started"
                 | "has completed"
                 | "has a warning about its next run"
                 | "has a node back"
+                | "has an unhealthy node"
                 | "has lost a node" => false,
-                "cannot drain a node" => notice.sentence.contains(&**node),
+                "cannot drain a node" => is_named(node),
                 "is stalled" if status.stalled_reason() != Some("AllBlocked") => {
                     // The message must name this node, or another one that holds it.
-                    let is_named = |name: &str| notice.sentence.contains(name);
+
                     let cluster = year.world.store().cluster();
                     is_named(node)
                         || status.stopped_by.iter().any(|failed| is_named(&failed.name))
@@ -204,11 +206,8 @@ impl<'f> Judge<'f> {
             }
         }
 
-        let words = notice
-            .sentence
-            .split(' ')
-            .filter(|word| !word.starts_with(|letter: char| letter.is_ascii_digit()));
-        let text = format!("{name} {}: {}", notice.verb, words.collect::<Vec<_>>().join(" "));
+        let identities: Vec<_> = notice.problems.iter().map(drainplan::api::Problem::identity).collect();
+        let text = format!("{name} {}: {identities:?}", notice.verb);
         let has_done_work =
             status.run_has_ended() && status.node_counts.as_ref().is_some_and(|counts| counts.done > 0);
         if has_done_work && notice.verb == "has completed" {
@@ -218,13 +217,9 @@ impl<'f> Judge<'f> {
         let before = self.sent.insert(text.clone(), now);
         let is_reminder = notice.verb == "has failed"
             && before.is_some_and(|before| now.as_second() - before.as_second() >= (DAY * 6).as_secs());
-        // The start of a run is about all of its nodes, although it names one.
-        let mut subjects = notice.sentence.clone();
-        if notice.verb == "has started" {
-            subjects.extend(
-                status.needs.iter().flat_map(|needs| &needs.nodes).flat_map(|need| [" ", need.name.as_str()]),
-            );
-        }
+        let subjects =
+            notice.problems.iter().flat_map(|problem| problem.nodes.iter().chain(&problem.objects));
+        let subjects = subjects.cloned().collect::<Vec<_>>().join(" ");
         let has_changed = before.is_some_and(|before| year.has_changed_for(&subjects, before));
         hold_unless(NEWS, has_done_work || is_reminder || has_changed, before.is_none(), || {
             format!("after {before:?} again: {text}")

@@ -1,34 +1,36 @@
-//! The person of the year, who knows nothing but the text of a chat message.
+//! The person of the year, who knows nothing but what a chat message tells.
 
+use drainplan::api::Problem;
 use drainplan::planner::Notice;
 
-use super::cluster::nodes_in;
 use super::happenings::Happening;
 
 /// Returns what a message about a plan tells its reader to do.
-pub fn reads(Notice { sentence, .. }: &Notice) -> Vec<Happening> {
+pub fn reads(notice: &Notice) -> Vec<Happening> {
     let mut actions = Vec::new();
-    if sentence.contains("might break the next node") {
-        actions.push(Happening::CorrectKernel);
-        actions.push(Happening::CorrectVersion);
-    }
     for workload in ["db", "queue"] {
-        if sentence.contains(&format!("shop/{workload}")) {
+        if names_budget(notice, workload) {
             actions.push(Happening::AskTeam(workload));
         }
     }
-    for part in sentence.split("; ") {
-        if [
-            "kubectl uncordon",
-            "kubectl drainplan retry",
-            "repair or delete",
-            "until they are deleted, or uncordoned",
-        ]
-        .iter()
-        .any(|remedy| part.contains(remedy))
-        {
-            actions.extend(nodes_in(part).map(|node| Happening::Repair(node.to_owned())));
+    for problem in &notice.problems {
+        if problem.reason == "NodeNotBack" {
+            actions.push(Happening::CorrectKernel);
+            actions.push(Happening::CorrectVersion);
+        }
+        if asks_for_repair(problem) {
+            actions.extend(problem.nodes.iter().cloned().map(Happening::Repair));
         }
     }
     actions
+}
+
+pub fn names_budget(notice: &Notice, name: &str) -> bool {
+    notice.problems.iter().any(|problem| problem.objects.contains(&format!("shop/{name}")))
+}
+
+fn asks_for_repair(problem: &Problem) -> bool {
+    let commands = problem.message.remedies.iter().filter_map(|remedy| remedy.command.as_ref());
+    let mut words = commands.flat_map(drainplan::api::Command::words);
+    problem.reason == "NodeNotReady" || words.any(|word| word == "uncordon" || word == "retry")
 }

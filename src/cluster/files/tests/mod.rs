@@ -450,3 +450,10 @@ fn says_when_a_budget_replaces_another() {
         ["b.yaml, line 1, PodDisruptionBudget web replaces the budget with this name in a.yaml"]
     );
 }
+
+#[test]
+fn a_wrong_duration_is_reported_with_its_line() {
+    let text = "apiVersion: drainplan.dev/v1alpha1\nkind: DrainPlan\nmetadata: {name: p}\nspec:\n  nodes: {names: [a]}\n  timeouts:\n    node: soon\n";
+    let error = crate::cluster::only_plan("plan.yaml", text).unwrap_err().to_string();
+    assert!(error.contains("line 7, spec.timeouts.node: ") && !error.contains("column"), "{error}");
+}

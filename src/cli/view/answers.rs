@@ -1,0 +1,82 @@
+//! The problems of a plan as the plugin shows them: those of its status, and those that only its spec tells.
+
+use jiff::Timestamp;
+
+use crate::api::{DrainPlan, DrainPlanStatus, NodeReason, PlanPhase, Problem, compose, condition};
+use crate::planner::Calendar;
+
+/// Returns the problems, the worst first.
+pub fn of_plan(plan: &DrainPlan, now: Timestamp) -> Vec<Problem> {
+    // The API server gives a new plan an empty status.
+    let Some(status) = plan.status.as_ref().filter(|status| status.phase.is_some()) else {
+        let text = "no controller has processed it. If that lasts, check that drainplan-controller runs, and without --read-only";
+        return vec![Problem::info("New", text)];
+    };
+    let mut all = of_status(status);
+    if status.observed_generation < plan.metadata.generation {
+        all.push(Problem::warning(
+            "Outdated",
+            "the controller has not processed the last change of the spec yet",
+        ));
+    }
+    all.extend(exclusion(plan, now).filter(|_| status.finished_at.is_none()));
+    all.sort_by_key(|problem| problem.severity);
+    all
+}
+
+/// Whether the plan needs attention.
+pub fn is_blocked(plan: &DrainPlan) -> bool {
+    plan.status.as_ref().is_some_and(|status| of_status(status).iter().any(Problem::is_error))
+}
+
+pub fn of_status(status: &DrainPlanStatus) -> Vec<Problem> {
+    status.problems.as_ref().map_or_else(|| of_earlier_controller(status), |problems| problems.items.clone())
+}
+
+/// Shows the finished messages of a controller that writes no `status.problems`.
+fn of_earlier_controller(status: &DrainPlanStatus) -> Vec<Problem> {
+    let new = if is_held(status) { Problem::error } else { Problem::info };
+    let ready = status.condition(condition::STALLED).or(status.condition(condition::READY));
+    let mut all = Vec::from_iter(ready.map(|found| new(&found.reason, found.message.as_str())));
+    let pods = status.condition(condition::DRAIN_BLOCKED).filter(|found| found.status == "True");
+    if !status.run_has_ended() || status.phase == Some(PlanPhase::Failed) {
+        all.extend(pods.map(|found| Problem::error(&found.reason, found.message.as_str())));
+    }
+    if status.finished_at.is_none() {
+        all.extend(status.warnings.iter().chain(&status.impact).map(Problem::from));
+        all.push(Problem::info(
+            "EarlierController",
+            "the controller is older than this plugin, so commands lack the flags for your cluster",
+        ));
+    }
+    all
+}
+
+/// Whether a stall, a check or a broken machine holds the plan of such a controller.
+fn is_held(status: &DrainPlanStatus) -> bool {
+    let is_checked = status.phase == Some(PlanPhase::Checked);
+    let starts_nothing = status.idle_since.is_some() || is_checked;
+    // The outlooks of its pods say whether a blocked node needs more than time.
+    let needs_help = |reason: NodeReason| {
+        reason == NodeReason::RebootDeclined
+            || (starts_nothing && reason.fails_preflight() && reason != NodeReason::Blocked)
+    };
+    let reasons = status.nodes.iter().filter_map(|node| node.reason.as_deref());
+    let reasons = reasons.chain(status.waiting_for.as_ref().map(|waiting| &*waiting.reason));
+    let awaits_checks = status.awaiting_checks_since.is_some() || is_checked;
+    status.stalled_reason().is_some()
+        || reasons.filter_map(NodeReason::parse).any(needs_help)
+        || (awaits_checks && status.checks.iter().any(|check| check.result.is_bad()))
+}
+
+/// Names the exclusion that is in force, or that comes before the next window.
+pub fn exclusion(plan: &DrainPlan, now: Timestamp) -> Option<Problem> {
+    let (None, Some(next)) = Calendar::of(&plan.spec).ok()?.around(now) else { return None };
+    let ahead = plan.spec.exclusions.iter().filter(|it| now < it.end.0 && Some(it.start.0) < next.opens);
+    let first = ahead.min_by_key(|it| it.start.0)?;
+    let name = plan.metadata.name.as_deref();
+    Some(Problem::info(
+        "Exclusion",
+        compose!("an exclusion holds plan {} from {} until {}", name, first.start.0, first.end.0),
+    ))
+}

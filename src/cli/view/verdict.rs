@@ -1,0 +1,122 @@
+//! The first lines about a plan: what it does, and how far it is.
+
+use jiff::Timestamp;
+use kube::ResourceExt as _;
+
+use crate::api::words::{count, plural, span};
+use crate::api::{DrainPlan, DrainPlanStatus, PlanPhase, Problem, StopEnd, Wording, condition};
+use crate::planner::Calendar;
+
+/// Says in a few words what a plan does. `worst` is its first error.
+pub fn of_plan(
+    plan: &DrainPlan,
+    status: &DrainPlanStatus,
+    worst: Option<&Problem>,
+    wording: &Wording,
+) -> String {
+    let has_passed =
+        status.condition(condition::PREFLIGHT_PASSED).is_some_and(|found| found.status == "True");
+    let state = match (status.phase, worst) {
+        _ if plan.metadata.deletion_timestamp.is_some() => "is being deleted",
+        (None, _) => "has no status yet",
+        (Some(PlanPhase::Pending), _) => "has not started yet",
+        (Some(PlanPhase::Completed), _) => "has completed",
+        (Some(PlanPhase::Failed), _) => "has failed",
+        (Some(PlanPhase::Invalid), _) => "is invalid",
+        (Some(PlanPhase::NoNodes), _) => "selects no node",
+        (Some(PlanPhase::Suspended), _) => "is paused",
+        (Some(PlanPhase::Checked), _) if has_passed => "has passed its preflight",
+        (Some(PlanPhase::Checked), _) => "has not passed its preflight",
+        (Some(PlanPhase::Running), Some(worst)) if worst.foreseen => "is running",
+        (_, Some(worst)) if worst.foreseen => match awaited_window(plan, wording.now) {
+            Some(opens) => &format!("would fail at {}", wording.time(opens)),
+            None => "would fail",
+        },
+        (_, Some(worst)) => in_trouble(status, worst),
+        (Some(PlanPhase::Running), None) => "is running",
+        (_, None) if status.needs.as_ref().is_some_and(|needs| needs.needed == 0) => "has nothing to do",
+        (Some(PlanPhase::Scheduled), None) => "is waiting",
+    };
+    format!("{} {state}", plan.name_any())
+}
+
+fn in_trouble(status: &DrainPlanStatus, worst: &Problem) -> &'static str {
+    let mut stops = status.stopped_by.iter();
+    if stops.any(|node| node.ends_by != StopEnd::Recovery.as_str() && node.retried_by.is_none()) {
+        "is waiting for you"
+    } else if status.nodes.iter().any(|node| node.phase.is_in_progress() && !worst.is_on(&node.name)) {
+        "is running"
+    } else if !status.stopped_by.is_empty() || status.stalled_reason().is_none() {
+        "is waiting"
+    } else if status.stalled_reason() == Some("Failed") {
+        "has failed its last run"
+    } else {
+        "is blocked"
+    }
+}
+
+/// Returns the numbers of a run, or those of the wait for the next one. No end is promised beside an error.
+pub fn facts(
+    plan: Option<&DrainPlan>,
+    status: &DrainPlanStatus,
+    is_troubled: bool,
+    wording: &Wording,
+) -> Vec<String> {
+    let now = wording.now;
+    let mut facts = Vec::new();
+    let is_in_run = status.started_at.is_some() && status.ended_run().is_none();
+    if let Some(needs) = status.needs.as_ref().filter(|_| !is_in_run) {
+        let needed = usize::try_from(needs.needed).unwrap_or(0);
+        facts.push(format!("{} {} the plan", count(needed, "node"), plural(needed, "needs", "need")));
+        facts.extend((needs.kept_out > 0).then(|| format!("{} kept cordoned", needs.kept_out)));
+    } else if status.ended_run().is_none() {
+        facts.extend(status.node_counts.as_ref().filter(|counts| counts.total > 0).map(ToString::to_string));
+    }
+    if let Some(start) = status.started_at.as_ref().filter(|_| is_in_run) {
+        facts.push(format!(
+            "{} evicted",
+            count(status.pod_counts.as_ref().map_or(0, |pods| pods.evicted), "pod")
+        ));
+        facts.push(match &status.finished_at {
+            Some(end) => {
+                format!("took {}, until {}", span(end.0.duration_since(start.0)), wording.time(end.0))
+            }
+            None => format!("for {}", span(now.duration_since(start.0))),
+        });
+    }
+    if let Some(last) = status.ended_run().filter(|_| is_troubled) {
+        facts.push(format!("run {} ended with {}", last.run, last.node_counts));
+    }
+    if is_troubled || status.finished_at.is_some() {
+        return facts;
+    }
+    let is_running = status.phase == Some(PlanPhase::Running);
+    if let Some(plan) = plan.filter(|_| !is_running) {
+        facts.extend(awaited_window(plan, now).map(|opens| format!("next window {}", wording.time(opens))));
+    }
+    facts.extend(status.expected_end.as_ref().map(|end| match (is_running, end.0 > now) {
+        (_, false) => "later than expected".to_owned(),
+        (true, true) => format!("ends in about {}", span(end.0.duration_since(now))),
+        (false, true) => format!("ends at about {}", wording.time(end.0)),
+    }));
+    facts
+}
+
+/// Returns the next window, unless the plan could start in one that is open.
+fn awaited_window(plan: &DrainPlan, now: Timestamp) -> Option<Timestamp> {
+    let is_open = Calendar::of(&plan.spec).is_ok_and(|calendar| calendar.around(now).0.is_some());
+    let has_used_it =
+        !plan.spec.is_standing() && plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended);
+    next_window(plan, now).filter(|_| !is_open || has_used_it)
+}
+
+/// Returns when the next window opens. The status of an idle standing plan leaves that out, because it would cost writes.
+pub fn next_window(plan: &DrainPlan, now: Timestamp) -> Option<Timestamp> {
+    if let Some(next) = plan.status.as_ref().and_then(|status| status.next_window.as_ref()) {
+        return Some(next.0);
+    }
+    if !plan.spec.is_standing() {
+        return None;
+    }
+    Calendar::of(&plan.spec).ok()?.around(now).1?.opens
+}

@@ -1,0 +1,125 @@
+//! The summaries and sentences of `status.problems` that no gate has.
+
+use super::remedies;
+use crate::api::words::{count, list, plural};
+use crate::api::{DrainPlanSpec, Message, NodeStatus, Outlook, Reason, StoppingNode, compose};
+use crate::explain::Wait;
+
+/// Returns the budgets that are the cause of a wait, with their namespace.
+pub fn budgets_of(reason: Reason, namespace: &str, budgets: &[impl AsRef<str>]) -> Vec<String> {
+    budgets
+        .iter()
+        .filter(|_| reason.is_about_budgets())
+        .map(|name| format!("{namespace}/{}", name.as_ref()))
+        .collect()
+}
+
+/// Names one node, or counts several.
+pub fn these_nodes(nodes: &[impl AsRef<str>]) -> String {
+    if let [only] = nodes { only.as_ref().to_owned() } else { count(nodes.len(), "node") }
+}
+
+/// The summary about pods that wait for one cause.
+pub fn pods_wait(wait: &Wait, pods: usize, budgets: &[String], nodes: &[impl AsRef<str>]) -> String {
+    let nodes = these_nodes(nodes);
+    let reason = wait.reason;
+    let these = count(pods, "pod");
+    match (wait.outlook, budgets.is_empty()) {
+        (Outlook::WillClear, true) => {
+            format!("{these} on {nodes} {} only time ({reason})", plural(pods, "needs", "need"))
+        }
+        (Outlook::WillClear, false) => format!(
+            "{these} on {nodes} {} for PDB {} ({reason})",
+            plural(pods, "waits", "wait"),
+            list(budgets)
+        ),
+        (_, true) => format!("{these} {} {nodes} ({reason})", plural(pods, "blocks", "block")),
+        (_, false) => {
+            format!("PDB {} {} {nodes} ({reason})", list(budgets), plural(budgets.len(), "blocks", "block"))
+        }
+    }
+}
+
+/// Gives the message of the first node, and names the nodes that have the same reason.
+pub fn of_nodes(nodes: &[impl AsRef<str>], message: &Message) -> Message {
+    match nodes {
+        [] => message.clone(),
+        [only] => compose!("node {}: {}", only.as_ref(), message),
+        [first, others @ ..] => compose!("node {} (like {}): {}", first.as_ref(), list(others), message),
+    }
+}
+
+/// The summary about nodes that have failed like the first one.
+pub fn nodes_failed(nodes: &[&str], first: &NodeStatus, spec: &DrainPlanSpec) -> String {
+    let part = spec.updated_part();
+    let nodes = list(nodes);
+    match first.update.as_ref().filter(|it| it.before != it.after && !it.before.is_empty()) {
+        Some(update) => format!("{nodes} failed on {part} {} (before: {})", update.after, update.before),
+        None => format!("{nodes} failed ({})", first.reason.as_deref().unwrap_or_default()),
+    }
+}
+
+/// Returns the message of a failed node, and what became of its cordon.
+pub fn of_failed_node(node: &NodeStatus) -> Message {
+    let was_left = node.maintenance.as_ref().is_some_and(|course| course.left_cordoned);
+    compose!("{}{}", node.said(), was_left.then_some(". The node was left cordoned"))
+}
+
+/// Nodes stay out of service, as the spec says.
+pub fn kept_cordoned(nodes: &[&str]) -> Option<Message> {
+    let first = nodes.first()?;
+    Some(
+        compose!("kept cordoned: {}", list(nodes))
+            .with(remedies::look_at_node(first))
+            .with(remedies::uncordon(first)),
+    )
+}
+
+/// Returns the summary and the text about a failed node. `lack` is what it lacks now.
+pub fn stop_for_failure(
+    node: &StoppingNode,
+    update: Option<&str>,
+    lack: Option<&Message>,
+) -> (String, Message) {
+    let StoppingNode { name, cause, outlook, .. } = node;
+    let on = update.map(|update| format!(" on {update}")).unwrap_or_default();
+    let summary = format!("{name} failed its maintenance{on}");
+    match (&node.retried_by, lack, &node.recovers_at) {
+        (Some(retry), ..) => (summary, compose!("plan {retry} works on the node again")),
+        (None, Some(lack), _) => (summary, compose!("{}. The node is cordoned. {outlook}", lack)),
+        (None, None, Some(at)) => (
+            format!("{name} is healthy again"),
+            compose!(
+                "if it stays healthy, its failure ends at {}. The other nodes wait until it has been in service for ten more minutes",
+                at.0
+            ),
+        ),
+        (None, None, None) => (
+            summary,
+            compose!(
+                "the node is healthy now, and still cordoned. It failed at {} with this cause: {cause}. {outlook}",
+                node.failed_at.0
+            ),
+        ),
+    }
+}
+
+/// Returns the summary and the text about a node that is back on its earlier version.
+pub fn stop_after_rollback(node: &StoppingNode, update: Option<&str>) -> (String, Message) {
+    let StoppingNode { name, cause, .. } = node;
+    (
+        format!("other nodes may still get {}", update.unwrap_or("the update")),
+        compose!(
+            "node {name} is back on its earlier version. It failed with the update at {}, with this cause: {cause}",
+            node.failed_at.0
+        ),
+    )
+}
+
+/// Returns the summary and the text about a node that is gone.
+pub fn stop_for_lost_node(node: &StoppingNode) -> (String, Message) {
+    (
+        format!("{} was deleted while it was unhealthy", node.name),
+        compose!("the update may be bad. {}", node.outlook),
+    )
+}

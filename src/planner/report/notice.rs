@@ -1,0 +1,74 @@
+//! One chat message about a plan, before it gets the format of a service.
+
+use crate::api::words::{count, span};
+use crate::api::{DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeStatus, Problem, compose};
+
+/// How many nodes the end of a run names.
+const MAX_NODES: usize = 10;
+
+/// What has happened to a plan.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Notice {
+    /// What follows the name of the plan, such as "has failed".
+    pub verb: &'static str,
+    /// The problems in one line.
+    pub sentence: String,
+    /// What the message is about. The worst comes first.
+    pub problems: Vec<Problem>,
+}
+
+impl Notice {
+    pub(super) fn new(verb: &'static str, problems: Vec<Problem>) -> Self {
+        let sentences: Vec<String> = problems.iter().map(|problem| problem.to_message().whole()).collect();
+        Self { verb, sentence: sentences.join("; "), problems }
+    }
+}
+
+/// Says which nodes a run will take.
+pub(super) fn start_of_run(status: &DrainPlanStatus) -> Option<Problem> {
+    let summary = format!("{} to drain", count(status.node_counts.as_ref()?.total, "node"));
+    let due: Vec<_> = status
+        .needs
+        .iter()
+        .flat_map(|needs| &needs.nodes)
+        .filter(|need| need.state <= NeedState::Due)
+        .collect();
+    let text = due.first().map(|need| format!("node {} needs the plan for its {}", need.name, need.cause));
+    Some(
+        Problem::info("Running", text.unwrap_or_default())
+            .titled(summary)
+            .on(due.iter().map(|need| &need.name)),
+    )
+}
+
+/// Says what a completed run has done, and to which nodes.
+pub(super) fn end_of_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<Problem> {
+    let counts = status.node_counts.as_ref()?;
+    let end = status.finished_at.as_ref().or(status.ended_run().map(|run| &run.finished_at));
+    let took = status
+        .started_at
+        .as_ref()
+        .zip(end)
+        .map(|(start, end)| format!(" in {}", span(end.0.duration_since(start.0))));
+    let done: Vec<&NodeStatus> = status.nodes.iter().filter(|node| node.phase == NodePhase::Done).collect();
+    let summary = format!(
+        "{counts}{}{}",
+        took.unwrap_or_default(),
+        new_version(plan, status, &done).unwrap_or_default()
+    );
+    let names: Vec<&str> = done.iter().take(MAX_NODES).map(|node| &*node.name).collect();
+    let more = (done.len() + status.more_done.len()).saturating_sub(names.len());
+    let more = (more > 0).then(|| format!(" and {more} more"));
+    let text =
+        if names.is_empty() { Message::default() } else { compose!("done: {}{}", names.join(", "), more) };
+    Some(Problem::info("Completed", text).titled(summary).on(names))
+}
+
+/// Names the version that the run has given its nodes, if the status knows that all have the same one.
+fn new_version(plan: &DrainPlan, status: &DrainPlanStatus, done: &[&NodeStatus]) -> Option<String> {
+    let first = done.first()?.update.as_ref().filter(|update| update.before != update.after)?;
+    let is_same =
+        done.iter().all(|node| node.update.as_ref().is_some_and(|update| update.after == first.after));
+    (is_same && status.more_done.is_empty())
+        .then(|| format!(", now on {} {}", plan.spec.updated_part(), first.after))
+}

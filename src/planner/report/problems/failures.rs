@@ -1,0 +1,192 @@
+//! The failures that still matter. In a repeating plan, a failure whose cause has ended is history.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::api::{
+    DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Problem,
+    Reason, RemedyKind, StallReason, StopEnd, StoppingNode, WaitingPod,
+};
+use crate::planner::context::Context;
+use crate::planner::draft::{PlanDraft, Stop};
+use crate::planner::gates::{checks, control_plane};
+use crate::planner::messages::{self, remedies};
+use crate::planner::node_record::health::Health;
+use crate::planner::report::blockers::is_still_held;
+use crate::planner::report::summary;
+use crate::planner::state::plan_state::NodeState;
+
+/// Returns the failed nodes that a plan waits for.
+pub fn stops(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
+    let stops = draft.stops.iter().filter(|_| draft.repeats() || draft.state.started_at.is_none());
+    stops.filter_map(|stop| Some(of_stop(draft, ctx, stop, stop.failed.as_ref()?))).collect()
+}
+
+fn of_stop(draft: &PlanDraft<'_>, ctx: &Context<'_>, stop: &Stop, failed: &StoppingNode) -> Problem {
+    let name = &stop.node;
+    let last = ctx.cache.records.all.get(name).and_then(|record| record.last_failure.as_deref());
+    let update = last.and_then(messages::failed_update);
+    let present = ctx.cluster.node(name).zip(ctx.found.failures.get(name));
+    let lack = present.and_then(|(node, failure)| Health::of(ctx, node, &failure.baseline).problem(ctx));
+    let (summary, message) = match StopEnd::parse(&failed.ends_by) {
+        _ if present.is_none() => messages::stop_for_lost_node(failed),
+        Some(StopEnd::Acceptance) => messages::stop_after_rollback(failed, update.as_deref()),
+        _ => messages::stop_for_failure(failed, update.as_deref(), lack.as_ref()),
+    };
+    let by_job = draft.state.nodes.get(name).filter(|state| state.ended_by(NodeReason::MaintenanceJobFailed));
+    let log = by_job.into_iter().flat_map(|state| &state.message).flat_map(|message| &message.remedies);
+    let message = log.chain(&stop.hold.message.remedies).cloned().fold(message, Message::with);
+    let since = Some(failed.failed_at.clone());
+    Problem { since, summary, ..Problem::error(StallReason::NodeNotBack.as_str(), message) }.on([name])
+}
+
+/// Whether a run has failed, and its cause is not known to have ended.
+pub fn lasts(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) -> bool {
+    if !matches!(draft.state.finished, Some((_, PlanPhase::Failed))) {
+        return false;
+    }
+    if !draft.repeats() || !draft.is_between_runs() {
+        return true;
+    }
+    if draft.is_at_rest() || draft.plan.spec.suspend {
+        return false;
+    }
+    let mut failed = status.nodes.iter().filter(|node| node.phase == NodePhase::Failed).peekable();
+    if failed.peek().is_none() {
+        let was_stopped = status.last_run.as_ref().is_some_and(|last| last.stopped);
+        let has_awaited_checks = status.awaiting_checks_since.is_some();
+        return !was_stopped && (!has_awaited_checks || checks::failing(draft).is_some());
+    }
+    !status.more_failed.is_empty() || failed.any(|node| still_fails(draft, ctx, node))
+}
+
+fn still_fails(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &NodeStatus) -> bool {
+    let Some(node) = ctx.cluster.node(&listed.name) else { return false };
+    match listed.reason.as_deref().and_then(NodeReason::parse) {
+        Some(NodeReason::NodeNotReady) => !node.is_ready(),
+        Some(reason) if reason.is_failed_maintenance() => {
+            // The release of the claim records the failure.
+            ctx.found.claimed.get(draft.uid()).is_some_and(|claimed| claimed.contains(&node.name))
+                || ctx.found.failures.get(&node.name).is_some_and(|failure| !failure.retried)
+        }
+        Some(NodeReason::ControlPlaneAtRisk) => control_plane::hold(draft, ctx, node).is_some(),
+        _ => {
+            let mut held = listed.waiting().filter(|pod| pod.outlook != Outlook::WillClear).peekable();
+            held.peek().is_none()
+                || held.any(|pod| shows_only_in_drain(pod) || is_still_held(draft, ctx, pod))
+        }
+    }
+}
+
+/// Whether the cause of a wait, such as a webhook or a lack of room, cannot be seen while no drain runs.
+fn shows_only_in_drain(pod: &WaitingPod) -> bool {
+    use Reason::{
+        BudgetCountsNone, BudgetNeverAllows, BudgetSyncFailed, BudgetUnhealthy, LocalData, MultipleBudgets,
+        Protected, Unmanaged,
+    };
+    !matches!(
+        Reason::parse(&pod.reason),
+        Some(
+            Protected
+                | Unmanaged
+                | LocalData
+                | MultipleBudgets
+                | BudgetSyncFailed
+                | BudgetNeverAllows
+                | BudgetCountsNone
+                | BudgetUnhealthy
+        )
+    )
+}
+
+/// Adds the failed nodes of the run that no earlier problem explains, and the way on.
+pub fn add_of_run(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    status: &DrainPlanStatus,
+    all: &mut Vec<Problem>,
+) {
+    let has_ended = draft.state.finished.is_some();
+    if has_ended && !lasts(draft, ctx, status) {
+        return;
+    }
+    let mut groups: BTreeMap<(&str, Vec<String>), Vec<&NodeStatus>> = BTreeMap::new();
+    for node in status.nodes.iter().filter(|node| node.phase == NodePhase::Failed) {
+        let is_told = all.iter().any(|it| it.is_error() && it.is_on(&node.name));
+        if !is_told && (!draft.is_between_runs() || still_fails(draft, ctx, node)) {
+            groups.entry(cause_of(node)).or_default().push(node);
+        }
+    }
+    let reasons: Vec<Reason> = groups.keys().filter_map(|(reason, _)| Reason::parse(reason)).collect();
+    let mut groups = Vec::from_iter(groups);
+    // A broken machine is worse than a drain that has not ended.
+    groups.sort_by_key(|(_, nodes)| nodes.iter().all(|node| node.drained_at.is_none()));
+    let mut failed: Vec<Problem> =
+        groups.into_iter().filter_map(|(cause, nodes)| of_nodes(draft, cause, &nodes)).collect();
+    if has_ended && failed.is_empty() && !all.iter().any(|it| it.is_error() && !it.nodes.is_empty()) {
+        failed.push(of_early_end(draft));
+    }
+    if let Some(last) = failed.last_mut().filter(|_| !draft.continues() && ctx.mode.mentions_spec) {
+        let counts = status.node_counts.clone().unwrap_or_default();
+        // The other nodes must not get an update that may be bad.
+        let takes_unstarted =
+            counts.pending > 0 && !draft.state.nodes.values().any(NodeState::maintenance_failed);
+        if counts.failed + counts.pending > 0 {
+            last.message.remedies.push(remedies::retry_run(draft.plan, takes_unstarted, &reasons));
+        }
+    }
+    all.append(&mut failed);
+}
+
+/// Returns the reason and the budgets of a node's worst pod, or else the reason of the node.
+fn cause_of(node: &NodeStatus) -> (&str, Vec<String>) {
+    match node.worst_pod().and_then(|pod| Some((pod, Reason::parse(&pod.reason)?))) {
+        Some((pod, reason)) => (&pod.reason, messages::budgets_of(reason, &pod.namespace, &pod.budgets)),
+        None => (node.reason.as_deref().unwrap_or("Failed"), Vec::new()),
+    }
+}
+
+fn of_nodes(
+    draft: &PlanDraft<'_>,
+    (reason, objects): (&str, Vec<String>),
+    nodes: &[&NodeStatus],
+) -> Option<Problem> {
+    let first = *nodes.first()?;
+    let names: Vec<&str> = nodes.iter().map(|node| &*node.name).collect();
+    let mut message = messages::of_failed_node(first);
+    if let Some((pod, reason)) = first.worst_pod().zip(Reason::parse(reason))
+        && let Some(remedy) = message.remedies.first_mut()
+    {
+        *remedy =
+            remedies::for_pod(remedy.clone(), reason, &pod.namespace, draft.repeats().then(|| draft.name()));
+    }
+    message.remedies.retain(|remedy| remedy.kind != RemedyKind::Wait || remedy.command.is_some());
+    let is_final = draft.state.finished.is_some() || first.drained_at.is_some();
+    let has_held_pods = first.waiting().any(|pod| pod.outlook != Outlook::WillClear);
+    let new = if is_final || has_held_pods { Problem::error } else { Problem::warning };
+    let summary = messages::nodes_failed(&names, first, &draft.plan.spec);
+    Some(Problem { objects, summary, since: first.finished_at.clone(), ..new(reason, message) }.on(names))
+}
+
+/// Returns why a run has failed without a failed node. Only the decision that ends the run knows that.
+fn of_early_end(draft: &PlanDraft<'_>) -> Problem {
+    let reason = NodeReason::PlanEnded.as_str();
+    let mut written = draft.plan.status.iter().flat_map(DrainPlanStatus::problems);
+    let message =
+        draft.ending.clone().or_else(|| Some(written.find(|it| it.reason == reason)?.message.clone()));
+    let stored = || {
+        draft.state.last.as_ref().map(|last| messages::between_runs(last, None)).unwrap_or_default().into()
+    };
+    Problem::error(reason, message.unwrap_or_else(stored))
+}
+
+/// Names the nodes that a standing plan keeps out of service for a fault.
+pub fn kept_cordoned(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) -> Option<Problem> {
+    let needs = status.needs.iter().flat_map(|needs| &needs.nodes);
+    let kept = needs.filter(|need| need.state == NeedState::KeptOut).map(|need| need.name.as_str());
+    let mut names: BTreeSet<&str> = kept.filter(|name| !ctx.found.failures.contains_key(*name)).collect();
+    if !draft.is_between_runs() {
+        names.extend(summary::kept_out_by_run(draft).map(|name| &**name));
+    }
+    let names = Vec::from_iter(names);
+    Some(Problem::warning("KeptOut", messages::kept_cordoned(&names)?).on(names))
+}

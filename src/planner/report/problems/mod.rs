@@ -1,0 +1,89 @@
+//! `status.problems`: what is true about a plan now. Each part of the decision brings its own message; this folder ranks them, and says
+//! each thing once.
+
+pub mod failures;
+mod holds;
+mod pods;
+
+use crate::api::words::number;
+use crate::api::{
+    DrainPlanStatus, NodeReason, Problem, Problems, StallReason, WarningReason, compose, shared_domain,
+};
+use crate::planner::context::Context;
+use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::messages::remedies;
+
+/// Returns the problems for a status whose other fields are complete.
+pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) -> Problems {
+    let mut all = failures::stops(draft, ctx);
+    let is_stopped = !all.is_empty();
+    all.extend(of_stall(draft));
+    all.extend_from_slice(&draft.problems);
+    let mut unlisted = 0;
+    if draft.state.finished.is_none() {
+        all.extend(holds::of_checks(draft));
+        unlisted = pods::add(draft, ctx, &mut all);
+        holds::add(draft, status, &mut all);
+    }
+    // A failed node blocks others, and a run says by itself what blocks it.
+    let shows_all = !is_stopped && (draft.is_waiting() || draft.is_preflight());
+    let is_of_set_up = |it: &Problem| {
+        WarningReason::parse(&it.reason).is_some_and(|reason| reason != WarningReason::NodesWouldBlock)
+    };
+    all.extend(draft.foreseen.problems.iter().filter(|it| shows_all || is_of_set_up(it)).cloned());
+    failures::add_of_run(draft, ctx, status, &mut all);
+    if draft.continues() && !is_stopped {
+        all.extend(of_standstill(draft, ctx));
+    }
+    all.extend(failures::kept_cordoned(draft, ctx, status));
+    all.extend(of_warnings(draft));
+    let mut problems = Problems::worst_of(all);
+    problems.omitted = problems.omitted.saturating_add(number(unlisted));
+    shared_domain(ctx.cluster.nodes().map(|node| &*node.name)).clone_into(&mut problems.node_domain);
+    problems
+}
+
+/// Returns a stall that no node explains.
+fn of_stall(draft: &PlanDraft<'_>) -> Option<Problem> {
+    let Stall(reason, message) = draft.stalled.as_ref()?;
+    let is_of_nodes = matches!(reason, StallReason::NodeNotBack | StallReason::AllBlocked);
+    let signalled =
+        draft.needs.iter().filter(|_| *reason == StallReason::TooManySignals).flat_map(|needs| &needs.faulty);
+    (!is_of_nodes).then(|| Problem::error(reason.as_str(), message.clone()).on(signalled))
+}
+
+/// Says why a plan does nothing, if that is as its spec wants it.
+fn of_standstill(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
+    if draft.plan.spec.suspend {
+        let text =
+            compose!("the plan is paused (spec.suspend), so it evicts no pod and requests no maintenance");
+        return Some(Problem::warning("Suspended", text.with(remedies::resume(draft.name()))));
+    }
+    if draft.is_preflight() {
+        let text = compose!("the plan only checks its nodes").with(remedies::end_preflight(draft.name()));
+        return Some(Problem::info(NodeReason::PreflightOnly.as_str(), text));
+    }
+    let standby =
+        draft.standby.as_ref().filter(|it| draft.stalled.is_none() && !it.message.text().is_empty())?;
+    let mut message = standby.message.clone();
+    if standby.reason == NodeReason::AwaitingWindow.as_str()
+        && draft.plan.spec.reboots_if_required()
+        && ctx.taken.going_down.is_empty()
+    {
+        message = message.with(remedies::reboot_now(draft.name()));
+    }
+    Some(Problem::info(standby.reason, message))
+}
+
+/// Returns the warnings that are only a sentence. Between two runs, the risks that the last one has taken are history.
+fn of_warnings<'d>(draft: &'d PlanDraft<'_>) -> impl Iterator<Item = Problem> + 'd {
+    draft.state.warnings.iter().filter_map(|warning| {
+        let reason = WarningReason::parse(&warning.reason)?;
+        let is_told = reason.is_of_rehearsal() || draft.problems.iter().any(|it| it.reason == warning.reason);
+        if is_told || (draft.is_between_runs() && !reason.outlasts_run()) {
+            return None;
+        }
+        let new = if reason == WarningReason::FasterOrder { Problem::info } else { Problem::warning };
+        Some(new(&warning.reason, warning.message.as_str()))
+    })
+}

@@ -1,0 +1,95 @@
+//! The pods that wait now: one problem for each reason and budget.
+
+use std::cmp::Reverse;
+
+use foldhash::HashMap;
+
+use crate::api::{NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason, compose};
+use crate::cluster::{Pod, Text};
+use crate::explain::Wait;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::gates::hold::Scope;
+use crate::planner::messages::{self, remedies};
+
+/// How many waits are listed that end by themselves.
+const MAX_HARMLESS: usize = 5;
+
+/// The reason, whether waiting helps, and the namespace with its budgets if they are the cause.
+type Cause<'a> = (Reason, bool, Option<(&'a Text, &'a [Text])>);
+
+/// The pods that share a cause, and the worst of them.
+struct Group<'a> {
+    pod: &'a Pod,
+    wait: &'a Wait,
+    pods: usize,
+    nodes: Vec<&'a Text>,
+}
+
+/// Adds the worst causes, and returns how many others there are.
+pub fn add(draft: &PlanDraft<'_>, ctx: &Context<'_>, all: &mut Vec<Problem>) -> usize {
+    let mut groups: Vec<_> = by_cause(draft).into_iter().collect();
+    groups.sort_unstable_by_key(|(cause, group)| {
+        (Reverse(group.wait.outlook), cause.0 == Reason::AwaitingOrder, Reverse(group.nodes.len()), *cause)
+    });
+    let lasting = groups.iter().filter(|(_, group)| group.wait.outlook != Outlook::WillClear).count();
+    let listed = (lasting + MAX_HARMLESS).min(Problems::MAX_ITEMS);
+    let plan = ctx.mode.mentions_spec.then(|| draft.name());
+    all.extend(groups.iter().take(listed).map(|(_, group)| group.to_problem(plan)));
+    groups.len().saturating_sub(listed)
+}
+
+fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
+    let mut groups: HashMap<Cause<'d>, Group<'d>> = HashMap::default();
+    for (node, pods) in &draft.pods {
+        let is_draining = draft.state.nodes.get(node).is_some_and(|state| state.phase == NodePhase::Draining);
+        let is_held = draft
+            .pending
+            .get(node)
+            .is_some_and(|hold| hold.scope == Scope::Unavailable || draft.is_preflight());
+        if !is_draining && !is_held {
+            continue;
+        }
+        for judged in pods.waiting() {
+            let Some(wait) = &judged.judgement.wait else { continue };
+            let will_clear = wait.outlook == Outlook::WillClear;
+            if will_clear && !is_draining {
+                continue;
+            }
+            let pod = &*judged.pod;
+            let budgets = wait.reason.is_about_budgets().then_some((&pod.namespace, wait.budgets.as_slice()));
+            let group = groups.entry((wait.reason, will_clear, budgets)).or_insert(Group {
+                pod,
+                wait,
+                pods: 0,
+                nodes: Vec::new(),
+            });
+            if wait.outlook > group.wait.outlook {
+                group.pod = pod;
+                group.wait = wait;
+            }
+            group.pods += 1;
+            if group.nodes.last() != Some(&node) {
+                group.nodes.push(node);
+            }
+        }
+    }
+    groups
+}
+
+impl Group<'_> {
+    fn to_problem(&self, plan: Option<&str>) -> Problem {
+        let Self { pod, wait, .. } = self;
+        let mut message = compose!("pod {}/{}: {}", pod.namespace, pod.name, wait.message);
+        let mut severity = ProblemSeverity::Info;
+        if wait.outlook != Outlook::WillClear {
+            severity = ProblemSeverity::Error;
+            message
+                .remedies
+                .insert(0, remedies::for_pod(wait.next_step(), wait.reason, &pod.namespace, plan));
+        }
+        let objects = messages::budgets_of(wait.reason, &pod.namespace, &wait.budgets);
+        let summary = messages::pods_wait(wait, self.pods, &objects, &self.nodes);
+        Problem { objects, summary, ..Problem::new(severity, wait.reason.as_str(), message) }.on(&self.nodes)
+    }
+}
