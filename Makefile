@@ -116,7 +116,10 @@ unit-random: # Runs the unit tests with new seeds for those that draw their inpu
 crds-check: build # Compares crds/drainplan.yaml with the output of the program.
 	@$(STAGE) "CRD" bash -c 'diff -u crds/drainplan.yaml <($(DEBUG)/kubectl-drainplan crd) || { echo "crds/drainplan.yaml is out of date: run make crds"; exit 1; }'
 
-.PHONY: crds docs
+.PHONY: crds docs screens
+screens: # Writes the snapshots of screens and chat messages again. Read their differences with git diff.
+	@INSTA_UPDATE=always cargo test --locked --lib -- screens:: chat_format::
+
 crds: build # Writes crds/drainplan.yaml.
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml
 

@@ -4,6 +4,7 @@ mod doctor;
 mod forecast;
 mod help;
 mod long;
+mod screens;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
