@@ -7,7 +7,7 @@
 # budgets  the names of the budgets in the status, []
 # message  the whole message without the remedy; the namespace is `shop`, nodes are `node-…`. Between ‹ and › stands an example
 #          of a part that differs from run to run; the same example twice means the same text twice
-# remedy   one line
+# remedy   one line; with INSTA_UPDATE=always, the case or the unit test of the row writes a reworded one here
 # kind     the remedyKind in the status
 # case     the case of e2e/cases/README.md in which a real control plane shows it; or
 # unit     why a unit test (src/explain/tests/rows.rs) shows it instead
@@ -187,7 +187,7 @@
 - row: AwaitingOrder/MayClear/room
   when: the other nodes have too little free capacity
   message: >-
-    The other nodes have too little free capacity for all pods of this node. So the plan evicts the pods of budget
+    The other nodes have too little free capacity for all pods of this node. So the plan evicts the pods of PDB
     shop/db first. This pod keeps running until enough of their replacements are scheduled.
   remedy: >-
     add or uncordon a node if these replacements stay Pending; to evict this pod anyway, set spec.pods.whenBlocked: EvictOthers
@@ -247,7 +247,7 @@
 - row: AwaitingSurge/WillClear
   budgets: [queue]
   message: >-
-    Budget shop/queue (minAvailable: 1) can never allow an eviction. So the plan moves this pod with an extra replica
+    PDB shop/queue (minAvailable: 1) can never allow an eviction. So the plan moves this pod with an extra replica
     (spec.pods.surge): Deployment queue runs 2 replicas instead of 1 until the new pod is Ready (about ‹2› s). Then this
     pod is deleted.
   remedy: >-
@@ -260,17 +260,16 @@
   when: the containers of the new pod are not created
   budgets: [web]
   message: >-
-    Budget shop/web (minAvailable: 1) can never allow an eviction. So the plan moves this pod with an extra replica
+    PDB shop/web (minAvailable: 1) can never allow an eviction. So the plan moves this pod with an extra replica
     (spec.pods.surge): Deployment web runs 2 replicas instead of 1 until the new pod is Ready. Then this pod is deleted.
     The new pod is not Ready yet: web-7d-1 on node-a.
   remedy: >-
-    read the events of web-7d-1 (kubectl describe pod web-7d-1 -n shop): a slow image pull ends by itself, but
-    FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair
+    a slow image pull ends by itself, but FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair, so read the events of web-7d-1: kubectl describe pod/web-7d-1 -n shop
   kind: Other
   unit: simulated kubelets create no containers
 
 - row: AwaitingSurge/NeverClears
-  when: the move of a pod without a budget has failed
+  when: the move of a pod without a PDB has failed
   message: >-
     This is the only pod of its Deployment, so the plan does not evict it (spec.pods.surge: Singletons). The move with
     an extra replica (spec.pods.surge) failed at ‹2026-12-01T10:00:00Z›: somebody else has scaled Deployment solo to 1
@@ -283,7 +282,7 @@
 - row: MultipleBudgets/NeverClears
   budgets: [gold, silver]
   message: >-
-    2 budgets select this pod: shop/gold and shop/silver. The Eviction API refuses every pod with more than one budget
+    2 PDBs select this pod: shop/gold and shop/silver. The Eviction API refuses every pod with more than one PDB
     (500).
   remedy: >-
     keep one of shop/gold and shop/silver: delete the others, or exclude this pod from their selectors
@@ -294,7 +293,7 @@
   when: a pod of a Job
   budgets: [again, import]
   message: >-
-    2 budgets select this pod: shop/again and shop/import. The Eviction API refuses every pod with more than one budget
+    2 PDBs select this pod: shop/again and shop/import. The Eviction API refuses every pod with more than one PDB
     (500). It may finish by itself.
   remedy: >-
     wait until the pod has finished, with a longer timeout if needed; otherwise
@@ -303,22 +302,22 @@
   case: 157
 
 - row: MultipleBudgets/WillClear
-  when: an operator replaces its budget
+  when: an operator replaces its PDB
   budgets: [again, web]
   message: >-
-    An operator is replacing the budget of this pod, so several budgets select it for a moment: shop/again and shop/web.
+    An operator is replacing the PDB of this pod, so several PDBs select it for a moment: shop/again and shop/web.
   remedy: >-
-    nothing to change: wait until the operator has deleted the old budget
+    nothing to change: wait until the operator has deleted the old PDB
   kind: Wait
   unit: it lasts only milliseconds, between two requests of the operator
 
 - row: AwaitingOperator/MayClear
   budgets: [db]
   message: >-
-    Budget shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself when it
+    PDB shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself when it
     sees the cordon or the eviction request.
   remedy: >-
-    wait for the operator of Cluster db; if the pod stays, run kubectl describe cluster.silent.example.dev db -n shop
+    wait for the operator of Cluster db; if the pod stays, run: kubectl describe cluster.silent.example.dev/db -n shop
   kind: Wait
   case: 155
 
@@ -326,10 +325,10 @@
   when: a PDB without an owner selects the pods of an operator
   budgets: [engine]
   message: >-
-    Budget shop/engine (minAvailable 1 of 1) allows no eviction. The operator of Manager engine probably moves this pod itself
+    PDB shop/engine (minAvailable 1 of 1) allows no eviction. The operator of Manager engine probably moves this pod itself
     when it sees the cordon or the eviction request.
   remedy: >-
-    wait for the operator of Manager engine; if the pod stays, run kubectl describe manager.storage.example.dev engine
+    wait for the operator of Manager engine; if the pod stays, run: kubectl describe manager.storage.example.dev/engine
     -n shop
   kind: Wait
   case: 151
@@ -338,10 +337,10 @@
   when: a database with one instance
   budgets: [db-primary]
   message: >-
-    Budget shop/db-primary (minAvailable 1 of 1) allows no eviction, and Cluster db has only one instance. Its operator
+    PDB shop/db-primary (minAvailable 1 of 1) allows no eviction, and Cluster db has only one instance. Its operator
     cannot switch to another one, so this pod blocks its node, or is down while it moves.
   remedy: >-
-    add a second instance, or accept the downtime and turn off the budget in the operator's settings (CloudNativePG:
+    add a second instance, or accept the downtime and turn off the PDB in the operator's settings (CloudNativePG:
     spec.enablePDB: false)
   kind: Other
   case: 451
@@ -350,7 +349,7 @@
   when: a PDB without an owner selects a pod by its role
   budgets: [sql]
   message: >-
-    Budget shop/sql (minAvailable 1 of 1) allows no eviction. It selects a role among the pods of StatefulSet sql, and
+    PDB shop/sql (minAvailable 1 of 1) allows no eviction. It selects a role among the pods of StatefulSet sql, and
     an operator probably gives that role to another pod when it sees the cordon or the eviction request.
   remedy: >-
     wait for the operator that assigns roles in StatefulSet sql; if the pod stays, look at the log of that operator
@@ -361,11 +360,11 @@
   when: the webhook of the operator has denied the eviction
   budgets: [broker]
   message: >-
-    Budget shop/broker (minAvailable 3 of 3) allows no eviction. The operator of PodSet broker probably moves this pod itself
+    PDB shop/broker (minAvailable 3 of 3) allows no eviction. The operator of PodSet broker probably moves this pod itself
     when it sees the cordon or the eviction request. Its answer: “admission webhook "guard.example.dev" denied the
     request: the pod will be rolled by its operator”.
   remedy: >-
-    wait for the operator of PodSet broker; if the pod stays, run kubectl describe podset.kafka.example.dev broker -n
+    wait for the operator of PodSet broker; if the pod stays, run: kubectl describe podset.kafka.example.dev/broker -n
     shop
   kind: Wait
   case: 153
@@ -375,12 +374,12 @@
   when: the operator did not react in time
   budgets: [db]
   message: >-
-    Budget shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself when it
+    PDB shop/db (minAvailable 1 of 1) allows no eviction. The operator of Cluster db probably moves this pod itself when it
     sees the cordon or the eviction request. The operator did not react within spec.timeouts.operator, so the node
     was uncordoned.
   remedy: >-
-    find out why the operator of Cluster db did not react: run kubectl describe cluster.silent.example.dev db -n shop;
-    once it is repaired, or if it needs more time, raise spec.timeouts.operator to try this node again at once
+    once the operator of Cluster db is repaired, or if it needs more time, raise spec.timeouts.operator to try this node again at once;
+    to find out why it did not react, run: kubectl describe cluster.silent.example.dev/db -n shop
   kind: Other
   case: 155
   explain: otherwise
@@ -389,10 +388,10 @@
   when: a finished Job that nobody deletes
   budgets: [mixed]
   message: >-
-    Budget shop/mixed (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it:
+    PDB shop/mixed (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it:
     “jobs.batch does not implement the scale subresource”. Cause: import-‹7h2kq› on node-b (Job import, finished).
   remedy: >-
-    delete Job import, or append to matchExpressions of budget shop/mixed: {key: batch.kubernetes.io/job-name, operator:
+    delete Job import, or append to matchExpressions of PDB shop/mixed: {key: batch.kubernetes.io/job-name, operator:
     DoesNotExist}, {key: job-name, operator: DoesNotExist}
   kind: EditBudget
   case: 131
@@ -401,10 +400,10 @@
   when: a DaemonSet
   budgets: [tier]
   message: >-
-    Budget shop/tier (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it:
+    PDB shop/tier (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it:
     “daemonsets.apps does not implement the scale subresource”. Cause: agent-‹7h2kq› on node-a (DaemonSet agent).
   remedy: >-
-    exclude the pods of DaemonSet agent from the selector of budget shop/tier, or in budget shop/tier write
+    exclude the pods of DaemonSet agent from the selector of PDB shop/tier, or in PDB shop/tier write
     minAvailable: 1 instead of maxUnavailable: 1
   kind: EditBudget
   case: 131
@@ -413,10 +412,10 @@
   when: an invalid amount
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1.5%) allows no eviction, because the disruption controller cannot compute it:
+    PDB shop/web (maxUnavailable 1.5%) allows no eviction, because the disruption controller cannot compute it:
     “invalid value for IntOrString: invalid value "1.5%": strconv.Atoi: parsing "1.5": invalid syntax”.
   remedy: >-
-    in budget shop/web write a number of pods, such as maxUnavailable: 1, or a whole percentage, such as maxUnavailable:
+    in PDB shop/web write a number of pods, such as maxUnavailable: 1, or a whole percentage, such as maxUnavailable:
     "50%"
   kind: EditBudget
   unit: the server refuses such an amount
@@ -425,11 +424,11 @@
   when: a running Job
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it:
+    PDB shop/web (maxUnavailable 1) allows no eviction, because the disruption controller cannot compute it:
     “jobs.batch does not implement the scale subresource”. Cause: report-‹7h2kq› on node-a (Job report).
   remedy: >-
     wait until Job report ends, then delete it (or set its ttlSecondsAfterFinished), or append to matchExpressions of
-    budget shop/web: {key: batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: job-name, operator:
+    PDB shop/web: {key: batch.kubernetes.io/job-name, operator: DoesNotExist}, {key: job-name, operator:
     DoesNotExist}
   kind: EditBudget
   case: 11
@@ -437,9 +436,9 @@
 - row: BudgetNeverAllows/NeverClears
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 0 of 2) can never allow an eviction: it requires 2 healthy pods, and Deployment web
+    PDB shop/web (maxUnavailable 0 of 2) can never allow an eviction: it requires 2 healthy pods, and Deployment web
     (2 replicas) can have 2 at most.
-  remedy: "in budget shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
+  remedy: "in PDB shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
   kind: EditBudget
   case: 3
 
@@ -447,9 +446,9 @@
   when: minAvailable equals the number of replicas
   budgets: [web]
   message: >-
-    Budget shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 healthy pods, and Deployment web (3
+    PDB shop/web (minAvailable 3 of 3) can never allow an eviction: it requires 3 healthy pods, and Deployment web (3
     replicas) can have 3 at most.
-  remedy: "in budget shop/web write maxUnavailable: 1 instead of minAvailable: 3, or run at least 4 replicas"
+  remedy: "in PDB shop/web write maxUnavailable: 1 instead of minAvailable: 3, or run at least 4 replicas"
   kind: EditBudget
   case: 7
 
@@ -457,8 +456,8 @@
   when: the PDB has neither minAvailable nor maxUnavailable
   budgets: [empty]
   message: >-
-    Budget shop/empty has neither minAvailable nor maxUnavailable, so it can never allow an eviction.
-  remedy: "write maxUnavailable: 1 in budget shop/empty"
+    PDB shop/empty has neither minAvailable nor maxUnavailable, so it can never allow an eviction.
+  remedy: "write maxUnavailable: 1 in PDB shop/empty"
   kind: EditBudget
   case: 131
 
@@ -466,9 +465,9 @@
   when: an owner whose scale could not be read
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 0) can never allow an eviction: it requires as many healthy pods as Store kv wants,
+    PDB shop/web (maxUnavailable 0) can never allow an eviction: it requires as many healthy pods as Store kv wants,
     whatever the scale.
-  remedy: "in budget shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
+  remedy: "in PDB shop/web write maxUnavailable: 1 instead of maxUnavailable: 0"
   kind: EditBudget
   case: 206
   explain: otherwise
@@ -477,11 +476,11 @@
   when: a pod of a Job
   budgets: [report]
   message: >-
-    Budget shop/report (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and Job report (no
+    PDB shop/report (minAvailable 1 of 1) can never allow an eviction: it requires 1 healthy pod, and Job report (no
     scale; 1 pod here) can have 1 at most. It may finish by itself.
   remedy: >-
     wait until the pod has finished, with a longer timeout if needed; otherwise
-    in budget shop/report write minAvailable: 0 instead of minAvailable: 1 (its only pod is then down while it is
+    in PDB shop/report write minAvailable: 0 instead of minAvailable: 1 (its only pod is then down while it is
     replaced)
   kind: EditBudget
   case: 157
@@ -490,19 +489,19 @@
   when: its owner is scaling down
   budgets: [db]
   message: >-
-    Budget shop/db (maxUnavailable 0 of 2) can never allow an eviction: it requires 2 healthy pods, and StatefulSet db
+    PDB shop/db (maxUnavailable 0 of 2) can never allow an eviction: it requires 2 healthy pods, and StatefulSet db
     (2 replicas) can have 2 at most. StatefulSet db is scaling down from 3 to 2 pods, so its controller may delete this
     pod.
-  remedy: "in budget shop/db write maxUnavailable: 1 instead of maxUnavailable: 0"
+  remedy: "in PDB shop/db write maxUnavailable: 1 instead of maxUnavailable: 0"
   kind: EditBudget
   case: 139
 
 - row: BudgetCountsNone/NeverClears
   budgets: [lone]
   message: >-
-    Budget shop/lone (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its pods
+    PDB shop/lone (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its pods
     have no controller (lone).
-  remedy: "in budget shop/lone write minAvailable: 0 instead of maxUnavailable: 1"
+  remedy: "in PDB shop/lone write minAvailable: 0 instead of maxUnavailable: 1"
   kind: EditBudget
   case: 131
   explain: otherwise
@@ -511,11 +510,11 @@
   when: a pod with restartPolicy Never
   budgets: [task]
   message: >-
-    Budget shop/task (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its pods
+    PDB shop/task (maxUnavailable 1 of 0) allows no eviction: it counts the replicas of controllers, and its pods
     have no controller (task). It may finish by itself.
   remedy: >-
     wait until the pod has finished, with a longer timeout if needed; otherwise
-    in budget shop/task write minAvailable: 0 instead of maxUnavailable: 1
+    in PDB shop/task write minAvailable: 0 instead of maxUnavailable: 1
   kind: EditBudget
   case: 157
   explain: otherwise
@@ -523,7 +522,7 @@
 - row: OwnerScalingDown/WillClear
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2 (its status still
+    PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2 (its status still
     reports expected 3, healthy 3, desired 2, allowed 0). ReplicaSet web-‹6c9d7f8b54› of Deployment web is scaling down
     from 2 to 1 pod, and deletes the others itself.
   remedy: "nothing to change: wait until ReplicaSet web-‹6c9d7f8b54› of Deployment web has scaled down"
@@ -534,7 +533,7 @@
   when: the controller deletes no pod
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2 (its status still
+    PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2 (its status still
     reports expected 3, healthy 3, desired 2, allowed 0). ReplicaSet web-‹6c9d7f8b54› of Deployment web is scaling down
     from 2 to 1 pod, but has deleted none since at least ‹2026-12-01T10:00:00Z›.
   remedy: check that kube-controller-manager runs
@@ -546,7 +545,7 @@
   when: a StatefulSet waits for one of its pods
   budgets: [web]
   message: >-
-    Budget shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. StatefulSet
+    PDB shop/web (minAvailable 50% of 2 = 1) allows no eviction now: expected 2, healthy 1, desired 1. StatefulSet
     web is scaling down from 3 to 2 pods, one by one, and waits for web-1 on node-a (CrashLoopBackOff, 3 restarts, not
     Ready since ‹2026-12-01T10:00:00Z›).
   remedy: repair web-1 on node-a
@@ -556,11 +555,11 @@
 - row: BudgetStale/MayClear
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 3) has had an outdated status since at least ‹2026-12-01T10:00:00Z›: it reports
+    PDB shop/web (maxUnavailable 1 of 3) has had an outdated status since at least ‹2026-12-01T10:00:00Z›: it reports
     expected 3, healthy 3, desired 2, allowed 0, but should report expected 3, healthy 2, desired 2, allowed 0.
   remedy: >-
-    have it computed again: kubectl annotate pdb web -n shop checked=yes; if it stays outdated, check that
-    kube-controller-manager runs and is not overloaded
+    check that kube-controller-manager runs and is not overloaded, and have the PDB computed again: kubectl annotate
+    pdb/web -n shop checked=‹4711› --overwrite
   kind: Other
   case: 28
   explain: otherwise
@@ -568,13 +567,12 @@
 - row: BudgetShrunk/MayClear
   budgets: [all]
   message: >-
-    Budget shop/all (maxUnavailable 1 of 2) reports disruptionsAllowed 1 only because it no longer counts Deployment
+    PDB shop/all (maxUnavailable 1 of 2) reports disruptionsAllowed 1 only because it no longer counts Deployment
     ‹one›, whose evicted pods were not replaced: it expects 2 pods instead of 3. With Deployment ‹one› it would require
     2 healthy pods and has 2, so no more pods are evicted. No pod is created: “pods "‹one›-‹6c9d7f8b54-x2k1p›" is
     forbidden: exceeded quota: full, requested: pods=1, used: pods=‹2›, limited: pods=0”.
   remedy: >-
-    find out why Deployment ‹one› creates no pod (kubectl describe deployment ‹one› -n shop), or scale to 0 if it is not
-    needed
+    scale Deployment ‹one› to 0 if it is not needed, or find out why it creates no pod: kubectl describe deployment/‹one› -n shop
   kind: Other
   case: 110
   explain: otherwise
@@ -583,7 +581,7 @@
   when: a ResourceQuota is used up
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. Deployment web has
+    PDB shop/web (maxUnavailable 1 of 3) allows no eviction now: expected 3, healthy 2, desired 2. Deployment web has
     2 of 3 pods: “pods "web-‹6c9d7f8b54-x2k1p›" is forbidden: exceeded quota: full, requested: pods=1, used: pods=‹2›,
     limited: pods=0”.
   remedy: >-
@@ -595,7 +593,7 @@
   when: a StatefulSet waits for one of its pods
   budgets: [db]
   message: >-
-    Budget shop/db (maxUnavailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 1. StatefulSet db has
+    PDB shop/db (maxUnavailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 1. StatefulSet db has
     2 of 3 pods, and has created none since at least ‹2026-12-01T10:00:00Z›. A StatefulSet creates its pods in order,
     and waits for db-0 on node-b (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T09:59:30Z›).
   remedy: repair db-0 on node-b
@@ -606,7 +604,7 @@
 - row: ReplacementPending/MayClear
   budgets: [web]
   message: >-
-    Budget shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 2, desired 2. The scheduler finds
+    PDB shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 2, desired 2. The scheduler finds
     no node for web-‹6c9d7f8b54-x2k1p›: “‹0/4 nodes are available: 1 node(s) were unschedulable, 3 node(s) didn't match
     Pod's node affinity/selector.›”.
   remedy: >-
@@ -619,10 +617,10 @@
   when: a preflight finds no free capacity
   budgets: [db]
   message: >-
-    Budget shop/db allows 1 pod to be unavailable, but the replacements of 2 pods would find no other node: db-‹6c9d7f8b54-m4x9z› and
+    PDB shop/db allows 1 pod to be unavailable, but the replacements of 2 pods would find no other node: db-‹6c9d7f8b54-m4x9z› and
     db-‹6c9d7f8b54-x2k1p›.
   remedy: >-
-    add or uncordon a node that fits these pods, or let budget shop/db allow 2 unavailable pods; if an autoscaler adds a node,
+    add or uncordon a node that fits these pods, or let PDB shop/db allow 2 unavailable pods; if an autoscaler adds a node,
     the plan succeeds
   kind: Other
   case: 341
@@ -632,10 +630,10 @@
   when: before the node is started
   budgets: [db]
   message: >-
-    Budget shop/db allows 1 pod to be unavailable, but the replacements of 2 pods can run only on this node, because of their volumes or
+    PDB shop/db allows 1 pod to be unavailable, but the replacements of 2 pods can run only on this node, because of their volumes or
     their node selector: db-‹6c9d7f8b54-m4x9z› and db-‹6c9d7f8b54-x2k1p›.
   remedy: >-
-    let budget shop/db allow 2 unavailable pods, or move these pods to other nodes
+    let PDB shop/db allow 2 unavailable pods, or move these pods to other nodes
   kind: EditBudget
   case: 340
   explain: otherwise
@@ -643,7 +641,7 @@
 - row: BudgetUnhealthy/MayClear
   budgets: [web]
   message: >-
-    Budget shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 2. Unready:
+    PDB shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 2. Unready:
     web-‹6c9d7f8b54-x2k1p› on node-a (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:00Z›) and
     web-‹6c9d7f8b54-z7m4q› on node-a (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:01Z›).
   remedy: repair web-‹6c9d7f8b54-x2k1p› on node-a and web-‹6c9d7f8b54-z7m4q› on node-a
@@ -654,23 +652,23 @@
   when: a pod that is itself unready
   budgets: [web]
   message: >-
-    Budget shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 2. Unready:
+    PDB shop/web (minAvailable 2 of 3) allows no eviction now: expected 3, healthy 1, desired 2. Unready:
     web-‹6c9d7f8b54-x2k1p› on node-a (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:00Z›). This pod is
-    unready itself (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:01Z›), and the budget allows the
+    unready itself (CrashLoopBackOff, 3 restarts, not Ready since ‹2026-12-01T10:00:01Z›), and the PDB allows the
     eviction of unready pods only while healthy ≥ desired > 0 (unhealthyPodEvictionPolicy: IfHealthyBudget).
   remedy: >-
     repair web-‹6c9d7f8b54-z7m4q› on node-a and web-‹6c9d7f8b54-x2k1p› on node-a, or set unhealthyPodEvictionPolicy:
-    AlwaysAllow in budget shop/web
+    AlwaysAllow in PDB shop/web
   kind: Other
   case: 8
 
 - row: BudgetExhausted/WillClear
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
+    PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
     starting: web-‹6c9d7f8b54-x2k1p› on node-spare (starting since ‹2026-12-01T10:00:00Z›).
   remedy: >-
-    nothing to change: wait until the replacements are Ready; to drain faster, let budget shop/web allow more evictions
+    nothing to change: wait until the replacements are Ready; to drain faster, let PDB shop/web allow more evictions
     at once
   kind: Wait
   case: 136
@@ -679,10 +677,11 @@
   when: the kubelet of a StatefulSet's pod is silent
   budgets: [db]
   message: >-
-    Budget shop/db (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
+    PDB shop/db (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
     starting: db-‹0› on node-a (terminating, but the kubelet of node-a does not report).
   remedy: >-
-    bring node-a back; or, once the machine is confirmed to be off: kubectl taint node node-a
+    bring node-a back; or, once the machine is confirmed to be off, give its node the taint
+    node.kubernetes.io/out-of-service: kubectl taint node node-a
     node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   kind: Other
   case: 84
@@ -691,7 +690,7 @@
   when: finalizers keep a StatefulSet's pod
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
+    PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
     starting: web-0 on node-a (terminating, kept by finalizer example.com/hold).
   remedy: >-
     find out why the controller of finalizer example.com/hold does not remove it; if its work is done, remove it from
@@ -703,7 +702,7 @@
   when: a StatefulSet's pod is overdue
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
+    PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
     starting: web-0 on node-a (terminating, overdue since ‹2026-12-01T10:00:35Z›).
   remedy: >-
     check the kubelet and the container runtime of node-a: the containers of web-0 do not end
@@ -714,11 +713,10 @@
   when: the containers of a replacement are not created
   budgets: [web]
   message: >-
-    Budget shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
+    PDB shop/web (maxUnavailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
     starting: web-7d-1 on node-a (starting since ‹2026-12-01T09:59:20Z›). Still in ContainerCreating: web-7d-1.
   remedy: >-
-    read the events of web-7d-1 (kubectl describe pod web-7d-1 -n shop): a slow image pull ends by itself, but
-    FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair
+    a slow image pull ends by itself, but FailedMount, FailedAttachVolume and FailedCreatePodSandBox may need repair, so read the events of web-7d-1: kubectl describe pod/web-7d-1 -n shop
   kind: Other
   unit: simulated kubelets create no containers; e2e/nodes shows it on real ones
 
@@ -726,11 +724,11 @@
   when: an owner's scale could not be read
   budgets: [web]
   message: >-
-    Budget shop/web (minAvailable 3 of 3) allows no eviction now: expected 3, healthy 3, desired 3. The scale of Store
+    PDB shop/web (minAvailable 3 of 3) allows no eviction now: expected 3, healthy 3, desired 3. The scale of Store
     kv could not be read. No pod is starting or being replaced that would help.
   remedy: >-
     grant the drainplan controller (for kubectl drainplan explain: your user) the verb get on the scale subresource of
-    Store kv, or with --from add the object and its CustomResourceDefinition: only the scale shows whether budget
+    Store kv, or with --from add the object and its CustomResourceDefinition: only the scale shows whether PDB
     shop/web can ever allow an eviction
   kind: Other
   case: 206
@@ -740,11 +738,11 @@
   when: an owner without a scale may not replace its pods
   budgets: [jobs]
   message: >-
-    Budget shop/jobs (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
+    PDB shop/jobs (minAvailable 1 of 2) allows no eviction now: expected 2, healthy 1, desired 1. Being replaced or
     starting: ‹left-7h2kq› on node-a (terminating, gone by ‹2026-12-01T10:00:05Z›). Job ‹left› has no scale, so perhaps
-    nothing replaces ‹left-7h2kq›, and then the budget can never allow an eviction.
+    nothing replaces ‹left-7h2kq›, and then the PDB can never allow an eviction.
   remedy: >-
-    check that Job ‹left› replaces its pods; if not, in budget shop/jobs write minAvailable: 0 instead of minAvailable:
+    check that Job ‹left› replaces its pods; if not, in PDB shop/jobs write minAvailable: 0 instead of minAvailable:
     1
   kind: Other
   case: 138
@@ -753,10 +751,10 @@
   when: too many unconfirmed evictions
   budgets: [db]
   message: >-
-    Budget shop/db lists 2001 evictions that the disruption controller has not confirmed. The server refuses evictions
+    PDB shop/db lists 2001 evictions that the disruption controller has not confirmed. The server refuses evictions
     while there are more than 2000 (403).
   remedy: >-
-    check that kube-controller-manager runs: its disruption controller corrects the budget's status
+    check that kube-controller-manager runs: its disruption controller corrects the PDB's status
   kind: Other
   case: 28
 
@@ -764,19 +762,19 @@
   when: disruptionsAllowed is below 0
   budgets: [web]
   message: >-
-    Budget shop/web reports disruptionsAllowed -1. The server refuses evictions while it is below 0 (403).
+    PDB shop/web reports disruptionsAllowed -1. The server refuses evictions while it is below 0 (403).
   remedy: >-
-    check that kube-controller-manager runs: its disruption controller corrects the budget's status
+    check that kube-controller-manager runs: its disruption controller corrects the PDB's status
   kind: Other
   unit: the server refuses to store a negative allowance (422)
 
 - row: AwaitingReplacement/WillClear
   message: >-
-    No budget selects this pod, so the plan evicts the pods of Deployment free one at a time (spec.pods.unbudgeted). The
+    No PDB selects this pod, so the plan evicts the pods of Deployment free one at a time (spec.pods.unbudgeted). The
     next eviction waits for free-‹6c9d7f8b54-x2k1p› on node-spare to be Ready, at most until ‹2026-12-01T10:02:00Z›
     (spec.pods.unbudgetedWait: 2m).
   remedy: >-
-    nothing to change: wait for the replacement; to evict more pods at once, write a budget for the pods of Deployment
+    nothing to change: wait for the replacement; to evict more pods at once, write a PDB for the pods of Deployment
     free
   kind: Wait
   case: 136
@@ -855,7 +853,8 @@
     This pod should be gone by ‹2026-12-01T10:00:00Z›, but the kubelet of node-a does not report (Ready is Unknown), so
     nobody confirms that its containers have ended.
   remedy: >-
-    bring node-a back; or, once the machine is confirmed to be off: kubectl taint node node-a
+    bring node-a back; or, once the machine is confirmed to be off, give its node the taint
+    node.kubernetes.io/out-of-service: kubectl taint node node-a
     node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
   kind: Other
   case: 84

@@ -8,6 +8,7 @@ use serde_json::json;
 use super::case::{Case, shared};
 use super::fleet::{boot, label, maintaining, set_crashing, with_agents};
 use super::new_plans::answers;
+use super::paste::paste;
 use super::support::{TIMEOUT, apply_change, says};
 
 pub fn cases() -> Vec<Case> {
@@ -36,7 +37,8 @@ async fn a_rollback_returns_one_node_until_a_person_accepts(env: CaseEnv) -> Res
     let pod = set_crashing(&env, "agent", a, true).await?;
     nodes::tells(env.client(), a, json!({"bootID": "second", "kernelVersion": "6.2"})).await?;
     plan.times_out_after("maintenance", says(&plan, &["rebooted", &pod])).await?;
-    says(&plan, &["kernel 6.2 (before: 6.1)", "ends by itself"]).await?;
+    says(&plan, &["ends by itself"]).await?;
+    answers(&env, &format!("status {name}"), 3, &["kernel 6.2 (before: 6.1)"]).await?;
 
     nodes::tells(env.client(), a, json!({"bootID": "third", "kernelVersion": "6.1"})).await?;
     set_crashing(&env, "agent", a, false).await?;
@@ -44,9 +46,8 @@ async fn a_rollback_returns_one_node_until_a_person_accepts(env: CaseEnv) -> Res
         status.stopped_by.iter().any(|node| node.ends_by == "Retry" && node.problem.is_none())
     })
     .await?;
-    let retry = env.named("retry");
-    let frozen = json!([{"start": "2020-01-01", "end": "2059-12-31"}]);
-    answers(&env, &format!("retry {name} --name {retry} --set exclusions={frozen}"), 0, &[]).await?;
+    paste(&env, &plan, "retry").await?;
+    let retry = format!("{name}-run-1-retry");
     PlanRun::watch(env.client(), &retry).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     env.node_until(a, "it is uncordoned", |node| !cordoned(node)).await?;
     says(&plan, &["the other nodes may still get the update"]).await?;
@@ -83,7 +84,8 @@ async fn two_lost_nodes_stop_the_plan_until_a_person_accepts(env: CaseEnv) -> Re
     }
     plan.shows("the stop", TIMEOUT, |status| status.stalled_reason() == Some("NodeNotBack")).await?;
     env.node_until(c, "it still waits", |node| !cordoned(node)).await?;
-    answers(&env, &format!("resume {} --accept --yes", plan.name), 0, &["it was deleted"]).await?;
+    let said = paste(&env, &plan, "--accept").await?;
+    anyhow::ensure!(said.contains("it was deleted"), "{said}");
     env.node_in_maintenance(c).await?;
     end(&env, &plan, c).await
 }

@@ -32,9 +32,7 @@ impl Chat {
     pub async fn with_controller(env: &CaseEnv, flags: &[&str]) -> Result<(Self, Controller)> {
         let (received, messages) = watch::channel(Vec::<String>::new());
         let hook = post(async move |body: String| {
-            let text = serde_json::from_str::<Value>(&body)
-                .ok()
-                .and_then(|json| Some(json["blocks"][0]["text"]["text"].as_str()?.to_owned()));
+            let text = serde_json::from_str::<Value>(&body).ok().and_then(|json| as_shown(&json));
             received.send_modify(|all| all.push(text.unwrap_or(body)));
             StatusCode::OK
         });
@@ -57,4 +55,14 @@ impl Chat {
         let enough = timeout(TIMEOUT, self.messages.wait_for(|all| all.len() >= count)).await;
         Ok(enough.context("too few messages")??.clone())
     }
+}
+
+/// Returns the lines of Slack's rich text.
+fn as_shown(message: &Value) -> Option<String> {
+    let line = |part: &Value| {
+        part["elements"].as_array()?.iter().map(|run| run["text"].as_str()).collect::<Option<String>>()
+    };
+    let lines: Option<Vec<String>> =
+        message.pointer("/blocks/0/elements")?.as_array()?.iter().map(line).collect();
+    Some(lines?.join("\n"))
 }

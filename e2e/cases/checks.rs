@@ -121,7 +121,11 @@ async fn a_check_on_objects_holds_the_next_node(env: CaseEnv) -> Result<()> {
         .output()
         .await?;
     let text = String::from_utf8(status.stdout)?;
-    ensure!(text.contains("store   Failing") && status.status.code() == Some(3), "{}: {text}", status.status);
+    ensure!(
+        text.contains("check store does not pass") && status.status.code() == Some(3),
+        "{}: {text}",
+        status.status
+    );
     let is_cordon = |node: &k8s_openapi::api::core::v1::Node| {
         node.metadata.name.as_ref() == Some(&b) && harness::cordoned(node)
     };

@@ -9,6 +9,7 @@ use kube::api::DeleteParams;
 use serde_json::json;
 
 use super::case::{Case, shared};
+use super::paste::paste;
 use super::support::{TIMEOUT, over, report};
 
 pub fn cases() -> Vec<Case> {
@@ -46,7 +47,7 @@ async fn waits_for_pod_gc_on_a_dead_node(env: CaseEnv) -> Result<()> {
 
     // The machine is confirmed to be off. Pods are collected every 20 s; start right after a collection.
     collected(&env).await?;
-    env.installation.testbed.kubectl(&["taint", "node", &a, OUT_OF_SERVICE]).await?;
+    paste(&env, &plan, OUT_OF_SERVICE).await?;
     env.shows("KubeletUnreachable/WillClear", &plan, &name).await?;
     let status = plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(status.nodes.iter().all(|node| node.phase == NodePhase::Done), "{:?}", status.nodes);

@@ -10,6 +10,7 @@ use kube::api::{Patch, PatchParams};
 use serde_json::{Value, json};
 
 use super::case::{Case, alone, shared};
+use super::paste::{printed, run_confirmed};
 use super::support::{TIMEOUT, over, report};
 use super::surge::{event, install};
 
@@ -68,11 +69,16 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
 
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.name), None).await?;
     let plan = env.plan("first", spec(json!({"whenBlocked": "EvictOthers"}))).await?;
+    plan.shows("the held pods", TIMEOUT, |status| {
+        status.problems().iter().any(|it| it.objects == [format!("{}/ledger", other.name)])
+    })
+    .await?;
+    let label = printed(&env, &format!("status {} --all", plan.name), names::ALLOW_DELETE).await?;
     plan.times_out_after("node", env.node_has_conditions(a, &["DrainInProgress"])).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     let left: Vec<&str> = report(&status, a)?.waiting.iter().map(|pod| pod.reason.as_str()).collect();
     ensure!(left.len() == 2 && left.contains(&"LocalData"), "left are {left:?}");
-    event(&events, "BudgetOverridden", "budget queue allowed no eviction: expected 1, healthy 1, desired 1")
+    event(&events, "BudgetOverridden", "PDB queue allowed no eviction: expected 1, healthy 1, desired 1")
         .await?;
     let deleted = deletions(&env, &env.name)?;
     ensure!(
@@ -84,7 +90,7 @@ async fn deletes_pods_at_the_deadline_where_allowed(env: CaseEnv) -> Result<()> 
     ensure!(stays(env.namespace.all_ready("cache", 1).await?) && stays(other.all_ready("ledger", 1).await?));
 
     // With the label, and with leave to lose the data, the others are deleted too.
-    allow(&env, &other.name).await?;
+    run_confirmed(&env, &label).await?;
     env.node_becomes(a, false, &[]).await?;
     let plan = env.plan("second", spec(json!({"emptyDir": "Evict"}))).await?;
     plan.times_out_after("node", env.node_has_conditions(a, &["DrainInProgress"])).await?;

@@ -280,7 +280,7 @@ async fn doctor_corrects_budgets(env: CaseEnv) -> Result<()> {
     ensure!(specs().await? == before, "doctor has changed a budget without --fix");
     let fixed = doctor(vec!["--fix".to_owned(), "--yes".to_owned()]).await?;
     ensure!(
-        fixed.status.success() && text(&fixed).contains("5 budgets checked, and none blocks a drain"),
+        fixed.status.success() && text(&fixed).contains("5 PDBs checked, and none blocks a drain"),
         "{}",
         text(&fixed)
     );

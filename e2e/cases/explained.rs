@@ -14,6 +14,7 @@ use kube::{Api, ResourceExt};
 use serde_json::{Map, Value, json};
 
 use super::case::{Case, alone, shared};
+use super::paste::paste;
 use super::support::{TIMEOUT, blocked_plan, idles, over, report, waiting};
 
 pub fn cases() -> Vec<Case> {
@@ -78,7 +79,7 @@ async fn leaves_node_alone_when_budget_never_allows(env: CaseEnv) -> Result<()> 
     let events = Recorder::start(Api::<Event>::namespaced(env.client(), &env.namespace.name), of).await?;
     fails_untouched(&env, &nodes, "BudgetNeverAllows/NeverClears", &pods).await?;
     for pod in &pods {
-        tells(&events, &uid(pod), "this pod cannot be evicted: Budget").await?;
+        tells(&events, &uid(pod), "this pod cannot be evicted: PDB").await?;
     }
     let asked = env.audit().requests(|request| {
         request.agent.starts_with("kubectl-drainplan/")
@@ -87,7 +88,7 @@ async fn leaves_node_alone_when_budget_never_allows(env: CaseEnv) -> Result<()> 
     })?;
     ensure!(!asked.is_empty(), "explain has asked for budgets under another name");
     let budget = env.namespace.budgets().get("web").await?;
-    tells(&events, &uid(&budget), "2 pods wait for this budget").await
+    tells(&events, &uid(&budget), "2 pods wait for this PDB").await
 }
 
 /// Compares the plan's status and `explain` with a row.
@@ -275,6 +276,7 @@ async fn reports_a_stale_budget(env: CaseEnv) -> Result<()> {
         many_unconfirmed(&env, "db").await?;
         let plan = env.plan("plan", over(&nodes, "15m", "Uncordon")).await?;
         env.shows("BudgetStale/MayClear", &plan, "web-").await?;
+        paste(&env, &plan, "annotate").await?;
         env.shows_and_explains("BudgetRefused/MayClear", &plan, "db-").await?;
         scale_down(&env, 1).await?;
         env.shows_and_explains("OwnerScalingDown/WillClear", &plan, "web-").await?;

@@ -213,8 +213,12 @@ async fn fails(jobs: &Jobs) -> Result<()> {
     let plan = jobs
         .plan("fails", json!({"beforeDrain": "quick", "maintenance": "fails", "afterReturn": "quick"}))
         .await?;
-    ends_with(&plan, "MaintenanceJobFailed", "failed: exit code 7; see `kubectl logs -n drainplan-jobs job/")
-        .await?;
+    ends_with(
+        &plan,
+        "MaintenanceJobFailed",
+        "failed: exit code 7. While the Job exists, read its log: kubectl logs -n drainplan-jobs job/",
+    )
+    .await?;
     jobs.env.node_becomes(&plan.name, true, &[format!("{}={}", names::LEFT_CORDONED, plan.name)]).await?;
     let steps = jobs.steps_on(&plan.name);
     ensure!(steps == JobStep::ALL.map(JobStep::label), "{steps:?}");

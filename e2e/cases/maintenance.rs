@@ -81,7 +81,7 @@ async fn annotation_ends_maintenance(env: CaseEnv) -> Result<()> {
     let status = plan.starts_maintenance(a, TIMEOUT).await?;
     ensure!(status.drained_at.is_some() && status.deadline.is_some(), "it is {status:?}");
     let message = status.message.unwrap_or_default();
-    let how = format!("kubectl annotate node {a} drainplan.dev/release={}", plan.name);
+    let how = format!("kubectl annotate node {a} drainplan.dev/release={} --overwrite", plan.name);
     ensure!(message.ends_with(&how), "\"{how}\" is missing in: {message}");
     env.node_in_maintenance(a).await?;
     env.node_has_conditions(a, &["Drained", "MaintenanceInProgress"]).await?;
@@ -248,7 +248,7 @@ async fn commands_say_that_a_deletion_waits_for_the_reboot(env: CaseEnv) -> Resu
     let listed = plans.find(|listed| listed["name"] == plan.name).context("status does not list the plan")?;
     let said = listed["messages"].to_string();
     ensure!(
-        listed["state"] == "Deleting" && said.contains(&waits) && !said.contains("drains nothing"),
+        listed["state"] == "Deleting" && said.contains(&waits) && !said.contains("drainplan resume"),
         "{listed}"
     );
 

@@ -59,7 +59,7 @@ async fn metrics_follow_a_blocked_drain(env: CaseEnv) -> Result<()> {
             && value(text, &blocking).is_some()
     })
     .await?;
-    let since = value(&held, &blocking).context("no budget")?;
+    let since = value(&held, &blocking).context("no PDB")?;
     scrape(&env, "a budget that blocks longer", |text| {
         value(text, &blocking).is_some_and(|seconds| seconds > since)
     })

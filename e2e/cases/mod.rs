@@ -35,6 +35,7 @@ mod overnight;
 mod own_pod;
 mod ownership;
 mod pace;
+mod paste;
 mod pod_gc;
 mod pods;
 mod prometheus;
@@ -44,6 +45,7 @@ mod reboots;
 mod refusals;
 mod rehearsal;
 mod released;
+mod remedies;
 mod removal;
 mod restart;
 mod rights;
@@ -117,6 +119,7 @@ pub fn tests() -> Result<Vec<Test>> {
         rehearsal::cases(),
         week::cases(),
         bad_updates::cases(),
+        remedies::cases(),
         library::cases(),
         storm::cases(),
         surge::cases(),

@@ -53,7 +53,7 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
 
     let plan = PlanRun::watch(env.client(), &name).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
-    says(&plan, &[&format!("`kubectl drainplan retry {name}` makes a new plan")]).await?;
+    says(&plan, &[&format!("kubectl drainplan retry {name}")]).await?;
     let remedy = &report(&status, &b)?.waiting[0].message;
     ensure!(
         remedy.ends_with(
@@ -63,7 +63,7 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
     );
     answers(
         &env,
-        &format!("status {name}"),
+        &format!("status {name} --all"),
         3,
         &["NODE PHASE TOOK DRAIN PODS LONGEST WAIT", &format!("{a} Done"), &format!("{b} Failed")],
     )
@@ -79,7 +79,7 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
     answers(&env, &format!("retry {name} --set pods.emptydir=Evict"), 1, &["spec.pods.emptydir"]).await?;
     let retry = format!("retry {name} --set pods.emptyDir=Evict --set timeouts.node=2m");
     answers(&env, &retry, 0, &[&format!("retrying 1 node ({b})"), &format!("{name}-retry created")]).await?;
-    answers(&env, &retry, 1, &["exists already"]).await?;
+    answers(&env, &retry, 1, &[&format!("plan {name}-retry")]).await?;
     let second = PlanRun::watch(env.client(), &format!("{name}-retry")).await?;
     second.ends(PlanPhase::Completed, TIMEOUT).await?;
     let expected = json!({"nodes": {"names": [b]}, "timeouts": {"node": "2m"}, "pods": {"emptyDir": "Evict"}, "afterDrain": {"then": "Uncordon"}});
@@ -90,7 +90,7 @@ async fn creates_a_plan_and_retries_its_failed_nodes(env: CaseEnv) -> Result<()>
     let early = env.named("early");
     answers(&env, &format!("create {early} {flags} --force --delete-emptydir-data --wait-for Release --set timeouts.maintenance=1s --set timeouts.node=2m"), 0, &[]).await?;
     let plan = PlanRun::watch(env.client(), &early).await?;
-    says(&plan, &[&format!("`kubectl drainplan retry {early} --unstarted`")]).await?;
+    says(&plan, &[&format!("kubectl drainplan retry {early}")]).await?;
     answers(
         &env,
         &format!("retry {early} --dry-run"),

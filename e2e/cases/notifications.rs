@@ -67,7 +67,7 @@ async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
     let plan = env.plan("one", spec).await?;
     let blocked = titles(2).await?.remove(1);
     plan.shows_waiting(&format!("the message in {blocked}"), TIMEOUT, |_, pod| {
-        blocked.contains(&pod.message)
+        blocked.contains(&pod.pod) && blocked.contains("kubectl drainplan doctor --fix")
     })
     .await?;
 
@@ -81,7 +81,7 @@ async fn a_chat_hears_of_each_change_once(env: CaseEnv) -> Result<()> {
     titles(4).await?;
     env.plan("three", over(std::slice::from_ref(&spare), "15m", "Uncordon")).await?;
     let all = titles(6).await?;
-    let first_lines: Vec<&str> = all.iter().filter_map(|text| text.lines().next()).collect();
+    let first_lines: Vec<&str> = all.iter().filter_map(|text| text.split([':', '\n']).next()).collect();
     let expected = [
         "one has started",
         "one is blocked",

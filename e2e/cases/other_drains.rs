@@ -88,7 +88,7 @@ async fn explains_a_stuck_kubectl_drain_with_the_right_to_read(env: CaseEnv) -> 
         ensure!(described.contains("BudgetNeverAllows"), "{described}");
         let metrics = measures(&controller, &[(waiting, Some(1.0)), (&held, Some(1.0))]).await?;
         ensure!(value(&metrics, &blocking).is_some(), "{metrics}");
-        let title = format!("A drain waits for budget {}/db\n{seen}", env.namespace.name);
+        let title = format!("A drain waits for PDB {}/db\nCause: {seen}", env.namespace.name);
         ensure!(chat.has(1).await?[0].starts_with(&title), "{:#?}", chat.has(1).await?);
         let parts =
             [&format!("{a} Waiting cordon 1 pod"), "BudgetNeverAllows", &format!("evicted now: {later}.")];

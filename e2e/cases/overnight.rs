@@ -99,7 +99,7 @@ async fn next_run_waits_for_a_node_that_is_not_back(env: CaseEnv) -> Result<()> 
     boot(&env, a).await?;
     let pod = set_crashing(&env, "agent", a, true).await?;
     plan.times_out_after("maintenance", says(&plan, &[&format!("{pod} is not Ready")])).await?;
-    says(&plan, &["might break the next node", &pod, "The stop ends by itself"]).await?;
+    says(&plan, &["might break the next node", &pod, "The failure ends by itself"]).await?;
     let metric = format!("drainplan_node_not_back{{plan=\"{}\"}} 1", plan.name);
     env.installation.controller.says("/metrics", &metric, TIMEOUT).await?;
 
@@ -190,7 +190,7 @@ async fn node_leaves_a_local_load_balancer_before_its_pod(env: CaseEnv) -> Resul
         .plan("plan", maintaining(&all[..1], "Reboot", &json!({"afterDrain": {"leaveLoadBalancers": "9m"}})))
         .await?;
     plan.shows_waiting("its load balancer", TIMEOUT, |_, pod| pod.message.contains("Service public")).await?;
-    env.node_until(a, "only the label for load balancers", |node| marks(node) == [false, false, false, true])
+    env.node_until(a, "the label for load balancers", |node| marks(node) == [true, true, false, true])
         .await?;
     ensure!(env.evictions()?.is_empty(), "evictions: {:#?}", env.evictions()?);
     plan.change(json!({"afterDrain": {"leaveLoadBalancers": "1s"}})).await?;
@@ -221,7 +221,7 @@ async fn budget_over_a_daemon_set_holds(env: CaseEnv) -> Result<()> {
     env.node_in_maintenance(a).await?;
     let pod = set_crashing(&env, "agent", d, true).await?;
     reboot(&env, "agent", a).await?;
-    says(&plan, &["1 of 2 nodes done", &format!("{b}: budget"), &pod]).await?;
+    says(&plan, &["1 of 2 nodes done", &format!("{b}: PDB"), &pod]).await?;
     ensure_order(&plan, &all, &[&[a]])?;
     set_crashing(&env, "agent", d, false).await?;
 

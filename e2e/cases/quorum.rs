@@ -31,7 +31,7 @@ async fn member_is_back_only_with_its_etcd_pod(env: CaseEnv) -> Result<()> {
         .await?;
     boot(&env, a).await?;
     let pod = set_crashing(&env, "etcd", a, true).await?;
-    says(&plan, &[&format!("{pod} is not Ready"), &format!("control-plane node {a} is held")]).await?;
+    says(&plan, &[&format!("{pod} is not Ready"), &format!("control-plane node {a} is in progress")]).await?;
     ensure_order(&plan, &all, &[&[a]])?;
     set_crashing(&env, "etcd", a, false).await?;
     env.node_in_maintenance(b).await?;

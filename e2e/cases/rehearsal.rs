@@ -138,7 +138,7 @@ async fn status_says_today_what_would_fail_in_the_window(env: CaseEnv) -> Result
     let plan = env.plan("weekly", spec_of_readme(&mistakes)?).await?;
     warns(&plan, &["NodesWouldBlock", "UnknownLabel"]).await?;
     let said = [
-        "1 of 1 plan needs attention",
+        "would fail at",
         "6 of 6 nodes would be blocked",
         "emptyDir: Evict",
         "nearest label is drainplan.dev/reboot-required",
@@ -270,7 +270,7 @@ async fn doctor_renders_the_overlays_of_a_repository(env: CaseEnv) -> Result<()>
     ensure!(
         output.status.code() == Some(3)
             && printed.contains("test/mesh")
-            && printed.contains("1 of 8 budgets will block"),
+            && printed.contains("1 of 8 PDBs will block"),
         "{output:?}"
     );
     answers(&env, "doctor -n no-such-namespace --strict", 1, &["there is no namespace no-such-namespace"])

@@ -209,12 +209,12 @@ async fn restore_backup(env: &CaseEnv, release: &str) -> Result<()> {
         let spec = serde_json::to_value(budgets.get("cart").await?.spec)?;
         anyhow::Ok(spec == json!({"maxUnavailable": 0, "selector": {"matchLabels": {"app": "cart"}}}))
     };
-    ensure!(!allows_none().await?, "doctor --fix had not changed the budget");
+    ensure!(!allows_none().await?, "doctor --fix had not changed the PDB");
     let mut restore = Command::new(program("kubectl-drainplan")?);
     restore.args(["doctor", "--restore"]).arg(folder(release).join("doctor-backup.yaml"));
     restore.arg("--kubeconfig").arg(env.installation.testbed.kubeconfig());
     command(restore).await?;
-    ensure!(allows_none().await?, "the budget is not as it was before doctor --fix");
+    ensure!(allows_none().await?, "the PDB is not as it was before doctor --fix");
     Ok(())
 }
 

@@ -141,7 +141,7 @@ async fn preflight_touches_nothing(env: CaseEnv) -> Result<()> {
         other => bail!("a plan that has started went back to looking: {other:?}"),
     }
     let runs = async {
-        while !std::fs::read_to_string(&output)?.contains("is Running") {
+        while !std::fs::read_to_string(&output)?.to_lowercase().contains("is running") {
             sleep(Duration::from_millis(100)).await;
         }
         anyhow::Ok(())
@@ -152,10 +152,13 @@ async fn preflight_touches_nothing(env: CaseEnv) -> Result<()> {
     let watched = timeout(TIMEOUT, ended(watching)).await.context("status --watch does not end")??;
     let text = std::fs::read_to_string(&output)?;
     ensure!(watched.status.success(), "status --watch ended with {}: {text}", watched.status);
-    for phase in ["Running", "Completed"] {
-        ensure!(text.contains(&format!("{} is {phase}", plan.name)), "{phase} is not in:\n{text}");
+    for phase in ["is running", "has completed"] {
+        ensure!(
+            text.to_lowercase().contains(&format!("{} {phase}", plan.name)),
+            "{phase} is not in:\n{text}"
+        );
     }
-    ensure!(text.contains("2/2 nodes done; pods: 4 evicted, 0 waiting, 0 terminating"), "{text}");
+    ensure!(text.contains("2 of 2 nodes done") && text.contains("4 pods evicted"), "{text}");
     Ok(())
 }
 

@@ -105,27 +105,21 @@ const APPS: [&str; 6] = ["auth", "cart", "db", "mail", "queue", "web"];
 async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
     let node = blocked_node(&env).await?;
     let mut terminal = Terminal::open(&env, (80, 24), &[], &["drain", &node, "--ignore-daemonsets"])?;
-    let (first, last) = (
-        format!("BudgetNeverAllows {}/auth · 1 pod for", env.name),
-        format!("BudgetNeverAllows {}/web", env.name),
-    );
-    let small = ["Draining · for", "0/6 pods", first.as_str()];
+    let first = format!("Draining: PDB {}/auth blocks", env.name);
+    let small = [first.as_str(), "0/6 pods"];
     terminal.shows(&small).await?;
     terminal.resize((200, 50))?;
-    let remedy = format!(
-        "→ In budget {}/web write maxUnavailable: 1 instead of minAvailable: 1 (its only pod is then down while it is replaced), or run",
-        env.name
-    );
-    terminal.shows(&[small[0], small[1], small[2], &last, &remedy]).await?;
+    let remedy = format!("In PDB {}/web write maxUnavailable: 1 instead of minAvailable: 1", env.name);
+    terminal.shows(&[small[0], small[1], &remedy]).await?;
     terminal.resize((80, 24))?;
-    terminal.shows(&[small[0], small[1], small[2], "and 2 more"]).await?;
+    terminal.shows(&[small[0], small[1], "kubectl drainplan explain --all"]).await?;
     ensure!(terminal.has_colours, "{}", terminal.rows().join("\n"));
 
     // The command in the view ends the wait.
     let shown = terminal
         .rows()
         .into_iter()
-        .find_map(|row| Some(row.split_once("→ kubectl drainplan ")?.1.to_owned()));
+        .find_map(|row| Some(row.strip_prefix("    kubectl drainplan ")?.to_owned()));
     let shown = shown.context("no command")? + " --yes";
     let mut fix = tokio::process::Command::new(program("kubectl-drainplan")?);
     let testbed = &env.installation.testbed;
@@ -138,7 +132,7 @@ async fn drain_has_a_live_view(env: CaseEnv) -> Result<()> {
     ensure!(fixed.status.success(), "{}", text(&fixed));
     ensure!(terminal.ends().await? == Some(0), "{}", terminal.rows().join("\n"));
     terminal
-        .shows(&[&format!("node/{node} drained"), "Drained · took", "1/1 nodes done · 6 pods evicted"])
+        .shows(&[&format!("node/{node} drained"), "Drained", "1 of 1 node done", "6 pods evicted"])
         .await?;
     ensure!(!terminal.rows().join("\n").contains("Budget"), "{}", terminal.rows().join("\n"));
     Ok(())
@@ -152,22 +146,20 @@ async fn status_has_a_live_view_or_lines(env: CaseEnv) -> Result<()> {
     let watch = ["status", &plan.name, "--watch"];
     let lines = start(env.installation.testbed.kubeconfig(), "alice", &watch)?;
     let mut terminal = Terminal::open(&env, (200, 50), &[("NO_COLOR", "1")], &watch)?;
-    terminal.shows(&[&format!("{} is Suspended ·", plan.name)]).await?;
+    terminal.shows(&[&format!("{} is paused", plan.name)]).await?;
     ensure!(run(&env, &["resume", &plan.name]).await?.status.success());
-    let last = format!("BudgetNeverAllows {}/web", env.name);
-    terminal.shows(&["is Running · for", "0/6 pods", &last, "is Running · for 1"]).await?;
+    let last = format!("PDB {}/web blocks", env.name);
+    terminal.shows(&["is waiting: PDB", "0/6 pods", &last]).await?;
     for app in APPS {
         env.namespace.budgets().delete(app, &kube::api::DeleteParams::default()).await?;
     }
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
     ensure!(terminal.ends().await? == Some(0) && !terminal.has_colours, "{}", terminal.rows().join("\n"));
-    terminal
-        .shows(&["is Completed, from", "LONGEST WAIT", &format!("s BudgetNeverAllows {}/", env.name)])
-        .await?;
+    terminal.shows(&["has completed", "6 pods evicted"]).await?;
 
     let lines = text(&ended(lines).await?);
     let count = |part: &str| lines.matches(part).count();
-    let explained = count(&format!("Budget {}/web (minAvailable 1 of 1)", env.name));
-    ensure!(explained <= 1 && count("is Completed") == 1 && !lines.contains('\u{1b}'), "{lines}");
+    let explained = count(&format!("PDB {}/web (minAvailable 1 of 1)", env.name));
+    ensure!(explained <= 1 && count("has completed") == 1 && !lines.contains('\u{1b}'), "{lines}");
     Ok(())
 }

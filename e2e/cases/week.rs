@@ -49,7 +49,7 @@ async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
         &env,
         &format!("status {name}"),
         0,
-        &["An exclusion holds the plan", "until 2060-01-01 00:00 CET"],
+        &["an exclusion holds plan", "until Thu 2060-01-01 00:00 CET"],
     )
     .await?;
     answers(&env, &format!("windows {name}"), 0, &["2060-01-03T21:00:00Z"]).await?;
@@ -57,7 +57,7 @@ async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
     answers(&env, &format!("drain {c}"), 0, &[]).await?;
     answers(&env, &format!("reboot {c} --dry-run"), 0, &["will be uncordoned", "is in an exclusion until"])
         .await?;
-    answers(&env, "reboot -l pool=workers --dry-run", 3, &["2 nodes", "Skipped for a cordon", "Blocked"])
+    answers(&env, "reboot -l pool=workers --dry-run", 3, &["2 nodes", "Skipped for a cordon", "LocalData"])
         .await?;
     answers(&env, "reboot -l pool=workers --if-required --dry-run", 0, &[&format!("Reboot: {b}.")]).await?;
     answers(&env, &format!("reboot {a} --yes"), 3, &["Add --delete-emptydir-data", "Nothing was changed"])
@@ -72,7 +72,7 @@ async fn reboots_now_and_shows_what_is_patched(env: CaseEnv) -> Result<()> {
     };
     let confirmed = format!("{reboot} --yes");
     tokio::try_join!(
-        answers(&env, &confirmed, 0, &["one replica", "Expected end", "now is Completed"]),
+        answers(&env, &confirmed, 0, &["one replica", "Expected end", "now has completed"]),
         machine
     )?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
@@ -107,7 +107,10 @@ async fn all_commands_report_the_same_impact(env: CaseEnv) -> Result<()> {
     let plan = env.plan("weekly", frozen(&[&a])).await?;
     plan.shows("two kinds of impact", TIMEOUT, |status| status.impact.len() == 2).await?;
     let impact = plan.statuses().pop().unwrap_or_default().impact;
-    let lines = [impact[0].message.as_str(), &impact[1].message];
+    let problems = plan.statuses().pop().unwrap_or_default().problems().to_vec();
+    let told: Vec<String> =
+        problems.iter().map(|it| format!("{} {}", it.summary, it.message.text())).collect();
+    let lines = [told[0].as_str(), &told[1]];
     let name = env.named("weekly");
     answers(&env, &format!("status {name}"), 0, &lines).await?;
     answers(&env, &format!("forecast {name}"), 0, &lines).await?;

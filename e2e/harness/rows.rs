@@ -123,7 +123,11 @@ impl Row {
     /// not notice.
     pub fn compare(&self, said: &Said) -> Result<(), String> {
         if let Some(difference) = self.differs(said) {
-            return Err(difference);
+            let may_write = std::env::var("INSTA_UPDATE").as_deref() == Ok("always");
+            return match self.reworded(said).filter(|_| may_write) {
+                Some(remedy) => self.write_remedy(&remedy).map_err(|error| error.to_string()),
+                None => Err(difference),
+            };
         }
         for (part, changed) in self.mutants() {
             if changed.differs(said).is_none() {
@@ -131,6 +135,35 @@ impl Row {
             }
         }
         Ok(())
+    }
+
+    /// Returns the new remedy with the examples of the message, if nothing else differs.
+    fn reworded(&self, said: &Said) -> Option<String> {
+        let mut known = BTreeMap::new();
+        let mut remedy = if let Some(remedy) = &said.remedy {
+            fits(&self.message, &said.message, &mut known).then(|| remedy.clone())?
+        } else {
+            let mut parts = said.message.match_indices(". ").map(|(at, _)| said.message.split_at(at));
+            let (_, rest) =
+                parts.find(|(message, _)| fits(self.message.trim_end_matches('.'), message, &mut known))?;
+            rest.get(2..3)?.to_lowercase() + rest.get(3..)?
+        };
+        for (example, value) in known.iter().filter(|(example, _)| Kind::of(example) == Kind::Name) {
+            remedy = remedy.replace(value, &format!("{}{example}{}", EXAMPLE.0, EXAMPLE.1));
+        }
+        Self { remedy: remedy.clone(), ..self.clone() }.differs(said).is_none().then_some(remedy)
+    }
+
+    fn write_remedy(&self, remedy: &str) -> std::io::Result<()> {
+        static WRITING: std::sync::Mutex<()> = std::sync::Mutex::new(());
+        let _turn = WRITING.lock();
+        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../reasons.yaml");
+        let mut file = std::fs::read_to_string(path)?;
+        let row = file.find(&format!("- row: {}\n", self.name));
+        let [from, to] = ["\n  remedy:", "\n  kind:"].map(|key| Some(row? + file.get(row?..)?.find(key)?));
+        let (from, to) = from.zip(to).ok_or(std::io::ErrorKind::NotFound)?;
+        file.replace_range(from..to, &format!("\n  remedy: >-\n    {remedy}"));
+        std::fs::write(path, file)
     }
 
     fn mutants(&self) -> Vec<(&'static str, Self)> {

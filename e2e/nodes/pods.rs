@@ -113,11 +113,7 @@ pub async fn names_a_replacement_that_cannot_mount(cluster: &Cluster) -> Result<
         .await?;
     ensure!(pod.message.contains("Still in ContainerCreating: mounting-"), "{pod:#?}");
 
-    let command = pod
-        .message
-        .split(['(', ')'])
-        .find(|part| part.starts_with("kubectl "))
-        .context("no command in the remedy")?;
+    let (_, command) = pod.message.rsplit_once(": ").context("no command in the remedy")?;
     let events = cluster.sh(command).await?;
     ensure!(events.contains("FailedMount"), "{command} prints {events}");
     cluster.sh("kubectl create configmap mounting").await?;

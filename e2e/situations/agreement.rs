@@ -15,7 +15,7 @@ use super::expect::{End, Expected};
 use super::world::World;
 
 const TIMEOUT: Duration = Duration::from_mins(5);
-const ONLY_BUDGETS: &str = "Only budgets were checked";
+const ONLY_BUDGETS: &str = "Only PDBs were checked";
 /// How `doctor`, a preflight and `forecast` say what they cannot know.
 const UNKNOWN: [&str; 3] = [ONLY_BUDGETS, NOT_FORESEEN, "The forecast assumes that no webhook refuses"];
 /// How `doctor` and a preflight leave the room on the nodes to the forecast.

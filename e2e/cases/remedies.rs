@@ -1,0 +1,135 @@
+//! Each printed command that changes something ends its problem.
+
+use anyhow::{Result, ensure};
+use drainplan::api::{PlanPhase, names};
+use harness::{CaseEnv, PlanRun, Template, cordoned};
+use serde_json::{Value, json};
+
+use super::case::{Case, alone, shared};
+use super::fleet::{boot, label, maintaining, make_members};
+use super::new_plans::answers;
+use super::paste::{paste, printed, run_confirmed};
+use super::support::{TIMEOUT, blocked_plan, idles, over};
+
+pub fn cases() -> Vec<Case> {
+    vec![
+        alone!(490, pasted_commands_correct_a_first_install),
+        shared!(491, pasted_commands_let_a_node_go_on),
+        shared!(492, a_pasted_retry_starts_one_that_waits),
+        shared!(493, pasted_commands_reboot_for_a_cve),
+        shared!(494, a_pasted_uncordon_returns_a_node_that_was_kept_out),
+    ]
+}
+
+/// A window that opens on the 29th of February.
+fn closed_window() -> Value {
+    json!([{"schedule": "0 3 29 2 *", "duration": "1h"}])
+}
+
+async fn pasted_commands_correct_a_first_install(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a"], 10).await?;
+    env.namespace.deployment("cache", 1, &Template::new().empty_dir("data")).await?;
+    env.namespace.deployment("web", 2, &Template::new()).await?;
+    env.namespace.pod("bare", &Template::new()).await?;
+    env.namespace.budget("web", &["web"], json!({"minAvailable": 2})).await?;
+    for (app, pods) in [("cache", 1), ("web", 2), ("bare", 1)] {
+        env.namespace.all_ready(app, pods).await?;
+    }
+    env.nodes(["b"], 10).await?;
+    make_members(&env, &all, "control-plane").await?;
+    let mut spec = over(&all, "5m", "Uncordon");
+    spec["preflightOnly"] = json!(true);
+    let plan = env.plan("plan", spec).await?;
+    for word in ["doctor --fix", "emptyDir", "unmanaged", "allowControlPlaneOutage", "preflightOnly"] {
+        paste(&env, &plan, word).await?;
+    }
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+async fn pasted_commands_let_a_node_go_on(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a"], 10).await?;
+    let [a] = &all;
+    env.annotate_node(a, names::MAINTENANCE, Some("no JSON")).await?;
+    let plan = env.plan("plan", maintaining(&all, "Release", &json!({"suspend": true}))).await?;
+    paste(&env, &plan, "resume").await?;
+    paste(&env, &plan, names::MAINTENANCE).await?;
+    env.node_in_maintenance(a).await?;
+    env.set_cordon(a, false).await?;
+    paste(&env, &plan, "kubectl cordon").await?;
+    env.node_in_maintenance(a).await?;
+    paste(&env, &plan, names::RELEASE).await?;
+    plan.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+async fn a_pasted_retry_starts_one_that_waits(env: CaseEnv) -> Result<()> {
+    let all = env.nodes(["a"], 10).await?;
+    env.namespace.deployment("cache", 1, &Template::new().empty_dir("data")).await?;
+    env.namespace.all_ready("cache", 1).await?;
+    env.nodes(["b"], 10).await?;
+    let mut spec = over(&all, "5m", "Uncordon");
+    spec["exclusions"] = json!([{"start": "2020-01-01", "end": "2020-01-02"}]);
+    let plan = blocked_plan(&env, "plan", spec).await?;
+    plan.times_out_after("node", idles(&plan)).await?;
+    plan.ends(PlanPhase::Failed, TIMEOUT).await?;
+
+    let later = closed_window().to_string().replace(' ', "\\t");
+    answers(
+        &env,
+        &format!(
+            "retry {} --set pods.emptyDir=Evict --set windows={later} --set timeouts.node=5m",
+            plan.name
+        ),
+        0,
+        &["--now"],
+    )
+    .await?;
+    let retry = PlanRun::watch(env.client(), &format!("{}-retry", plan.name)).await?;
+    retry.shows("the wait", TIMEOUT, |status| status.phase == Some(PlanPhase::Scheduled)).await?;
+    paste(&env, &plan, "--now --set pods.emptyDir=Evict").await?;
+    retry.ends(PlanPhase::Completed, TIMEOUT).await.map(drop)
+}
+
+async fn pasted_commands_reboot_for_a_cve(env: CaseEnv) -> Result<()> {
+    let [a] = env.nodes(["a"], 10).await?;
+    env.namespace.deployment("cache", 1, &Template::new().empty_dir("data")).await?;
+    env.namespace.all_ready("cache", 1).await?;
+    let [b, c] = env.nodes(["b", "c"], 10).await?;
+    for node in [&a, &b, &c] {
+        env.annotate_node(node, names::REBOOT_AGENT, Some("")).await?;
+    }
+    let machine = async |node| {
+        boot(&env, node).await?;
+        label(&env, node, names::REBOOT_REQUIRED, None).await
+    };
+    label(&env, &c, names::REBOOT_REQUIRED, Some("true")).await?;
+    let without_plan = printed(&env, &format!("nodes {c}"), "reboot").await?;
+    tokio::try_join!(run_confirmed(&env, &without_plan), machine(&c))?;
+
+    label(&env, &a, names::REBOOT_REQUIRED, Some("true")).await?;
+    let weekly = json!({"repeat": "WhenNeeded", "nodes": {"when": [{"label": names::REBOOT_REQUIRED}]}, "pods": {"emptyDir": "Evict"},
+        "windows": closed_window(), "exclusions": [{"start": "2020-01-01", "end": "2059-12-31"}]});
+    let plan = env.plan("weekly", maintaining(&[a.clone(), b], "Reboot", &weekly)).await?;
+    let (said, ()) = tokio::try_join!(paste(&env, &plan, "reboot --plan"), machine(&a))?;
+    ensure!(said.contains("is in an exclusion") && said.contains("1 of 1 node done"), "{said}");
+    plan.shows("no need", TIMEOUT, |status| status.needs.as_ref().is_some_and(|needs| needs.needed == 0))
+        .await?;
+    plan.delete().await
+}
+
+async fn a_pasted_uncordon_returns_a_node_that_was_kept_out(env: CaseEnv) -> Result<()> {
+    let [a, b] = env.nodes(["a", "b"], 10).await?;
+    label(&env, &a, "example.com/disk", Some("failing")).await?;
+    let spec = json!({"repeat": "WhenNeeded", "nodes": {"names": [a, b], "when": [{"label": "example.com/disk"}]},
+        "afterDrain": {"then": "KeepCordoned"}});
+    let plan = env.plan("disk", spec).await?;
+    plan.shows("the cordon", TIMEOUT, |status| {
+        status.needs.as_ref().is_some_and(|needs| needs.kept_out == 1)
+    })
+    .await?;
+    label(&env, &a, "example.com/disk", None).await?;
+    paste(&env, &plan, "uncordon").await?;
+    env.node_until(&a, "it is uncordoned", |node| !cordoned(node)).await?;
+    plan.shows("no problem", TIMEOUT, |status| status.run_has_ended() && status.problems().is_empty())
+        .await?;
+    plan.delete().await
+}
