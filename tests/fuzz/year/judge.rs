@@ -189,7 +189,6 @@ impl<'f> Judge<'f> {
                 "cannot drain a node" => is_named(node),
                 "is stalled" if status.stalled_reason() != Some("AllBlocked") => {
                     // The message must name this node, or another one that holds it.
-
                     let cluster = year.world.store().cluster();
                     is_named(node)
                         || status.stopped_by.iter().any(|failed| is_named(&failed.name))
@@ -207,7 +206,10 @@ impl<'f> Judge<'f> {
         }
 
         let identities: Vec<_> = notice.problems.iter().map(drainplan::api::Problem::identity).collect();
-        let text = format!("{name} {}: {identities:?}", notice.verb);
+        // It is news that a stop no longer ends by itself.
+        let stops = status.stopped_by.iter().filter(|_| notice.verb == "is stalled");
+        let ends: Vec<&String> = stops.map(|failed| &failed.ends_by).collect();
+        let text = format!("{name} {}: {identities:?} {ends:?}", notice.verb);
         let has_done_work =
             status.run_has_ended() && status.node_counts.as_ref().is_some_and(|counts| counts.done > 0);
         if has_done_work && notice.verb == "has completed" {
