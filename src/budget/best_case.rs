@@ -29,7 +29,8 @@ pub struct BestCase {
 /// Returns the numbers of a budget when all its pods are Ready. Owners in `uncounted` count although they have no pods.
 pub fn of(cluster: &Cluster, budget: &Pdb, computed: &Computed, uncounted: &[Text]) -> BestCase {
     let mut best = with_owners(cluster, budget, computed, uncounted);
-    if best.never_allows {
+    let counts_none = computed.numbers.expected_pods <= 0 && best.healthy > 0;
+    if best.never_allows || counts_none {
         let is_absent = |uid: &&Text| {
             cluster.pods_of(uid).next().is_none()
                 && cluster.workload(uid).is_some_and(|it| budget.selects(&it.template_labels))

@@ -109,22 +109,30 @@ pub fn budget_never_allows(case: &Case<'_, '_>) -> Option<Explanation> {
     Some(found)
 }
 
+/// The budget would allow an eviction if a workload had its pods.
+fn awaits_workload(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Explanation> {
+    let absent = details.state.best_case.absent.iter().find_map(|uid| cluster.workload(uid))?;
+    let kind = format!("{:?}", absent.kind);
+    let describe = Command::on_object("describe", &kind.to_lowercase(), &absent.namespace, &absent.name);
+    Some(Explanation {
+        outlook: Outlook::MayClear,
+        message: compose!(
+            "{} allows no eviction until {kind} {} has its pods. It has none now.",
+            name(details),
+            absent.name
+        ),
+        remedy: Remedy::run("if that lasts, find out why it creates no pod", describe),
+    })
+}
+
 /// Returns why a budget can never allow an eviction.
 pub fn never_allows(cluster: &Cluster, details: &BudgetDetails<'_>) -> Option<Explanation> {
     let budget = details.budget;
     let best_case = &details.state.best_case;
-    if let Some(absent) = best_case.absent.iter().find_map(|uid| cluster.workload(uid)) {
-        let kind = format!("{:?}", absent.kind);
-        let describe = Command::on_object("describe", &kind.to_lowercase(), &absent.namespace, &absent.name);
-        return Some(Explanation {
-            outlook: Outlook::MayClear,
-            message: compose!(
-                "{} allows no eviction until {kind} {} has its pods. It has none now.",
-                name(details),
-                absent.name
-            ),
-            remedy: Remedy::run("if that lasts, find out why it creates no pod", describe),
-        });
+    if best_case.never_allows
+        && let Some(found) = awaits_workload(cluster, details)
+    {
+        return Some(found);
     }
     let never = |message, remedy: String| {
         Some(Explanation { outlook: Outlook::NeverClears, message, remedy: Remedy::edit_budget(remedy) })
@@ -205,7 +213,9 @@ pub fn budget_counts_none(case: &Case<'_, '_>) -> Option<Explanation> {
     let details = case.budget()?;
     // An owner with scale 0 deletes its pods itself. A pod without an owner stays.
     let all_zero = details.owners.iter().all(|owner| owner.replicas == Some(0));
-    if case.pod.owner.is_none() && all_zero { expects_no_pod(details) } else { counts_no_pod(details) }
+    let found =
+        if case.pod.owner.is_none() && all_zero { expects_no_pod(details) } else { counts_no_pod(details) }?;
+    Some(awaits_workload(case.snapshot.cluster, details).unwrap_or(found))
 }
 
 /// Returns what is wrong with a budget that counts by scale and selects only pods without an owner.

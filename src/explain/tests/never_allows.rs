@@ -276,6 +276,16 @@ fn a_budget_over_pods_without_controllers_counts_none() {
 }
 
 #[test]
+fn a_workload_without_pods_may_still_give_a_budget_its_count() {
+    let mut world = World::new().pod("lone", None).budget("web", "maxUnavailable: 1");
+    world.policy.unmanaged = Some(Eviction::Evict);
+    let outlook = |world: &World| world.judge("lone").wait.unwrap().outlook;
+    assert_eq!(outlook(&world), Outlook::NeverClears);
+    world.cluster.apply_workload(workload(WorkloadKind::StatefulSet, "web", 1, None));
+    assert_eq!(outlook(&world), Outlook::MayClear);
+}
+
+#[test]
 fn a_pod_without_a_controller_is_blocked_when_all_scales_are_zero() {
     let mut world = World::new().stateful_set("web", 1).pod("lone", None);
     world.policy.unmanaged = Some(Eviction::Evict);
