@@ -126,8 +126,10 @@ async fn moves_singletons_without_downtime(env: CaseEnv) -> Result<()> {
         let pods = env.namespace.all_ready(app, 1).await?;
         ensure!(pods.iter().all(|pod| node_of(pod) != a), "{app} has not moved");
         let changes: Vec<Request> = scalings(&env)?.into_iter().filter(|of| of.name == app).collect();
-        let codes: Vec<u16> = changes.iter().map(|change| change.code).collect();
-        ensure!(codes == [200, 200], "the scale of {app} was changed like this: {changes:#?}");
+        // A step is repeated after a conflict, and while the watch has not shown it. Its precondition then refuses it.
+        let codes: Vec<u16> =
+            changes.iter().map(|change| change.code).filter(|code| !matches!(code, 409 | 422)).collect();
+        ensure!(codes == [200, 200], "the scale of {app} was changed with the codes {codes:?}: {changes:#?}");
     }
     Ok(())
 }
