@@ -84,7 +84,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("control plane", &[Preflight, Queue, Start, Maintenance], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
     Gate("upgrade order", &[Queue, Start], EachNode(|c| control_plane::hold_worker(c.draft, c.ctx, c.node, c.round.member.as_ref()?))),
     Gate("other upgrades", &[Queue, Start], EachNode(|c| version_skew::behind_other_plan(c.draft, c.ctx, c.node))),
-    Gate("version skew", &[Preflight, Queue, Start], EachNode(|c| version_skew::too_new(c.draft, c.ctx, c.node))),
+    Gate("version skew", &[Preflight, Queue, Start], EachNode(|c| version_skew::hold(c.draft, c.ctx, c.node))),
     Gate("deadlock", &[Queue, Start], EachNode(|c| slots::after_deadlock(c.draft, c.ctx, c.node))),
     Gate("earlier requests", &[Queue, Start], EachNode(|c| c.round.earlier_orders(c.draft, c.ctx, c.node))),
     Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),

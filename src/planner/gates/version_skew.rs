@@ -12,7 +12,8 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::versions;
 use crate::planner::messages;
-use crate::planner::state::plan_state::KnownPlan;
+use crate::planner::node_record::format::WorkResult;
+use crate::planner::state::plan_state::{KnownPlan, NodeState};
 use crate::planner::state::selection::selects;
 
 /// Holds a worker while another upgrade has control-plane nodes to do.
@@ -34,8 +35,13 @@ pub fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) 
     Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
 }
 
+/// Holds a worker that would get ahead of the control plane.
+pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    too_new(draft, ctx, node).or_else(|| behind_failed_job(draft, ctx, node))
+}
+
 /// Holds a worker whose target version has a higher minor version than the kubelet of a control-plane node.
-pub fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let target = draft.plan.spec.target_version().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
     // A preflight counts on all plans that would upgrade the member far enough, also on itself.
     let will_catch_up = |member: &Node| {
@@ -55,6 +61,47 @@ pub fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<
     let ends = if control_plane::is_recovering(draft, ctx) { Ends::ByItself } else { Ends::ByChange };
     let message = messages::target_too_new(target, &member.name, &member.kubelet_version);
     Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
+}
+
+/// Holds a worker while a control-plane node is below the target version, and its last Job has failed or was withdrawn.
+fn behind_failed_job(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    let spec = &draft.plan.spec;
+    let target = spec.target_version().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
+    let behind = ctx.cluster.control_plane_nodes().filter(|member| !versions::is_up_to_date(spec, member));
+    // A preflight counts on its own plan, which takes the member first.
+    let mut behind = behind.filter(|member| !(draft.is_preflight() && draft.is_pending(&member.name)));
+    let (member, plan) = behind.find_map(|member| Some((member, plan_of_failed_job(draft, ctx, member)?)))?;
+    let message = messages::member_not_upgraded(target, &member.name, &member.kubelet_version, &plan);
+    let ends = if ctx.will_be_released(&member.name) { Ends::ByItself } else { Ends::ByChange };
+    Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
+}
+
+/// Returns the plan whose Job has failed on a node, unless a later one has succeeded. The node's record outlasts that plan, but only
+/// a status knows of a Job before the drain.
+fn plan_of_failed_job(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<String> {
+    let record = ctx
+        .cache
+        .records
+        .all
+        .get(&node.name)
+        .filter(|it| matches!(it.kind, Some(WaitFor::Upgrade | WaitFor::Nothing)));
+    if let Some(record) =
+        record.filter(|it| matches!(it.result, Some(WorkResult::Failed | WorkResult::Unfinished)))
+    {
+        return Some(record.plan.clone());
+    }
+    let has_failed = |state: &NodeState| {
+        let is_of_job = state.ended_by(NodeReason::JobFailed)
+            || state.ended_by(NodeReason::MaintenanceJobFailed)
+            || (state.is_withdrawn() && record.is_some());
+        is_of_job && state.finished_at > record.and_then(|it| it.finished_at)
+    };
+    if draft.state.nodes.get(&node.name).is_some_and(has_failed) {
+        return Some(draft.name().to_owned());
+    }
+    let other =
+        ctx.others(draft.uid()).find(|other| other.state.nodes.get(&node.name).is_some_and(has_failed))?;
+    Some(other.plan.name_any())
 }
 
 /// Holds a control-plane node whose upgrade would leave out a minor version. Kubernetes supports that only for workers.

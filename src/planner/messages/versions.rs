@@ -39,6 +39,14 @@ pub fn target_too_new(target: KubeletVersion<'_>, member: &str, version: &str) -
     )
 }
 
+/// Workers wait for a control-plane node whose Job has not succeeded.
+pub fn member_not_upgraded(target: KubeletVersion<'_>, member: &str, version: &str, plan: &str) -> String {
+    format!(
+        "control-plane node {member} is still {version}, and the work of plan {plan} on it has not succeeded: upgrade that node before \
+         the workers get {target}"
+    )
+}
+
 /// The upgrade of a control-plane node would leave out a minor version.
 pub fn skips_minor(target: KubeletVersion<'_>, version: &str, skipped: &str) -> String {
     format!(

@@ -190,3 +190,32 @@ fn two_plans_that_cannot_start_their_member_do_not_wait_for_ever() {
     world.after(60);
     assert_eq!(world.phase("p"), PlanPhase::Failed);
 }
+
+#[test]
+fn workers_wait_for_a_member_whose_job_has_not_succeeded_also_for_a_patch_version() {
+    let patch = json!({"waitFor": "Upgrade", "kubeletVersion": "1.37.3"});
+    for (field, step, seconds, view) in [
+        ("beforeDrain", JobStep::BeforeDrain, 0, failed("exit code 1", false)),
+        ("maintenance", JobStep::Maintenance, 0, failed("exit code 1", false)),
+        ("maintenance", JobStep::Maintenance, 1140, JobView::NotStarted("no image".to_owned())),
+    ] {
+        let servers = json!({"afterDrain": patch, "jobs": {field: "x"}, "timeouts": {"maintenance": "20m"}, "pace": {"allowControlPlaneOutage": true}});
+        let mut world = to_version(&["a"], &servers).node("w");
+        world.add_label("a", MEMBER, "");
+        world.add_label("w", "pool", "agents");
+        let mut world = world.plan("agents", &over(&["w"], &json!({"afterDrain": patch})));
+        world.run(None);
+        world.after(seconds);
+        world.ends(step, view);
+        world.after(30);
+        assert!(!world.marked("w") && world.phase("p") == PlanPhase::Failed, "{field} {seconds}");
+        assert!(
+            world.awaited_by("agents").contains("node a is still v1.37.2"),
+            "{}",
+            world.awaited_by("agents")
+        );
+        world.set_version("a", "v1.37.3");
+        world.run(None);
+        assert!(world.cordoned("w"), "{field} {seconds}");
+    }
+}
