@@ -136,7 +136,8 @@ impl Live {
         lists.add_to(cluster).await
     }
 
-    async fn read_scales(&self, cluster: &mut Cluster) {
+    /// Adds the scales of the custom resources whose pods have a budget.
+    pub(super) async fn read_scales(&self, cluster: &mut Cluster) {
         let namespaces: BTreeSet<_> = cluster.budgets().map(|budget| budget.namespace.clone()).collect();
         let wanted: Vec<_> =
             namespaces.iter().flat_map(|namespace| budget::scales_wanted(cluster, namespace)).collect();

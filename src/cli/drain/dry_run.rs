@@ -25,6 +25,10 @@ pub async fn run(
     spec: &DrainPlanSpec,
     is_complete: bool,
 ) -> anyhow::Result<Outcome> {
+    // A drain reads scales when it needs them, so its lists have none.
+    let mut with_scales = cluster.clone();
+    live.read_scales(&mut with_scales).await;
+    let cluster = &with_scales;
     let nodes = &spec.nodes.names;
     let policy = &spec.pod_policy();
     let mut memory = Memory::default();
