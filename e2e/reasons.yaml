@@ -340,8 +340,7 @@
     PDB shop/db-primary (minAvailable 1 of 1) allows no eviction, and Cluster db has only one instance. Its operator
     cannot switch to another one, so this pod blocks its node, or is down while it moves.
   remedy: >-
-    add a second instance, or accept the downtime and turn off the PDB in the operator's settings (CloudNativePG:
-    spec.enablePDB: false)
+    add a second instance, or accept the downtime and turn off the PDB in the operator's settings
   kind: Other
   case: 451
 

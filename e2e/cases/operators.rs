@@ -131,12 +131,12 @@ async fn names_a_single_instance_in_advance(env: CaseEnv) -> Result<()> {
     env.namespace.budget_allows("db-primary", 1, 0).await?;
     env.nodes(["spare"], 110).await?;
 
-    answers(&env, &format!("doctor -n {}", env.name), 3, &["BLOCKS NOW", "enablePDB"]).await?;
+    answers(&env, &format!("doctor -n {}", env.name), 3, &["BLOCKS NOW", "second instance"]).await?;
     let mut spec = over(&nodes, "15m", "Uncordon");
     spec["preflightOnly"] = json!(true);
     let plan = env.plan("plan", spec).await?;
     env.shows_and_explains("AwaitingOperator/MayClear/single", &plan, "db-0").await?;
-    answers(&env, &format!("forecast {}", plan.name), 3, &["enablePDB"]).await?;
+    answers(&env, &format!("forecast {}", plan.name), 3, &["second instance"]).await?;
 
     plan.change(json!({"preflightOnly": false})).await?;
     env.node_is_cordoned(&nodes[0]).await?;

@@ -20,6 +20,7 @@ pub use numbers::{
     Computed, DELETION_TIMEOUT, Numbers, counts_by_scale, desired_of, recompute, scales_of, scales_wanted,
     selected, unscaled_pods,
 };
+pub(crate) use operator::{blocks_as_single_instance, role_label};
 pub use operator::{only_instance, operator, primary, role_budget, seems_operated, single_instance};
 pub use owners::{DesiredReplicas, desired_replicas, only_scale_tells, scaled_owner};
 pub use state::{BudgetState, evictions_allowed, state};

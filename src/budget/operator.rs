@@ -4,7 +4,9 @@ use std::sync::Arc;
 
 use super::numbers::selected;
 use super::owners::{DesiredReplicas, desired_replicas, scaled_owner};
-use crate::cluster::{Amount, Cluster, Labels, Operator, OwnerRef, Pdb, Pod, RestartPolicy, Scale, Text};
+use crate::cluster::{
+    Amount, Cluster, Labels, Operator, OwnerRef, Pdb, Pod, RestartPolicy, Scale, SingleInstance, Text,
+};
 
 /// Labels that differ between the pods of one owner and do not mark a role.
 const OWN_LABELS: [&str; 4] = [
@@ -29,7 +31,7 @@ pub fn seems_operated(cluster: &Cluster, budget: &Pdb) -> bool {
 /// Returns the owner whose operator moves the pod when it sees the drain. That is a custom resource that owns the budget or
 /// runs the pod, or the owner of the pod where the budget is about a role.
 ///
-/// There is no list of products, so new operators work as well.
+/// It needs no list of products, so new operators work as well.
 #[must_use]
 pub fn operator<'a>(cluster: &Cluster, budget: &'a Pdb, pod: &'a Pod) -> Option<&'a OwnerRef> {
     if let Some(owner) = &budget.operator {
@@ -58,6 +60,20 @@ pub fn primary<'a>(cluster: &'a Cluster, budget: &'a Pdb) -> Option<&'a Arc<Pod>
         return None;
     }
     Some(pod)
+}
+
+/// Returns the label by which an operator gives a pod its role: a budget selects by it, and another pod of the owner has another value.
+pub(crate) fn role_label<'a>(cluster: &'a Cluster, pod: &Pod) -> Option<&'a Text> {
+    let owner = pod.owner.as_deref().filter(|owner| owner.is_custom() || &*owner.kind == "StatefulSet")?;
+    cluster.pods_of(&owner.uid).find_map(|other| {
+        let budgets = cluster.budgets_of(pod).chain(cluster.budgets_of(other));
+        let requirements =
+            budgets.flat_map(|budget| &budget.selector).flat_map(|selector| &selector.requirements);
+        requirements.map(|requirement| &requirement.key).find(|key| {
+            let values = pod.labels.get(key).zip(other.labels.get(key));
+            !OWN_LABELS.contains(&&***key) && values.is_some_and(|(own, others)| own != others)
+        })
+    })
 }
 
 /// Returns the pod that a budget protects as the only instance of a database.
@@ -94,6 +110,11 @@ pub fn single_instance<'a>(cluster: &Cluster, pod: &'a Pod) -> Option<&'a OwnerR
         DesiredReplicas::Known(1) | DesiredReplicas::Unread => Some(owner),
         DesiredReplicas::Known(_) | DesiredReplicas::None => None,
     }
+}
+
+/// Whether a pod is the only instance of a database, and its operator is not known to move it.
+pub(crate) fn blocks_as_single_instance(cluster: &Cluster, pod: &Pod) -> bool {
+    single_instance(cluster, pod).is_some() && SingleInstance::of(pod) != SingleInstance::Moves
 }
 
 /// Returns the pod that has not finished, if there is exactly one.

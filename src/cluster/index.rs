@@ -9,27 +9,16 @@ use super::avoiding_pods::AvoidingPods;
 use super::devices::KnownDevices;
 use super::interner::Interner;
 use super::list_progress::ListProgress;
+use super::news::News;
 use super::node_indexes::NodeIndexes;
 use super::pod_indexes::{PodsByBudget, PodsByNode, PodsByOwner, PodsOfOwner, remove, sorted};
 use super::revisions::Revisions;
 use super::surge_index::SurgeIndex;
+use super::systems::System;
 use super::{
     BudgetKey, DaemonSet, Intermediaries, Job, Namespace, Node, ObjectKind, OwnerRef, Pdb, PersistentVolume,
     Pod, PodKey, Scale, Text, Volumes, Workload, WorkloadKind,
 };
-
-/// A change of a pod or a budget that the controller compares with its own requests.
-#[derive(Debug, Clone)]
-pub enum News {
-    /// A pod is terminating or gone.
-    PodLeaving { uid: Text },
-    /// A pod was bound to a node, or is seen there for the first time.
-    PodBound { node: Text },
-    /// A pod has become Ready.
-    PodReady { namespace: Text },
-    /// A budget is new or has changed.
-    BudgetApplied(Arc<Pdb>),
-}
 
 /// From this number of scales on, those of owners without pods are looked for.
 const MANY_SCALES: usize = 1024;
@@ -189,6 +178,10 @@ impl Cluster {
         let of_namespace = self.pods.entry(key.namespace.clone()).or_default();
         let old = of_namespace.insert(key.name.clone(), Arc::clone(&pod));
         self.update_indexes(&key.namespace, old.as_deref(), Some(&pod));
+        if let Some((owner, resource)) = pod.owner.as_ref().zip(System::per_node_resource(&pod)) {
+            // Rehearsals and most dumps lack the owner.
+            self.record_scale(owner.uid.clone(), Scale::NoScale(Scale::no_subresource(resource).into()));
+        }
         if let Some(old) = &old
             && old.uid != pod.uid
         {
@@ -411,6 +404,10 @@ impl Cluster {
     /// Returns the control-plane nodes, by name.
     pub fn control_plane_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
         self.node_indexes.control_plane.values()
+    }
+    /// Whether an autoscaler is known that may add a node like this one.
+    pub(crate) fn may_get_node_like(&self, node: &Node) -> bool {
+        self.node_indexes.autoscalers.may_add_one_like(node)
     }
     /// Whether a node that is not found here does not exist.
     #[must_use]

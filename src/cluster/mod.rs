@@ -8,6 +8,7 @@
 //! | `wire/` | the JSON of the API server, decoded into these structs |
 //! | `index.rs` | [`Cluster`]: finds pods by node, by budget and by owner |
 //! | `observe.rs` | applies watch events to a [`Cluster`] |
+//! | `systems.rs` | what is known about single operators, such as Longhorn |
 //! | `files/` | fills a [`Cluster`] from YAML and JSON files |
 
 mod avoiding_pods;
@@ -20,7 +21,9 @@ mod interner;
 mod kind;
 mod labels;
 mod list_progress;
+mod news;
 mod node;
+mod node_autoscalers;
 mod node_indexes;
 mod node_writes;
 mod object;
@@ -34,6 +37,7 @@ mod revisions;
 mod scaled_up;
 mod startup;
 mod surge_index;
+mod systems;
 #[cfg(test)]
 mod tests;
 mod volume_users;
@@ -47,12 +51,13 @@ pub(crate) use drain_sign::{FOREIGN_DRAIN, REMOVAL_TAINTS};
 pub use files::{
     Accept, FileError, Files, Manifest, Notes, manifests, only_plan, read_text, text_of, yaml_documents,
 };
-pub use index::{Cluster, News};
+pub use index::Cluster;
 pub use intermediaries::{Intermediaries, LoadBalancer, Webhook};
 pub use kind::ObjectKind;
 pub(crate) use labels::value_of;
 pub use labels::{Labels, Operator, Requirement, SameAs, Selector, Text};
 pub use list_progress::BadObject;
+pub use news::News;
 pub use node::{Cordon, MAINTENANCE_CONDITIONS, Namespace, Node, NodeCondition, OUT_OF_SERVICE, Taint};
 pub use object::Object;
 pub use observe::{ObjectEvent, ObservedObject, is_older_version};
@@ -65,6 +70,7 @@ pub use pod::{
 pub use pod_indexes::PodsOfOwner;
 pub use resources::{DEVICE_MARK, Resources, quantity};
 pub use startup::Startup;
+pub(crate) use systems::{SingleInstance, System};
 pub(crate) use volume_users::VolumeUsers;
 pub use volumes::{PersistentVolume, VolumeAttachment, Volumes};
 pub use wire::{DeviceObjects, Kind, Watched, WireObject, go_duration, kinds, placement_of};

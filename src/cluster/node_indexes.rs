@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use super::node_autoscalers::NodeAutoscalers;
 use super::{DrainSign, Node, Pod, Text};
 use crate::api::names;
 
@@ -25,6 +26,7 @@ pub(super) struct NodeIndexes {
     pub(super) with_drain_sign: Nodes,
     pub(super) unhealthy: Nodes,
     pub(super) control_plane: Nodes,
+    pub(super) autoscalers: NodeAutoscalers,
     /// The names of the nodes that have changed last, the oldest first.
     changed: VecDeque<Text>,
     /// How many changes there have been.
@@ -51,6 +53,7 @@ impl NodeIndexes {
                 .any(|taint| matches!(&*taint.key, names::PENDING_TAINT | names::DRAINING_TAINT))
             || node.maintenance.values().any(|is_ours| *is_ours);
         self.all.insert(node.name.clone(), Arc::clone(node));
+        self.autoscalers.update_node(&node.name, Some(node));
         set(&mut self.marked, node, is_marked);
         set(&mut self.with_drain_sign, node, DrainSign::on(node).is_some());
         set(&mut self.unhealthy, node, node.is_unhealthy());
@@ -66,8 +69,9 @@ impl NodeIndexes {
         self.changes += 1;
     }
 
-    /// Counts the change of a DaemonSet pod or a static pod as one of its node, if the node may be watched.
+    /// Takes in a pod. The change of a DaemonSet pod or a static pod counts as one of its node, if the node may be watched.
     pub(super) fn update_pod(&mut self, old: Option<&Pod>, new: Option<&Arc<Pod>>) {
+        self.autoscalers.update_pod(old, new.map(AsRef::as_ref));
         let pods = old.into_iter().chain(new.map(AsRef::as_ref));
         let Some(name) = pods.filter(|pod| pod.stays()).find_map(|pod| pod.node.as_ref()) else { return };
         if self.all.get(name).is_some_and(|node| node.annotations.contains_key(names::MAINTENANCE)) {
@@ -84,6 +88,7 @@ impl NodeIndexes {
     /// Removes a node.
     pub(super) fn remove(&mut self, name: &str) {
         self.all.remove(name);
+        self.autoscalers.update_node(name, None);
         for nodes in
             [&mut self.marked, &mut self.with_drain_sign, &mut self.unhealthy, &mut self.control_plane]
         {

@@ -4,7 +4,7 @@ use super::judgement::{Judgement, Treatment};
 use super::messages;
 use super::rules::{DRAIN_LABEL, is_of_custom_daemon_set};
 use crate::budget::Cause;
-use crate::cluster::{Cluster, Pod};
+use crate::cluster::{Cluster, Pod, System};
 
 /// Returns one sentence about a pod that does not wait.
 pub fn remark(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> String {
@@ -48,6 +48,9 @@ fn would_be_evicted(cluster: &Cluster, pod: &Pod, judgement: &Judgement) -> Stri
 fn left_alone(pod: &Pod) -> String {
     if pod.mirror {
         return "Left alone: it is the mirror pod of a static pod.".to_owned();
+    }
+    if let Some(system) = System::that_puts_back(pod).filter(|_| !pod.finished()) {
+        return format!("Left alone: {} would put it back on this node.", system.name);
     }
     match &pod.owner {
         _ if pod.finished_by_itself() => "Left alone: it has finished.".to_owned(),

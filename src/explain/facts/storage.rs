@@ -1,4 +1,4 @@
-//! Pods that provide volumes to other pods. No field says so, and there is no list of products.
+//! Pods that provide volumes to other pods. No field says so.
 
 use crate::budget;
 use crate::cluster::{Cluster, OwnerRef, Pod};

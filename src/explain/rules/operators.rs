@@ -5,7 +5,7 @@ use super::case::Case;
 use crate::api::words::capitalized;
 use crate::api::{Command, Outlook, PodAction, Remedy, compose};
 use crate::budget;
-use crate::cluster::{Cluster, OwnerRef, Pod};
+use crate::cluster::{Cluster, OwnerRef, Pod, SingleInstance, System};
 use crate::explain::facts::budget::BudgetDetails;
 use crate::explain::facts::refusals;
 use crate::explain::facts::storage::is_local_storage;
@@ -54,19 +54,24 @@ fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
         format!(", because the disruption controller cannot compute it: {}", messages::quote(why))
     });
     if let Some(database) = budget::single_instance(case.snapshot.cluster, case.pod) {
+        let (fate, remedy) = single_instance(case.pod);
         return Some(Explanation {
             outlook: Outlook::MayClear,
             message: compose!(
-                "{} allows no eviction{why}, and {} {} has only one instance. Its operator cannot switch to another one, so this pod \
-                 blocks its node, or is down while it moves.",
+                "{} allows no eviction{why}, and {} {} has only one instance. Its operator cannot switch to another one, so {fate}.",
                 name(details),
                 database.kind,
                 database.name
             ),
-            remedy: Remedy::other(
-                "add a second instance, or accept the downtime and turn off the PDB in the operator's settings (CloudNativePG: \
-                 spec.enablePDB: false)",
-            ),
+            remedy,
+        });
+    }
+    if let Some((when, remedy)) = known_release(case.pod) {
+        return Some(Explanation {
+            outlook: Outlook::MayClear,
+            message: compose!("{} allows no eviction{why}. {when}", name(details)),
+            remedy: Remedy::wait(format!("if the pod stays on the cordoned node, {}", remedy.text))
+                .by(remedy.command),
         });
     }
     if budget.operator.is_some() && is_local_storage(case.snapshot.cluster, case.pod) {
@@ -102,6 +107,32 @@ fn moves_pod(case: &Case<'_, '_>) -> Option<Explanation> {
     })
 }
 
+/// Says what becomes of the only instance of a database, and what helps.
+fn single_instance(pod: &Pod) -> (&'static str, Remedy) {
+    const EITHER: &str =
+        "add a second instance, or accept the downtime and turn off the PDB in the operator's settings";
+    match SingleInstance::of(pod) {
+        SingleInstance::Unknown => {
+            ("this pod blocks its node, or is down while it moves", Remedy::other(EITHER))
+        }
+        SingleInstance::Blocks(setting) => {
+            ("this pod blocks its node", Remedy::other(format!("{EITHER} ({setting})")))
+        }
+        SingleInstance::Moves => (
+            "the database is down while the operator moves this pod",
+            Remedy::wait("wait for the operator; to avoid the downtime, add a second instance"),
+        ),
+    }
+}
+
+/// Says when a known operator lets a pod go, and what helps if it does not.
+fn known_release(pod: &Pod) -> Option<(&'static str, Remedy)> {
+    let release = System::of_member(pod)?.release.as_ref()?;
+    let selector = format!("{}={}", release.node_label, pod.node.as_ref()?);
+    let list = Command::kubectl(["get", release.resource, "-n", &pod.namespace, "-l", &selector]);
+    Some((release.when, Remedy::run(release.remedy, list)))
+}
+
 /// Returns a sentence about a pod with a role that no other pod of its owner can take over.
 fn without_successor(cluster: &Cluster, pod: &Pod) -> Option<String> {
     budget::role_budget(cluster, pod)?;
@@ -124,8 +155,11 @@ fn wait_for(owner: Option<&OwnerRef>, pod: &Pod) -> Remedy {
 
 /// The remedy after an operator has not reacted in time. A single instance keeps its own remedy.
 pub fn after_timeout(cluster: &Cluster, pod: &Pod) -> Option<Remedy> {
-    if budget::single_instance(cluster, pod).is_some() {
+    if budget::blocks_as_single_instance(cluster, pod) {
         return None;
+    }
+    if let Some((_, remedy)) = known_release(pod) {
+        return Some(remedy);
     }
     let owner = budget::operator(cluster, cluster.budgets_of(pod).next()?, pod);
     let look = where_to_look(owner, &pod.namespace);

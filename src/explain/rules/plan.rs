@@ -9,7 +9,7 @@ use crate::api::{
     Eviction, Message, Outlook, PodAction, PodPolicy, PodRequirement, PodRule, PodSelector, Remedy,
     RemedyKind, after, compose, names,
 };
-use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, Text};
+use crate::cluster::{Cluster, Labels, Operator, OwnerRef, Pod, RestartPolicy, System, Text};
 use crate::explain::clock::Clock;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
@@ -32,7 +32,7 @@ pub fn action(snapshot: Snapshot<'_>, pod: &Pod, policy: &PodPolicy) -> (PodActi
         Some("skip") => PodAction::Skip,
         Some("wait-completed") => PodAction::AwaitCompletion,
         // Where a budget selects the pod, the eviction is how it has its say.
-        _ if is_of_custom_daemon_set(pod) && cluster.budgets_of(pod).next().is_none() => PodAction::Skip,
+        _ if belongs_to_its_node(pod) && cluster.budgets_of(pod).next().is_none() => PodAction::Skip,
         _ => PodAction::Evict,
     };
     (action, 0)
@@ -62,6 +62,11 @@ fn is_of_plan_job(snapshot: Snapshot<'_>, pod: &Pod) -> bool {
     snapshot.jobs_namespace == Some(&*pod.namespace)
         && pod.owner.as_ref().is_some_and(|owner| &*owner.kind == "Job" && !owner.is_custom())
         && pod.labels.get(names::JOB).is_some()
+}
+
+/// Whether a custom controller would put the pod back on its cordoned node.
+fn belongs_to_its_node(pod: &Pod) -> bool {
+    is_of_custom_daemon_set(pod) || System::that_puts_back(pod).is_some()
 }
 
 /// Whether the owner of a pod is a custom resource of the kind DaemonSet, such as that of OpenKruise.

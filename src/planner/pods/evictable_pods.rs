@@ -201,9 +201,9 @@ impl JudgedPod {
             && self.pod.placement.as_ref().is_some_and(|placement| !placement.near.is_empty())
     }
 
-    /// Whether the pod is the only instance of a database, and its operator would have to move it.
+    /// Whether the pod is the only instance of a database, and its operator may never move it.
     pub fn is_single_instance(&self, cluster: &Cluster) -> bool {
-        self.is_moved_by_operator() && budget::single_instance(cluster, &self.pod).is_some()
+        self.is_moved_by_operator() && budget::blocks_as_single_instance(cluster, &self.pod)
     }
 
     /// Whether the pod never leaves by itself.

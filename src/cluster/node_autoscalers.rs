@@ -1,0 +1,60 @@
+//! The signs of cluster-autoscaler and Karpenter, which add nodes for Pending pods.
+
+use std::collections::BTreeSet;
+
+use super::drain_sign::REMOVAL_TAINTS;
+use super::{Node, Pod, PodPhase, Text};
+
+/// Labels of nodes in a group that an autoscaler usually grows.
+const GROUPS: [&str; 4] = [
+    "karpenter.sh/nodepool",
+    "eks.amazonaws.com/nodegroup",
+    "cloud.google.com/gke-nodepool",
+    "kubernetes.azure.com/agentpool",
+];
+const OTHER_TAINTS: [&str; 2] = ["DeletionCandidateOfClusterAutoscaler", "karpenter.sh/unregistered"];
+/// The labels in which the charts and the example manifests name their program.
+const NAME_LABELS: [&str; 3] = ["app.kubernetes.io/name", "app", "k8s-app"];
+
+/// The objects that show an autoscaler.
+#[derive(Debug, Default, Clone)]
+pub struct NodeAutoscalers {
+    /// The uids of their running pods.
+    pods: BTreeSet<Text>,
+    /// The nodes with one of their taints.
+    tainted: BTreeSet<Text>,
+}
+
+impl NodeAutoscalers {
+    /// Whether an autoscaler is known that may add a node like this one.
+    pub fn may_add_one_like(&self, node: &Node) -> bool {
+        !self.pods.is_empty()
+            || !self.tainted.is_empty()
+            || GROUPS.iter().any(|label| node.labels.get(label).is_some())
+    }
+
+    /// Takes in the new state of a node, or its deletion.
+    pub(super) fn update_node(&mut self, name: &str, new: Option<&Node>) {
+        let mut taints = new.iter().flat_map(|node| &node.taints).map(|taint| &*taint.key);
+        if taints.any(|key| REMOVAL_TAINTS.contains(&key) || OTHER_TAINTS.contains(&key)) {
+            self.tainted.insert(name.into());
+        } else {
+            self.tainted.remove(name);
+        }
+    }
+
+    /// Replaces the old state of a pod by the new one.
+    pub(super) fn update_pod(&mut self, old: Option<&Pod>, new: Option<&Pod>) {
+        if let Some(old) = old {
+            self.pods.remove(&old.uid);
+        }
+        self.pods.extend(new.filter(|pod| is_autoscaler(pod)).map(|pod| pod.uid.clone()));
+    }
+}
+
+/// The chart of cluster-autoscaler puts the name of the cloud before its own.
+fn is_autoscaler(pod: &Pod) -> bool {
+    let mut names = NAME_LABELS.iter().filter_map(|label| pod.labels.get(label));
+    pod.phase == PodPhase::Running
+        && names.any(|name| &**name == "karpenter" || name.ends_with("cluster-autoscaler"))
+}
