@@ -82,6 +82,8 @@ pub fn awaits_operators(cluster: &Cluster, pod: &Pod, silent: &[&Pod]) -> Wait {
 pub enum Earlier<'a> {
     /// The switchovers of these budgets, which are awaited until a time.
     Switchovers(&'a [String], Timestamp),
+    /// The restart of instances after a switchover, which may take until a time.
+    Restart(Timestamp),
     /// The move of another pod of the same database.
     Replica,
     /// The removal of the node from the load balancer of this Service, which may take until a time.
@@ -99,6 +101,10 @@ pub fn awaits_turn(cluster: &Cluster, pod: &Pod, earlier: Earlier<'_>, outlook: 
             "An operator is switching over to another primary, and may run on this node. The other pods wait until PDB {} selects \
              a Ready pod on another node, at most until {}.",
             messages::list(budgets, Clone::clone),
+            until
+        ),
+        Earlier::Restart(until) => compose!(
+            "The database has just switched over, and its PDB waits for instances that restart as replicas. They have until {}.",
             until
         ),
         Earlier::Replica => {

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use jiff::{SignedDuration, Timestamp};
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
-use crate::api::{DrainPlanSpec, Outlook, after};
+use crate::api::{DrainPlanSpec, Outlook, Reason, after};
 use crate::budget::{self, DesiredReplicas, desired_replicas};
 use crate::cluster::{BudgetKey, Cluster, Node, Pod, Text};
 use crate::explain::Earlier;
@@ -19,6 +19,9 @@ use crate::planner::state::seconds::as_stored;
 
 /// How long an operator gets to react to the cordon alone.
 const CORDON_ONLY: SignedDuration = SignedDuration::from_secs(10);
+
+/// How long instances may be unready after a switchover.
+const RESTART: SignedDuration = SignedDuration::from_mins(2);
 
 /// Records the budgets of the awaited pods that have a role.
 pub fn begin(cluster: &Cluster, state: &mut NodeState, pods: &EvictablePods) {
@@ -37,11 +40,18 @@ pub fn update(
     state: &mut NodeState,
     pods: &mut EvictablePods,
 ) {
+    let had_switchovers = !state.switchovers.is_empty();
     state
         .switchovers
         .retain(|name| !draft.policy.evicts_others() && !has_ended(ctx.cluster, node, name, pods));
+    if state.switchovers.is_empty() {
+        if had_switchovers {
+            state.switchovers_since = Some(as_stored(ctx.now).0);
+        }
+        return await_restarts(ctx, state, pods);
+    }
     let mut awaited = state.awaited.iter().filter_map(|uid| pods.find(uid));
-    if state.switchovers.is_empty() || awaited.any(|judged| has_role(ctx.cluster, judged)) {
+    if awaited.any(|judged| has_role(ctx.cluster, judged)) {
         return;
     }
     let since = *state.switchovers_since.get_or_insert(as_stored(ctx.now).0);
@@ -55,6 +65,22 @@ pub fn update(
         if judged.is_free() && !judged.pod.terminating() && !first.contains(&judged.pod.uid) {
             let earlier = Earlier::Switchovers(&state.switchovers, until);
             judged.set_wait(ctx.explainer.awaits_turn(&judged.pod, earlier, Outlook::WillClear));
+        }
+    }
+}
+
+/// After a switchover the instances restart to follow the new primary. For a while that needs no repair.
+fn await_restarts(ctx: &Context<'_>, state: &NodeState, pods: &mut EvictablePods) {
+    let Some(until) = state.switchovers_since.map(|ended| after(ended, RESTART)) else { return };
+    for judged in &mut pods.pods {
+        let is_unhealthy =
+            judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::BudgetUnhealthy);
+        if is_unhealthy && budget::role_label(ctx.cluster, &judged.pod).is_some() && ctx.is_before(until) {
+            judged.set_wait(ctx.explainer.awaits_turn(
+                &judged.pod,
+                Earlier::Restart(until),
+                Outlook::WillClear,
+            ));
         }
     }
 }

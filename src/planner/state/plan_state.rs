@@ -157,7 +157,7 @@ pub struct NodeState {
     pub awaited_since: Option<Timestamp>,
     /// The budgets whose role no pod on another node has yet.
     pub switchovers: Vec<String>,
-    /// Since when all their operators have reacted.
+    /// Since when all their operators have reacted, or when the last switchover has ended.
     pub switchovers_since: Option<Timestamp>,
     /// Since when the pods that were left at the deadline are deleted.
     pub deleting_since: Option<Timestamp>,
