@@ -8,6 +8,8 @@ nodes:
 repeat: WhenNeeded
 onWindowEnd: Finish
 maxFailedNodes: 1
+pods:
+  unbudgeted: OneAtATime
 timeouts:
   node: 30m
   maintenance: 20m

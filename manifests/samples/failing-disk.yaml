@@ -26,6 +26,8 @@ spec:
   pods:
     # Evict deletes the data in emptyDir volumes. With Refuse, the default, a pod with an emptyDir volume would block its node.
     emptyDir: Evict
+    # Replicas without a PDB leave one after the other.
+    unbudgeted: OneAtATime
     # If one pod can never be evicted, the plan still evicts the other pods. The node then stays cordoned, and the plan
     # tries the last pod again every hour.
     whenBlocked: EvictOthers

@@ -19,6 +19,8 @@ spec:
   pods:
     # With Refuse, the default, a pod with an emptyDir volume blocks its node. Evict evicts the pod, which deletes the data in the volume.
     emptyDir: Refuse
+    # Replicas without a PDB leave one after the other.
+    unbudgeted: OneAtATime
   timeouts:
     node: 15m
     maintenance: 2h

@@ -17,6 +17,8 @@ spec:
   pods:
     # Evict deletes the data in emptyDir volumes. docs/blocked-pods.md says how to protect a pod whose data matters.
     emptyDir: Evict
+    # Replicas without a PDB leave one after the other.
+    unbudgeted: OneAtATime
   timeouts:
     node: 15m
     maintenance: 20m

@@ -60,6 +60,8 @@ spec:
   pods:
     # Evict deletes the data in emptyDir volumes. With Refuse, the default, a pod with an emptyDir volume would block its node.
     emptyDir: Evict
+    # Replicas without a PDB leave one after the other.
+    unbudgeted: OneAtATime
   timeouts:
     node: 15m
     maintenance: 20m

@@ -91,6 +91,8 @@ spec:
   pods:
     # Evict deletes the data in emptyDir volumes. With Refuse, the default, the metrics-server of k3s would block its node.
     emptyDir: Evict
+    # Replicas without a PDB leave one after the other.
+    unbudgeted: OneAtATime
   timeouts:
     node: 15m
     maintenance: 20m
@@ -118,6 +120,8 @@ spec:
   pods:
     # Evict deletes the data in emptyDir volumes. With Refuse, the default, the metrics-server of k3s would block its node.
     emptyDir: Evict
+    # Replicas without a PDB leave one after the other.
+    unbudgeted: OneAtATime
   timeouts:
     node: 15m
     maintenance: 20m

@@ -5,10 +5,11 @@ use jiff::Timestamp;
 use super::case::Case;
 use crate::api::{Outlook, Remedy, after, compose};
 use crate::budget::Cause;
-use crate::cluster::{OwnerRef, Pod};
+use crate::cluster::{Cluster, OwnerRef, Pod};
 use crate::explain::facts::owners;
 use crate::explain::judgement::{Explanation, Treatment};
 use crate::explain::messages;
+use crate::scheduler::is_tied_to;
 
 /// Another pod of the owner is missing, and still has time to be replaced.
 pub fn awaiting_replacement(case: &Case<'_, '_>) -> Option<Explanation> {
@@ -77,6 +78,10 @@ fn awaited<'c>(case: &'c Case<'_, '_>) -> Option<Awaited<'c>> {
         if sibling.uid == pod.uid {
             continue;
         }
+        if sibling.finds_no_node() && !may_get_new_node(cluster, sibling, pod) {
+            // No wait gives it a node.
+            continue;
+        }
         if evictions.is_in_flight(&sibling.uid) {
             consider(overdue_at(case.snapshot.clock.now()), Some(sibling));
         } else if !sibling.ready {
@@ -90,4 +95,10 @@ fn awaited<'c>(case: &'c Case<'_, '_>) -> Option<Awaited<'c>> {
         consider(overdue_at(moved), None);
     }
     latest.filter(|awaited| !case.snapshot.clock.has_come(awaited.until))
+}
+
+/// Whether an autoscaler may help a replacement, by a node like that of the pod that waits.
+fn may_get_new_node(cluster: &Cluster, replacement: &Pod, waiting: &Pod) -> bool {
+    let node = waiting.node.as_ref().and_then(|name| cluster.node(name));
+    node.is_some_and(|node| cluster.may_get_node_like(node) && !is_tied_to(cluster, replacement, node))
 }

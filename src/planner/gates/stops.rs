@@ -117,8 +117,8 @@ fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &F
     if has_recovered || !applies(draft.plan, node, record, failure) {
         return None;
     }
-    let is_edited =
-        spec.repeats() && failed_spec.is_some_and(|old| !old.is_empty() && old != record::digest(spec));
+    let is_edited = spec.repeats()
+        && failed_spec.is_some_and(|old| !old.is_empty() && !record::same_digests(spec).contains(&old));
     let is_being_retried = is_edited && Claim::on(node).is_some_and(|claim| claim.uid == draft.uid());
     let stop = if failure.is_on_trial() || is_being_retried {
         let until = failure.healthy_since.map(|since| after(since, QUIET));

@@ -88,7 +88,7 @@ impl Survey {
         let judge = Judge {
             spec,
             causes: spec.nodes.when.iter().map(ToString::to_string).collect(),
-            digest: record::digest(spec),
+            digests: record::same_digests(spec),
             unlisted_since: old.unlisted_since.as_ref().map(|at| at.0),
             now,
         };

@@ -24,8 +24,8 @@ pub struct Judge<'a> {
     pub spec: &'a DrainPlanSpec,
     /// The entries of `nodes.when`, as the status names them.
     pub causes: Vec<String>,
-    /// The digest of the spec.
-    pub digest: String,
+    /// The digests that count as the present spec.
+    pub digests: Vec<String>,
     /// Since when nodes need the plan that the status does not list.
     pub unlisted_since: Option<Timestamp>,
     pub now: Timestamp,
@@ -53,7 +53,7 @@ pub struct Verdict {
 impl Judge<'_> {
     /// Whether the spec has changed since the maintenance of a node has failed.
     fn is_corrected(&self, record: &Record) -> bool {
-        record.result == Outcome::MaintenanceFailed && record.spec != self.digest
+        record.result == Outcome::MaintenanceFailed && !self.digests.contains(&record.spec)
     }
 
     /// Returns the record that follows from what a person or a detector has done, if that is another one.
@@ -205,7 +205,7 @@ impl Judge<'_> {
             }
             // A new spec may be the remedy. Earlier releases have not stored the old one.
             Outcome::DrainFailed | Outcome::KeptOut
-                if record.spec.is_empty() || record.spec == self.digest =>
+                if record.spec.is_empty() || self.digests.contains(&record.spec) =>
             {
                 (NeedState::AwaitingRetry, Some(after(record.at, pause_after(record))))
             }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::node_patch::Patch;
 use super::plan_state::NodeState;
-use crate::api::{DrainPlanSpec, NodePhase, NodeReason, names};
+use crate::api::{DrainPlanSpec, NodePhase, NodeReason, PodPolicy, names};
 use crate::cluster::{Node, Text};
 use crate::planner::request::{NodeChange, Request};
 
@@ -205,4 +205,17 @@ pub fn digest(spec: &DrainPlanSpec) -> String {
     let mut hasher = fnv::FnvHasher::default();
     hasher.write(&serde_json::to_vec(&spec).unwrap_or_default());
     format!("{:016x}", hasher.finish())
+}
+
+/// Returns the digests that count as this spec. An upgrade of the chart adds `pods.unbudgeted`, and that must retry no failed node.
+pub fn same_digests(spec: &DrainPlanSpec) -> Vec<String> {
+    let mut digests = vec![digest(spec)];
+    if let Some(pods) = spec.pods.as_ref().filter(|pods| pods.one_at_a_time().is_some()) {
+        let before = PodPolicy { unbudgeted: None, ..pods.clone() };
+        if before == PodPolicy::default() {
+            digests.push(digest(&DrainPlanSpec { pods: None, ..spec.clone() }));
+        }
+        digests.push(digest(&DrainPlanSpec { pods: Some(before), ..spec.clone() }));
+    }
+    digests
 }

@@ -270,3 +270,19 @@ fn accepting_lifts_no_cordon_before_a_reboot_or_for_a_fault() {
         assert!(world.cordoned("a") && world.announced("b"), "{}", world.awaited_by("p"));
     }
 }
+
+#[test]
+fn the_pace_that_an_upgrade_of_the_chart_adds_is_no_retry() {
+    for (pods, is_retry) in
+        [(json!({"unbudgeted": "OneAtATime"}), false), (json!({"emptyDir": "Evict"}), true)]
+    {
+        let mut world = super::bad_updates::without_gpus();
+        world.require_reboot("a");
+        world.edit_plan("p", |plan| {
+            plan.spec.pods = serde_json::from_value(pods).unwrap();
+            plan.metadata.generation = Some(2);
+        });
+        world.after(60);
+        assert_eq!(world.claimed("a"), is_retry);
+    }
+}

@@ -139,3 +139,23 @@ fn a_rule_tells_of_an_operator_that_no_owner_shows() {
         assert_eq!((world.state("a").as_str(), world.cordoned("a")), (expected, false));
     }
 }
+
+#[test]
+fn one_at_a_time_waits_for_a_pending_replacement_only_beside_an_autoscaler() {
+    for (label, evicted) in [("zone", &["web-1"][..]), ("karpenter.sh/nodepool", &[])] {
+        let mut world = draining(&json!({"pods": {"unbudgeted": "OneAtATime"}}), &[("web", &["a", "a"])]);
+        world.add_label("a", label, "x");
+        assert_eq!(evictions(&world.step()), ["web-0"]);
+        let now = world.now;
+        world.set_pod("web-0", |old| {
+            *old = Pod {
+                uid: "new".into(),
+                created: Some(now),
+                ready: false,
+                unschedulable: Some("full".into()),
+                ..pod("web-0", "web", None)
+            };
+        });
+        assert_eq!(evictions(&world.step()), evicted);
+    }
+}
