@@ -2035,6 +2035,10 @@ spec:
                       description: Number of the owner's pods that the plan has evicted.
                       format: int32
                       type: integer
+                    finishedAt:
+                      description: "Internal: since when the plan has finished the nodes that had the owner's pods."
+                      format: date-time
+                      type: string
                     goneSince:
                       description: "Internal: when the owner was deleted. The plan waits for a new owner with the same name."
                       format: date-time
@@ -2055,6 +2059,9 @@ spec:
                       description: Number of the owner's pods that were Ready before the first eviction.
                       format: int32
                       type: integer
+                    roleLabel:
+                      description: "Internal: the label by which an operator gives the pods their roles. A replacement is back only with that label."
+                      type: string
                     uid:
                       description: UID of the owner.
                       type: string
@@ -2555,7 +2562,7 @@ spec:
                         type: string
                       type: array
                     switchoversSince:
-                      description: "Internal: since when the operators of all switchovers have reacted."
+                      description: "Internal: since when the operators of all switchovers have reacted, or when the last switchover has ended."
                       format: date-time
                       type: string
                     timesUnanswered:
@@ -3041,9 +3048,9 @@ spec:
                       type: string
                     pods:
                       default: []
-                      description: |-
-                        UIDs of the pods that no operator has moved. The node is Blocked for a minute, unless they or their budgets change. Other
-                        nodes that need the same operator are Blocked until these pods have moved.
+                      description: >-
+                        UIDs of the pods that no operator has moved. The node is Blocked for a minute,
+                        unless they or their budgets change.
                       items:
                         type: string
                       type: array

@@ -24,6 +24,7 @@ mod jobs;
 mod lenient;
 mod maintenance_status;
 pub(crate) mod message;
+mod moved_owner;
 mod name_rules;
 pub mod names;
 mod needs;
@@ -62,6 +63,7 @@ pub use maintenance_status::{
 };
 pub use message::Message;
 pub(crate) use message::compose;
+pub use moved_owner::MovedOwner;
 pub use needs::{NeedState, Needs, NodeNeed};
 pub use node_counts::NodeCounts;
 pub use node_life::{NodePhase, NodeStage, WaitingFor};
@@ -82,8 +84,8 @@ pub use selector::{NodeRequirement, NodeSelector, Nodes, RequirementOperator, Wh
 pub use signals::NodeSignal;
 pub use spec::{DrainPlan, DrainPlanSpec, OnNodeTimeout, Timeouts};
 pub use status::{
-    BudgetNumbers, BudgetStatus, DrainPlanStatus, MovedOwner, NodeStatus, PodCounts, ReturnedPod,
-    SurgedDeployment, UnansweredNode, WaitingPod, YieldedNode,
+    BudgetNumbers, BudgetStatus, DrainPlanStatus, NodeStatus, PodCounts, ReturnedPod, SurgedDeployment,
+    UnansweredNode, WaitingPod, YieldedNode,
 };
 pub use version::KubeletVersion;
 pub use visible::{kubectl_object, shell_word, visible, visible_json, visible_line};

@@ -207,6 +207,8 @@ reasons! {
         NodeNotReady,
         /// A pod on the node can never be evicted, its operator did not move it in time, or a Job of the plan cannot run there.
         Blocked,
+        /// The node is not started, because it needs an operator that has not reacted on two other nodes.
+        NotTried,
         /// Another plan works on the node, or another tool is removing it.
         ClaimedByOther,
         /// Somebody else has cordoned the node, and nodes.whenCordoned is Skip.
@@ -297,7 +299,8 @@ impl NodeReason {
             | PodsArrived | LeavingLoadBalancers | AwaitingNodePods | DeletingPods | NodeGone
             | UncordonedByHand | TimedOut | MaintenanceTimedOut | JobFailed | MaintenanceJobFailed
             | CanaryFailed | AwaitingSignal | SignalReturned | PlanEnded | AwaitingEarlierNode
-            | RebootDeclined | FailedAfterReturn | AwaitingMembers | ClockSkew | MaintenanceNotBegun => false,
+            | RebootDeclined | FailedAfterReturn | AwaitingMembers | ClockSkew | MaintenanceNotBegun
+            | NotTried => false,
         }
     }
 }
@@ -399,6 +402,8 @@ reasons! {
         StartedAgain,
         /// A node was deleted while it was unhealthy after its maintenance.
         NodeLost,
+        /// A workload has fewer Ready pods than before, ten minutes after the plan has finished its last node.
+        WorkloadNotBack,
     }
 }
 
@@ -423,6 +428,12 @@ reasons! {
         WorkLost,
         /// Nodes reboot while a load balancer sends requests to them.
         LoadBalancerTarget,
+        /// The nodes hold the data of a known system, such as Longhorn, and the plan has no check for it.
+        CheckMissing,
+        /// Members of a checked system can share a node, and the check runs only between nodes.
+        MembersShareNode,
+        /// Pods find room only on a node that an autoscaler adds.
+        NeedsNewNodes,
     }
 }
 

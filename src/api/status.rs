@@ -10,9 +10,9 @@ use super::deprecated::schema;
 use super::predictions::Predictions;
 use super::{
     CanaryPhase, CheckStatus, JobStatus, LastRun, LongestWait, MaintainedNode, MaintenanceStatus, Message,
-    NeedState, Needs, NodeCounts, NodeNames, NodePhase, NodeReason, NodeUpdate, Outlook, PlanPhase,
-    PlanWarning, Problem, Problems, RemedyKind, ReportedProblem, StoppingNode, WaitingFor, WorseNode,
-    condition, enum_values, lenient, shared,
+    MovedOwner, NeedState, Needs, NodeCounts, NodeNames, NodePhase, NodeReason, NodeUpdate, Outlook,
+    PlanPhase, PlanWarning, Problem, Problems, RemedyKind, ReportedProblem, StoppingNode, WaitingFor,
+    WorseNode, condition, enum_values, lenient, shared,
 };
 
 /// What the controller has done, and what it waits for.
@@ -333,7 +333,7 @@ pub struct NodeStatus {
     /// Internal: the PodDisruptionBudgets of the node's primaries, such as shop/db-primary, until each selects a Ready pod on another node.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub switchovers: Vec<String>,
-    /// Internal: since when the operators of all switchovers have reacted.
+    /// Internal: since when the operators of all switchovers have reacted, or when the last switchover has ended.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub switchovers_since: Option<Time>,
     /// When the plan began to delete the pods that remained at the deadline (onNodeTimeout: DeletePods). timeouts.termination
@@ -439,8 +439,7 @@ pub struct UnansweredNode {
     pub uid: String,
     /// When the node was uncordoned.
     pub at: Time,
-    /// UIDs of the pods that no operator has moved. The node is Blocked for a minute, unless they or their budgets change. Other
-    /// nodes that need the same operator are Blocked until these pods have moved.
+    /// UIDs of the pods that no operator has moved. The node is Blocked for a minute, unless they or their budgets change.
     #[serde(default)]
     pub pods: Vec<String>,
     /// How often the node was uncordoned for this reason. After three times, only a change of the spec starts the node again.
@@ -498,41 +497,6 @@ pub struct SurgedDeployment {
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "serde asks for a reference")]
 fn is_false(value: &bool) -> bool {
     !value
-}
-
-/// A workload that owns pods which the plan evicts. The status lists this owner before any of its pods is evicted.
-#[derive(KubeSchema, Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "camelCase")]
-pub struct MovedOwner {
-    /// Namespace of the owner.
-    pub namespace: String,
-    /// API group and version of the owner.
-    pub api_version: String,
-    /// Kind of the owner. For the pods of a Deployment, the kind is Deployment and not ReplicaSet.
-    pub kind: String,
-    /// Name of the owner.
-    pub name: String,
-    /// UID of the owner.
-    pub uid: String,
-    /// Number of the owner's pods that the plan has evicted.
-    #[serde(default)]
-    pub evicted: i32,
-    /// Number of the owner's pods that were Ready before the first eviction.
-    #[serde(default)]
-    pub ready_before: i32,
-    /// The PodDisruptionBudget that selects the owner's pods.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub budget: Option<String>,
-    /// Number of pods that the PodDisruptionBudget expected before the first eviction. The field is present only if that number
-    /// is computed from the replicas of workloads.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub budget_expected: Option<i32>,
-    /// Internal: whether the owner is a StatefulSet that has a controller. That controller may delete it and create it again.
-    #[serde(default, skip_serializing_if = "is_false")]
-    pub controlled: bool,
-    /// Internal: when the owner was deleted. The plan waits for a new owner with the same name.
-    #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
-    pub gone_since: Option<Time>,
 }
 
 /// A pod that cannot be evicted now, and why.

@@ -9,7 +9,7 @@ use super::gates::{canary, check_queries, checks, control_plane, losses, predict
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
     in_progress, job_requests, jobs, plan_end, preflight, rehearsal, release, retry, start, unhealthy,
-    versions, warnings,
+    versions, warnings, workloads_not_back,
 };
 use super::messages;
 use super::needs::{self, standing};
@@ -54,7 +54,9 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         losses::warn(&mut draft, ctx);
         needs::warn(&mut draft);
         rehearsal::warn(&mut draft, ctx);
+        workloads_not_back::begin(&mut draft, ctx);
     }
+    workloads_not_back::warn(&mut draft, ctx);
     job_requests::send(&mut draft, ctx);
     release::release_nodes(&mut draft, ctx);
     draft

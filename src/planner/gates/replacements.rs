@@ -70,7 +70,9 @@ impl Replacements {
             // The node must be able to tell them from the replacements of its own pods, by their age.
             let are_older = pods.starting.iter().all(|pod| is_older(pod, ctx.now));
             is_too_new |= !are_older;
-            let only_pods_wait = are_older && pods.are_proven(draft, ctx, awaited);
+            // An operator reacts to the cordon, so its replica must be back before that.
+            let only_pods_wait =
+                are_older && owner.role_label.is_none() && pods.are_proven(draft, ctx, awaited);
             let holding = pods.starting.iter().chain(pods.available.iter().filter(|_| !only_pods_wait));
             let short = Rc::new(ShortOwner { owner: Arc::clone(owner), awaited, message: OnceCell::new() });
             for node in holding.filter_map(|pod| pod.node.clone()) {
@@ -114,9 +116,17 @@ impl Replacements {
 
 /// Says which pods an owner lacks after the evictions of a plan.
 pub fn describe(ctx: &Context<'_>, plan: &str, owner: &MovedOwner, awaited: i32) -> Message {
-    let lacks = match owner.gone_since {
-        Some(_) => compose!("{} {} was deleted, and may be created again", owner.kind, owner.name),
-        None => ctx.explainer.lacks(&moved_owners::reference(owner), awaited),
+    let lacks = if owner.gone_since.is_some() {
+        compose!("{} {} was deleted, and may be created again", owner.kind, owner.name)
+    } else if let Some((pod, label)) =
+        moved_owners::without_role(ctx, owner).next().zip(owner.role_label.as_ref())
+    {
+        compose!(
+            "{} is Ready, but its operator has not given it the label {label} yet (timeouts.operator)",
+            pod.name
+        )
+    } else {
+        ctx.explainer.lacks(&moved_owners::reference(owner), awaited)
     };
     compose!(
         "pods that {plan} moved are not back (pace.awaitReplacements), namespace {}: {}",
@@ -134,13 +144,15 @@ struct Pods<'a> {
 }
 
 impl<'a> Pods<'a> {
-    fn of(draft: &PlanDraft<'_>, ctx: &'a Context<'_>, owner: &'a MovedOwner) -> Self {
-        let owner = owner.uid.as_str();
+    fn of(draft: &PlanDraft<'_>, ctx: &'a Context<'_>, moved: &'a MovedOwner) -> Self {
+        let owner = moved.uid.as_str();
         let mut pods = Self { owner, available: Vec::new(), starting: Vec::new(), terminating: Vec::new() };
         for pod in ctx.cluster.pods_of(owner).filter(|pod| !pod.finished_by_itself()) {
             if pod.terminating() {
                 pods.terminating.push(pod);
-            } else if moved_owners::is_available(ctx, pod, owner) {
+            } else if moved_owners::is_available(ctx, pod, owner)
+                && !moved_owners::awaits_role(ctx, moved, pod)
+            {
                 pods.available.push(pod);
             } else if is_of_run(draft, pod) {
                 pods.starting.push(pod);

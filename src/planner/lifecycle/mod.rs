@@ -32,3 +32,4 @@ pub mod vanished;
 pub mod versions;
 pub mod volumes;
 pub mod warnings;
+pub mod workloads_not_back;

@@ -1,6 +1,7 @@
 //! The summaries and sentences of `status.problems` that no gate has.
 
 use super::remedies;
+use crate::api::NodeReason;
 use crate::api::words::{count, list, plural};
 use crate::api::{DrainPlanSpec, Message, NodeStatus, Outlook, Reason, StoppingNode, compose};
 use crate::explain::Wait;
@@ -55,6 +56,9 @@ pub fn nodes_failed(nodes: &[&str], first: &NodeStatus, spec: &DrainPlanSpec) ->
     let nodes = list(nodes);
     match first.update.as_ref().filter(|it| it.before != it.after && !it.before.is_empty()) {
         Some(update) => format!("{nodes} failed on {part} {} (before: {})", update.after, update.before),
+        None if first.reason.as_deref() == Some(NodeReason::NotTried.as_str()) => {
+            format!("the run did not reach {nodes}")
+        }
         None => format!("{nodes} failed ({})", first.reason.as_deref().unwrap_or_default()),
     }
 }
@@ -122,4 +126,9 @@ pub fn stop_for_lost_node(node: &StoppingNode) -> (String, Message) {
         format!("{} was deleted while it was unhealthy", node.name),
         compose!("the update may be bad. {}", node.outlook),
     )
+}
+
+/// Workloads have fewer Ready pods than before their drain.
+pub fn workloads_not_back(names: &[String]) -> String {
+    format!("{} did not recover from the drain", list(names))
 }

@@ -201,3 +201,7 @@ pub fn allow_deletions(namespace: &str) -> Remedy {
         Command::kubectl(["label", "namespace", namespace, &label, "--overwrite"]),
     )
 }
+
+pub fn look_at_pods(namespace: &str) -> Remedy {
+    Remedy::run("look at the pods", Command::kubectl(["get", "pods", "-n", namespace, "-o", "wide"]))
+}

@@ -11,7 +11,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::evictable_pods::JudgedPod;
 use super::recreated_owners;
-use crate::api::{DrainPlan, MovedOwner};
+use crate::api::{DrainPlan, MovedOwner, after};
 use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text, WorkloadKind};
 use crate::explain::Treatment;
@@ -30,12 +30,12 @@ const ENTRY: usize = 160;
 const TYPICAL_TEXTS: usize = 120;
 
 /// The length of the longest possible entry.
-const LONGEST_ENTRY: usize = 900;
+const LONGEST_ENTRY: usize = 1200;
 
 /// Returns about how many bytes an entry has as JSON.
 pub fn size(owner: &MovedOwner) -> usize {
     let texts = [&owner.namespace, &owner.api_version, &owner.kind, &owner.name, &owner.uid];
-    ENTRY + texts.map(String::len).iter().sum::<usize>() + owner.budget.as_ref().map_or(0, String::len)
+    ENTRY + texts.into_iter().chain(&owner.budget).chain(&owner.role_label).map(String::len).sum::<usize>()
 }
 
 /// Returns the owners that all plans have listed, as the budget arithmetic needs them.
@@ -158,6 +158,9 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let last_run = draft.state.last.as_ref().and_then(|last| last.started_at.as_ref());
     let started = last_run.map(|time| time.0).or(draft.state.started_at);
     draft.state.moved.retain(|uid, owner| {
+        if owner.finished_at.is_some() && on_nodes.contains(uid) {
+            Arc::make_mut(owner).finished_at = None;
+        }
         let is_on_node = |pod: &Arc<Pod>| pod.node.as_ref().is_some_and(|node| in_progress.contains(node));
         on_nodes.contains(uid)
             || !(awaited_pods(ctx, owner).is_none() || is_untouched(ctx.cluster, owner, started))
@@ -218,6 +221,8 @@ fn entry(ctx: &Context<'_>, pod: &Pod, owner: &OwnerRef) -> MovedOwner {
             .workload(&owner.uid)
             .is_some_and(|set| set.kind == WorkloadKind::StatefulSet && set.owner.is_some()),
         gone_since: None,
+        role_label: budget::role_label(ctx.cluster, pod).map(ToString::to_string),
+        finished_at: None,
     }
 }
 
@@ -230,7 +235,27 @@ pub fn awaited_pods(ctx: &Context<'_>, owner: &MovedOwner) -> Option<i32> {
         DesiredReplicas::Known(pods) => pods.min(owner.ready_before),
         DesiredReplicas::Unread => owner.ready_before,
     };
-    (available(ctx, &owner.uid) < awaited).then_some(awaited)
+    let without_role = i32::try_from(without_role(ctx, owner).count()).unwrap_or(0);
+    (available(ctx, &owner.uid) - without_role < awaited).then_some(awaited)
+}
+
+/// Returns the available pods of an owner that still wait for their role.
+pub fn without_role<'c>(ctx: &'c Context<'_>, owner: &'c MovedOwner) -> impl Iterator<Item = &'c Arc<Pod>> {
+    let pods = owner.role_label.iter().flat_map(|_| ctx.cluster.pods_of(&owner.uid));
+    pods.filter(|pod| {
+        !pod.terminating() && is_available(ctx, pod, &owner.uid) && awaits_role(ctx, owner, pod)
+    })
+}
+
+/// Whether the operator has not given a Ready pod its role yet, and still has time for that.
+pub fn awaits_role(ctx: &Context<'_>, owner: &MovedOwner, pod: &Pod) -> bool {
+    if owner.role_label.as_ref().is_none_or(|label| pod.labels.get(label).is_some()) {
+        return false;
+    }
+    let moving = ctx.plans.iter().filter(|known| known.state.moved.contains_key(owner.uid.as_str()));
+    let patience = moving.map(|known| known.plan.spec.operator_timeout().value()).max().unwrap_or_default();
+    let ready_since = Timestamp::from_second(pod.running.ready_since.into()).unwrap_or_default();
+    ctx.is_before(after(ready_since, patience))
 }
 
 fn desired(cluster: &Cluster, owner: &MovedOwner) -> DesiredReplicas {

@@ -24,6 +24,7 @@ const REMINDER: SignedDuration = SignedDuration::from_hours(6 * 24);
 const DEAD: &str = "NotReady";
 const FAILED: &str = "Failed";
 const UNHEALTHY: &str = WarningReason::WatchedNodeUnhealthy.as_str();
+const NOT_BACK: &str = WarningReason::WorkloadNotBack.as_str();
 
 /// A notice that may have been sent before.
 struct Candidate {
@@ -79,7 +80,9 @@ fn lasts(plan: &DrainPlan, status: &DrainPlanStatus, problem: &ReportedProblem, 
         let may_flap = problem.cause != StallReason::NodeNotBack.as_str();
         return (is_recent && may_flap) || is_stopped || status.stalled_reason() == Some(&problem.cause);
     }
-    if WarningReason::parse(&problem.cause).is_some_and(WarningReason::is_of_rehearsal) {
+    if problem.cause == NOT_BACK
+        || WarningReason::parse(&problem.cause).is_some_and(WarningReason::is_of_rehearsal)
+    {
         return is_recent || status.warnings.iter().any(|warning| warning.reason == problem.cause);
     }
     if problem.cause == UNHEALTHY {
@@ -157,6 +160,7 @@ fn candidates(plan: &DrainPlan, status: &DrainPlanStatus, events: &[PlanEvent]) 
     let mut candidates: Vec<_> = events.iter().flat_map(|event| of_event(plan, status, event)).collect();
     candidates.extend(awaiting_retry(plan, status, events));
     candidates.extend(about_worse_nodes(plan, status));
+    candidates.extend(about_workloads(status));
     candidates.extend(about_next_run(status));
     candidates
 }
@@ -222,6 +226,17 @@ fn about_worse_nodes(plan: &DrainPlan, status: &DrainPlanStatus) -> Vec<Candidat
         problems,
     });
     candidates
+}
+
+/// Returns the workloads that have not recovered from their drain.
+fn about_workloads(status: &DrainPlanStatus) -> Option<Candidate> {
+    Some(Candidate {
+        rank: None,
+        verb: "has a workload that is not back",
+        told: vec![with_reason(status, NOT_BACK).next()?.clone()],
+        is_progress: false,
+        problems: vec![(String::new(), NOT_BACK.to_owned())],
+    })
 }
 
 fn errors(status: &DrainPlanStatus) -> impl Iterator<Item = &Problem> {

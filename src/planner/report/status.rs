@@ -12,6 +12,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
 use super::{blockers, conditions, history, problems, size_limit};
+use crate::api::WarningReason;
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
     NodeStatus, PlanPhase, Problem, Problems, Reason, StallReason, WaitingFor, WaitingPod, compose,
@@ -116,6 +117,16 @@ fn after_end(draft: &PlanDraft<'_>) -> Option<DrainPlanStatus> {
     status.observed_generation = draft.plan.metadata.generation;
     for condition in &mut status.conditions {
         condition.observed_generation = status.observed_generation;
+    }
+    // Its workloads may still recover, or fail to.
+    if status.moved.iter().any(|owner| owner.finished_at.is_some()) {
+        status.moved = moved_owners::sorted(&draft.state.moved);
+        status.warnings.clone_from(&draft.state.warnings);
+        let listed = &mut status.problems.get_or_insert_default().items;
+        listed.retain(|problem| problem.reason != WarningReason::WorkloadNotBack.as_str());
+        listed.extend(draft.problems.iter().cloned().map(Problem::bounded));
+        listed.sort_by_key(|problem| problem.severity);
+        listed.truncate(Problems::MAX_ITEMS);
     }
     Some(status)
 }

@@ -174,3 +174,55 @@ fn with_a_selector_the_node_of_a_single_instance_goes_last() {
     world.steps(3);
     assert_eq!(world.in_progress(), ["b"]);
 }
+
+#[test]
+fn the_primary_is_cordoned_when_the_new_replica_has_its_role() {
+    for (order, gets_role) in [("ByName", true), ("Fastest", true), ("ByName", false)] {
+        let spec =
+            fleet_plan("Nothing", &json!({"pace": {"order": order}, "afterDrain": {"then": "Uncordon"}}));
+        let mut world = database(&["a", "b"]);
+        world.add_label("c", "pool", "spare");
+        let mut world = world.plan("p", &spec);
+        later(&mut world, 0);
+        assert_eq!(world.evicted, ["db-1"]);
+        let now = world.now;
+        world.set_pod("db-1", |pod| {
+            *pod = Pod {
+                uid: "new".into(),
+                node: Some("c".into()),
+                deletion: None,
+                created: Some(now),
+                labels: Labels::default(),
+                ready: true,
+                ..pod.clone()
+            };
+            pod.running.ready_since = crate::cluster::Running::seconds(now);
+        });
+        later(&mut world, 299);
+        assert!(!world.cordoned("a"));
+        world.assert_says("db-1 is Ready, but its operator has not given it the label app yet");
+        if gets_role {
+            give_role(&mut world, "db-1", "replica");
+        } else {
+            later(&mut world, 1);
+        }
+        assert!(world.cordoned("a"), "{order} {gets_role}");
+    }
+}
+
+#[test]
+fn an_old_primary_gets_two_minutes_to_restart_as_a_replica() {
+    let mut world = database(&["a", "b", "c"]);
+    world.cluster.apply_budget(pdb("replica", "minAvailable", 1));
+    world.report_budgets();
+    let mut world = draining(world, &json!({}));
+    give_role(&mut world, "db-0", "unhealthy");
+    world.crash("db-0");
+    world.crash("db-2");
+    give_role(&mut world, "db-0", "replica");
+    give_role(&mut world, "db-1", "primary");
+    world.after(119);
+    assert_eq!(world.warning_events(), [""; 0]);
+    later(&mut world, 1);
+    assert_eq!(world.says("db-0").0, "BudgetUnhealthy");
+}
