@@ -26,7 +26,14 @@ pub fn hold(
     let protected = protected(draft, ctx, pods);
     stranded::mark_tied(draft, ctx, node, pods);
     let single = single_instance(draft, ctx, pods);
-    pods.blocked(&draft.policy).or(unanswered).or(protected).or(single).map(|message| blocked(ctx, message))
+    if let Some(message) = pods.blocked(&draft.policy).or(unanswered).or(protected).or(single) {
+        return Some(blocked(ctx, message));
+    }
+    let silent = operators::silent_elsewhere(draft, ctx, node, pods)?;
+    // Nothing is known against the pods of this node.
+    *pods = EvictablePods::counted(pods.numbers(ctx.memory));
+    let message = Message::from(messages::not_tried(&silent));
+    Some(Hold { reason: NodeReason::NotTried, if_failed: Some(message.clone()), ..blocked(ctx, message) })
 }
 
 /// Names a database with one instance in a preflight. A real plan tries its node, because some operators accept the downtime.

@@ -326,7 +326,9 @@ fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
                 || if ctx.mode.mentions_spec { messages::for_next_plan(&message) } else { message.clone() };
             Next::Fail(reason, if_failed.unwrap_or_else(advice))
         };
-        transition::apply(&mut draft.state, &name, NodeState::pending(&node.uid), next, ctx.now);
+        let state =
+            NodeState { times_unanswered: operators::tries(draft, node), ..NodeState::pending(&node.uid) };
+        transition::apply(&mut draft.state, &name, state, next, ctx.now);
     }
     draft.pending.clear();
 }

@@ -274,6 +274,11 @@ pub fn operator_timed_out(
     )
 }
 
+/// A node gets no try, because its operator has not reacted on these nodes.
+pub fn not_tried(silent: &[&str]) -> String {
+    format!("not tried, because the drain needs an operator that has not reacted on {}", list(silent))
+}
+
 /// The evictions from a node end Jobs for good.
 pub fn jobs_fail(node: &str, jobs: &[String]) -> String {
     format!(

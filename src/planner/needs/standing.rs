@@ -46,9 +46,14 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
     if let Some(hold) = soak::hold(draft, ctx) {
         return wait(hold.reason.as_str(), hold.message, hold.ends.at());
     }
+    let has_untried = draft.state.nodes.values().any(|state| state.ended_by(NodeReason::NotTried));
     // A failed maintenance stalls the plan until a person has reacted, and then needs no pause.
     let was_cut_short = phase == PlanPhase::Failed
-        && draft.state.last.as_ref().is_some_and(|last| last.node_counts.pending > 0 && !last.stopped)
+        && draft
+            .state
+            .last
+            .as_ref()
+            .is_some_and(|last| (last.node_counts.pending > 0 || has_untried) && !last.stopped)
         && !draft.state.nodes.values().any(NodeState::maintenance_failed);
     let until = after(ended, RETRY);
     if (was_cut_short || draft.state.recorded_run != Some(draft.state.run)) && ctx.is_before(until) {
@@ -92,7 +97,9 @@ pub fn record(
     // Of a node that the status does not list, only the run is known.
     let not_before = state.finished_at.or(draft.written.started_at);
     let is_other_node = !state.uid.is_empty() && *state.uid != *node.uid;
+    // A node that was not tried has no result, so the next run begins with it.
     if is_other_node
+        || state.ended_by(NodeReason::NotTried)
         || !state.phase.has_ended()
         || before.as_ref().is_some_and(|before| {
             Some(before.at) >= not_before && !(state.was_done() && before.awaits_success())
@@ -104,10 +111,9 @@ pub fn record(
     let spec = &draft.plan.spec;
     if !spec.is_standing() {
         // A plan for each window only needs to know which nodes go last.
+        let was_tried = state.started_at.is_some() || state.times_unanswered > 0;
         let result = match state.phase {
-            NodePhase::Failed if state.started_at.is_some() && state.drained_at.is_none() => {
-                Outcome::DrainFailed
-            }
+            NodePhase::Failed if was_tried && state.drained_at.is_none() => Outcome::DrainFailed,
             NodePhase::Done if before?.result == Outcome::DrainFailed => Outcome::Done,
             _ => return None,
         };

@@ -1,6 +1,7 @@
 //! The order in which pending nodes start.
 //!
-//! The retry of a node that stops the plan comes first. In an upgrade the control plane follows, and a canary is a node without broken pods. Sick nodes go before routine work. Nodes
+//! The retry of a node that stops the plan comes first. In an upgrade the control plane follows, and a canary is a node without broken pods. Sick nodes go before routine work.
+//! Each node gets its first try with an operator before any gets a second. Nodes
 //! whose last drain has failed come late, the latest failure last, and so do nodes that were uncordoned to resolve a deadlock. Then the
 //! domain in progress counts. With a selector, a worker is rebooted before the first control-plane node.
 //! Nodes with the primary of a database follow the others, so that the database switches
@@ -15,6 +16,7 @@ use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::gates::{canary, control_plane, domain};
+use crate::planner::pods::operators;
 use crate::planner::state::record;
 use crate::planner::state::selection::fault_on;
 
@@ -26,6 +28,7 @@ pub struct Class {
     follows_control_plane: bool,
     is_doubtful_canary: bool,
     is_routine: bool,
+    unanswered_tries: i32,
     failed_at: Option<Timestamp>,
     yielded: Option<usize>,
     is_in_other_domain: bool,
@@ -67,6 +70,7 @@ impl Precedence {
             is_doubtful_canary: self.chooses_canary && canary::is_doubtful(ctx, node),
             is_routine: spec.nodes.watches_faults()
                 && ctx.cluster.node(node).is_none_or(|node| fault_on(spec, node).is_none()),
+            unanswered_tries: ctx.cluster.node(node).map_or(0, |node| operators::tries(draft, node)),
             failed_at: self.failed.get(node).copied(),
             yielded: draft.state.yielded.iter().position(|yielded| *yielded.name == **node),
             is_in_other_domain: domain::is_in_other_domain(ctx, self.domain.as_ref(), node),
@@ -80,8 +84,10 @@ impl Precedence {
         let mut members = ctx.cluster.control_plane_nodes().map(|member| &member.name);
         let has_first =
             members.any(|name| control_plane::goes_first(draft, ctx, name) && draft.is_pending(name));
-        let has_last =
-            !draft.state.yielded.is_empty() || !self.failed.is_empty() || !self.primaries.is_empty();
+        let has_last = !draft.state.yielded.is_empty()
+            || !draft.state.unanswered.is_empty()
+            || !self.failed.is_empty()
+            || !self.primaries.is_empty();
         if self.domain.is_none()
             && !has_first
             && draft.stops.is_empty()

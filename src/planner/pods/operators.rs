@@ -5,8 +5,9 @@
 //! operators has reacted: otherwise the node might be left half empty. If an operator does not react within
 //! `timeouts.operator`, the node is uncordoned.
 //!
-//! It is tried again after a pause, with twice the time. Meanwhile no other node is started that needs the same operator. In the
-//! last try the pods that can run elsewhere leave, in case the operator waits for them.
+//! It is tried again with twice the time, after the other nodes have had their try. In the last try the pods that can run elsewhere
+//! leave, in case the operator waits for them. Silence about one node may have a local cause, such as the last replica of a volume.
+//! Only after two silent nodes do the others wait that need the same operator.
 //!
 //! A storage operator frees its pod only when the other pods of the node are gone. Its own pod has no volume. So the other
 //! pods do not wait while only such pods are awaited.
@@ -19,7 +20,7 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::evictable_pods::{EvictablePods, JudgedPod};
 use super::{last_pods, switchovers};
-use crate::api::{DrainPlanSpec, Message, Reason, UnansweredNode, after, compose};
+use crate::api::{DrainPlanSpec, Message, Reason, UnansweredNode, after};
 use crate::budget;
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use crate::explain::{is_denied, may_be_storage};
@@ -36,12 +37,15 @@ const MAX_AWAITED: usize = 20;
 /// How often a node is tried before only a change of the spec starts it again. Pods and budgets may change without end.
 const MAX_TRIES: i32 = 3;
 
+/// On how many nodes an operator may be silent before no further node is tried.
+const MAX_SILENT_NODES: usize = 2;
+
 /// How long an unanswered node is in service before the next try.
 const PAUSE: SignedDuration = SignedDuration::from_mins(1);
 
 /// Records which pods of a node that starts now must be moved by operators.
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
-    state.times_unanswered = failed_try(draft, node).map_or(0, |failed_try| failed_try.times);
+    state.times_unanswered = tries(draft, node);
     if draft.policy.evicts_others() {
         return;
     }
@@ -145,6 +149,11 @@ fn failed_try<'d>(draft: &'d PlanDraft<'_>, node: &Node) -> Option<&'d Unanswere
     draft.state.unanswered.iter().find(|other| *other.uid == *node.uid)
 }
 
+/// Returns how often a pending node was tried in vain.
+pub fn tries(draft: &PlanDraft<'_>, node: &Node) -> i32 {
+    failed_try(draft, node).map_or(0, |failed_try| failed_try.times)
+}
+
 /// Returns why an unanswered node is not started again: its pause lasts and a pod and its budget have not changed, or the node was
 /// tried too often. The waits of these pods then say that their operators did not react.
 pub fn unanswered(
@@ -153,7 +162,7 @@ pub fn unanswered(
     node: &Node,
     pods: &mut EvictablePods,
 ) -> Option<Message> {
-    let Some(failed_try) = failed_try(draft, node) else { return busy_elsewhere(draft, ctx, pods) };
+    let failed_try = failed_try(draft, node)?;
     let next = retry_at(&draft.plan.spec, failed_try);
     if next.is_some_and(|at| ctx.now >= at) {
         return None;
@@ -176,38 +185,39 @@ pub fn unanswered(
     Some(messages::operator_timed_out(&silent.describe(false), failed_try.at.0, timeout, next))
 }
 
-/// Returns why a node is not started: it needs an operator that has not moved its pod from an unanswered node.
-fn busy_elsewhere(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &EvictablePods) -> Option<Message> {
-    if draft.policy.evicts_others() {
+/// Returns the nodes for which this one gets no first try: it needs an operator that has not moved its pods from them.
+pub fn silent_elsewhere<'d>(
+    draft: &'d PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    pods: &EvictablePods,
+) -> Option<Vec<&'d str>> {
+    if draft.policy.evicts_others() || failed_try(draft, node).is_some() {
         return None;
     }
-    for judged in pods.pods.iter().filter(|judged| judged.is_moved_by_operator()) {
-        for node in unanswered_nodes(draft) {
-            let mut siblings =
-                ctx.cluster.pods_on(node).filter(|other| have_one_operator(ctx.cluster, &judged.pod, other));
-            if siblings.any(|sibling| awaits_operator(draft, ctx, sibling)) {
-                return Some(compose!(
-                    "an operator has not moved its pod from node {node} in time, and is probably the one that has to move a pod here. \
-                     This node is started when that pod has moved, or with spec.pods.whenBlocked: EvictOthers; {}",
-                    judged.describe(false)
-                ));
-            }
-        }
-    }
-    None
+    pods.pods.iter().filter(|judged| judged.is_moved_by_operator()).find_map(|judged| {
+        let mut silent = unanswered_nodes(draft);
+        silent.retain(|node| {
+            let mut others = ctx.cluster.pods_on(node);
+            others.any(|other| {
+                have_one_operator(ctx.cluster, &judged.pod, other) && awaits_operator(draft, ctx, other)
+            })
+        });
+        (silent.len() >= MAX_SILENT_NODES).then(|| Vec::from_iter(silent))
+    })
 }
 
 /// Returns the nodes on which an operator has not reacted: they are in their pause, in their next try, or have failed in it.
-fn unanswered_nodes<'d>(draft: &'d PlanDraft<'_>) -> Vec<&'d str> {
-    let mut nodes = Vec::new();
+fn unanswered_nodes<'d>(draft: &'d PlanDraft<'_>) -> BTreeSet<&'d str> {
+    let mut nodes = BTreeSet::new();
     for node in &draft.state.unanswered {
         if node.times > 0 {
-            nodes.push(node.name.as_str());
+            nodes.insert(node.name.as_str());
         }
     }
     for (name, state) in &draft.state.nodes {
         if state.times_unanswered > 0 && !state.was_done() {
-            nodes.push(name);
+            nodes.insert(name);
         }
     }
     nodes

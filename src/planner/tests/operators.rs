@@ -223,43 +223,42 @@ fn all_pods_leave_before_a_storage_pod() {
 }
 
 #[test]
-fn a_slow_operator_gets_twice_the_time_and_no_other_node() {
-    let world = World::new().node("a").node("b").node("c").service("web", &["c"], None);
-    let world = world.operated("engine-a", "a", Box::default()).operated("engine-b", "b", Box::default());
-    let mut world = world.plan("p", &over(&["a", "b", "c"], &json!({"timeouts": {"node": "1h"}})));
+fn a_slow_operator_gets_twice_the_time() {
+    let world = World::new().node("a").operated("engine-a", "a", Box::default());
+    let mut world = world.plan("p", &over(&["a"], &json!({"timeouts": {"node": "1h"}})));
     world.steps(5);
-    world.wait(301);
-    world.run(Some("spare"));
-    assert_eq!((world.cordoned("a"), world.node_status("p", "c").phase), (false, NodePhase::Done));
-    let says = |world: &World, node: &str| world.node_status("p", node).message.clone().unwrap();
-    assert!(says(&world, "a").contains("The next try is at 2027-01-15T08:06:01Z"), "{}", says(&world, "a"));
-    assert!(says(&world, "b").contains("has not moved its pod from node a"), "{}", says(&world, "b"));
-    world.wait(60);
-    world.steps(5);
-    world.wait(599);
-    world.steps(5);
-    assert!(world.cordoned("a"));
+    world.after(301);
+    assert!(!world.cordoned("a"));
     assert!(
-        world.changes.iter().all(|(node, change)| node != "b" || !change.is_claim()),
-        "{:?}",
-        world.changes
+        world.message_of("a").contains("The next try is at 2027-01-15T08:06:01Z"),
+        "{}",
+        world.message_of("a")
     );
+    world.after(60);
+    world.after(599);
+    assert!(world.cordoned("a"));
     world.cluster.delete_budget(&BudgetKey { namespace: "shop".into(), name: "engine-a".into() });
     world.run(None);
-    assert_eq!((world.node_status("p", "a").phase, world.cordoned("b")), (NodePhase::Done, true));
+    assert_eq!(world.node_status("p", "a").phase, NodePhase::Done);
 }
 
 #[test]
-fn a_node_that_has_failed_in_its_second_try_still_keeps_the_others_untouched() {
-    let world = World::new().node("a").node("b");
-    let world = world.operated("engine-a", "a", Box::default()).operated("engine-b", "b", Box::default());
-    let mut world = world.plan("p", &over(&["a", "b"], &json!({"timeouts": {"node": "8m"}})));
-    for _ in 0..25 {
-        world.steps(4);
-        world.wait(60);
+fn two_nodes_that_have_failed_in_their_second_try_still_keep_the_others_untouched() {
+    let nodes = ["a", "b", "c"];
+    let world = nodes.iter().fold(World::new(), |world, node| {
+        world.node(node).operated(&format!("engine-{node}"), node, Box::default())
+    });
+    let mut world =
+        world.node("plain").plan("p", &over(&["a", "b", "c", "plain"], &json!({"timeouts": {"node": "8m"}})));
+    for _ in 0..45 {
+        world.after(60);
     }
-    let ended = ["a", "b"].map(|node| world.node_status("p", node).reason.clone().unwrap());
-    assert_eq!((world.phase("p"), ended), (PlanPhase::Failed, ["TimedOut", "Blocked"].map(String::from)));
+    assert_eq!(
+        nodes.map(|node| world.state(node)),
+        ["Failed TimedOut", "Failed TimedOut", "Failed NotTried"]
+    );
+    let claimed = world.changes.iter().filter(|(_, change)| change.is_claim()).map(|(node, _)| node.as_str());
+    assert_eq!(claimed.collect::<Vec<_>>(), ["a", "b", "plain", "a", "b"]);
 }
 
 #[test]
