@@ -5,7 +5,7 @@ use drainplan::api::{PlanPhase, names};
 use harness::{CaseEnv, PlanRun, cordoned, nodes};
 use serde_json::json;
 
-use super::case::{Case, shared};
+use super::case::{Case, alone, shared};
 use super::fleet::{boot, label, maintaining, set_crashing, with_agents};
 use super::new_plans::answers;
 use super::paste::paste;
@@ -14,7 +14,8 @@ use super::support::{TIMEOUT, apply_change, says};
 pub fn cases() -> Vec<Case> {
     vec![
         shared!(480, a_rollback_returns_one_node_until_a_person_accepts),
-        shared!(481, two_lost_nodes_stop_the_plan_until_a_person_accepts),
+        // Its taint would tell the previews of other cases of an autoscaler.
+        alone!(481, two_lost_nodes_stop_the_plan_until_a_person_accepts),
     ]
 }
 

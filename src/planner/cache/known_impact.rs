@@ -2,39 +2,55 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{ImpactKind, Problem};
-use crate::planner::messages::{self, Outage};
+use crate::api::Problem;
+use crate::planner::messages::impact::{self, Outage};
 
 /// The objects that suffer, by what happens to them.
 #[derive(Debug, Clone, Default)]
 pub struct Impact {
-    objects: BTreeMap<ImpactKind, BTreeSet<String>>,
-    outages: BTreeSet<Outage>,
+    outages: BTreeMap<String, Outage>,
+    /// Whether the pods of some node do not fit on the others. Only then does [`Outage::LittleRoom`] count.
+    pub lacks_room: bool,
+    pub lost_work: BTreeSet<String>,
+    pub load_balancers: BTreeSet<String>,
+    pub unchecked_systems: BTreeSet<String>,
+    pub sharing_members: BTreeSet<String>,
+    pub awaiting_new_nodes: BTreeSet<String>,
 }
 
 impl Impact {
-    pub fn insert(&mut self, kind: ImpactKind, name: String) {
-        self.objects.entry(kind).or_default().insert(name);
-    }
-
-    pub fn insert_outage(&mut self, workload: &str, why: Outage) {
-        self.insert(ImpactKind::WorkloadDown, format!("{workload} ({})", why.words().0));
-        self.outages.insert(why);
+    /// Adds the outage of a workload. The most certain cause stays.
+    pub fn insert_outage(&mut self, workload: String, why: Outage) {
+        let known = self.outages.entry(workload).or_insert(why);
+        *known = why.min(*known);
     }
 
     /// Adds the impact of another node.
     pub fn add(&mut self, other: Self) {
-        self.outages.extend(other.outages);
-        for (kind, names) in other.objects {
-            self.objects.entry(kind).or_default().extend(names);
+        for (workload, why) in other.outages {
+            self.insert_outage(workload, why);
         }
+        self.lacks_room |= other.lacks_room;
+        self.lost_work.extend(other.lost_work);
+        self.load_balancers.extend(other.load_balancers);
+        self.unchecked_systems.extend(other.unchecked_systems);
+        self.sharing_members.extend(other.sharing_members);
+        self.awaiting_new_nodes.extend(other.awaiting_new_nodes);
     }
 
     /// Returns one problem for each kind, with all its objects.
     pub fn problems(&self) -> Vec<Problem> {
-        self.objects
-            .iter()
-            .map(|(kind, names)| messages::impact(*kind, names.iter().cloned().collect(), &self.outages))
-            .collect()
+        let mut outages = self.outages.clone();
+        outages.retain(|_, why| self.lacks_room || *why != Outage::LittleRoom);
+        let any = |names: &BTreeSet<String>| (!names.is_empty()).then(|| names.iter().cloned().collect());
+        let problems = [
+            any(&self.unchecked_systems).map(impact::checks_missing),
+            (!outages.is_empty()).then(|| impact::workloads_down(&outages)),
+            any(&self.lost_work).map(impact::work_lost),
+            any(&self.load_balancers).map(impact::load_balancer_targets),
+            any(&self.sharing_members).map(impact::members_share_node),
+            any(&self.awaiting_new_nodes).map(impact::needs_new_nodes),
+        ];
+        problems.into_iter().flatten().collect()
     }
 }

@@ -1,11 +1,9 @@
 //! Sentences about what would fail if a waiting plan ran now.
 
-use std::collections::BTreeSet;
-
 use super::problems::budgets_of;
 use super::remedies;
 use crate::api::words::{count, list, plural};
-use crate::api::{ImpactKind, Message, Problem, Reason, Remedy, compose, names};
+use crate::api::{Message, Problem, Reason, compose, names};
 use crate::cluster::Text;
 use crate::explain::Wait;
 
@@ -92,59 +90,6 @@ pub fn reboot_unknown(nodes: usize, all: usize) -> String {
 pub fn orders_no_reboot() -> String {
     "the plan drains the nodes that need a reboot, but requests none: set afterDrain.waitFor: Reboot"
         .to_owned()
-}
-
-/// Why a workload has no Ready pod for a while.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Outage {
-    OneReplica,
-    OnOneNode,
-    NoRoom,
-    Tied,
-    NoController,
-}
-
-impl Outage {
-    /// Returns the cause in words, and what avoids it.
-    pub fn words(self) -> (&'static str, &'static str) {
-        match self {
-            Self::OneReplica => {
-                ("one replica", "run a second replica with a PDB, or set pods.surge: Singletons in a plan")
-            }
-            Self::OnOneNode => ("all replicas on one node", "give replicas that share a node a PDB"),
-            Self::NoRoom => ("no room on other nodes", "add a node for the pods that find no room"),
-            Self::Tied => ("tied to its node", "run a replica of a tied pod on another node"),
-            Self::NoController => {
-                ("no controller", "create a pod without a controller again after the drain")
-            }
-        }
-    }
-}
-
-/// Says what a run costs these objects, and how to avoid that.
-pub fn impact(kind: ImpactKind, objects: Vec<String>, outages: &BTreeSet<Outage>) -> Problem {
-    let workloads = count(objects.len(), "workload");
-    let (summary, remedies) = match kind {
-        ImpactKind::WorkloadDown => (
-            format!("{workloads} will have no Ready pod for a while"),
-            outages.iter().map(|outage| Remedy::other(outage.words().1)).collect(),
-        ),
-        ImpactKind::WorkLost => (
-            format!("the running work of {workloads} will be lost"),
-            vec![Remedy::edit_plan(
-                "to let such pods finish, give a plan a rule with the action AwaitCompletion in pods.rules",
-            )],
-        ),
-        ImpactKind::LoadBalancerTarget => (
-            format!(
-                "nodes will reboot while they are targets of {}",
-                count(objects.len(), "LoadBalancer Service")
-            ),
-            vec![Remedy::edit_plan("set afterDrain.leaveLoadBalancers, such as 3m")],
-        ),
-    };
-    let message = remedies.into_iter().fold(Message::from(list(&objects)), Message::with);
-    Problem { objects, summary, ..Problem::warning(kind.as_str(), message) }
 }
 
 /// No node has the label that should group the nodes.

@@ -28,13 +28,6 @@ use crate::scheduler::{is_tied_to, without_node_among, without_other_node};
 pub const MAX_NODES: usize = 500;
 /// How many budgets of a node go first.
 const MAX_BUDGETS: usize = 10;
-/// Labels of nodes in a group that an autoscaler usually grows.
-const GROUPS: [&str; 4] = [
-    "karpenter.sh/nodepool",
-    "eks.amazonaws.com/nodegroup",
-    "cloud.google.com/gke-nodepool",
-    "kubernetes.azure.com/agentpool",
-];
 
 /// A budget that allows evictions, but has more pods on a node than it can do without.
 struct Crowded<'a> {
@@ -163,13 +156,17 @@ fn without_room(
     left.into_iter().filter_map(|pod| Some(Arc::clone(&pods.find(&pod.uid)?.pod))).collect()
 }
 
-/// Marks the pods of budgets that need a new node, for a preflight. Returns why the node will fail, unless its group may grow.
+/// Marks the pods of budgets that need a new node, for a preflight. Returns why the node will fail. Beside an autoscaler the
+/// lack of room is only an impact.
 pub fn check(
     draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
     pods: &mut EvictablePods,
 ) -> Option<String> {
+    if ctx.cluster.may_get_node_like(node) {
+        return None;
+    }
     let crowded = crowded(draft, ctx, node, pods);
     let left = without_room(draft, ctx, node, pods, &crowded);
     let surged = pods.surged().find(|judged| !search_room(draft, ctx, node, &[&judged.pod]).is_empty());
@@ -182,8 +179,7 @@ pub fn check(
         set_waits(pods, &stranded, &wait);
         first.get_or_insert_with(|| messages::never_empty(&messages::pod_message(&wait, false)));
     }
-    let may_grow = GROUPS.iter().any(|label| node.labels.get(label).is_some());
-    if may_grow { None } else { first }
+    first
 }
 
 /// Records which budgets go first on a node that starts now.

@@ -6,7 +6,9 @@ use crate::cluster::{Intermediaries, LoadBalancer, RestartPolicy};
 
 /// Returns a cluster with one impact of each kind, and two workloads that are safe.
 fn shop(changes: &Value) -> World {
-    let mut world = weekly(changes)
+    let mut spec = json!({"pods": {"unbudgeted": "OneAtATime"}});
+    json_patch::merge(&mut spec, changes);
+    let mut world = weekly(&spec)
         .service("cart", &["a"], None)
         .service("web", &["a", "b"], None)
         .service("api", &["c", "c"], Some(("maxUnavailable", 1)))
@@ -85,4 +87,68 @@ fn a_service_goes_to_zero_without_another_node() {
     let mut world = weekly(&retire).service("web", &["a", "b"], None);
     world.after(10);
     assert!(said(&world)[0].contains("shop/web (no room on other nodes)"));
+}
+
+#[test]
+fn replicas_on_two_nodes_are_named_if_they_can_leave_together() {
+    let paced = json!({"unbudgeted": "OneAtATime"});
+    for (changes, is_tied, cause) in [
+        (json!({}), false, Some("replicas can gather on one node")),
+        (json!({"pods": paced}), false, None),
+        (json!({"nodes": {"when": [{"condition": "Hung"}]}}), false, None),
+        (json!({}), true, None),
+        (
+            json!({"pods": paced, "pace": {"maxConcurrentNodes": 2}}),
+            true,
+            Some("its nodes can be drained together"),
+        ),
+        (json!({"pace": {"awaitReplacements": false}}), true, Some("replacements are not awaited")),
+    ] {
+        let mut world = weekly(&changes).service("web", &["a", "b"], None);
+        if is_tied {
+            world.tie("web-0");
+            world.tie("web-1");
+        }
+        world.after(10);
+        let objects: Vec<_> = world
+            .status("p")
+            .problems()
+            .iter()
+            .filter(|it| it.reason == "WorkloadDown")
+            .flat_map(|it| it.objects.clone())
+            .collect();
+        assert_eq!(
+            objects,
+            Vec::from_iter(cause.map(|cause| format!("ReplicaSet shop/web ({cause})"))),
+            "{changes}"
+        );
+    }
+}
+
+#[test]
+fn a_known_system_needs_its_check_and_members_that_stay_apart() {
+    let kinds = |checks: Value, is_tied| {
+        let mut world =
+            weekly(&json!({"checks": checks})).service("kafka", &["a", "b"], Some(("maxUnavailable", 1)));
+        for name in ["kafka-0", "kafka-1"] {
+            world.set_pod(name, |pod| {
+                pod.labels = pod.labels.with("strimzi.io/component-type", Some("kafka"))
+            });
+            if is_tied {
+                world.tie(name);
+            }
+        }
+        let impact = crate::planner::impact_of(
+            &world.cluster,
+            &world.plans.readable[0].spec,
+            ["a", "b"],
+            &world.settings,
+            world.now,
+        );
+        impact.into_iter().map(|it| it.reason).collect::<Vec<_>>()
+    };
+    let own = json!([{"name": "own", "query": "kafka_server_replicamanager_underreplicatedpartitions > 0"}]);
+    assert_eq!(kinds(json!([{"name": "other", "query": "up == 0"}]), true), ["CheckMissing"]);
+    assert_eq!(kinds(own.clone(), false), ["MembersShareNode"]);
+    assert_eq!(kinds(own, true), [""; 0]);
 }

@@ -55,6 +55,12 @@ fn a_preflight_fails_unless_an_autoscaler_may_add_a_node() {
         let mut world = world(label, &json!({"preflightOnly": true}));
         world.run(None);
         let found = world.status("p").conditions.iter().find(|of| of.type_ == "PreflightPassed").unwrap();
-        assert!(found.status == passed && found.message.contains("ReplacementPending"), "{label}: {found:?}");
+        assert_eq!(found.status, passed, "{label}: {found:?}");
+        let has = |reason| world.status("p").problems().iter().any(|it| it.reason == reason);
+        assert_eq!(
+            (has("ReplacementPending"), has("NeedsNewNodes")),
+            (passed == "False", passed == "True"),
+            "{label}"
+        );
     }
 }

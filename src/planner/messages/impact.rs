@@ -1,0 +1,116 @@
+//! Sentences about what a run costs even if it succeeds.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::api::words::{count, list};
+use crate::api::{ImpactKind, Message, Problem, Remedy};
+
+/// Why a workload has no Ready pod for a while. The certain causes come first.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Outage {
+    OneReplica,
+    OneInstance,
+    OnOneNode,
+    NoRoom,
+    Tied,
+    NoController,
+    Gathers,
+    SeveralNodes,
+    NotAwaited,
+    SlowStart,
+    LittleRoom,
+}
+
+impl Outage {
+    /// Returns the cause in words, and what avoids it.
+    fn words(self) -> (&'static str, &'static str) {
+        const PACE: &str = "give the replicas a PDB, or set pods.unbudgeted: OneAtATime in a plan";
+        const ADD_NODE: &str = "add a node for the pods that find no room";
+        match self {
+            Self::OneReplica => {
+                ("one replica", "run a second replica with a PDB, or set pods.surge: Singletons in a plan")
+            }
+            Self::OneInstance => ("one instance", "give the database a second instance"),
+            Self::OnOneNode => ("all replicas on one node", PACE),
+            Self::NoRoom => ("no room on other nodes", ADD_NODE),
+            Self::Tied => ("tied to its node", "run a replica of a tied pod on another node"),
+            Self::NoController => {
+                ("no controller", "create a pod without a controller again after the drain")
+            }
+            Self::Gathers => ("replicas can gather on one node", PACE),
+            Self::SeveralNodes => {
+                ("its nodes can be drained together", "give the replicas a PDB, or drain one node at a time")
+            }
+            Self::NotAwaited => (
+                "replacements are not awaited",
+                "give the replicas a PDB, or set pace.awaitReplacements: true in a plan",
+            ),
+            Self::SlowStart => {
+                ("starts slowly", "raise pods.unbudgetedWait above the time that the pods need to be Ready")
+            }
+            Self::LittleRoom => ("room can run out", ADD_NODE),
+        }
+    }
+}
+
+/// Names the workloads that lose all their Ready pods, with a remedy for each cause.
+pub fn workloads_down(outages: &BTreeMap<String, Outage>) -> Problem {
+    let causes: BTreeSet<Outage> = outages.values().copied().collect();
+    let verb = if causes.last() < Some(&Outage::Gathers) { "will" } else { "may" };
+    let summary = format!("{} {verb} have no Ready pod for a while", count(outages.len(), "workload"));
+    let mut sorted = Vec::from_iter(outages);
+    sorted.sort_by_key(|(_, why)| **why >= Outage::Gathers);
+    let objects = sorted.into_iter().map(|(name, why)| format!("{name} ({})", why.words().0)).collect();
+    let mut told = BTreeSet::new();
+    let remedies = causes.into_iter().map(|why| why.words().1).filter(|text| told.insert(*text));
+    impact(ImpactKind::WorkloadDown, summary, objects, remedies.map(Remedy::other))
+}
+
+pub fn work_lost(workloads: Vec<String>) -> Problem {
+    let summary = format!("the running work of {} will be lost", count(workloads.len(), "workload"));
+    let remedy = "to let such pods finish, give a plan a rule with the action AwaitCompletion in pods.rules";
+    impact(ImpactKind::WorkLost, summary, workloads, [Remedy::edit_plan(remedy)])
+}
+
+pub fn load_balancer_targets(services: Vec<String>) -> Problem {
+    let summary = format!(
+        "nodes will reboot while they are targets of {}",
+        count(services.len(), "LoadBalancer Service")
+    );
+    let remedy = "set afterDrain.leaveLoadBalancers, such as 3m";
+    impact(ImpactKind::LoadBalancerTarget, summary, services, [Remedy::edit_plan(remedy)])
+}
+
+/// Each of the `systems` names its ready check.
+pub fn checks_missing(systems: Vec<String>) -> Problem {
+    let summary = "no check waits between two nodes until replicated data has recovered".to_owned();
+    let remedy =
+        "apply the named file of drainplan, and copy its checks into a plan, as docs/databases.md shows";
+    impact(ImpactKind::CheckMissing, summary, systems, [Remedy::edit_plan(remedy)])
+}
+
+pub fn members_share_node(workloads: Vec<String>) -> Problem {
+    let summary = format!(
+        "members of {} can share a node, and then leave with no check between them",
+        count(workloads.len(), "workload")
+    );
+    let remedy = "give the members a required pod anti-affinity on kubernetes.io/hostname";
+    impact(ImpactKind::MembersShareNode, summary, workloads, [Remedy::other(remedy)])
+}
+
+pub fn needs_new_nodes(workloads: Vec<String>) -> Problem {
+    let summary =
+        format!("room for {} depends on new nodes from the autoscaler", count(workloads.len(), "workload"));
+    let remedy = "check that the autoscaler runs, and that the node group is below its maximum size";
+    impact(ImpactKind::NeedsNewNodes, summary, workloads, [Remedy::other(remedy)])
+}
+
+fn impact(
+    kind: ImpactKind,
+    summary: String,
+    objects: Vec<String>,
+    remedies: impl IntoIterator<Item = Remedy>,
+) -> Problem {
+    let message = remedies.into_iter().fold(Message::from(list(&objects)), Message::with);
+    Problem { objects, summary, ..Problem::warning(kind.as_str(), message) }
+}

@@ -1,0 +1,110 @@
+//! Which pods the drain of one node stops, and where they can go.
+
+use std::cmp::Reverse;
+use std::sync::Arc;
+
+use crate::api::{DrainPlanSpec, NodeSignal, Outlook, PodPolicy, Reason};
+use crate::cluster::{Cluster, Node, Pod, PodPhase, RestartPolicy};
+use crate::explain::{Explainer, Treatment};
+use crate::planner::pods::moving_pods::{nodes_afterwards, nodes_return};
+use crate::planner::pods::stranded::MAX_NODES;
+use crate::scheduler::{Reach, is_tied_to, without_node_among};
+
+/// The drain of one node.
+pub struct Drain<'a, 'e> {
+    pub cluster: &'a Cluster,
+    pub explainer: &'a Explainer<'e>,
+    pub spec: &'a DrainPlanSpec,
+    pub policy: PodPolicy,
+    pub node: &'a Node,
+    pub is_selected: &'a dyn Fn(&Node) -> bool,
+}
+
+impl Drain<'_, '_> {
+    /// Returns the pods that run on the node, and do not belong to it.
+    pub fn running_pods(&self) -> impl Iterator<Item = &Pod> {
+        let pods = self.cluster.pods_on(&self.node.name).map(AsRef::as_ref);
+        pods.filter(|pod| !pod.stays() && !pod.terminating() && pod.phase == PodPhase::Running)
+    }
+
+    /// Whether the pod is stopped. Otherwise it stays, blocks the node, or is moved without a break.
+    pub fn evicts(&self, pod: &Pod) -> bool {
+        let judgement = self.explainer.judge(pod, &self.policy);
+        let is_spared = judgement.wait.is_some_and(|wait| {
+            wait.outlook == Outlook::NeverClears
+                || matches!(
+                    wait.reason,
+                    Reason::AwaitingOperator | Reason::AwaitingCompletion | Reason::BudgetNeverAllows
+                )
+        });
+        judgement.treatment == Treatment::Evict && !judgement.moved_by_surge && !is_spared
+    }
+
+    /// Returns the pods of the same workload that are Ready or about to be, with the pod itself.
+    pub fn replicas<'s>(&'s self, pod: &'s Pod) -> impl Iterator<Item = &'s Pod> {
+        let pods =
+            self.cluster.workload_of(pod).into_iter().flat_map(|owner| self.cluster.pods_of(&owner.uid));
+        pods.map(AsRef::as_ref).filter(|pod| {
+            !pod.terminating() && !pod.finished() && (pod.ready || self.explainer.is_starting(pod))
+        })
+    }
+
+    /// Whether the same run may take the node of a pod. Faults take their nodes one by one, and seldom.
+    pub fn takes_node_of(&self, pod: &Pod) -> bool {
+        let Some(node) = pod.node.as_ref().and_then(|name| self.cluster.node(name)) else { return false };
+        let when = &self.spec.nodes.when;
+        let is_for_faults = !when.is_empty() && when.iter().all(NodeSignal::is_fault);
+        node.name == self.node.name || (!is_for_faults && (self.is_selected)(node))
+    }
+
+    /// Whether no selected node takes pods after the run. A plan with signals takes only a few of the nodes that it selects.
+    pub fn retires_all_nodes(&self) -> bool {
+        !nodes_return(self.spec) && self.spec.nodes.when.is_empty()
+    }
+
+    /// Whether the replacement of a pod may run beside another replica.
+    pub fn can_join_sibling(&self, pod: &Pod) -> bool {
+        let mut avoided = pod.placement.iter().flat_map(|placement| &placement.apart);
+        !is_tied_to(self.cluster, pod, self.node) && !avoided.any(|term| term.pods.matches(&pod.labels))
+    }
+
+    /// Whether the run may find the pod and another replica on one node.
+    pub fn may_meet_sibling(&self, pod: &Pod) -> bool {
+        let can_join = self.can_join_sibling(pod);
+        let mut siblings = self.replicas(pod).filter(|other| other.uid != pod.uid);
+        siblings.any(|other| other.node == pod.node || (can_join && self.takes_node_of(other)))
+    }
+
+    /// Whether only a lack of resources can keep the replacement of a pod from the other nodes.
+    pub fn could_go_elsewhere(&self, pod: &Pod) -> bool {
+        let reach = Reach::of(self.cluster, pod);
+        self.can_join_sibling(pod)
+            && self.cluster.nodes().any(|node| node.name != self.node.name && reach.selects(node))
+    }
+
+    /// Returns the pods for which only a new node has room, if the scheduler sees the small ones first.
+    pub fn left_over(&self) -> Vec<&Pod> {
+        let moves = |pod: &&Pod| {
+            pod.restart_policy == RestartPolicy::Always
+                && !is_tied_to(self.cluster, pod, self.node)
+                && self.explainer.treatment(pod, &self.policy) == Treatment::Evict
+        };
+        let mut pods: Vec<&Pod> = self.running_pods().filter(moves).collect();
+        pods.sort_by_key(|pod| {
+            (Reverse(pod.priority()), pod.placement.as_ref().map(|it| it.requests.amount("cpu")))
+        });
+        self.without_room(&pods)
+    }
+
+    /// Returns those pods that find no other node. In a large cluster room is taken for granted.
+    pub fn without_room<'p>(&self, pods: &[&'p Pod]) -> Vec<&'p Pod> {
+        if self.cluster.node_count() > MAX_NODES || !self.cluster.knows_all_nodes() {
+            return Vec::new();
+        }
+        let mut candidates: Vec<Arc<Node>> = nodes_afterwards(self.cluster);
+        if self.retires_all_nodes() {
+            candidates.retain(|node| !(self.is_selected)(node));
+        }
+        without_node_among(self.cluster, self.node, pods, &candidates)
+    }
+}

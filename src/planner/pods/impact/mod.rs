@@ -1,0 +1,124 @@
+//! What a run costs even if it succeeds. Preflight, rehearsal, forecast and `drain --dry-run` all ask [`of_node`].
+
+mod drain;
+mod outage;
+
+use jiff::Timestamp;
+
+use crate::api::{DrainPlanSpec, PlanWarning, Problem, WaitFor};
+use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System};
+use crate::explain::{Clock, Explainer};
+use crate::memory::Memory;
+use crate::planner::cache::known_impact::Impact;
+use crate::planner::input::Settings;
+use crate::planner::state::marks::NO_LOAD_BALANCERS;
+use crate::planner::state::selection::matcher;
+use drain::Drain;
+
+/// Returns one line for each kind of impact that the drain of these nodes would have.
+pub fn of_nodes<'n>(
+    cluster: &Cluster,
+    spec: &DrainPlanSpec,
+    nodes: impl IntoIterator<Item = &'n str>,
+    settings: &Settings,
+    now: Timestamp,
+) -> Vec<PlanWarning> {
+    problems(cluster, spec, nodes, settings, now).iter().map(Problem::to_warning).collect()
+}
+
+/// Returns the same with all objects that suffer.
+pub fn problems<'n>(
+    cluster: &Cluster,
+    spec: &DrainPlanSpec,
+    nodes: impl IntoIterator<Item = &'n str>,
+    settings: &Settings,
+    now: Timestamp,
+) -> Vec<Problem> {
+    let memory = Memory::default();
+    let clock = Clock::new(now);
+    let explainer = Explainer::new(cluster, &memory, &clock, &settings.thresholds)
+        .with_jobs_in(settings.jobs_namespace.as_deref());
+    let mut impact = Impact::default();
+    for node in nodes.into_iter().filter_map(|name| cluster.node(name)) {
+        impact.add(of_node(cluster, &explainer, spec, node));
+    }
+    impact.problems()
+}
+
+/// Returns what the drain and the maintenance of one node would cost, also when other nodes of the run have sent it their pods.
+pub fn of_node(cluster: &Cluster, explainer: &Explainer<'_>, spec: &DrainPlanSpec, node: &Node) -> Impact {
+    let is_selected = &matcher(&spec.nodes);
+    let drain = Drain { cluster, explainer, spec, policy: spec.pod_policy(), node, is_selected };
+    let mut impact = Impact::default();
+    for pod in drain.running_pods() {
+        impact.unchecked_systems.extend(unchecked_system(spec, pod));
+        if is_under_check(cluster, spec, pod) && drain.may_meet_sibling(pod) {
+            impact.sharing_members.insert(workload_name(cluster, pod));
+        }
+        if pod.restart_policy != RestartPolicy::Always {
+            if drain.evicts(pod) && !is_hook_of_chart(pod) && !System::runs(pod) {
+                impact.lost_work.insert(workload_name(cluster, pod));
+            }
+        } else if let Some(why) = outage::of(&drain, pod) {
+            impact.insert_outage(workload_name(cluster, pod), why);
+        }
+    }
+    let may_grow = cluster.may_get_node_like(node);
+    if may_grow || drain.policy.one_at_a_time().is_some() {
+        let left_over = drain.left_over();
+        impact.lacks_room = left_over.iter().any(|pod| drain.could_go_elsewhere(pod));
+        if may_grow {
+            impact.awaiting_new_nodes = left_over.iter().map(|pod| workload_name(cluster, pod)).collect();
+        }
+    }
+    if spec.wait_for() == WaitFor::Reboot
+        && spec.leave_load_balancers().is_none()
+        && NO_LOAD_BALANCERS.on(node).is_none()
+    {
+        for balancer in &cluster.intermediaries().load_balancers {
+            if balancer.local_targets.is_none()
+                || cluster.pods_on(&node.name).any(|pod| balancer.sends_to(pod))
+            {
+                impact.load_balancers.insert(format!("{}/{}", balancer.namespace, balancer.name));
+            }
+        }
+    }
+    impact
+}
+
+/// Names the system of a pod and its ready check, if the plan lacks such a check.
+fn unchecked_system(spec: &DrainPlanSpec, pod: &Pod) -> Option<String> {
+    let system = System::of_member(pod)?;
+    let check = system.check.as_ref().filter(|check| !check.is_among(&spec.checks))?;
+    Some(format!("{} (manifests/checks/{})", system.name, check.file))
+}
+
+/// Whether a check of the plan is about the system of a pod, or reads the custom resource that runs it.
+fn is_under_check(cluster: &Cluster, spec: &DrainPlanSpec, pod: &Pod) -> bool {
+    if let Some(check) = System::of_member(pod).and_then(|system| system.check.as_ref()) {
+        return check.is_among(&spec.checks);
+    }
+    let Some(owner) = &pod.owner else { return false };
+    let owner = cluster.workload(&owner.uid).and_then(|set| set.owner.as_ref()).unwrap_or(owner);
+    let mut checked = spec.checks.iter().filter_map(|check| check.objects.as_ref());
+    owner.is_custom()
+        && checked.any(|it| {
+            *it.api_version == *owner.api_version
+                && *it.kind == *owner.kind
+                && it.namespace.as_ref().is_none_or(|namespace| **namespace == *pod.namespace)
+                && it.name.as_ref().is_none_or(|name| **name == *owner.name)
+        })
+}
+
+/// Whether the pod applies the chart's plan. It still runs during the first rehearsal of that plan, and ends seconds later.
+fn is_hook_of_chart(pod: &Pod) -> bool {
+    pod.labels.get("app.kubernetes.io/name").is_some_and(|name| &**name == "drainplan-reboot-plan")
+}
+
+/// Names the workload of a pod, so that a rollout changes no status.
+pub fn workload_name(cluster: &Cluster, pod: &Pod) -> String {
+    match cluster.workload_of(pod) {
+        Some(owner) => format!("{} {}/{}", owner.kind, pod.namespace, owner.name),
+        None => format!("pod {}/{}", pod.namespace, pod.name),
+    }
+}
