@@ -131,9 +131,12 @@ fn headline(forecast: &Forecast) -> String {
     if let Some(why) = forecast.message.as_ref().filter(|_| forecast.nodes.is_empty()) {
         return format!("{name} has nothing to do now: {}.", visible_line(why));
     }
-    let is_held = forecast.not_checked.iter().any(|gap| gap.reason == "HeldNow");
+    let has_note = |reason| forecast.not_checked.iter().any(|gap| gap.reason == reason);
     let result = match blocked {
-        0 if is_held => "is held now (see the note). If it went on, it would be done".to_owned(),
+        0 if has_note("HeldNow") => "is held now (see the note). If it went on, it would be done".to_owned(),
+        0 if has_note("NewNodes") => {
+            "depends on new nodes from the autoscaler. With them it will be done".to_owned()
+        }
         0 => "will be done".to_owned(),
         blocked => format!("will fail, with {blocked} of {} nodes blocked,", forecast.nodes.len()),
     };

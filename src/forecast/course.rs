@@ -48,6 +48,8 @@ pub struct Course {
     pub nodes: BTreeMap<String, NodeCourse>,
     /// The largest number of nodes in progress.
     pub most_nodes: usize,
+    /// How many nodes an autoscaler adds.
+    pub new_nodes: usize,
     /// The risks that the plan takes.
     pub warnings: Vec<PlanWarning>,
     /// The last form of each error that has held nodes, by its reason and objects.
@@ -322,6 +324,10 @@ impl Course {
         self.warnings.clone_from(&status.warnings);
         // A simulated maintenance removes no label.
         self.warnings.retain(|warning| warning.reason != WarningReason::NeedRemains.as_str());
+        if self.new_nodes > 0 {
+            // The assumed nodes have no real names.
+            self.warnings.retain(|warning| warning.reason != WarningReason::NodesAddedLater.as_str());
+        }
         let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
         self.most_nodes = self.most_nodes.max(in_progress);
         let is_idle = in_progress == 0;
@@ -369,6 +375,7 @@ impl Course {
 
     /// Records the pods that lost their node and found no other.
     fn record_unplaced(&mut self, world: &World, already: &BTreeSet<Text>) {
+        self.new_nodes = world.new_nodes();
         let mut present: BTreeMap<(Text, String), usize> = BTreeMap::new();
         for pod in world.unplaced().filter(|pod| !already.contains(&pod.uid)) {
             let owner = world.store().cluster().workload_of(pod);

@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use serde::Serialize;
 
 use super::course::Course;
+use crate::api::words::count;
 use crate::api::{DrainPlan, JobStep, Reason, condition};
 use crate::cluster::{Cluster, Pod, Unmodelled};
 use crate::planner::{is_predictable, selects};
 use crate::scheduler::unmodelled;
+use crate::simulate::NEW_NODE;
 
 /// Something that the forecast ignores. Programs read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
@@ -44,7 +46,24 @@ pub fn of(cluster: &Cluster, plan: &DrainPlan, course: &Course) -> Vec<NotChecke
     };
     let has_claims = found.keys().any(|(reason, ..)| *reason == "ResourceClaims");
     let devices = if has_claims { missing_devices(cluster, plan) } else { None };
-    found.into_iter().map(describe).chain(devices).chain(assumed_to_work(course)).chain(hooks(plan)).collect()
+    found
+        .into_iter()
+        .map(describe)
+        .chain(devices)
+        .chain(new_nodes(course))
+        .chain(assumed_to_work(course))
+        .chain(hooks(plan))
+        .collect()
+}
+
+/// Says what the forecast expects of an autoscaler.
+fn new_nodes(course: &Course) -> Option<NotChecked> {
+    let message = format!(
+        "this time depends on {} from the autoscaler; the forecast assumes that a node like an existing one is Ready after {} minutes",
+        count(course.new_nodes, "new node"),
+        NEW_NODE.as_secs() / 60
+    );
+    (course.new_nodes > 0).then_some(NotChecked { reason: "NewNodes", pods: 0, message })
 }
 
 /// Says which ResourceSlices the forecast lacks.
@@ -103,7 +122,7 @@ fn assumed_to_work(course: &Course) -> impl Iterator<Item = NotChecked> {
         (
             Reason::AwaitingOperator,
             "Operators",
-            "operators move pods of this plan; the forecast assumes that they react, except for a database with one instance",
+            "operators move pods of this plan; the forecast assumes that they react",
         ),
         (
             Reason::AwaitingSurge,

@@ -106,9 +106,9 @@ pub fn forecast_on(
     );
     first(&answer);
     let mut trials = Trials::new(question, plan, &course, workers);
-    trials.prepare([pace::trials(plan, &course), faster::trials(question, &course)].concat());
+    trials.prepare([pace::trials(question, plan, &course), faster::trials(question, &course)].concat());
     // The pace saves most, so it gets its trials before the budgets do.
-    for trial in pace::trials(plan, &course) {
+    for trial in pace::trials(question, plan, &course) {
         trials.get(&trial);
     }
     let budgets = faster::changes(question, &course, &mut trials).into_iter().map(report::budget).collect();

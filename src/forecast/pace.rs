@@ -8,7 +8,8 @@ use super::report::FasterBy;
 use super::trials::{Summary, Trial, Trials};
 use super::workers::Workers;
 use crate::api::DrainPlan;
-use crate::planner::CordonedNode;
+use crate::cluster::{Cluster, System};
+use crate::planner::{CordonedNode, selects};
 
 /// So many nodes at once are tried, or twice as many as the plan allows.
 const MANY: usize = 50;
@@ -25,13 +26,13 @@ pub struct Advice {
 }
 
 /// Returns the trials that [`advice`] will probably begin with.
-pub fn trials(plan: &DrainPlan, course: &Course) -> Vec<Trial> {
+pub fn trials(question: &Question, plan: &DrainPlan, course: &Course) -> Vec<Trial> {
     let total = course.nodes.len();
     if total <= 1 || course.ended_at.is_none() {
         return Vec::new();
     }
     let limit = plan.spec.max_concurrent_nodes(total);
-    let is_limited = may_take_more(plan) && limit < total && course.most_nodes >= limit;
+    let is_limited = may_take_more(&question.cluster, plan) && limit < total && course.most_nodes >= limit;
     let nodes = [(!plan.spec.is_fastest()).then_some(limit), is_limited.then(|| many(limit))];
     nodes.into_iter().flatten().map(Trial::Fastest).collect()
 }
@@ -57,7 +58,7 @@ pub fn advice(
     if saved > worth {
         advice.faster_by.push(FasterBy { change: FASTEST.to_owned(), seconds: saved });
     }
-    let Some(fastest) = fastest.filter(|_| may_take_more(plan)) else { return advice };
+    let Some(fastest) = fastest.filter(|_| may_take_more(&question.cluster, plan)) else { return advice };
     let many = many(limit);
     let is_limited = limit < total && fastest.most_nodes >= limit;
     let widest = if is_limited { trials.get(&Trial::Fastest(many)) } else { Some(fastest) };
@@ -110,9 +111,14 @@ fn reached_limit(question: &Question, nodes: usize) -> Option<usize> {
     (nodes + kept >= limit).then_some(limit)
 }
 
-/// Whether more nodes at once are tried. A plan that does not wait for room would only take it from the pods.
-fn may_take_more(plan: &DrainPlan) -> bool {
+/// Whether more nodes at once are tried. A plan that does not wait for room would only take it from the pods. And two nodes of a
+/// storage system may have all replicas of some data.
+fn may_take_more(cluster: &Cluster, plan: &DrainPlan) -> bool {
+    let members =
+        cluster.pods().filter(|pod| System::of_member(pod).is_some_and(|system| system.check.is_some()));
+    let mut nodes = members.filter_map(|pod| cluster.node(pod.node.as_ref()?));
     plan.spec.pace.as_ref().and_then(|pace| pace.await_capacity) != Some(false)
+        && !nodes.any(|node| selects(&plan.spec.nodes, node))
 }
 
 fn many(limit: usize) -> usize {

@@ -21,7 +21,7 @@ use crate::memory::Permission;
 use crate::planner::{Evict, PodDeletion, Request};
 use crate::reconciler::{EvictionAnswer, Failure, ObservedPlan, Outcome};
 
-/// The timeout of a request. It ends earlier with the lease.
+/// The timeout of a request. It is shorter than the real one, so that short scenarios reach it. It ends earlier with the lease.
 const CALL_LIMIT: Duration = Duration::from_secs(5);
 /// The timeout of an eviction, which admission webhooks may delay.
 const EVICTION_LIMIT: Duration = Duration::from_secs(30);
@@ -62,7 +62,7 @@ fn send_request(world: &mut WorldState, id: u64) {
     let process = call.process;
     // Every process reads scales. Other requests are for the leader.
     let left = match kind {
-        CallKind::Scale => Some(CALL_LIMIT),
+        CallKind::Scale => Some(Duration::MAX),
         _ => world.leader_time_left(process),
     };
     let Some(left) = left else {
@@ -70,6 +70,8 @@ fn send_request(world: &mut WorldState, id: u64) {
         return;
     };
     let limit = if kind == CallKind::Evict { EVICTION_LIMIT } else { CALL_LIMIT };
+    // As in the controller, a server that is only slow causes no timeout.
+    let limit = limit.max(3 * world.timing.request.most);
     world.after(left.min(limit), Event::TimeOut(id, stage));
     let travels = world.random_delay("request", world.timing.request);
     #[cfg(feature = "faults")]

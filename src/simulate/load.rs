@@ -11,10 +11,10 @@ use super::setup::{Delay, MoveStrategy, OperatorSetup, OwnerKind, Template, Timi
 use super::state::{Event, Origin, WorldState};
 use super::store::Store;
 use super::world::World;
-use super::{disruption, maintenance, operators, owners, scheduler, volumes};
+use super::{disruption, maintenance, new_nodes, operators, owners, scheduler, volumes};
 use crate::api::{DrainPlan, NodePhase};
 use crate::budget;
-use crate::cluster::{BudgetKey, Cluster, Pod, PodPhase, Scale, Text, WorkloadKind};
+use crate::cluster::{BudgetKey, Cluster, Pod, PodPhase, Scale, System, Text, WorkloadKind};
 use crate::planner::Settings;
 
 /// How long each of the two steps of a switchover takes.
@@ -123,7 +123,7 @@ fn operator_of(cluster: &Cluster, owner: &str, takes: Duration) -> Option<(Opera
     }
     let (_, pod) = budgets.values().find(|(budget, pod)| budget::operator(cluster, budget, pod).is_some())?;
     let takes =
-        if budget::single_instance(cluster, pod).is_some() { Delay::Never } else { Delay::After(takes) };
+        if budget::blocks_as_single_instance(cluster, pod) { Delay::Never } else { Delay::After(takes) };
     Some((OperatorSetup { moves: MoveStrategy::WhenAsked, takes }, None))
 }
 
@@ -171,6 +171,8 @@ fn add_owner(
         _ if cluster.job(&reference.uid).is_some() => {
             (OwnerKind::Job, count(pods().filter(|pod| pod.phase != PodPhase::Failed).count()))
         }
+        // No other node gets a replacement.
+        _ if System::per_node_resource(pod).is_some() => (OwnerKind::Nobody, 0),
         (None, Some(Scale::Replicas { replicas, .. })) => (OwnerKind::Custom { has_scale: true }, *replicas),
         _ => (OwnerKind::Custom { has_scale: false }, running()),
     };
@@ -235,6 +237,9 @@ fn add_pod(world: &mut WorldState, pod: &Arc<Pod>, template: Arc<Template>) {
     } else if pod.node.is_none() {
         if !pod.finished() {
             world.unbound.insert(pod.key());
+        }
+        if pod.finds_no_node() {
+            new_nodes::order(world, pod);
         }
     } else if !pod.finished() && !pod.ready {
         if pod.just_starting(world.now) {

@@ -12,10 +12,10 @@
 //! | `load.rs` | a copy of a real cluster instead of new objects |
 //! | `store.rs` `server.rs` | the API server: its objects and its responses |
 //! | `state.rs` `components.rs` `process.rs` `call.rs` | the state of everything else, and the events to come |
-//! | `disruption.rs` `surges.rs` `workloads.rs` `operators.rs` `databases.rs` `scheduler.rs` `room.rs` `kubelet.rs` `volumes.rs` | the components of the cluster |
+//! | `disruption.rs` `surges.rs` `workloads.rs` `operators.rs` `databases.rs` `scheduler.rs` `room.rs` `new_nodes.rs` `kubelet.rs` `volumes.rs` | the components of the cluster |
 //! | `process_start.rs` `process_stop.rs` `calls.rs` `watches.rs` | the controller's processes, their requests and watches |
 //! | `maintenance.rs` `nodes.rs` | the maintenance of drained nodes |
-//! | `faults/` | scenarios: what people, machines and networks do. Only with the feature `faults`, which tests turn on |
+//! | `faults/` | scenarios: what people, machines and networks do, with an imitated autoscaler and Longhorn. Only with the feature `faults`, which tests turn on |
 //! | `world.rs` | [`World`]: handles one event after the other |
 
 mod call;
@@ -28,6 +28,7 @@ mod faults;
 mod kubelet;
 mod load;
 mod maintenance;
+mod new_nodes;
 mod nodes;
 mod operators;
 mod owners;
@@ -51,8 +52,9 @@ mod world;
 
 pub use call::CallKind;
 #[cfg(feature = "faults")]
-pub use faults::{CallFault, PlanEdit, ScenarioStep, Update};
+pub use faults::{CallFault, DrainPolicy, Longhorn, PlanEdit, ScenarioStep, StorageNode, Update};
 pub use load::PodTimes;
+pub(crate) use new_nodes::NEW_NODE;
 pub use process::{Process, Stream};
 pub use setup::{
     BudgetSetup, Delay, MaintenanceSetup, MoveStrategy, NodeSetup, OperatorSetup, OwnerKind, ScaleManagers,

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use foldhash::HashSet;
 
+use super::new_nodes;
 use super::owners::remove_pod;
 use super::state::{Event, WorldState};
 use crate::cluster::{Placement, Pod, PodKey, Text};
@@ -50,6 +51,19 @@ pub(super) fn schedule(world: &mut WorldState) {
             let nodes = world.store.cluster().node_count();
             let message = format!("0/{nodes} nodes are available for this pod.");
             world.store.edit_pod(&pod.key(), |pod| pod.unschedulable = Some(message.into()));
+            new_nodes::order(world, &pod);
+        }
+    }
+}
+
+/// Lets the autoscaler add nodes until a pod has one. Older pods may take the first ones.
+pub(super) fn grow_for(world: &mut WorldState, key: &PodKey) {
+    let Some(pod) = world.store.cluster().pod(key).cloned() else { return };
+    while world.unbound.contains(key) && new_nodes::add_for(world, &pod) {
+        let waiting = world.unbound.len();
+        schedule(world);
+        if world.unbound.len() == waiting {
+            return;
         }
     }
 }

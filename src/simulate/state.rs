@@ -76,6 +76,8 @@ pub(super) enum Event {
     /// The operator of a workload runs.
     Operator(String),
     Schedule,
+    /// An autoscaler has a node for this pod, if it still needs one.
+    NewNode(PodKey),
     Bind {
         key: PodKey,
         uid: Text,
@@ -168,6 +170,8 @@ pub(super) struct WorldState {
     pub(super) maintained: BTreeSet<Text>,
     /// How many machines were rebooted.
     pub(super) boots: u64,
+    /// How many nodes an autoscaler has added to a copied cluster.
+    pub(super) new_nodes: usize,
     pub(super) trace: Vec<TraceEvent>,
     pub(super) fault_counts: BTreeMap<String, u64>,
     pub(super) steps: u64,
@@ -214,6 +218,7 @@ impl WorldState {
             maintenance: BTreeMap::new(),
             maintained: BTreeSet::new(),
             boots: 0,
+            new_nodes: 0,
             trace: Vec::new(),
             fault_counts: BTreeMap::new(),
             steps: 0,

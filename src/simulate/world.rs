@@ -113,6 +113,11 @@ impl World {
         pods.filter(|pod| pod.unschedulable.is_some())
     }
 
+    /// Returns how many nodes an autoscaler has added to a copied cluster.
+    pub(crate) fn new_nodes(&self) -> usize {
+        self.state.new_nodes
+    }
+
     /// Whether an update has broken a machine for good, although that may not show yet.
     #[cfg(feature = "faults")]
     #[must_use]
@@ -204,6 +209,7 @@ fn handle(world: &mut WorldState, event: Event) {
         Event::Owner(key) => workloads::sync_owner(world, &key),
         Event::Operator(key) => operators::operate(world, &key),
         Event::Schedule => scheduler::schedule(world),
+        Event::NewNode(pod) => scheduler::grow_for(world, &pod),
         Event::Bind { key, uid, node } => scheduler::bind(world, &key, &uid, node),
         Event::Pod { key, uid, step } => kubelet::step_pod(world, &key, &uid, step),
         Event::Unreachable { node, since, evict } => kubelet::unreachable(world, &node, since, evict),

@@ -9,7 +9,7 @@ use super::pending::FaultEvent;
 use super::processes::{heal, partition, stop_leader};
 use super::scenario::{PlanEdit, ScenarioStep};
 use super::watches::{break_watch, fail_watch, repeat_watch, restart_server, resume_watch, stall_watch};
-use super::{agent, autoscaler, command, hooks, rollout};
+use super::{agent, autoscaler, command, hooks, longhorn, rollout};
 use crate::api::{
     DrainPlan, Eviction, IntOrPercent, Nodes, PlanDuration, PodPolicy, Repeat, Timeouts, names,
 };
@@ -46,6 +46,7 @@ pub fn handle(world: &mut WorldState, event: FaultEvent) {
                 }
             }
         }
+        FaultEvent::Longhorn(state) => longhorn::reconcile(world, state),
         FaultEvent::Agent(node) => agent::look(world, &node),
         FaultEvent::Command { plan, memory, killed_at } => command::step(world, plan, memory, killed_at),
         FaultEvent::Detach(volume) => {
@@ -98,6 +99,7 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
         ScenarioStep::DeleteUnreadyPods(workload) => delete_unready_pods(world, &workload),
         ScenarioStep::BreakNewPods(workload) => break_new_pods(world, &workload),
         ScenarioStep::EvictPod(workload, number) => evict_pod_by_hand(world, &workload, number),
+        ScenarioStep::EvictByName(pod, uid) => evict(world, pod, uid),
         ScenarioStep::PutBudget(setup) => {
             world.count_fault("budget edited");
             put_budget(world, &setup);
@@ -116,6 +118,7 @@ pub fn apply_step(world: &mut WorldState, step: ScenarioStep) {
             rollout::begin(world, &workload, revision, ready);
         }
         ScenarioStep::StartAutoscaler(template) => autoscaler::start(world, template),
+        ScenarioStep::StartLonghorn(state) => longhorn::start(world, state),
         ScenarioStep::SetImageMissing(is_missing) => world.faults.hooks.is_image_missing = is_missing,
         ScenarioStep::SetLocked(node, true) => _ = world.faults.locked.insert(node),
         ScenarioStep::SetLocked(node, false) => _ = world.faults.locked.remove(&node),

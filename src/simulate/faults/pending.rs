@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use jiff::Timestamp;
 
+use super::longhorn_volumes::Longhorn;
 use super::scenario::{CallFault, ScenarioStep, Update};
 use crate::api::DrainPlan;
 use crate::cluster::Text;
@@ -41,6 +42,8 @@ pub enum FaultEvent {
     Agent(Text),
     /// The autoscaler looks at the cluster.
     Autoscaler(Box<Autoscaler>),
+    /// Longhorn looks at the cluster.
+    Longhorn(Box<Longhorn>),
     /// A command decides.
     Command {
         plan: Box<DrainPlan>,

@@ -2,7 +2,9 @@
 
 use std::time::Duration;
 
+use super::longhorn_volumes::Longhorn;
 use crate::api::{DrainPlan, OnNodeTimeout};
+use crate::cluster::{PodKey, Text};
 use crate::simulate::call::CallKind;
 use crate::simulate::components::NodeStep;
 use crate::simulate::process::Stream;
@@ -52,10 +54,14 @@ pub enum ScenarioStep {
     },
     /// An autoscaler begins to remove nodes, and to add nodes like this one.
     StartAutoscaler(NodeSetup),
+    /// Longhorn begins to run on all nodes.
+    StartLonghorn(Box<Longhorn>),
     /// The images of Jobs cannot be pulled (true), or that ends.
     SetImageMissing(bool),
     /// Evicts the n-th pod of a workload.
     EvictPod(String, usize),
+    /// Evicts the pod with this name and uid.
+    EvictByName(PodKey, Text),
     /// Creates a budget, or changes the spec of the budget with this name.
     PutBudget(BudgetSetup),
     /// By namespace and name.

@@ -1,5 +1,7 @@
 //! The virtual cluster does what a real one does, and a plan runs in it to its end.
 
+mod neighbours;
+
 use std::collections::BTreeMap;
 use std::time::Duration;
 
