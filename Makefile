@@ -136,16 +136,20 @@ outlooks: # Simulates random clusters and checks what the controller predicts fo
 	@$(STAGE) "build" $(FUZZ) --no-run
 	@CLUSTERS=$(or $(CLUSTERS),5000) SEED=$(SEED) $(FUZZ)
 
-beside-kubectl: # Drains random clusters with operators by a plan and as kubectl does, and compares them. [CLUSTERS=300 SEED=n]
+beside-kubectl: # Drains random clusters with neighbours by a plan and as kubectl does, and compares them. [CLUSTERS=300 SEED=n]
 	@$(STAGE) "plans beside kubectl" env BESIDE_KUBECTL=$(or $(CLUSTERS),300) SEED=$(SEED) $(FUZZ)
 
-fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters and beside-kubectl for 40, from seed 1 on.
-	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ)
-	@$(MAKE) beside-kubectl CLUSTERS=40 SEED=1
+impacts: # Compares the impact of a plan with its run, in random small clusters. [CLUSTERS=1000 SEED=n]
+	@$(STAGE) "impacts beside runs" env IMPACTS=$(or $(CLUSTERS),1000) SEED=$(SEED) $(FUZZ)
 
-fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters and beside-kubectl for 2,000.
+fuzz-quick: # Runs fuzz for 60,000 steps, outlooks for 600 clusters, and beside-kubectl and impacts for 40, from seed 1 on.
+	@$(STAGE) "fuzz: 60,000 steps, 600 clusters" env STEPS=60000 CLUSTERS=600 SEED=1 $(FUZZ)
+	@$(MAKE) beside-kubectl impacts CLUSTERS=40 SEED=1
+
+fuzz-long: # Runs fuzz for 1,000,000 steps, outlooks for 20,000 clusters, and beside-kubectl and impacts for 2,000.
 	@$(STAGE) "fuzz: 1,000,000 steps, 20,000 clusters" env STEPS=1000000 CLUSTERS=20000 $(LONG_FUZZ)
 	@$(STAGE) "plans beside kubectl" env BESIDE_KUBECTL=2000 $(LONG_FUZZ)
+	@$(STAGE) "impacts beside runs" env IMPACTS=2000 $(LONG_FUZZ)
 
 fuzz-planted: # Checks that fuzz and outlooks notice each deliberate error. [PLANTED=word]
 	@$(STAGE) "deliberate errors" env PLANTED="$(or $(PLANTED),all)" hack/planted/run $(LONG_FUZZ) --features planted

@@ -1,12 +1,13 @@
-//! Drains random clusters with operators by a plan, and as `kubectl drain` does. The plan must empty each node that kubectl empties.
+//! Drains random clusters with operators, an autoscaler or a slow API server by a plan, and as `kubectl drain` does. The plan must empty each node that kubectl empties.
 
 use std::time::Duration;
 
 use drainplan::api::{NodePhase, NodeReason, NodeStatus};
 use drainplan::simulate::{
-    BudgetSetup, Delay, MoveStrategy, NodeSetup, OperatorSetup, OwnerKind, ScenarioStep, Timing,
-    WorkloadSetup, World,
+    BudgetSetup, Delay, DrainPolicy, Longhorn, MoveStrategy, NodeSetup, OperatorSetup, OwnerKind,
+    ScenarioStep, Span, Timing, WorkloadSetup, World,
 };
+use jiff::SignedDuration;
 use serde_json::{Value, json};
 
 use super::chance::Chance;
@@ -18,6 +19,9 @@ use super::scenario::{Scenario, plan};
 const RETRY: Duration = Duration::from_secs(5);
 /// kubectl gets a third of the shortest `timeouts.node`, so that no comparison depends on a few seconds.
 const TIMEOUT: Duration = Duration::from_secs(80);
+
+/// How long the neighbours run before a drain begins.
+const NEIGHBOURS_START: Duration = Duration::from_secs(10);
 
 /// Compares so many clusters from a seed on. Returns a summary, or the first difference.
 pub fn compare(first: u64, clusters: u64) -> Result<String, String> {
@@ -49,36 +53,68 @@ fn drain(scenario: &Scenario) -> Result<Vec<NodeStatus>, String> {
     let reasons = [NodeReason::Blocked, NodeReason::TimedOut].map(NodeReason::as_str);
     let failed = nodes.iter().find(|node| node.reason.as_deref().is_some_and(|it| reasons.contains(&it)));
     // After other nodes, kubectl gets the pods where the plan has put them.
-    let mut world = if nodes.len() == 1 { settled(scenario) } else { run.world };
+    let mut world = if nodes.len() == 1 { before_the_plan(scenario) } else { run.world };
     match failed {
-        Some(node) if kubectl_empties(&mut world, scenario, &node.name) => {
+        Some(node) if kubectl_empties(&mut world, &node.name) => {
             Err(format!("only kubectl empties {}: {:?}", node.name, node.message))
         }
         _ => Ok(nodes),
     }
 }
 
-/// Cordons a node, and evicts all its pods again and again.
-fn kubectl_empties(world: &mut World, scenario: &Scenario, node: &str) -> bool {
+fn before_the_plan(scenario: &Scenario) -> World {
+    let mut world = settled(scenario);
+    for (_, step) in &scenario.acts {
+        world.apply(step.clone());
+    }
+    world.run(later(world.now(), NEIGHBOURS_START));
+    world
+}
+
+/// Cordons a node, and evicts the pods that it has then, again and again.
+fn kubectl_empties(world: &mut World, node: &str) -> bool {
     world.apply(ScenarioStep::Cordon(node.to_owned()));
+    let mut pods: Vec<_> = world.store().cluster().pods_on(node).cloned().collect();
     let deadline = later(world.now(), TIMEOUT);
     while world.now() < deadline {
-        for workload in scenario.workloads.iter().map(WorkloadSetup::key) {
-            let mut pods = world.pods_of(&workload);
-            pods.retain(|pod| !pod.terminating());
-            // An eviction changes the numbers of the later pods.
-            for (number, pod) in pods.iter().enumerate().rev() {
-                if pod.node.as_deref() == Some(node) {
-                    world.apply(ScenarioStep::EvictPod(workload.clone(), number));
-                }
-            }
+        for pod in &pods {
+            world.apply(ScenarioStep::EvictByName(pod.key(), pod.uid.clone()));
         }
         world.run(later(world.now(), RETRY));
-        if world.store().cluster().pods_on(node).all(|pod| pod.finished()) {
+        pods.retain(|pod| world.store().pod_of(&pod.key(), &pod.uid).is_some_and(|pod| !pod.finished()));
+        if pods.is_empty() {
             return true;
         }
     }
     false
+}
+
+/// Adds Longhorn, with one to three replicas for the volume of a database.
+fn add_longhorn(chance: &mut Chance, scenario: &mut Scenario) {
+    let mut database = WorkloadSetup::deployment("shop", "db", 1);
+    database.kind = OwnerKind::StatefulSet { parallel: false };
+    database.template.claims = 1;
+    database.replicas = chance.int(0, 3).min(1);
+    scenario.workloads.push(database);
+    let nodes: Vec<String> =
+        (0..chance.number(1, 3)).filter_map(|_| Some(chance.pick(&scenario.nodes)?.name.clone())).collect();
+    let policy = *chance.pick(&DrainPolicy::ALL).expect("a policy");
+    let longhorn = Longhorn::new(policy, SignedDuration::from_secs(chance.int(5, 100).into()))
+        .with_volume("data-0-db-0", &nodes);
+    scenario.acts.push((Duration::ZERO, ScenarioStep::StartLonghorn(Box::new(longhorn))));
+}
+
+/// Adds an autoscaler, and a workload whose replacements need a new node.
+fn add_autoscaler(scenario: &mut Scenario) {
+    let placed: Vec<String> =
+        scenario.nodes.iter().flat_map(|node| [node.name.clone(), node.name.clone()]).collect();
+    let mut large =
+        WorkloadSetup::deployment("shop", "large", i32::try_from(placed.len()).expect("few pods"));
+    large.template.requests = 14;
+    large.placed = placed;
+    scenario.workloads.push(large);
+    scenario.budgets.push(BudgetSetup::max_unavailable("shop", "large", 1));
+    scenario.acts.push((Duration::ZERO, ScenarioStep::StartAutoscaler(NodeSetup::new("added", "new", 40))));
 }
 
 fn draw(seed: u64) -> Scenario {
@@ -104,7 +140,7 @@ fn draw(seed: u64) -> Scenario {
     if workloads.iter().all(|workload| !workload.template.tied) && chance.percent(20) {
         workloads.push(awaiting_others(chance));
     }
-    Scenario {
+    let mut scenario = Scenario {
         seed,
         timing: Timing::default(),
         processes: 1,
@@ -114,12 +150,22 @@ fn draw(seed: u64) -> Scenario {
         spares: Vec::new(),
         workloads,
         budgets,
-        plans: vec![(Duration::ZERO, plan("p", &spec(chance)))],
+        plans: vec![(NEIGHBOURS_START, plan("p", &spec(chance)))],
         actors: Vec::new(),
         update: None,
         acts: Vec::new(),
         endless: Vec::new(),
+    };
+    if chance.percent(35) {
+        add_longhorn(chance, &mut scenario);
     }
+    match chance.number(0, 5) {
+        0 => add_autoscaler(&mut scenario),
+        // The request and its response each take this time, so an answer takes 5 to 10 s.
+        1 => scenario.timing.request = Span::millis(2500, 5000),
+        _ => {}
+    }
+    scenario
 }
 
 /// Returns a workload whose operator reacts.

@@ -17,6 +17,7 @@ mod draw;
 mod endless;
 mod fuzz;
 mod hooks;
+mod impacts;
 mod incidents;
 mod invariants;
 mod kubectl;
@@ -115,6 +116,9 @@ fn main() -> ExitCode {
     }
     if let Some(clusters) = number("BESIDE_KUBECTL") {
         return report(&kubectl::compare(seed, clusters));
+    }
+    if let Some(clusters) = number("IMPACTS") {
+        return report(&impacts::compare(seed, clusters));
     }
     // Runs both parts, unless the environment selects one.
     let (steps, clusters) = match (number("STEPS"), number("CLUSTERS")) {

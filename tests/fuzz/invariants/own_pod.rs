@@ -11,6 +11,7 @@ use drainplan::simulate::{TraceEvent, World};
 
 use super::evictions::holder;
 use super::seen::Seen;
+use super::statuses::belongs_to_node;
 use super::verdict::{Verdict, hold};
 use crate::coverage::rules;
 
@@ -96,10 +97,10 @@ fn before<'a>(world: &World, cluster: &'a Cluster, own: &Pod) -> Vec<&'a str> {
     if holder(world, node).is_none_or(|plan| may_leave_some(&plan.spec.pod_policy())) {
         return Vec::new();
     }
-    let stays = |pod: &Pod| pod.owner.as_ref().is_some_and(|owner| cluster.daemon_set(&owner.uid).is_some());
+
     let others =
         cluster.pods_on(node).filter(|pod| pod.uid != own.uid && !pod.mirror && !pod.finished_by_itself());
-    others.filter(|pod| !stays(pod)).map(|pod| &*pod.name).collect()
+    others.filter(|pod| !belongs_to_node(cluster, pod)).map(|pod| &*pod.name).collect()
 }
 
 /// Returns another replica that could take over, as far as the process knows.

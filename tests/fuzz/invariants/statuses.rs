@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use drainplan::api::{DrainPlan, DrainPlanStatus, NodePhase, NodeStatus, PlanPhase, PodAction, PodRule};
-use drainplan::cluster::{Pod, Text};
+use drainplan::cluster::{Cluster, Pod, Text};
 use drainplan::planner::selects;
 use drainplan::simulate::{TraceEvent, World};
 use jiff::Timestamp;
@@ -236,13 +236,19 @@ fn newly_empty<'s>(
 /// Returns the pods that a drain must evict: not those of DaemonSets, no mirror pods, no finished pods.
 fn must_leave(world: &World, node: &str) -> Vec<Text> {
     let cluster = world.store().cluster();
-    let stays = |owner: &str| cluster.daemon_set(owner).is_some();
     cluster
         .pods_on(node)
         .filter(|pod| !pod.mirror && !pod.finished_by_itself() && !has_action(world, pod, PodAction::Skip))
-        .filter(|pod| !pod.owner.as_ref().is_some_and(|owner| stays(&owner.uid)))
+        .filter(|pod| !belongs_to_node(cluster, pod))
         .map(|pod| pod.uid.clone())
         .collect()
+}
+
+/// Whether a DaemonSet or the imitated Longhorn keeps a pod on each node, also on a cordoned one.
+pub fn belongs_to_node(cluster: &Cluster, pod: &Pod) -> bool {
+    pod.owner.as_ref().is_some_and(|owner| {
+        cluster.daemon_set(&owner.uid).is_some() || &*owner.kind == "BackingImageManager"
+    })
 }
 
 /// Whether a plan has a rule with this action for the pod.

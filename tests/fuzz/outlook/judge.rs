@@ -1,4 +1,13 @@
 //! Records the messages about pods, and checks whether they come true.
+//!
+//! These exceptions exist on real clusters too:
+//!
+//! - If budgets share pods, only `NeverClears` is checked, because the disruption controller updates only one of them.
+//! - Pods that wait for an absent operator, or for the end of a Job, may stay.
+//! - For an owner without a scale, `NeverClears` may come too early while a pod is being replaced.
+//! - If an owner has too many pods, only the final state is checked.
+//!
+//! Rules of plans, and owners whose pods have different labels, are left to unit tests.
 
 use std::collections::{BTreeMap, HashSet};
 use std::fmt;
