@@ -23,6 +23,7 @@ mod gitops;
 mod jobs;
 mod lasting;
 mod library;
+mod longhorn;
 mod maintenance;
 mod manual;
 mod metrics;
@@ -113,6 +114,7 @@ pub fn tests() -> Result<Vec<Test>> {
         quorum::cases(),
         metrics::cases(),
         operators::cases(),
+        longhorn::cases(),
         network::cases(),
         spellings::cases(),
         standing::cases(),

@@ -38,7 +38,7 @@ pub enum Behavior {
     /// Zalando's operator: a pod on another node gets this role when the primary's node is cordoned. A StatefulSet owns the pods, and nobody owns the
     /// budget.
     GiveRole(String),
-    /// Longhorn: a budget without an owner selects the only pod on a node. When the node is cordoned and no pod there
+    /// Storage of an unknown product: a budget without an owner selects the only pod on a node. When the node is cordoned and no pod there
     /// has a volume, the operator deletes the budget. It creates the pod again when the node is uncordoned.
     ReleaseNode(String),
     /// KubeVirt: its webhook denies the eviction. The operator starts a second pod, and the first one finishes when
