@@ -10,6 +10,7 @@ use std::hash::{BuildHasher as _, Hasher as _, RandomState};
 use std::time::Duration;
 
 use foldhash::HashSet;
+use futures::future::join_all;
 use kube::core::DeserializeGuard;
 use kube::runtime::watcher::Event;
 use kube::{Api, Client, Resource};
@@ -27,7 +28,7 @@ use crate::controller::runtime::command_plan::CommandPlan;
 use crate::controller::runtime::events::Publisher;
 use crate::controller::runtime::leadership::Leadership;
 use crate::controller::runtime::main_loop::MainLoop;
-use crate::controller::transport::call::with_timeout;
+use crate::controller::transport::call::{SLOW_ANSWER, with_timeout};
 use crate::controller::transport::connection::{Access, Pings, Target};
 use crate::controller::transport::intermediaries;
 use crate::controller::transport::observation::Observation;
@@ -44,10 +45,10 @@ pub use crate::controller::runtime::command_plan::DrainEvent as News;
 const MAX_SILENCE: Duration = Duration::from_mins(2);
 /// How often nodes are read that the user may get but not list.
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
-/// How long the reading of the admission webhooks may take.
-const WEBHOOKS_TIMEOUT: Duration = Duration::from_secs(10);
-/// How long an interrupted command tries to release its nodes.
-const MAX_RELEASE: Duration = Duration::from_secs(5);
+/// How long the reading of the admission webhooks may take: first their configurations, then their Services.
+const WEBHOOKS_TIMEOUT: Duration = SLOW_ANSWER.saturating_mul(2);
+/// How long an interrupted command tries to release its nodes: first a patch in progress is answered, then the release.
+const MAX_RELEASE: Duration = SLOW_ANSWER.saturating_mul(2);
 
 /// A plan that this process runs.
 pub struct Command {
@@ -152,7 +153,7 @@ impl Command {
             // An owner reference may have any text, but no DaemonSet has another name.
             syntax::is_subdomain(&owner.name).then(|| (pod.namespace.to_string(), owner.name.to_string()))
         });
-        for (namespace, name) in owners.collect::<BTreeSet<_>>() {
+        let read = |(namespace, name): (String, String)| async move {
             let api: Api<Watched<kinds::DaemonSet>> = Api::namespaced(self.client.clone(), &namespace);
             let daemon_set = if let Ok(found) = api.get_opt(&name).await {
                 found.map(Watched::into_object)
@@ -166,7 +167,8 @@ impl Command {
                 let event = Box::new(ObjectEvent::Applied(daemon_set));
                 let _ = self.observe.send(Observation::Object { kind: ObjectKind::DaemonSet, event }).await;
             }
-        }
+        };
+        join_all(owners.collect::<BTreeSet<_>>().into_iter().map(read)).await;
     }
 
     /// Returns the cluster as far as the user may see it.

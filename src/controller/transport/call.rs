@@ -8,6 +8,8 @@ use crate::controller::process::metrics::WriteResult;
 /// Timeout of a request. The API server ends each request after 60 s, admission webhooks included. A broken connection
 /// is noticed long before, by pings.
 pub const REQUEST_TIMEOUT: Duration = Duration::from_secs(65);
+/// How long an answer of a slow API server may take. Only a longer wait is an outage.
+pub const SLOW_ANSWER: Duration = Duration::from_secs(15);
 
 /// Why a call has no result.
 #[derive(Debug, thiserror::Error)]

@@ -13,7 +13,7 @@ use kube::{Api, Client};
 use tokio::sync::watch;
 use tokio::time::{Instant, timeout};
 
-use super::call::{CallError, with_timeout};
+use super::call::{CallError, SLOW_ANSWER, with_timeout};
 use super::clock::Clock;
 use crate::cluster::{Cluster, Text};
 use crate::memory::{Heartbeat, Heartbeats};
@@ -21,7 +21,6 @@ use crate::memory::{Heartbeat, Heartbeats};
 /// The time between two readings while a plan is in progress, and while none is.
 const BUSY_INTERVAL: Duration = Duration::from_secs(2);
 const IDLE_INTERVAL: Duration = Duration::from_mins(1);
-const READ_TIMEOUT: Duration = Duration::from_secs(10);
 /// The Leases of further members count as unavailable.
 const MAX_LEASES: usize = 16;
 
@@ -91,7 +90,7 @@ impl Reader {
         let leases = Api::<Lease>::namespaced(client.clone(), "kube-node-lease");
         let names = members.addresses.keys();
         let asked = clock.now();
-        let reads = names.clone().take(MAX_LEASES).map(|name| with_timeout(READ_TIMEOUT, leases.get(name)));
+        let reads = names.clone().take(MAX_LEASES).map(|name| with_timeout(SLOW_ANSWER, leases.get(name)));
         let mut answers = join_all(reads).await.into_iter();
         for name in names {
             match answers.next() {
@@ -104,7 +103,7 @@ impl Reader {
             }
         }
         let slices = Api::<EndpointSlice>::namespaced(client.clone(), "default");
-        match with_timeout(READ_TIMEOUT, slices.get("kubernetes")).await {
+        match with_timeout(SLOW_ANSWER, slices.get("kubernetes")).await {
             Ok(slice) => self.take_endpoints(members, &addresses_of(slice)),
             Err(error) if is_refusal(&error) => self.heartbeats.without_endpoint.clear(),
             Err(_) => {}

@@ -5,6 +5,7 @@ use std::future::ready;
 use std::time::Duration;
 
 use futures::StreamExt as _;
+use futures::future::try_join_all;
 use futures::stream::{self, BoxStream};
 use k8s_openapi::api::admissionregistration::v1::{
     MutatingWebhookConfiguration, RuleWithOperations, ValidatingWebhookConfiguration, WebhookClientConfig,
@@ -61,15 +62,17 @@ pub async fn webhooks(client: &Client) -> Result<Vec<Webhook>, kube::Error> {
         .filter_map(|webhook| service(webhook.name, &webhook.rules?, webhook.client_config))
         .chain(validating.filter_map(|webhook| service(webhook.name, &webhook.rules?, webhook.client_config)))
         .collect();
-    let mut webhooks = Vec::new();
-    for ((namespace, service), name) in services {
-        let (Ok(in_path), Ok(service)) = (segment(&namespace), segment(&service)) else { continue };
+    let reads = services.into_iter().map(|((namespace, service), name)| async move {
+        let (Ok(in_path), Ok(service)) = (segment(&namespace), segment(&service)) else { return Ok(None) };
         let service = Api::<Service>::namespaced(client.clone(), &in_path).get_opt(&service).await?;
-        if let Some(servers) = service.as_ref().and_then(Selector::of_service) {
-            webhooks.push(Webhook { name: name.into(), namespace: namespace.into(), servers });
-        }
-    }
-    Ok(webhooks)
+        let servers = service.as_ref().and_then(Selector::of_service);
+        Ok::<_, kube::Error>(servers.map(|servers| Webhook {
+            name: name.into(),
+            namespace: namespace.into(),
+            servers,
+        }))
+    });
+    Ok(try_join_all(reads).await?.into_iter().flatten().collect())
 }
 
 /// Returns namespace and name of a webhook's Service, with the name of the webhook, if it sees new pods or evictions.

@@ -4,7 +4,7 @@
 //! A [`call`] has a timeout, and waits for the [`rate_limit`]. [`permissions`], [`scales`] and `intermediaries` read what
 //! those watches do not show, and so does `heartbeats`. The `pulse` tests each connection, and sets the `clock`.
 
-pub(super) mod call;
+pub(crate) mod call;
 pub(super) mod clock;
 pub mod connection;
 pub(crate) mod devices;

@@ -36,7 +36,8 @@ impl Pings {
 
 impl Default for Pings {
     fn default() -> Self {
-        Self { interval: Duration::from_secs(5), timeout: Duration::from_secs(10) }
+        // A dead connection is closed after 15 s, and one whose answers take 10 s stays open.
+        Self { interval: Duration::from_secs(3), timeout: Duration::from_secs(12) }
     }
 }
 

@@ -140,15 +140,15 @@ impl Watcher {
         if self.config.initial_list_strategy == InitialListStrategy::ListWatch {
             return self.list(self.page()).await;
         }
-        let minor = self.client.apiserver_version().await?.minor;
+        let (server, mut newest) =
+            futures::try_join!(self.client.apiserver_version(), self.list(self.params().limit(1)))?;
         // Some providers write 33+.
-        let minor = minor.trim_end_matches(|letter: char| !letter.is_ascii_digit()).parse::<u32>();
+        let minor = server.minor.trim_end_matches(|letter: char| !letter.is_ascii_digit()).parse::<u32>();
         if !minor.is_ok_and(|minor| minor >= SENDS_LISTS_IN_PARTS) {
             return Err(kube::Error::Service("Kubernetes before 1.33 does not send a list in parts".into()));
         }
         // A list without a version may be read from etcd, which takes long for all pods at once. One that is not older than
         // the present version comes from the API server's memory.
-        let mut newest = self.list(self.params().limit(1)).await?;
         while self.in_time(newest.next()).await?.is_some() {}
         let version = newest.metadata.resource_version.unwrap_or_default();
         self.list(self.params().at(&version).matching(VersionMatch::NotOlderThan)).await

@@ -7,30 +7,34 @@
 //! - **A list** that was requested after the failure.
 //! - **A resourceVersion** that was the newest one after the failure, once the watch has reached it. `kube` keeps bookmarks to
 //!   itself, but each request of a watch names the version that the one before has reached.
+//!
+//! A slow renewal is no gap: the watch continues from its version, so its changes are only as late as every other answer.
 
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::Duration;
 
-use futures::StreamExt as _;
+use futures::{Stream, StreamExt as _, stream};
 use http::{Request, Response, Uri};
 use http_body_util::{BodyStream, StreamBody};
+use hyper::body::{Bytes, Frame};
 use kube::Client;
 use kube::api::ListParams;
 use kube::client::Body;
 use kube::core::{ListMeta, Status};
 use serde::Deserialize;
 use tokio::sync::mpsc;
-use tokio::time::Instant;
+use tokio::time::{Instant, timeout};
 use tower::service_fn;
 
-use super::requests::{WATCH_SECONDS, fail_after, parameter, with_parameter};
+use super::requests::{WATCH_SECONDS, parameter, with_parameter};
 use crate::controller::process::health::Health;
 use crate::controller::transport::observation::Observation;
 
-/// How late the API server may end a watch, or accept the next one.
+/// How late the API server may end a watch.
 const LATENESS: Duration = Duration::from_secs(4);
-/// `kube` renews a watch that began with a list after this time without an event.
-const IDLE_AFTER_LIST: Duration = Duration::from_secs(WATCH_SECONDS as u64 + 5);
+/// A watch that began with a list is renewed after this time without an event. Even a slow answer then comes before the view is
+/// too old for decisions.
+const IDLE_AFTER_LIST: Duration = Duration::from_secs(10);
 /// The length of a watch that catches up. The API server sends a bookmark 2 s before the end, and none on a shorter watch.
 const CATCH_UP_SECONDS: u32 = 3;
 /// After so many of these watches without any progress, a list has to do. A busy API server may miss one bookmark. Before
@@ -106,7 +110,11 @@ impl Continuity {
             self.state().max_silence = IDLE_AFTER_LIST + LATENESS;
             self.confirm().await;
         } else {
-            self.state().phase = Phase::Listed { began };
+            let mut state = self.state();
+            state.phase = Phase::Listed { began };
+            if !state.has_gap {
+                self.report_received();
+            }
         }
     }
 
@@ -137,7 +145,8 @@ impl Continuity {
             let client = client.clone();
             async move {
                 let is_watch = parameter(request.uri(), "watch") == Some(true);
-                let response = if !is_watch || parameter(request.uri(), "sendInitialEvents") == Some(true) {
+                let is_list = !is_watch || parameter(request.uri(), "sendInitialEvents") == Some(true);
+                let response = if is_list {
                     continuity.state().is_list_streamed = is_watch;
                     client.send(request).await?
                 } else {
@@ -145,8 +154,11 @@ impl Continuity {
                 };
                 let is_followed = is_watch && response.status().is_success();
                 Ok::<_, kube::Error>(response.map(|body| {
-                    let check = move |frame| if is_followed { continuity.take_in(frame) } else { frame };
-                    StreamBody::new(BodyStream::new(body).map(check))
+                    StreamBody::new(if is_followed {
+                        continuity.follow(body, is_list).boxed()
+                    } else {
+                        BodyStream::new(body).boxed()
+                    })
                 }))
             }
         });
@@ -163,7 +175,7 @@ impl Continuity {
         let seconds = parameter(&uri, "timeoutSeconds").unwrap_or(WATCH_SECONDS);
         let response = match phase {
             Phase::Current if is_overdue => return Err(overdue()),
-            Phase::Current => fail_after(LATENESS, client.send(request)).await?,
+            Phase::Current => client.send(request).await?,
             // `kube` does not report a connection that was closed in the middle of a response.
             Phase::Failed if !has_gap => return Err(kube::Error::Service("the connection broke".into())),
             Phase::Listed { began } if !has_gap || began.elapsed() <= QUICK_LIST => {
@@ -208,6 +220,24 @@ impl Continuity {
                 Err(kube::Error::Api(status.with_code(410).boxed()))
             }
         }
+    }
+
+    /// Passes on the response to a watch. Its end is a sign of life too, and may be the only one.
+    fn follow(self, body: Body, begins_with_list: bool) -> impl Stream<Item = kube::Result<Frame<Bytes>>> {
+        let frames =
+            stream::unfold((self, BodyStream::new(body).fuse()), move |(continuity, mut body)| async move {
+                let frame = loop {
+                    match timeout(IDLE_AFTER_LIST, body.next()).await {
+                        Ok(frame) => break continuity.take_in(frame.transpose()).transpose()?,
+                        Err(_) if begins_with_list && matches!(continuity.state().phase, Phase::Current) => {
+                            return None;
+                        }
+                        Err(_) => {}
+                    }
+                };
+                Some((frame, (continuity, body)))
+            });
+        frames.fuse()
     }
 
     /// Takes in a part of the response to a watch. One that comes too late is old, for example after the process was frozen.

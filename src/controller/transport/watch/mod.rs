@@ -24,6 +24,7 @@ use kube::{Api, Client, Resource};
 use tokio::sync::{mpsc, watch};
 use tokio_util::sync::CancellationToken;
 
+use super::call::SLOW_ANSWER;
 use super::intermediaries;
 use super::observation::Observation;
 use crate::api::DrainPlan;
@@ -40,8 +41,8 @@ pub use requests::{WATCH_SECONDS, client};
 
 /// Length of the queue to the main loop. When the queue is full, the watches wait.
 const QUEUE: usize = 1024;
-/// How long the plans wait for the first reading of webhooks, autoscalers and devices.
-const FIRST_READ_TIMEOUT: Duration = Duration::from_secs(5);
+/// How long the plans wait for the first reading of webhooks, autoscalers and devices. That needs three answers in a row.
+const FIRST_READ_TIMEOUT: Duration = SLOW_ANSWER.saturating_mul(3);
 
 /// Starts all watches. They end when the receiver is dropped, and list everything again when `etcd_restores` changes.
 pub fn start(

@@ -3,23 +3,24 @@
 use std::future::ready;
 use std::time::Duration;
 
-use futures::{StreamExt as _, TryStreamExt as _, stream};
+use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _, stream};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use k8s_openapi::api::policy::v1::PodDisruptionBudget;
-use kube::api::{ListParams, WatchParams};
+use kube::api::{ListParams, WatchEvent, WatchParams};
 use kube::core::Status;
 use kube::runtime::watcher::{Error, Event};
 use kube::{Api, Client};
-use tokio::time::timeout;
+use tokio::time::{sleep, timeout};
 
 use super::forwarder::is_forbidden;
 use super::objects::Events;
 use crate::cluster::{Watched, WireObject, kinds};
+use crate::controller::transport::call::SLOW_ANSWER;
 
-/// The first event of a watch comes at once, unless something holds it back.
+/// The first event of a watch comes at most this much later than a list, unless something holds it back.
 const FIRST_EVENT: Duration = Duration::from_secs(1);
-/// How long the other questions may take.
-const ANSWER: Duration = Duration::from_secs(5);
+/// The length of that watch. It outlasts the wait for its event, because a gateway would pass the event on at the end.
+const PROBE_SECONDS: u32 = 30;
 /// How many nodes have their pods listed at the same time.
 const MAX_PARALLEL: usize = 8;
 
@@ -38,8 +39,9 @@ impl Reach {
         let Some(node) = nodes.first() else { return Self::default() };
         let watch = |field: &str| WatchParams::default().fields(&format!("{field}={node}"));
         let first_event = async {
-            let events =
-                Api::<Node>::all(client.clone()).watch(&watch("metadata.name").timeout(5), "0").await?;
+            let events = Api::<Node>::all(client.clone())
+                .watch(&watch("metadata.name").timeout(PROBE_SECONDS), "0")
+                .await?;
             std::pin::pin!(events).try_next().await
         };
         let pod_event = async {
@@ -47,23 +49,28 @@ impl Reach {
                 Api::<Pod>::all(client.clone()).watch(&watch("spec.nodeName").timeout(1), "0").await?;
             std::pin::pin!(events).try_next().await
         };
-        let sees_only_nodes = async {
+        let are_budgets_forbidden = async {
             let budgets = Api::<PodDisruptionBudget>::all(client.clone());
-            budgets
-                .list_metadata(&ListParams::default().limit(1))
-                .await
-                .is_err_and(|error| is_forbidden(&error))
-                && match pod_event.await {
-                    Ok(Some(kube::api::WatchEvent::Error(status))) => status.code == 403,
-                    event => event.is_err_and(|error| is_forbidden(&error)),
+            let list = timeout(SLOW_ANSWER, budgets.list_metadata(&ListParams::default().limit(1))).await;
+            matches!(list, Ok(Err(error)) if is_forbidden(&error))
+        }
+        .shared();
+        let is_held_back = async {
+            tokio::select! {
+                event = first_event => !matches!(event, Ok(Some(WatchEvent::Added(_)))),
+                () = are_budgets_forbidden.clone().then(|_| sleep(FIRST_EVENT)) => true,
+            }
+        };
+        let sees_only_nodes = async {
+            are_budgets_forbidden.clone().await
+                && match timeout(SLOW_ANSWER, pod_event).await {
+                    Ok(Ok(Some(WatchEvent::Error(status)))) => status.code == 403,
+                    Ok(Err(error)) => is_forbidden(&error),
+                    _ => false,
                 }
         };
-        let (first_event, sees_only_nodes) =
-            tokio::join!(timeout(FIRST_EVENT, first_event), timeout(ANSWER, sees_only_nodes));
-        Self {
-            is_held_back: !matches!(first_event, Ok(Ok(Some(kube::api::WatchEvent::Added(_))))),
-            only_pods_of: (sees_only_nodes == Ok(true)).then(|| nodes.to_vec()),
-        }
+        let (is_held_back, sees_only_nodes) = tokio::join!(is_held_back, sees_only_nodes);
+        Self { is_held_back, only_pods_of: sees_only_nodes.then(|| nodes.to_vec()) }
     }
 }
 

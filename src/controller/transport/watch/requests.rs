@@ -12,15 +12,13 @@ use tokio::time::{Instant, timeout};
 use tower::service_fn;
 
 use super::backoff::Backoff;
-use crate::controller::transport::call::REQUEST_TIMEOUT;
+use crate::controller::transport::call::{REQUEST_TIMEOUT, SLOW_ANSWER};
 
 /// The server ends each watch after this time.
 pub const WATCH_SECONDS: u32 = 15;
 /// The server ends a watch that began with a list after this time. By then the list has to be complete. A large list of pods
 /// is no watch: for that the server allows a minute, like for every request.
 const LIST_SECONDS: u32 = 600;
-/// Timeout for the response headers of a watch. The server sends them before the first event.
-const WATCH_TIMEOUT: Duration = Duration::from_secs(10);
 /// How long one page of a list is retried. After that the list starts again with its first page.
 const PAGE_RETRIES: Duration = Duration::from_secs(30);
 
@@ -34,7 +32,8 @@ pub fn client(client: &Client) -> Client {
             if query.contains("sendInitialEvents=true") {
                 fail_after(REQUEST_TIMEOUT, client.send(streamed_list(request)?)).await
             } else if query.contains("watch=true") {
-                fail_after(WATCH_TIMEOUT, client.send(request)).await
+                // The server sends the headers before the first event.
+                fail_after(SLOW_ANSWER, client.send(request)).await
             } else if query.contains("continue=") {
                 next_page(&client, request).await
             } else {
@@ -69,7 +68,7 @@ pub fn with_parameter(
 }
 
 /// Returns an error if the response takes longer than `limit`.
-pub async fn fail_after<T>(
+async fn fail_after<T>(
     limit: Duration,
     request: impl Future<Output = Result<T, kube::Error>>,
 ) -> Result<T, kube::Error> {

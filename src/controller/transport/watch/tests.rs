@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, Mutex};
 
-use futures::stream;
+use futures::{TryStreamExt as _, stream};
 use http::{Request, Response};
 use http_body_util::StreamBody;
 use hyper::body::{Bytes, Frame};
@@ -31,6 +31,10 @@ struct Server {
     has_no_bookmarks: bool,
     garbles_changes: bool,
     list_takes: Duration,
+    /// How long the headers of each response take.
+    answer_takes: Duration,
+    /// Whether a watch can begin with a list, which is empty.
+    streams_lists: bool,
     /// How long after its last event a watch ends, in place of its timeout.
     hangs_for: Option<Duration>,
     refuses_watches: bool,
@@ -61,6 +65,14 @@ impl Server {
                 self.change();
             }
             return (200, vec![(takes, list.to_string())]);
+        }
+        if self.streams_lists && parameter(uri, "sendInitialEvents") == Some(true) {
+            let mut end = node("", self.newest);
+            end["metadata"]["annotations"] = json!({"k8s.io/initial-events-end": "true"});
+            return (
+                200,
+                vec![(Duration::ZERO, event("BOOKMARK", end)), (Duration::from_mins(10), String::new())],
+            );
         }
         let Some(from) = parameter::<u64>(uri, "resourceVersion").filter(|_| !self.refuses_watches) else {
             return (403, vec![(Duration::ZERO, failure(403).to_string())]);
@@ -110,19 +122,30 @@ struct Setup {
 impl Setup {
     /// Starts a watch, and waits for its first list.
     async fn new(nodes: usize, command: Option<Reach>) -> Self {
-        let server = Arc::new(Mutex::new(Server { nodes, newest: 10, ..Server::default() }));
+        let mut setup = Self::start(Server { nodes, newest: 10, ..Server::default() }, command);
+        assert_eq!(setup.during(1).await, ["list"]);
+        setup
+    }
+
+    fn start(server: Server, command: Option<Reach>) -> Self {
+        let server = Arc::new(Mutex::new(server));
         let shared = Arc::clone(&server);
         let service = service_fn(move |request: Request<kube::client::Body>| {
             let mut server = shared.lock().unwrap();
             let ((code, parts), closed) = (server.respond(request.uri()), server.closed.clone());
-            let start = Instant::now();
+            let start = Instant::now() + server.answer_takes;
             let body = stream::iter(parts).then(move |(at, part)| {
                 closed.clone().run_until_cancelled_owned(sleep_until(start + at)).map(|sent| match sent {
                     Some(()) => Ok(Frame::data(Bytes::from(part))),
                     None => Err(std::io::Error::from(std::io::ErrorKind::UnexpectedEof)),
                 })
             });
-            std::future::ready(Response::builder().status(code).body(StreamBody::new(body.boxed())))
+            // The end of a response has no data.
+            let body = body.try_filter(|frame| {
+                std::future::ready(frame.data_ref().is_some_and(|data| !data.is_empty()))
+            });
+            let response = Response::builder().status(code).body(StreamBody::new(body.boxed()));
+            sleep_until(start).map(|()| response)
         });
         let (sender, observations) = mpsc::channel(QUEUE);
         let (client, metrics) = (&Client::new(service, ""), &Metrics::new());
@@ -130,9 +153,16 @@ impl Setup {
         let etcd_restores = watch::channel(0).1;
         Watches { client, sender, metrics, health: &health, etcd_restores, tasks: &mut tasks, command }
             .watch::<kinds::Node>();
-        let mut setup = Self { server, observations, health, _tasks: tasks };
-        assert_eq!(setup.during(1).await, ["list"]);
-        setup
+        Self { server, observations, health, _tasks: tasks }
+    }
+
+    /// Asserts that decisions are possible for three minutes, and that a change arrives after that.
+    async fn stays_current(&mut self) {
+        for second in 0..180 {
+            assert_eq!((self.during(1).await, self.health.stale_view()), (vec![], None), "after {second} s");
+        }
+        self.server().change();
+        assert_eq!((self.during(45).await, self.health.take_outage()), (vec!["change"], None));
     }
 
     fn server(&self) -> std::sync::MutexGuard<'_, Server> {
@@ -246,4 +276,72 @@ async fn a_command_that_may_not_watch_any_more_waits_for_one_list() {
     let mut setup = Setup::new(MANY, Some(Reach::default())).await;
     setup.server().refuses_watches = true;
     assert_eq!(setup.during(19).await, ["interrupted", "list", "caught up", "list"]);
+}
+
+/// The times of slow answers.
+const SLOW: [Duration; 3] = [Duration::from_secs(5), Duration::from_secs(10), Duration::from_secs(14)];
+
+#[tokio::test(start_paused = true)]
+async fn a_server_that_is_slow_from_the_start_causes_no_gap() {
+    for answer_takes in SLOW {
+        for streams_lists in [false, true] {
+            let server = Server { newest: 10, answer_takes, streams_lists, ..Server::default() };
+            let mut setup = Setup::start(server, None);
+            assert_eq!(setup.during(2 * answer_takes.as_secs() + 1).await, ["list"]);
+            setup.stays_current().await;
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_server_that_becomes_slow_causes_no_gap() {
+    for answer_takes in SLOW {
+        let mut setup = Setup::new(MANY, None).await;
+        setup.server().answer_takes = answer_takes;
+        setup.stays_current().await;
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_gap_on_a_slow_server_ends_after_the_missed_changes() {
+    for answer_takes in SLOW {
+        let mut setup = Setup::new(MANY, None).await;
+        setup.server().answer_takes = answer_takes;
+        setup.server().break_and_change();
+        assert_eq!(setup.during(120).await, ["interrupted", "change", "change", "caught up"]);
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn a_renewal_without_an_answer_is_a_gap() {
+    let mut setup = Setup::new(MANY, None).await;
+    setup.server().answer_takes = Duration::from_hours(1);
+    assert_eq!(setup.during(30).await, ["interrupted"]);
+}
+
+#[tokio::test(start_paused = true)]
+async fn tells_a_slow_server_from_a_gateway_that_holds_back_events() {
+    for answer_takes in SLOW.into_iter().chain([Duration::ZERO]) {
+        for holds_back in [false, true] {
+            // The user may watch nodes, and nothing else.
+            let server = service_fn(move |request: Request<kube::client::Body>| async move {
+                let length = parameter(request.uri(), "timeoutSeconds").filter(|_| holds_back);
+                let (code, body, held) = if request.uri().path().ends_with("/nodes") {
+                    (200, json!({"type": "ADDED", "object": node("a", 1)}), length.unwrap_or(0))
+                } else {
+                    (403, json!({"kind": "Status", "status": "Failure", "code": 403}), 0)
+                };
+                sleep(answer_takes + Duration::from_secs(held)).await;
+                Response::builder()
+                    .status(code)
+                    .body(kube::client::Body::from(format!("{body}\n").into_bytes()))
+            });
+            let reach = Box::pin(Reach::of(&Client::new(server, ""), &["a".to_owned()])).await;
+            assert_eq!(
+                (reach.is_held_back, reach.only_pods_of.is_some()),
+                (holds_back, true),
+                "{answer_takes:?}"
+            );
+        }
+    }
 }
