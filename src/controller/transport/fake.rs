@@ -21,6 +21,8 @@ pub enum Mode {
     Silent,
     /// Requests that change something wait for this long first.
     SlowWrites(Duration),
+    /// All requests wait for this long first.
+    Slow(Duration),
     /// Requests are carried out and get no response.
     LosingResponses,
     /// Requests panic, like a bug in the client.
@@ -60,8 +62,8 @@ impl FakeApi {
             async move {
                 let (parts, body) = request.into_parts();
                 let body = body.collect_bytes().await?;
-                if let Mode::SlowWrites(pause) = mode
-                    && parts.method != Method::GET
+                if let (Mode::Slow(pause), _) | (Mode::SlowWrites(pause), false) =
+                    (mode, parts.method == Method::GET)
                 {
                     tokio::time::sleep(pause).await;
                 }
@@ -69,7 +71,7 @@ impl FakeApi {
                     Mode::Silent => None,
                     Mode::Panicking => panic!("a bug"),
                     Mode::Refusing(code) => Some(status(code, "out of order")),
-                    Mode::Serving | Mode::SlowWrites(_) | Mode::LosingResponses => {
+                    Mode::Serving | Mode::Slow(_) | Mode::SlowWrites(_) | Mode::LosingResponses => {
                         let body = serde_json::from_slice(&body).unwrap_or_default();
                         Some(api.respond(&parts.method, parts.uri.path(), body))
                     }

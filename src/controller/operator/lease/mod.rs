@@ -27,7 +27,9 @@ use crate::cluster::is_older_version;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
 use crate::controller::runtime::leadership;
-use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout, write_result};
+use crate::controller::transport::call::{
+    CallError, REQUEST_TIMEOUT, SLOW_ANSWER, with_timeout, write_result,
+};
 
 mod identity;
 
@@ -68,8 +70,10 @@ pub struct Elector {
     own_lease: Option<Lease>,
     /// Whether this process has ever held the lease.
     has_held: bool,
-    /// How long the last write took.
+    /// How long the last write took, or the read before the next one if that was slower.
     write_time: Duration,
+    /// The least timeout of a read. It grows, so that a server that is only slow can answer in the end.
+    read_timeout: Duration,
     /// The lease of another holder as last read.
     observed: Option<ObservedLease>,
     last_version: String,
@@ -111,6 +115,7 @@ impl Elector {
             own_lease: None,
             has_held: false,
             write_time: Duration::ZERO,
+            read_timeout: MIN_TIMEOUT,
             observed: None,
             last_version: String::new(),
             etcd_restores: watch::Sender::new(0),
@@ -219,16 +224,16 @@ impl Elector {
 
     /// Takes or renews the lease if it is free, expired or held by this process. Otherwise notes the holder.
     async fn take_or_follow(&mut self) -> Result<(), CallError> {
+        let began = Instant::now();
         let lease = match self.own_lease.take() {
-            Some(lease) => lease,
-            None => match self.read().await? {
-                Some(lease) => lease,
-                None => return self.write(None).await,
-            },
+            Some(lease) => Some(lease),
+            None => self.read().await?,
         };
-        let holder = lease.spec.as_ref().and_then(|spec| spec.holder_identity.clone()).unwrap_or_default();
+        let holder =
+            lease.as_ref().and_then(|lease| lease.spec.as_ref()?.holder_identity.clone()).unwrap_or_default();
         if holder.is_empty() || holder == self.identity.signature() || self.has_expired(&holder) {
-            self.write(Some(lease)).await
+            self.write_time = self.write_time.max(began.elapsed());
+            self.write(lease).await
         } else {
             self.follow(holder);
             Ok(())
@@ -252,7 +257,11 @@ impl Elector {
 
     /// Reads the lease, and notes when it last changed by this replica's own clock.
     async fn read(&mut self) -> Result<Option<Lease>, CallError> {
-        let lease = with_timeout(self.timeout(), self.leases.get_opt(&self.name)).await?;
+        let sent = Instant::now();
+        let response =
+            with_timeout(self.timeout().max(self.read_timeout), self.leases.get_opt(&self.name)).await;
+        self.read_timeout = (sent.elapsed().min(self.read_timeout) * 2).clamp(MIN_TIMEOUT, SLOW_ANSWER);
+        let lease = response?;
         self.check_version(lease.as_ref());
         let spec = lease.as_ref().and_then(|lease| lease.spec.clone()).unwrap_or_default();
         let renewals = match &self.observed {

@@ -407,6 +407,29 @@ async fn slow_writes_make_the_lease_longer() {
 }
 
 #[tokio::test(start_paused = true)]
+async fn one_replica_leads_when_every_answer_is_slow() {
+    for (seconds, has_led) in [(5, false), (5, true), (10, false), (10, true)] {
+        let api = FakeApi::default();
+        let mut a = start(&api, "a");
+        if has_led {
+            a.until_leader().await;
+        }
+        let b = start(&api, "b");
+        for replica in [&a, &b] {
+            replica.connection.set(Mode::Slow(Duration::from_secs(seconds)));
+        }
+        for second in 0..600 {
+            tokio::time::sleep(Duration::from_secs(1)).await;
+            let leaders = [&a, &b].iter().filter(|replica| replica.is_leader()).count();
+            assert!(
+                leaders == 1 || (leaders == 0 && second < 60),
+                "{seconds} s an answer: {leaders} leaders after {second} s"
+            );
+        }
+    }
+}
+
+#[tokio::test(start_paused = true)]
 async fn waits_for_the_loss_of_the_lease() {
     let api = FakeApi::default();
     let mut a = start(&api, "a");
