@@ -7,7 +7,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use foldhash::{HashMap, HashSet};
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::cache::Cache;
 use super::cache::known_capacity::KnownCapacity;
@@ -244,6 +244,12 @@ impl<'a> Context<'a> {
     pub fn start(&mut self, node: &Text, plan: Holder) {
         self.taken.holders.insert(node.clone(), plan);
         self.taken.cordoned.insert(node.clone());
+    }
+
+    /// Returns a timeout that runs from `since`, extended by the times without a view of the cluster.
+    pub fn extended(&self, timeout: SignedDuration, since: Timestamp) -> SignedDuration {
+        let lost = self.memory.watch_gaps.since(since);
+        timeout.saturating_add(if self.mode.limits_extensions { lost.min(timeout) } else { lost })
     }
 
     /// Whether an instant is still to come. If so, asks for a decision then.

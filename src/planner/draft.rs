@@ -7,6 +7,7 @@ use jiff::Timestamp;
 use kube::ResourceExt as _;
 
 use super::cache::known_rehearsal::Foreseen;
+use super::context::Context;
 use super::gates::health::NodeHealth;
 use super::gates::hold::{Hold, Scope};
 use super::messages;
@@ -21,7 +22,7 @@ use crate::api::{
     WarningReason, after, except, names,
 };
 use crate::cluster::{Cluster, Text};
-use crate::memory::{Sample, Template, WatchGaps};
+use crate::memory::{Sample, Template};
 
 /// The decision for one plan while it is being made. The steps in [`super::advance`] fill it in, in their order.
 pub struct PlanDraft<'a> {
@@ -378,9 +379,9 @@ impl<'a> PlanDraft<'a> {
             && !is_ending
     }
 
-    /// Returns when a node that was started at `since` must be empty. Times without a view of the cluster do not count.
-    pub fn drain_deadline(&self, gaps: &WatchGaps, since: Timestamp, node: &NodeState) -> Timestamp {
-        after(since, node.drain_time(&self.plan.spec).saturating_add(gaps.since(since)))
+    /// Returns when a node that was started at `since` must be empty.
+    pub fn drain_deadline(&self, ctx: &Context<'_>, since: Timestamp, node: &NodeState) -> Timestamp {
+        after(since, ctx.extended(node.drain_time(&self.plan.spec), since))
     }
 
     /// Returns when the maintenance of a node must be over.

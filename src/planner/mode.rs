@@ -15,6 +15,8 @@ pub struct Mode {
     pub protects_cluster: bool,
     /// A command may have no deadline. So it gives up a node when no eviction can succeed.
     pub gives_up_early: bool,
+    /// A script relies on the `--timeout` of a command. So outages extend it by at most its own length.
+    pub limits_extensions: bool,
     /// A command leaves pods on the node that have come back to it, as `kubectl drain` does.
     pub accepts_returned_pods: bool,
     /// A plan annotates the nodes that it leaves cordoned, and warns of such nodes. `kubectl drain` leaves only the cordon.
@@ -31,6 +33,7 @@ impl Mode {
             claims_expire: is_command,
             protects_cluster: !is_command,
             gives_up_early: is_command,
+            limits_extensions: is_command,
             accepts_returned_pods: is_command,
             annotates_cordons: !is_command,
             mentions_spec: !is_command,

@@ -4,6 +4,7 @@ mod dry_run;
 pub(super) mod flags;
 mod losses;
 mod missing_flags;
+mod outage;
 mod plan;
 pub(super) mod pod_labels;
 mod progress;
@@ -30,21 +31,19 @@ use crate::api::{DrainPlanSpec, DrainPlanStatus, IntOrPercent, names};
 use crate::cluster::ObjectKind;
 use crate::controller::command::{Command, DrainEvent, on_interrupt};
 use crate::controller::process::health::Health;
+use crate::controller::transport::call::SLOW_ANSWER;
 use crate::controller::transport::connection::url_path::segment;
 use crate::planner::{Claim, Claimant, CordonedNode};
 use flags::{Drain, DryRun};
+use outage::{Outage, patience};
 use progress::Progress;
 use result::DrainReport;
 use timeout::Timeout;
 
 /// How often waiting pods are looked at again, and the live view is renewed.
 const TICK: Duration = Duration::from_millis(250);
-/// How long the command looks at the nodes that are not drained, at the end.
-const MAX_LOOK: Duration = Duration::from_secs(5);
 /// How long the lists may take at least. `--timeout` is the time for a node, and the lists of a large cluster need longer than some.
 const MIN_LIST_TIME: Duration = Duration::from_mins(1);
-/// How long a command without `--timeout` waits for an API server that does not answer.
-const MAX_SILENCE: Duration = Duration::from_mins(5);
 /// How often the user is told what a drain waits for before it begins.
 const LIST_REPORTS: Duration = Duration::from_secs(10);
 
@@ -136,8 +135,9 @@ pub(super) async fn run(global: &Global, arguments: &Drain) -> anyhow::Result<Ou
     }
     let mut report = report(&nodes, plan.status.as_ref());
     // Without an answer, the plan's last status counts.
-    let _ = tokio::time::timeout(MAX_LOOK, report.look_at_nodes(&Api::all(live.once()), arguments.uncordon))
-        .await;
+    let _ =
+        tokio::time::timeout(SLOW_ANSWER, report.look_at_nodes(&Api::all(live.once()), arguments.uncordon))
+            .await;
     report.outcome(global, interrupted.is_cancelled())
 }
 
@@ -166,11 +166,6 @@ fn nodes_at_once(concurrency: Option<&IntOrPercent>, nodes: usize) -> usize {
         ));
     }
     asked.min(most)
-}
-
-/// Returns how long the API server may be silent.
-fn patience(timeout: &Timeout) -> Duration {
-    timeout.0.as_ref().map_or(MAX_SILENCE, |timeout| timeout.value().unsigned_abs())
 }
 
 /// Waits until the cluster is read, and says what is missing if that takes long.
@@ -224,7 +219,7 @@ async fn select(live: &Live, arguments: &Drain) -> anyhow::Result<Vec<String>> {
     Ok(nodes)
 }
 
-/// Shows what happens until the drain has ended. Fails when the API server has not answered for the time of a node.
+/// Shows what happens until the drain has ended. Fails when an outage of the API server ends it.
 async fn show(
     format: Format,
     mut news: mpsc::UnboundedReceiver<DrainEvent>,
@@ -234,6 +229,7 @@ async fn show(
     interrupt: &CancellationToken,
 ) -> anyhow::Result<()> {
     let mut tick = tokio::time::interval(TICK);
+    let mut outage = Outage::default();
     loop {
         let text = tokio::select! {
             received = news.recv() => match received {
@@ -242,12 +238,10 @@ async fn show(
             },
             _ = tick.tick() => {
                 let silence = health.stale_view().map(|silence| (silence, health.watch_error()));
-                if let Some((silence, error)) = silence.as_ref().filter(|(silence, _)| *silence > patience(timeout)) {
+                if let Some(reason) = outage.ends_drain(&health, timeout, progress.status(), Timestamp::now()) {
                     anyhow::bail!(
-                        "the drain has ended, because the API server has not answered for {} s{}; cordoned nodes stay cordoned, and \
-                         the same command continues the drain",
-                        silence.as_secs(),
-                        progress::last_error(error.as_deref())
+                        "the drain has ended, because {reason}{}; cordoned nodes stay cordoned, and the same command continues the drain",
+                        progress::last_error(health.watch_error().as_deref())
                     )
                 }
                 progress.tick(silence, Timestamp::now())

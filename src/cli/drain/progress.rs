@@ -55,6 +55,11 @@ impl Progress {
         }
     }
 
+    /// Returns the last status of the plan.
+    pub fn status(&self) -> &DrainPlanStatus {
+        &self.status
+    }
+
     /// Returns the lines about a change.
     pub fn take_in(&mut self, news: DrainEvent, now: Timestamp) -> String {
         match news {

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use futures::{StreamExt as _, stream};
 use k8s_openapi::api::core::v1::Node;
 use kube::Api;
 use serde::Serialize;
@@ -9,6 +10,9 @@ use serde::Serialize;
 use crate::api::{DrainPlanStatus, NodePhase, NodeStatus};
 use crate::cli::args::Global;
 use crate::cli::output::{Exit, Outcome};
+
+/// How many nodes are read at the same time.
+const MAX_PARALLEL: usize = 32;
 
 /// The report. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Serialize)]
@@ -90,18 +94,19 @@ impl DrainReport {
     ///
     /// With `--uncordon` it reads the drained nodes too, because a person or a plan may keep them cordoned.
     pub async fn look_at_nodes(&mut self, nodes: &Api<Node>, uncordons: bool) {
-        for node in self
+        let unclear = self
             .nodes
             .iter_mut()
-            .filter(|node| if node.drained { uncordons } else { node.state == State::Started })
-        {
+            .filter(|node| if node.drained { uncordons } else { node.state == State::Started });
+        let looks = unclear.map(|node| async move {
             if let Ok(found) = nodes.get_opt(&node.name).await {
                 if found.is_none() {
                     node.state = State::Deleted;
                 }
                 node.cordoned = found.and_then(|found| found.spec?.unschedulable).unwrap_or(false);
             }
-        }
+        });
+        stream::iter(looks).buffer_unordered(MAX_PARALLEL).collect::<()>().await;
     }
 
     /// Returns the outcome of the command. The table has the nodes that are not drained, and after an interruption all.

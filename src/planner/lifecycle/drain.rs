@@ -58,13 +58,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     }
     // Absent only if `startedAt` could not be read. Then the time starts now.
     let since = *step.state.started_at.get_or_insert(ctx.now);
-    let drain = Drain {
-        draft,
-        ctx,
-        node,
-        since,
-        deadline: draft.drain_deadline(&ctx.memory.watch_gaps, since, &step.state),
-    };
+    let drain = Drain { draft, ctx, node, since, deadline: draft.drain_deadline(ctx, since, &step.state) };
     ctx.wake(drain.deadline);
     if draft.plan.spec.suspend && ctx.now >= drain.deadline {
         // A suspension is a pause, and no failure.

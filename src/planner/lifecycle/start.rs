@@ -298,10 +298,7 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
         return;
     }
     let since = *draft.state.idle_since.insert(before.unwrap_or(ctx.now));
-    let timeout = draft
-        .window
-        .idle_time(draft.plan.spec.idle_timeout().value())
-        .saturating_add(ctx.memory.watch_gaps.since(since));
+    let timeout = ctx.extended(draft.window.idle_time(draft.plan.spec.idle_timeout().value()), since);
     let until = draft.window.idle_until(since, timeout);
     let fails_at = Some(until).filter(|at| draft.window.changes().all(|closes| *at < closes));
     draft.fails_at = fails_at.filter(|_| !ctx.is_before(after(since, SHORT_IDLING)));

@@ -429,7 +429,7 @@ fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Opti
         _ if state.ended_by(NodeReason::MaintenanceJobFailed) => draft.maintenance_deadline(state),
         _ if state.maintenance_failed() => state.finished_at,
         _ if state.deleting_since.is_some() => deletions::deadline(draft, state),
-        _ => state.started_at.map(|since| draft.drain_deadline(&ctx.memory.watch_gaps, since, state)),
+        _ => state.started_at.map(|since| draft.drain_deadline(ctx, since, state)),
     }
 }
 

@@ -138,3 +138,30 @@ fn drains_the_only_control_plane_node() {
     world.run(Some("b"));
     assert_eq!(world.phase("p"), PlanPhase::Completed);
 }
+
+#[test]
+fn outages_extend_the_timeout_by_at_most_its_length() {
+    for (is_command, outages, minutes, deadline) in
+        [(true, 1, 20, 80), (true, 1, 90, 120), (true, 30, 3, 120), (false, 1, 90, 150), (false, 30, 3, 150)]
+    {
+        let mut world = World::new().node("a").node("b").service("web", &["a"], None);
+        world.settings.is_command = is_command;
+        world = world.plan("p", &over(&["a"], &json!({"timeouts": {"node": "1h"}})));
+        for _ in 0..4 {
+            world.step();
+        }
+        for _ in 0..outages {
+            world.wait(minutes * 60 + 1);
+            world.memory.watch_gaps.record(world.now - SignedDuration::from_mins(minutes), world.now);
+        }
+        let deadline = START + SignedDuration::from_mins(deadline);
+        world.wait(deadline.duration_since(world.now).as_secs() - 1);
+        world.catch_up();
+        world.step();
+        assert_eq!(world.node_status("p", "a").deadline.as_ref().map(|at| at.0), Some(deadline));
+        assert_eq!(world.node_status("p", "a").phase, NodePhase::Draining);
+        world.wait(1);
+        world.step();
+        assert_eq!(world.node_status("p", "a").phase, NodePhase::Failed);
+    }
+}

@@ -6,4 +6,5 @@ mod state;
 #[cfg(test)]
 mod tests;
 
+pub(crate) use stale_view::MAX_VIEW_AGE;
 pub use state::Health;

@@ -5,7 +5,7 @@ use std::time::Duration;
 use super::state::Health;
 
 /// The controller does not decide on an older view of the cluster. A working watch receives something every 15 s.
-pub(super) const MAX_VIEW_AGE: Duration = Duration::from_secs(25);
+pub(crate) const MAX_VIEW_AGE: Duration = Duration::from_secs(25);
 
 impl Health {
     /// Returns the longest outage of a watch that works again, once.
