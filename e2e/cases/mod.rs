@@ -54,6 +54,7 @@ mod room;
 mod rules;
 mod runs;
 mod shared_nodes;
+mod slow_server;
 mod spellings;
 mod standing;
 mod storm;
@@ -116,6 +117,7 @@ pub fn tests() -> Result<Vec<Test>> {
         operators::cases(),
         longhorn::cases(),
         network::cases(),
+        slow_server::cases(),
         spellings::cases(),
         standing::cases(),
         rehearsal::cases(),

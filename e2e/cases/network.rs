@@ -55,7 +55,7 @@ pub const BUSY_MARGIN: Duration = Duration::from_secs(5);
 const SLOW_DRAIN_TIMEOUT: Duration = Duration::from_secs(210);
 
 /// Creates a full node and room for its pods elsewhere. Returns the node and the uids of the pods.
-async fn one_full_node(env: &CaseEnv, pods: usize) -> Result<([String; 1], BTreeSet<String>)> {
+pub async fn one_full_node(env: &CaseEnv, pods: usize) -> Result<([String; 1], BTreeSet<String>)> {
     node_with_budget(env, pods, 1).await
 }
 
