@@ -295,3 +295,18 @@ fn charts_and_remote_bases_are_not_checked_and_no_errors() {
     Folder::new("unrendered", &files)
         .says(0, &["Not checked: 3 folders", "helm template ./chart |", "1 PDB checked"]);
 }
+
+#[test]
+fn reads_yaml_beyond_the_default_limits_of_the_parser() {
+    for data in [
+        format!("\n{}  - a", "  # a comment\n".repeat(1000)),
+        format!("[&a a{}]", ", *a".repeat(101)),
+        format!("[{}]", "&a a, *a, ".repeat(50_001)),
+        format!("[&a {{a: b}}{}]", ", {<<: *a}".repeat(10_001)),
+        format!("{}{}{}", "&a [".repeat(30), "a, ".repeat(35_000), "]".repeat(30)),
+        "[.inf, .nan, 12e4567]".to_owned(),
+    ] {
+        let text = format!("apiVersion: example.com/v1\nkind: Settings\ndata: {data}\n{}", app(3));
+        Folder::new("parser", &[("app.yaml", &text)]).says(0, &["1 PDB checked, and none"]);
+    }
+}

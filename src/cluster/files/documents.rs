@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::Value;
 use serde_json::value::RawValue;
-use serde_saphyr::{Budget, DuplicateKeyPolicy, Options};
+use serde_saphyr::{Budget, DuplicateKeyPolicy, NonFiniteFloatPolicy, Options};
 
 use super::error::FileError;
 
@@ -142,17 +142,27 @@ fn is_preamble(line: &str) -> bool {
 /// Returns the rules of `sigs.k8s.io/yaml`: YAML 1.1, where `yes` is true and `0755` is octal. Of two equal keys the last counts.
 pub(super) fn yaml_options(document: &str) -> Options {
     let most = document.len().max(SMALL_DOCUMENT).saturating_mul(MAX_EXPANSION);
-    // A dump of a cluster is larger than the default limits.
+    // Valid files exceed the default limits. Only depth and growth by aliases need one: the size of the text bounds all else.
     let mut budget = Budget::default();
     budget.max_reader_input_bytes = None;
     budget.max_events = usize::MAX;
     budget.max_nodes = usize::MAX;
+    budget.max_aliases = usize::MAX;
+    budget.max_anchors = usize::MAX;
+    budget.max_merge_keys = usize::MAX;
+    budget.enforce_alias_anchor_ratio = false;
+    budget.max_recorded_anchor_events = most;
+    budget.max_recorded_anchor_bytes = most;
     budget.max_total_scalar_bytes = most;
     let mut options = Options::default();
     options.budget = Some(budget);
     options.alias_limits.max_total_replayed_events = most;
     options.duplicate_keys = DuplicateKeyPolicy::LastWins;
     options.legacy_octal_numbers = true;
+    // Comments count against limits only if the parser keeps them.
+    options.emit_comments = false;
+    // JSON has no `.inf`, and a commit such as 12e4567 is too large for a number.
+    options.non_finite_float_policy = NonFiniteFloatPolicy::AsString;
     options.with_snippet = false;
     options
 }
