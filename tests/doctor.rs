@@ -310,3 +310,21 @@ fn reads_yaml_beyond_the_default_limits_of_the_parser() {
         Folder::new("parser", &[("app.yaml", &text)]).says(0, &["1 PDB checked, and none"]);
     }
 }
+
+#[test]
+fn reads_only_the_definitions_of_workloads_and_names_an_error_once() {
+    let definition = |spec: &str| {
+        format!(
+            "apiVersion: apiextensions.k8s.io/v1\nkind: CustomResourceDefinition\nmetadata: {{name: a}}\nspec: {spec}\n"
+        )
+    };
+    let fleet = workload("example.com/v1", "Fleet", "replicas: 3") + &budget("minAvailable: 2");
+    let with = |spec| {
+        Folder::new(
+            "definitions",
+            &[("a/app.yaml", &fleet), ("b/app.yaml", &fleet), ("crd.yaml", &definition(spec))],
+        )
+    };
+    with("{conversion: {strategy: Webhook}}").says(0, &["2 PDBs checked, and none"]);
+    with("{names: {kind: Fleet}}").says(1, &["1 error in the files"]);
+}

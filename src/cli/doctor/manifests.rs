@@ -81,7 +81,14 @@ pub fn cluster(manifests: &[&Manifest], notes: &mut Notes) -> Cluster {
     let most = most_pods(&all);
     let mut files = Files::default();
     let mut scales = Vec::new();
-    for Manifest { object, file, document } in manifests {
+    // A definition says only whether an owner of pods has a scale. Repositories have many others, and patches of them.
+    let makers = manifests.iter().filter(|of| has_pods(&of.object)).map(|of| kind(&of.object));
+    let owner_kinds: HashSet<&str> =
+        makers.chain(with_pods.iter().map(|(_, kind, _)| kind.as_str())).collect();
+    let is_needed = |object: &Value| {
+        kind(object) != "CustomResourceDefinition" || owner_kinds.contains(text(object, "/spec/names/kind"))
+    };
+    for Manifest { object, file, document } in manifests.iter().filter(|of| is_needed(&of.object)) {
         let mut add = |object: &Value| files.add_object_of(file, *document, &object.to_string());
         match wanted(object) {
             Some((maker, replicas)) => {
@@ -103,7 +110,12 @@ pub fn cluster(manifests: &[&Manifest], notes: &mut Notes) -> Cluster {
             Scale::Replicas { uid, replicas: i32::try_from(replicas).unwrap_or(0) },
         );
     }
-    of_cluster.skipped.into_iter().for_each(|message| notes.skip(|| message));
+    for message in of_cluster.skipped {
+        // Environments may share an object.
+        if !notes.skipped.contains(&message) {
+            notes.skip(|| message);
+        }
+    }
     notes.more_skipped += of_cluster.more_skipped;
     cluster
 }
@@ -203,7 +215,7 @@ pub fn scaled(object: &Value) -> Option<(WorkloadName, i64)> {
 }
 
 /// Returns the workload that a field of an object refers to.
-fn referred(object: &Value, pointer: &str) -> Option<WorkloadName> {
+pub fn referred(object: &Value, pointer: &str) -> Option<WorkloadName> {
     let reference = object.pointer(pointer)?;
     let kind = Some(kind(reference)).filter(|kind| !kind.is_empty()).unwrap_or("Deployment");
     Some((
