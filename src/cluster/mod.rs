@@ -49,7 +49,8 @@ pub use devices::Devices;
 pub use drain_sign::DrainSign;
 pub(crate) use drain_sign::{FOREIGN_DRAIN, REMOVAL_TAINTS};
 pub use files::{
-    Accept, FileError, Files, Manifest, Notes, manifests, only_plan, read_text, text_of, yaml_documents,
+    Accept, FileError, Files, Manifest, Notes, adapted_manifests, manifests, only_plan, read_text, text_of,
+    yaml_documents,
 };
 pub use index::Cluster;
 pub use intermediaries::{Intermediaries, LoadBalancer, Webhook};

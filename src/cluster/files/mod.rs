@@ -214,20 +214,47 @@ fn unreadable(object: &Object<'_>, decoded: &WireObject) -> Result<(), Flaw> {
 /// Returns the objects of a text, and notes those that cannot be read. Documents that are no Kubernetes objects are left out:
 /// folders with manifests have other files too.
 pub fn manifests(file: &str, text: &str, accept: Accept, notes: &mut Notes) -> Vec<Manifest> {
-    let mut manifests = Vec::new();
-    let read = |object: &Object<'_>| {
+    read_objects(file, text, notes, |object| {
         if accept == Accept::Valid {
-            decode(object)?.map_or(Ok(()), |decoded| unreadable(object, &decoded))?;
+            validate(object)?;
         }
         Ok(Manifest { object: object.value()?, file: file.to_owned(), document: object.document.number })
-    };
+    })
+}
+
+/// Returns the objects of a text that are valid after `adapt` has changed them, each with the result of `adapt`.
+pub fn adapted_manifests<T>(
+    file: &str,
+    text: &str,
+    notes: &mut Notes,
+    adapt: impl Fn(&mut Value) -> T,
+) -> Vec<(Manifest, T)> {
+    read_objects(file, text, notes, |object| {
+        let mut value = object.value()?;
+        let result = adapt(&mut value);
+        validate(&object.with_value(&value))?;
+        Ok((Manifest { object: value, file: file.to_owned(), document: object.document.number }, result))
+    })
+}
+
+fn validate(object: &Object<'_>) -> Result<(), Flaw> {
+    decode(object)?.map_or(Ok(()), |decoded| unreadable(object, &decoded))
+}
+
+fn read_objects<T>(
+    file: &str,
+    text: &str,
+    notes: &mut Notes,
+    read: impl Fn(&Object<'_>) -> Result<T, Flaw>,
+) -> Vec<T> {
+    let mut manifests = Vec::new();
     for document in Documents::of(file, text) {
         match document {
             Ok(document) => objects::each(file, &document, &mut |object, flaw| match flaw
                 .map_or_else(|| read(object), Err)
             {
                 Ok(manifest) => manifests.push(manifest),
-                Err(_) if object.is_foreign => {}
+                Err(_) if object.is_foreign() => {}
                 Err(flaw) => notes.skip_object(object, &flaw),
             }),
             Err(error) => notes.skip(|| error.to_string()),

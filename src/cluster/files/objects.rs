@@ -1,9 +1,9 @@
 //! Finds the objects in a document. Lists are taken apart.
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 
 use serde::Deserialize;
-use serde::de::IgnoredAny;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
@@ -28,8 +28,6 @@ pub(super) struct Object<'a> {
     pub metadata: Metadata,
     pub json: Cow<'a, str>,
     pub has_items: bool,
-    /// It has no field of a Kubernetes object, like the values of a chart.
-    pub is_foreign: bool,
 }
 
 /// Takes an object, and why it cannot be used.
@@ -42,7 +40,6 @@ struct Head<'a> {
     api_version: Option<String>,
     kind: Option<String>,
     metadata: Option<Metadata>,
-    spec: Option<IgnoredAny>,
     #[serde(borrow)]
     items: Option<&'a RawValue>,
 }
@@ -69,18 +66,16 @@ pub(super) fn each(file: &str, document: &Document<'_>, visit: Visit<'_>) {
         metadata: Metadata::default(),
         json: Cow::Borrowed(&document.json),
         has_items: false,
-        is_foreign: false,
     };
     take_apart(&whole, visit);
 }
 
 /// Visits an object, or the items of a list. `found` has the kind and version that its list gives it.
 fn take_apart(found: &Object<'_>, visit: Visit<'_>) {
-    let is_document = found.items.is_empty();
     let json = &*found.json;
     let mut object = Object { json: json.into(), metadata: Metadata::default(), ..*found };
     if !is_object(json) {
-        return visit(&Object { is_foreign: is_document, ..object }, Some(Flaw::at("", NO_OBJECT)));
+        return visit(&object, Some(Flaw::at("", NO_OBJECT)));
     }
     let head: Head<'_> = match serde_json::from_str(json) {
         Ok(head) => head,
@@ -90,9 +85,6 @@ fn take_apart(found: &Object<'_>, visit: Visit<'_>) {
     object.api_version = head.api_version.as_deref().unwrap_or(found.api_version);
     object.metadata = head.metadata.clone().unwrap_or_default();
     object.has_items = head.items.is_some();
-    let has_content = head.metadata.is_some() && (head.spec.is_some() || object.has_items);
-    object.is_foreign =
-        is_document && !has_content && (object.kind.is_empty() && object.api_version.is_empty());
     for (field, value) in [("kind", object.kind), ("apiVersion", object.api_version)] {
         if value.is_empty() {
             return visit(&object, Some(Flaw::at("", format!("it has no {field}; add it"))));
@@ -129,6 +121,15 @@ pub(super) fn is_object(json: &str) -> bool {
 }
 
 impl Object<'_> {
+    /// Whether it is a document of another tool. One field of a Kubernetes object says nothing: the values of a chart may have `kind`.
+    pub fn is_foreign(&self) -> bool {
+        self.items.is_empty() && {
+            let fields: BTreeMap<String, &RawValue> = serde_json::from_str(&self.json).unwrap_or_default();
+            let known = ["apiVersion", "kind", "metadata", "spec", "items"];
+            known.into_iter().filter(|name| fields.contains_key(*name)).count() < 2
+        }
+    }
+
     /// Reads keys without a value as `kubectl apply` and the API server do.
     fn resolve_nulls(&mut self) {
         if nulls::may_have(&self.json, self.metadata.uid.is_some())
@@ -159,6 +160,12 @@ impl Object<'_> {
         let mut value: Value = value.map_err(|error| Flaw::at("", error.to_string()))?;
         json_patch::merge(&mut value, &json!({"apiVersion": self.api_version, "kind": self.kind}));
         Ok(value)
+    }
+
+    /// Returns an object with other content at the same place in the file.
+    pub fn with_value<'v>(&'v self, value: &'v Value) -> Object<'v> {
+        let api_version = value.get("apiVersion").and_then(Value::as_str).unwrap_or_default();
+        Object { api_version, json: value.to_string().into(), metadata: self.metadata.clone(), ..*self }
     }
 
     /// Returns the position of a field and, as far as known, the kind and name of the object.
