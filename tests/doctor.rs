@@ -102,7 +102,7 @@ fn knows_all_kinds_that_make_pods() {
         (keda(""), 3, "Deployment web (1 replica)"),
         (typed + &two, 3, "Deployment web (2 replicas)"),
         (
-            app(3).replace("replicas: 3", "replicas: ${N}"),
+            app(3).replace("replicas: 3", "replicas: many"),
             1,
             "app.yaml, line 6, Deployment web is skipped: spec.replicas",
         ),
@@ -119,7 +119,8 @@ fn never_passes_a_budget_without_its_pods() {
         Folder::new("alone", &[("pdb.yaml", &budget(spec))]).says(3, &["NeverAllows"]);
     }
     let folder = Folder::new("alone", &[("pdb.yaml", &budget("minAvailable: 2"))]);
-    folder.says(0, &["NOT CHECKED default web NoPods", "no PDB was checked; 1 PDB not checked"]);
+    folder.says(0, &["NOT CHECKED default web NoPods", "1 PDB not checked"]);
+    assert!(!folder.doctor(&[]).1.contains("no PDB was checked"));
     assert_eq!(folder.doctor(&["--strict"]).0, 3);
     assert_eq!(Folder::new("alone", &[("app.yaml", &app(3))]).doctor(&["--strict"]).0, 0);
 }
@@ -187,7 +188,8 @@ fn needs_kubectl_only_for_a_kustomization_that_changes_something() {
     with("resources: [app.yaml]\nimages: []\n").says(0, &["1 PDB checked, and none"]);
     with("resources: [app.yaml]\nreplicas: [{name: web, count: 2}]\n")
         .says(1, &["cannot run kubectl", "kubectl kustomize . |"]);
-    with("resources: [example.invalid/base]\n").says(1, &["Not checked: 1 folder", "kubectl kustomize . |"]);
+    with("resources: [example.invalid/base]\n")
+        .says(1, &["not read: example.invalid/base", "kubectl kustomize . |"]);
     with("resources: [../lost]\n").says(1, &["includes \"../lost\"", "fetches nothing"]);
     with("resources: [.]\nnamespace: shop\n").says(1, &["includes itself"]);
 }
@@ -292,8 +294,16 @@ fn charts_and_remote_bases_are_not_checked_and_no_errors() {
         ("remote/kustomization.yaml", "resources: ['https://example.invalid/base']\n"),
         ("with-chart/kustomization.yaml", "helmCharts: [{name: shop}]\n"),
     ];
-    Folder::new("unrendered", &files)
-        .says(0, &["Not checked: 3 folders", "helm template ./chart |", "1 PDB checked"]);
+    Folder::new("unrendered", &files).says(
+        0,
+        &[
+            "plugins of 3 folders",
+            "Not read: https://example.invalid/base",
+            "Not read: the Helm chart shop",
+            "helm template ./chart |",
+            "1 PDB checked",
+        ],
+    );
 }
 
 #[test]
@@ -308,6 +318,62 @@ fn reads_yaml_beyond_the_default_limits_of_the_parser() {
     ] {
         let text = format!("apiVersion: example.com/v1\nkind: Settings\ndata: {data}\n{}", app(3));
         Folder::new("parser", &[("app.yaml", &text)]).says(0, &["1 PDB checked, and none"]);
+    }
+}
+
+#[test]
+fn ignores_the_files_of_other_tools() {
+    let files = [
+        ("app.yaml", &*app(3)),
+        ("values.yaml", "kind: DaemonSet\n"),
+        ("grafana.yaml", "apiVersion: 1\ndatasources: []\n"),
+        ("lint.yaml", "metadata: [kind]\n"),
+        ("settings.json", "{\n  // a comment: [\n  \"a\": 1,\n}\n"),
+    ];
+    Folder::new("foreign", &files).says(0, &["1 PDB checked, and none"]);
+    Folder::new("foreign", &[("app.yaml", &app(3).replace("apiVersion: policy/v1\n", ""))])
+        .says(1, &["it has no apiVersion"]);
+}
+
+#[test]
+fn takes_the_defaults_of_variables_and_guesses_no_number() {
+    let with = |replicas: &str, spec: &str| {
+        workload("apps/v1", "Deployment", &format!("replicas: {replicas}")) + &budget(spec)
+    };
+    let scaler = |least: &str| "---\n".to_owned() + &autoscaler(7).replace('7', least);
+    let (one, passes) = ("minAvailable: 1", "1 PDB checked, and none");
+    let disabled = "{name: web, labels: {kustomize.toolkit.fluxcd.io/substitute: disabled}}";
+    for (text, code, said) in [
+        (with("${n:=2}", one), 0, "the cluster may set other values: ${n:=2}."),
+        (with("${n:-1}", one), 3, "(1 replica)"),
+        (with("${n:=${m=2}}", one), 0, passes),
+        (with("2", "minAvailable: ${n:=100}%"), 3, "NeverAllows"),
+        (with("${n}", one), 0, "depends on ${n}, which has no default"),
+        (with("3", "minAvailable: ${n}"), 0, "VariableUnknown"),
+        (with("${n}", "maxUnavailable: 0"), 3, "NeverAllows"),
+        (with("3", one) + &scaler("'${n}'"), 0, "VariableUnknown"),
+        (with("${n}", one) + &scaler("2"), 0, passes),
+        (app(2).replace("web", "'${APP}'"), 3, "Deployment var-app (2 replicas)"),
+        (app(3).replacen("app: web", "app: '${APP}'", 1), 0, "1 PDB not checked"),
+        (app(3).replace("image: x", "resources: {requests: {cpu: '${cpu}'}}"), 0, passes),
+        (with("${n", one), 1, "is no number of pods"),
+        (with("$${n:=2}", one), 1, "is no number of pods"),
+        (with("${n:=2}", one).replace("{name: web}", disabled), 1, "is no number of pods"),
+    ] {
+        Folder::new("variables", &[("app.yaml", &text)]).says(code, &[said]);
+    }
+    assert_eq!(Folder::new("variables", &[("app.yaml", &with("${n}", one))]).doctor(&["--strict"]).0, 3);
+}
+
+#[test]
+fn checks_objects_in_removed_versions() {
+    let folder = |text: &str| Folder::new("versions", &[("app.yaml", text)]);
+    folder(&app(2).replace("/v1", "/v1beta1"))
+        .says(3, &["NeverAllows", "refuse them: apps/v1beta1, policy/v1beta1."]);
+    for empty in ["{}", "{matchLabels: {}, matchExpressions: []}"] {
+        let text = app(2).replace("{matchLabels: {app: web}}", empty);
+        folder(&text).says(3, &["NeverAllows"]);
+        folder(&text.replace("policy/v1", "policy/v1beta1")).says(0, &["1 PDB checked, and none"]);
     }
 }
 
@@ -327,4 +393,11 @@ fn reads_only_the_definitions_of_workloads_and_names_an_error_once() {
     };
     with("{conversion: {strategy: Webhook}}").says(0, &["2 PDBs checked, and none"]);
     with("{names: {kind: Fleet}}").says(1, &["1 error in the files"]);
+}
+
+#[test]
+fn names_each_file_with_an_error() {
+    let wrong = budget("minAvailable: many");
+    Folder::new("errors", &[("a.yaml", &wrong.repeat(30)), ("b.yaml", &wrong)])
+        .says(1, &["./b.yaml, line 6", "and 10 more"]);
 }

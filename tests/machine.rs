@@ -2,6 +2,7 @@
 //! nothing must not pass. With the variable `CI` they fail there.
 
 mod apt;
+mod kustomize;
 mod listen;
 
 use std::process::ExitCode;
@@ -13,7 +14,11 @@ type Test = (&'static str, fn());
 
 fn main() -> ExitCode {
     let is_ci = std::env::var_os("CI").is_some_and(|value| !value.is_empty());
-    let groups = [("apt", apt::obstacle(), apt::TESTS), ("listen", listen::obstacle(), listen::TESTS)];
+    let groups = [
+        ("apt", apt::obstacle(), apt::TESTS),
+        ("kustomize", kustomize::obstacle(), kustomize::TESTS),
+        ("listen", listen::obstacle(), listen::TESTS),
+    ];
     let mut trials = Vec::new();
     for (group, obstacle, tests) in groups {
         if let Some(why) = &obstacle {

@@ -1,7 +1,7 @@
 //! Reads the cluster from the API server or from files.
 
 use std::collections::BTreeSet;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use kube::api::{Api, ListParams};
 use kube::core::DeserializeGuard;
@@ -13,7 +13,7 @@ use super::output::warn;
 use super::view::screen::Spinner;
 use super::{controller_lease, kustomize};
 use crate::api::{DrainPlan, shared_domain};
-use crate::cluster::{self, Accept, Cluster, Files, Manifest, Notes};
+use crate::cluster::{self, Cluster, Files, Notes};
 use crate::planner::Settings;
 
 /// How to create a complete dump.
@@ -57,27 +57,6 @@ pub(super) fn read(path: &Path) -> anyhow::Result<(String, String)> {
     let text =
         if kustomize::is_kustomization(path) { kustomize::render(path)? } else { cluster::read_text(path)? };
     Ok((path.display().to_string(), text))
-}
-
-/// Returns the objects of files and folders, and notes what cannot be read. Fails if a file that is named cannot be read.
-pub(super) fn manifests(paths: &[PathBuf], notes: &mut Notes) -> anyhow::Result<Vec<Manifest>> {
-    let mut manifests = Vec::new();
-    let spinner = Spinner::start("looking for manifests");
-    let files = folders::files(paths, notes)?;
-    let all = files.len();
-    for (number, file) in (1..).zip(files) {
-        spinner.say(&format!("reading file {number} of {all}"));
-        if let Some(command) = kustomize::command_if_remote(&file) {
-            notes.unrendered.push(command);
-            continue;
-        }
-        match read(&file) {
-            Ok((name, text)) => manifests.extend(cluster::manifests(&name, &text, Accept::Valid, notes)),
-            Err(error) if paths.contains(&file) => return Err(error),
-            Err(error) => notes.skip(|| error.to_string()),
-        }
-    }
-    Ok(manifests)
 }
 
 /// A source of objects.

@@ -2,12 +2,15 @@
 
 mod backup;
 mod environments;
+mod inputs;
 pub(super) mod manifests;
 pub(super) mod offline;
 pub(super) mod pauses;
 mod present;
 pub(super) mod repairs;
 mod report;
+mod variables;
+mod versions;
 
 use std::collections::BTreeMap;
 use std::io::Write as _;

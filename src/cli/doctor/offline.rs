@@ -8,7 +8,8 @@ use jiff::Timestamp;
 use serde_json::json;
 
 use super::environments::{self, Environment};
-use super::manifests::{self, Budgets};
+use super::inputs::Inputs;
+use super::manifests::{self, Budgets, WorkloadName};
 use super::pauses;
 use super::present::{Present, Statement};
 use super::repairs::{self, Diagnosis};
@@ -22,22 +23,31 @@ use crate::cli::{source, table};
 use crate::cluster::{Amount, BudgetKey, Cluster, Manifest, Notes, OwnerRef, Pdb};
 use crate::explain::BudgetProblem;
 
+/// Why a budget is not checked if a number of pods is a variable without a default.
+const VARIABLE_UNKNOWN: &str = "VariableUnknown";
+
 /// Finds the budgets in files that would block a drain. What cannot be read makes the command fail.
 pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
     let mut notes = Notes::default();
-    let mut manifests = source::manifests(&global.from, &mut notes)?;
     let namespace = global.namespace.as_deref();
-    manifests::set_namespace(&mut manifests, namespace.unwrap_or("default"));
+    let inputs = Inputs::read(&global.from, namespace.unwrap_or("default"), &mut notes)?;
     let spinner = Spinner::start("checking the PDBs");
-    let report = check(&manifests, namespace, Timestamp::now(), &mut notes);
+    let report = check(&inputs, namespace, Timestamp::now(), &mut notes);
     drop(spinner);
     for problem in source::skipped(&notes) {
         warn(&problem);
     }
     let mut report = report?;
+    report.notes.extend(inputs.assumptions());
+    let Inputs { manifests, not_read, .. } = inputs;
+    // Without objects there is no report that could name them.
+    for source in not_read.iter().filter(|_| manifests.is_empty()) {
+        warn(&format!("not read: {source}"));
+    }
+    report.not_read = not_read;
     if let Some(command) = notes.unrendered.first() {
         let note = format!(
-            "Not checked: {} with a Helm chart or a remote base. Render each one, as in: {command} | kubectl drainplan doctor --from -",
+            "Not checked: the Helm charts, remote bases or plugins of {}. Render each one, as in: {command} | kubectl drainplan doctor --from -",
             super::report::count(notes.unrendered.len(), "folder")
         );
         ensure!(!manifests.is_empty(), "{note}");
@@ -54,12 +64,13 @@ pub fn run(global: &Global, arguments: &Doctor) -> anyhow::Result<Outcome> {
 }
 
 /// Checks each environment by itself.
-pub fn check(
-    manifests: &[Manifest],
+fn check(
+    inputs: &Inputs,
     namespace: Option<&str>,
     now: Timestamp,
     notes: &mut Notes,
 ) -> anyhow::Result<DoctorReport> {
+    let manifests = &inputs.manifests;
     let environments = environments::split(manifests, notes)?;
     let names: Vec<String> = environments.iter().map(|of| of.name.clone()).collect();
     let mut report = DoctorReport::default();
@@ -81,7 +92,13 @@ pub fn check(
         let mut services = pauses::services(&manifests);
         services.retain(|service| service.metadata.namespace.as_deref().is_some_and(is_selected));
         let cluster = manifests::cluster(&manifests, notes);
-        let (mut found, present) = examine(&cluster, &budgets, now);
+        let (mut found, mut present) = examine(&cluster, &budgets, now);
+        let amounts = unknown_amounts(inputs, &manifests);
+        for budget in budgets.keys().filter(|_| !amounts.is_empty()).filter_map(|key| cluster.budget(key)) {
+            if let Some(variable) = variable_of(&cluster, budget, &amounts) {
+                withdraw(budget, variable, &mut found, &mut present);
+            }
+        }
         name_autoscalers(&mut found, &cluster, &manifests);
         for diagnosis in found.iter_mut().filter(|_| !name.is_empty()) {
             diagnosis.notes.push(format!("found in the environment {name}"));
@@ -107,9 +124,11 @@ pub fn check(
     }
     report.budgets = checked.len();
     note_deployers(&mut report, manifests);
+    // The workload of a shared budget need not be in each environment.
     report.not_checked.retain(|of| {
         let key = BudgetKey { namespace: of.namespace.as_str().into(), name: of.name.as_str().into() };
-        checked.get(&(of.file.clone().unwrap_or_default(), key)) != Some(&true)
+        of.reason == VARIABLE_UNKNOWN
+            || checked.get(&(of.file.clone().unwrap_or_default(), key)) != Some(&true)
     });
     if !by_status.is_empty() {
         let budgets = super::report::count(by_status.len(), "PDB");
@@ -118,6 +137,53 @@ pub fn check(
         ));
     }
     Ok(report)
+}
+
+/// Returns the budgets and workloads whose number of pods is a variable without a default.
+fn unknown_amounts<'i>(inputs: &'i Inputs, objects: &[&Manifest]) -> BTreeMap<WorkloadName, &'i str> {
+    let mut amounts: BTreeMap<_, _> = objects
+        .iter()
+        .filter_map(|of| Some((manifests::name(&of.object), inputs.unknown_amount(of)?)))
+        .collect();
+    // An autoscaler decides for its workload, and then a Rollout for its Deployment.
+    let scaled = objects.iter().filter_map(|of| Some((of, manifests::scaled(&of.object)?.0)));
+    let rolled =
+        objects.iter().filter_map(|of| Some((of, manifests::referred(&of.object, "/spec/workloadRef")?)));
+    for (of, target) in scaled.chain(rolled) {
+        match amounts.get(&manifests::name(&of.object)).copied() {
+            Some(variable) => amounts.insert(target, variable),
+            None => amounts.remove(&target),
+        };
+    }
+    amounts
+}
+
+/// Returns the first of these variables that a budget or one of its workloads has.
+fn variable_of<'v>(
+    cluster: &Cluster,
+    budget: &Pdb,
+    amounts: &BTreeMap<WorkloadName, &'v str>,
+) -> Option<&'v str> {
+    let of = |kind: &str, name: &str| {
+        amounts.get(&(budget.namespace.to_string(), kind.to_owned(), name.to_owned())).copied()
+    };
+    let mut workloads = budget::selected(cluster, budget).filter_map(|pod| cluster.workload_of(pod));
+    of("PodDisruptionBudget", &budget.name)
+        .or_else(|| workloads.find_map(|owner| of(&owner.kind, &owner.name)))
+}
+
+/// Lists a budget as not checked, unless it blocks with each value of the variable.
+fn withdraw(budget: &Pdb, variable: &str, found: &mut Vec<Diagnosis>, present: &mut Present) {
+    let key = budget.key();
+    if !budget::requires_all(budget) {
+        found.retain(|of| of.budget != key || of.problem.finding != Finding::NeverAllows);
+    }
+    let is_listed = |of: &Statement| *of.namespace == *key.namespace && *of.name == *key.name;
+    if !found.iter().any(|of| of.budget == key) && !present.not_checked.iter().any(is_listed) {
+        let message = format!("Its number of pods depends on {variable}, which has no default.");
+        let remedy = "write a default, as in ${name:=2}, or run doctor on the cluster";
+        present.not_checked.push(Statement::new(budget, VARIABLE_UNKNOWN, message, remedy));
+    }
 }
 
 /// Says that the objects by which Flux and Argo CD deploy other objects are not followed.

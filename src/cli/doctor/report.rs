@@ -15,7 +15,7 @@ use crate::cli::output::{Exit, Outcome};
 use crate::cli::table::{self, Table};
 use crate::cluster::BudgetKey;
 
-/// How many unchecked budgets the table names.
+/// How many unchecked budgets and unread sources the table names.
 const MAX_UNCHECKED: usize = 10;
 
 /// The report. Scripts read its JSON, so its keys stay.
@@ -37,9 +37,12 @@ pub struct DoctorReport {
     /// How the files were read.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub notes: Vec<String>,
-    /// The command that renders each chart, and each kustomization with a remote base. These are not checked.
+    /// The command that renders each chart, and each kustomization with a remote base. Only local resources are checked.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub unrendered: Vec<String>,
+    /// The URLs, charts and plugins of kustomizations, and the kustomizations that cannot be rendered without them.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub not_read: BTreeSet<String>,
     /// How many budgets there are, and how many files and objects cannot be read.
     #[serde(skip)]
     pub budgets: usize,
@@ -151,6 +154,7 @@ impl DoctorReport {
             statements(&self.blocked_now, "BLOCKS NOW", usize::MAX, width, &self.cluster_flags),
             self.mistakes(width),
             statements(&self.not_checked, "NOT CHECKED", MAX_UNCHECKED, width, &self.cluster_flags),
+            self.unread(width),
             self.remarks(width) + &self.limits(width) + &self.summary(width),
         ];
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("\n")
@@ -185,6 +189,20 @@ impl DoctorReport {
             }
         }
         table.render()
+    }
+
+    /// Lists the sources that were not read.
+    fn unread(&self, width: usize) -> String {
+        // A line break would cut a URL.
+        let line = |source: &String| {
+            table::paragraph(
+                &format!("Not read: {source}"),
+                if source.contains(' ') { width } else { usize::MAX },
+            )
+        };
+        let more = self.not_read.len().saturating_sub(MAX_UNCHECKED);
+        let more = (more > 0).then(|| format!("and {more} more (-o json lists all)\n"));
+        self.not_read.iter().take(MAX_UNCHECKED).map(line).chain(more).collect()
     }
 
     /// Says what else may keep a drain from ending.
@@ -223,21 +241,21 @@ impl DoctorReport {
         let unchecked = self.not_checked.len();
         let all = count(self.budgets, "PDB");
         let result = match (blocking, self.budgets.saturating_sub(unchecked)) {
-            (1.., _) => format!("{blocking} of {all} will block a drain"),
-            (0, 0) if unchecked + self.unreadable + self.unrendered.len() > 0 => {
-                "no PDB was checked".to_owned()
-            }
-            (0, checked) => format!("{} checked, and none blocks a drain", count(checked, "PDB")),
+            (1.., _) => Some(format!("{blocking} of {all} will block a drain")),
+            (0, 0) if unchecked > 0 => None,
+            (0, 0) if self.unreadable + self.unrendered.len() > 0 => Some("no PDB was checked".to_owned()),
+            (0, checked) => Some(format!("{} checked, and none blocks a drain", count(checked, "PDB"))),
         };
-        let more = [
+        let parts = [
+            result,
             (fixable > 0).then(|| {
-                format!("; `kubectl drainplan doctor --fix{}` corrects {fixable} of them", self.cluster_flags)
+                format!("`kubectl drainplan doctor --fix{}` corrects {fixable} of them", self.cluster_flags)
             }),
-            (unchecked > 0).then(|| format!("; {} not checked", count(unchecked, "PDB"))),
+            (unchecked > 0).then(|| format!("{} not checked", count(unchecked, "PDB"))),
             (self.unreadable > 0)
-                .then(|| format!("; {} in the files (see above)", count(self.unreadable, "error"))),
+                .then(|| format!("{} in the files (see above)", count(self.unreadable, "error"))),
         ];
-        let line = result + &more.into_iter().flatten().collect::<String>();
+        let line = parts.into_iter().flatten().collect::<Vec<_>>().join("; ");
         // A line break would cut the command.
         fixed + &table::fitted(&line, if fixable > 0 { usize::MAX } else { width })
     }
