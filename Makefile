@@ -32,7 +32,8 @@ help:
 check: fmt-check clippy-quick unit ## Checks the format, and runs clippy and the unit tests. For each commit.
 
 test: ## Runs the unit tests, a short fuzz run and search, and one case for each capability on the demo's control plane. [PLANES=5]
-	@start=$$(date +%s); $(MAKE) disk-space unit fuzz-quick season search-quick && programs=$$(e2e/testbed quick-bin) && \
+	@start=$$(date +%s); $(MAKE) disk-space && programs=$$(e2e/testbed quick-bin) && \
+		PATH="$$PATH:$$programs" $(MAKE) unit fuzz-quick season search-quick && \
 		TESTBED_BIN=$$programs $(MAKE) first-tier && echo && echo "make test: all passed in $$(($$(date +%s) - start)) s"
 
 test-extended: ## Runs the other cases, the situations, the demo and the tutorial. For a change that touches them. [PLANES=5]
