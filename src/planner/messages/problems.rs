@@ -3,8 +3,7 @@
 use super::remedies;
 use crate::api::NodeReason;
 use crate::api::words::{count, list, plural};
-use crate::api::{DrainPlanSpec, Message, NodeStatus, Outlook, Reason, StoppingNode, compose};
-use crate::explain::Wait;
+use crate::api::{DrainPlanSpec, Message, NodeStatus, Reason, StoppingNode, compose};
 
 /// Returns the budgets that are the cause of a wait, with their namespace.
 pub fn budgets_of(reason: Reason, namespace: &str, budgets: &[impl AsRef<str>]) -> Vec<String> {
@@ -21,21 +20,26 @@ pub fn these_nodes(nodes: &[impl AsRef<str>]) -> String {
 }
 
 /// The summary about pods that wait for one cause.
-pub fn pods_wait(wait: &Wait, pods: usize, budgets: &[String], nodes: &[impl AsRef<str>]) -> String {
+pub fn pods_wait(
+    reason: Reason,
+    is_routine: bool,
+    pods: usize,
+    budgets: &[String],
+    nodes: &[impl AsRef<str>],
+) -> String {
     let nodes = these_nodes(nodes);
-    let reason = wait.reason;
     let these = count(pods, "pod");
-    match (wait.outlook, budgets.is_empty()) {
-        (Outlook::WillClear, true) => {
+    match (is_routine, budgets.is_empty()) {
+        (true, true) => {
             format!("{these} on {nodes} {} only time ({reason})", plural(pods, "needs", "need"))
         }
-        (Outlook::WillClear, false) => format!(
+        (true, false) => format!(
             "{these} on {nodes} {} for PDB {} ({reason})",
             plural(pods, "waits", "wait"),
             list(budgets)
         ),
-        (_, true) => format!("{these} {} {nodes} ({reason})", plural(pods, "blocks", "block")),
-        (_, false) => {
+        (false, true) => format!("{these} {} {nodes} ({reason})", plural(pods, "blocks", "block")),
+        (false, false) => {
             format!("PDB {} {} {nodes} ({reason})", list(budgets), plural(budgets.len(), "blocks", "block"))
         }
     }

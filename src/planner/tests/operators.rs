@@ -359,3 +359,16 @@ fn a_node_is_released_three_times_at_most() {
     world.steps(5);
     assert!(world.cordoned("a"));
 }
+
+#[test]
+fn a_wait_for_an_operator_is_an_error_only_after_its_time() {
+    let has_error = |world: &World| world.status("p").problems().iter().any(crate::api::Problem::is_error);
+    for is_preflight in [true, false] {
+        let spec = over(&["a"], &json!({"preflightOnly": is_preflight, "timeouts": {"node": "1h"}}));
+        let mut world = World::new().node("a").operated("engine", "a", Box::default()).plan("p", &spec);
+        world.run(None);
+        assert!(!has_error(&world));
+        world.after(301);
+        assert_eq!(has_error(&world), !is_preflight);
+    }
+}
