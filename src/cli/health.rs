@@ -11,7 +11,7 @@ use super::view::layout::Layout;
 use super::view::problems::{Pen, text_of};
 use super::view::{answers, verdict};
 use super::{controller_lease, status};
-use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, Wording};
+use crate::api::{DrainPlan, DrainPlanStatus, Message, PlanPhase, Problem, WarningReason, Wording};
 
 /// How many plans the text shows, and how many lines of problems: for the worst plan, and for each other one.
 const MAX_PLANS: usize = 20;
@@ -131,6 +131,12 @@ impl Health {
     }
 }
 
+/// Whether a workload has not recovered from the plan's drains. That is no history, even if the plan has ended.
+fn awaits_workload(plan: &DrainPlan) -> bool {
+    let mut problems = plan.status.iter().flat_map(DrainPlanStatus::problems);
+    problems.any(|problem| problem.reason == WarningReason::WorkloadNotBack.as_str())
+}
+
 impl PlanHealth {
     fn of(DeserializeGuard(plan): &DeserializeGuard<DrainPlan>) -> Option<Self> {
         let plan = match plan {
@@ -153,7 +159,7 @@ impl PlanHealth {
         };
         let state = match plan.status.as_ref().and_then(|status| status.phase) {
             _ if plan.metadata.deletion_timestamp.is_some() => "Deleting".to_owned(),
-            Some(PlanPhase::Completed) => return None,
+            Some(PlanPhase::Completed) if !awaits_workload(plan) => return None,
             Some(phase) => format!("{phase:?}"),
             None => "New".to_owned(),
         };
@@ -190,14 +196,14 @@ impl PlanHealth {
         let pen = &Pen { layout: pen.layout, wording: pen.wording.clone().with_nodes_of(status) };
         let subject = Subject { plan: Some(plan), status, doubt: None, is_interrupted: false };
         let (mut lines, problems) = subject.head(pen);
-        if !plan.has_ended() {
+        if !plan.has_ended() || awaits_workload(plan) {
             lines.extend(subject.problems(pen, &problems, room));
         }
         text_of(&lines)
     }
 
     fn needs_controller(&self) -> bool {
-        self.state != "Failed"
+        !matches!(self.state.as_str(), "Failed" | "Completed")
     }
 }
 

@@ -191,8 +191,18 @@ pub fn transitions<'s>(
         .collect()
 }
 
+/// Returns a status without the workloads that are not back. They are followed after the end of their plan.
+fn result_of(status: &DrainPlanStatus) -> DrainPlanStatus {
+    let mut result = DrainPlanStatus { moved: Vec::new(), reported: Vec::new(), ..status.clone() };
+    result.warnings.retain(|warning| warning.reason != "WorkloadNotBack");
+    if let Some(problems) = &mut result.problems {
+        problems.items.retain(|problem| problem.reason != "WorkloadNotBack");
+    }
+    result
+}
+
 fn still_ended(before: &DrainPlanStatus, after: &DrainPlanStatus, name: &str) -> Verdict {
-    hold(FINAL, before.finished_at.is_none() || before == after, || {
+    hold(FINAL, before.finished_at.is_none() || result_of(before) == result_of(after), || {
         format!("{name} was finished and is written again")
     })?;
     hold(FINAL, before.started_at.is_none() || before.started_at == after.started_at, || {
