@@ -44,7 +44,8 @@ pub async fn run(global: &Global, arguments: &Retry) -> anyhow::Result<Outcome> 
         "plan {name} has completed, so there is nothing to retry"
     );
     let hint = format!("plan {name} did not start {}; --unstarted takes those too", count(&unstarted));
-    let names = if arguments.unstarted { [failed, unstarted.clone()].concat() } else { failed };
+    let mut names = if arguments.unstarted { [failed, unstarted.clone()].concat() } else { failed };
+    names.sort_by_cached_key(|name| was_unanswered(status, name));
     ensure!(!names.is_empty() || unstarted.is_empty(), "no node has failed, but {hint}");
     ensure!(
         !names.is_empty(),
@@ -203,6 +204,11 @@ async fn nodes(
         .filter(|name| has_pending && existing.contains(name) && !has_ended(name) && is_due(name));
     let unstarted = unstarted.filter(|name| !failed.contains(name)).collect();
     Ok((failed, unstarted))
+}
+
+/// Whether an operator has not reacted on a node. Such nodes go last, because they would hold the others again.
+fn was_unanswered(status: &DrainPlanStatus, name: &str) -> bool {
+    status.nodes.iter().any(|node| node.name == name && node.times_unanswered > 0)
 }
 
 /// Whether a node was left cordoned for a failure of this plan, or this plan has retried that failure in vain.

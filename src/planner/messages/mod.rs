@@ -277,7 +277,10 @@ pub fn operator_timed_out(
 
 /// A node gets no try, because its operator has not reacted on these nodes.
 pub fn not_tried(silent: &[&str]) -> String {
-    format!("not tried, because the drain needs an operator that has not reacted on {}", list(silent))
+    format!(
+        "not tried, because the same operator still holds its pods on {}; the next run or a retry begins with the untried nodes",
+        list(silent)
+    )
 }
 
 /// The evictions from a node end Jobs for good.

@@ -14,7 +14,7 @@ use crate::planner::messages;
 use crate::planner::request::{NodeChange, Request};
 use crate::planner::state::claims::Claim;
 use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::record::{Outcome, Record};
+use crate::planner::state::record::{Outcome, Record, same_digests};
 use crate::planner::state::seconds::as_stored;
 
 /// How many records one decision writes.
@@ -49,6 +49,7 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
     let has_untried = draft.state.nodes.values().any(|state| state.ended_by(NodeReason::NotTried));
     // A failed maintenance stalls the plan until a person has reacted, and then needs no pause.
     let was_cut_short = phase == PlanPhase::Failed
+        && !has_new_spec_since_failure(draft, ctx)
         && draft
             .state
             .last
@@ -60,6 +61,20 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
         return wait(condition::AWAITING_RETRY, messages::next_run_waits(was_cut_short, until), Some(until));
     }
     None
+}
+
+/// Whether the spec has changed since the nodes of the last run have failed. The change may be the remedy.
+fn has_new_spec_since_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
+    let failed = draft
+        .state
+        .nodes
+        .iter()
+        .filter(|(_, state)| state.phase == NodePhase::Failed && !state.ended_by(NodeReason::NotTried));
+    let mut records =
+        failed.filter_map(|(name, _)| Record::on(ctx.cluster.node(name)?, draft.name())).peekable();
+    let present = same_digests(&draft.plan.spec);
+    records.peek().is_some()
+        && records.all(|record| !record.spec.is_empty() && !present.contains(&record.spec))
 }
 
 /// Returns a warning if a node has needed the plan since it joined, and the run that has ended had a new node too.

@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use crate::api::{DrainPlanStatus, NodePhase, PlanPhase};
 use crate::planner::{Settings, events_between, notices};
 use crate::simulate::{
-    DrainPolicy, Longhorn, NodeSetup, OwnerKind, ScenarioStep, Timing, TraceEvent, WorkloadSetup, World,
+    DrainPolicy, Longhorn, NodeSetup, OwnerKind, PlanEdit, ScenarioStep, Timing, TraceEvent, WorkloadSetup,
+    World,
 };
 
 const CLAIM: &str = "data-0-db-0";
@@ -114,6 +115,21 @@ fn after_two_silent_nodes_the_next_run_begins_with_the_untried_ones() {
         run_until(&mut world, |world| world.store().cluster().node("n0").unwrap().unschedulable);
         assert_eq!(nodes(&world, true), ["n2", "n3"]);
     }
+}
+
+#[test]
+fn a_change_of_the_spec_ends_the_pause_after_a_run_that_was_cut_short() {
+    let volumes = longhorn(DrainPolicy::BlockIfContainsLastReplica)
+        .with_volume(CLAIM, &["n0"])
+        .with_volume("old", &["n1"]);
+    let mut world = with_longhorn(3, volumes);
+    patch_day(&mut world, &json!({"timeouts": {"node": "30s"}}));
+    run_until(&mut world, has_ended);
+    wait(&mut world, 3);
+    assert_eq!(nodes(&world, true), [""; 0]);
+    world.apply(ScenarioStep::EditPlan("p".into(), PlanEdit::NodeTimeout(60)));
+    wait(&mut world, 3);
+    assert_eq!(nodes(&world, true), ["n2"]);
 }
 
 #[test]
