@@ -7,7 +7,7 @@ use serde::Serialize;
 use super::course::Course;
 use crate::api::words::count;
 use crate::api::{DrainPlan, JobStep, Reason, condition};
-use crate::cluster::{Cluster, Pod, Unmodelled};
+use crate::cluster::{Cluster, Pod, System, Unmodelled};
 use crate::planner::{is_predictable, selects};
 use crate::scheduler::unmodelled;
 use crate::simulate::NEW_NODE;
@@ -107,6 +107,12 @@ fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
         "is not Ready, and its replacement may fail too",
         "are not Ready, and their replacements may fail too",
     );
+    let last_replica = (
+        "LastReplicas",
+        "may hold its node for the last replica of a volume",
+        "may hold their nodes for the last replica of a volume",
+    );
+    let is_storage = System::per_node_resource(pod).is_some();
     let is_failing = pod.node.is_some() && !pod.ready && !pod.terminating();
     unknown
         .map(|what| if is_counted { other_kinds } else { what.words() })
@@ -114,6 +120,7 @@ fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
         .chain(is_failing.then_some(failing))
         .chain(lacks_volume.then_some(Unmodelled::UnknownVolume.words()))
         .chain(is_held.then_some(finalizers))
+        .chain(is_storage.then_some(last_replica))
 }
 
 /// Returns the programs and permissions that the simulation takes for granted.

@@ -48,6 +48,7 @@ pub(crate) use messages::remedies;
 pub use node_record::accept::Acceptance;
 pub use pods::impact::of_nodes as impact_of;
 pub use pods::impact::problems as impact_as_problems;
+pub use pods::impact::without_room as drains_without_room;
 pub use report::changes::{StatusChange, compare as compare_status};
 pub use report::events::{between as events_between, left_cordoned};
 pub use report::news::{notices, record as record_news};

@@ -15,7 +15,7 @@ use crate::cli::view::problems::Pen;
 use crate::cli::{explain_table, table, verify};
 use crate::cluster::{Cluster, Pod};
 use crate::memory::{Memory, Right};
-use crate::planner::{Settings, impact_as_problems};
+use crate::planner::{Settings, drains_without_room, impact_as_problems};
 
 /// Judges the pods of the nodes. `is_complete` is false if other nodes lack a flag.
 pub async fn run(
@@ -48,7 +48,13 @@ pub async fn run(
     report.problems =
         impact_as_problems(cluster, spec, nodes.iter().map(String::as_str), &Settings::default(), layout.now);
     report.impact = report.problems.iter().map(Problem::to_warning).collect();
-    let exit = if report.is_blocked() || !is_complete { Exit::Blocked } else { Exit::Success };
+    let without_room = drains_without_room(cluster, spec, &Settings::default(), layout.now);
+    report.problems.splice(..0, without_room.iter().cloned());
+    let exit = if report.is_blocked() || !without_room.is_empty() || !is_complete {
+        Exit::Blocked
+    } else {
+        Exit::Success
+    };
     let note = if how == DryRun::Server { "(server dry run)" } else { "(dry run)" };
     Outcome::of(global.output, &report, exit, || {
         let mut text = String::new();
@@ -59,7 +65,7 @@ pub async fn run(
         let evicted = || pods.iter().zip(&report.pods).filter(|(_, report)| report.action == "Evict");
         let lines = evicted().filter(|(pod, _)| !pod.terminating());
         text.extend(lines.map(|(pod, report)| would_be_evicted(cluster, pod, report.reason, policy)));
-        for node in nodes {
+        for node in nodes.iter().filter(|node| !without_room.iter().any(|problem| problem.is_on(node))) {
             let mut here = evicted().filter(|(pod, _)| pod.node.as_deref() == Some(node));
             if here.all(|(_, report)| report.outlook.is_none_or(|outlook| outlook == Outlook::WillClear)) {
                 text.extend(["node/", node, " drained ", note, "\n"]);

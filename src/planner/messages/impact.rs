@@ -3,18 +3,21 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::words::{count, list};
-use crate::api::{ImpactKind, Message, Problem, Remedy};
+use crate::api::{ImpactKind, Message, Problem, Reason, Remedy};
 
 /// Why a workload has no Ready pod for a while. The certain causes come first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outage {
     OneReplica,
+    /// The only replica of a workload that no surge moves.
+    OneFixedReplica,
     OneInstance,
     OnOneNode,
     NoRoom,
     Tied,
     NoController,
     Gathers,
+    LaxBudget,
     SeveralNodes,
     NotAwaited,
     SlowStart,
@@ -30,6 +33,7 @@ impl Outage {
             Self::OneReplica => {
                 ("one replica", "run a second replica with a PDB, or set pods.surge: Singletons in a plan")
             }
+            Self::OneFixedReplica => ("one replica", "run a second replica with a PDB"),
             Self::OneInstance => ("one instance", "give the database a second instance"),
             Self::OnOneNode => ("all replicas on one node", PACE),
             Self::NoRoom => ("no room on other nodes", ADD_NODE),
@@ -38,6 +42,7 @@ impl Outage {
                 ("no controller", "create a pod without a controller again after the drain")
             }
             Self::Gathers => ("replicas can gather on one node", PACE),
+            Self::LaxBudget => ("its PDB keeps no pod", "let the PDB keep at least one replica"),
             Self::SeveralNodes => {
                 ("its nodes can be drained together", "give the replicas a PDB, or drain one node at a time")
             }
@@ -113,4 +118,14 @@ fn impact(
 ) -> Problem {
     let message = remedies.into_iter().fold(Message::from(list(&objects)), Message::with);
     Problem { objects, summary, ..Problem::warning(kind.as_str(), message) }
+}
+
+/// A command would wait for replacements that find no node.
+pub fn drain_lacks_room(node: &str, budgets: Vec<String>) -> Problem {
+    let message = Message::from(format!(
+        "the drain of {node} would not end: the replacements that PDB {} waits for fit on no other node",
+        list(&budgets)
+    ));
+    let message = message.with(Remedy::other("add or uncordon a node that fits these pods"));
+    Problem { objects: budgets, ..Problem::error(Reason::ReplacementPending.as_str(), message) }.on([node])
 }

@@ -132,7 +132,7 @@ fn a_known_system_needs_its_check_and_members_that_stay_apart() {
             weekly(&json!({"checks": checks})).service("kafka", &["a", "b"], Some(("maxUnavailable", 1)));
         for name in ["kafka-0", "kafka-1"] {
             world.set_pod(name, |pod| {
-                pod.labels = pod.labels.with("strimzi.io/component-type", Some("kafka"))
+                pod.labels = pod.labels.with("strimzi.io/component-type", Some("kafka"));
             });
             if is_tied {
                 world.tie(name);

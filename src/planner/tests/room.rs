@@ -56,6 +56,10 @@ fn a_preflight_fails_unless_an_autoscaler_may_add_a_node() {
         world.run(None);
         let found = world.status("p").conditions.iter().find(|of| of.type_ == "PreflightPassed").unwrap();
         assert_eq!(found.status, passed, "{label}: {found:?}");
+        let spec = &world.plans.readable[0].spec;
+        let of_dry_run =
+            crate::planner::drains_without_room(&world.cluster, spec, &world.settings, world.now);
+        assert_eq!(of_dry_run.is_empty(), passed == "True", "{label}");
         let has = |reason| world.status("p").problems().iter().any(|it| it.reason == reason);
         assert_eq!(
             (has("ReplacementPending"), has("NeedsNewNodes")),

@@ -1,10 +1,11 @@
 //! Which pods the drain of one node stops, and where they can go.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::api::{DrainPlanSpec, NodeSignal, Outlook, PodPolicy, Reason};
-use crate::cluster::{Cluster, Node, Pod, PodPhase, RestartPolicy};
+use crate::cluster::{BudgetKey, Cluster, Node, Pdb, Pod, PodPhase, RestartPolicy};
 use crate::explain::{Explainer, Treatment};
 use crate::planner::pods::moving_pods::{nodes_afterwards, nodes_return};
 use crate::planner::pods::stranded::MAX_NODES;
@@ -94,6 +95,23 @@ impl Drain<'_, '_> {
             (Reverse(pod.priority()), pod.placement.as_ref().map(|it| it.requests.amount("cpu")))
         });
         self.without_room(&pods)
+    }
+
+    /// Returns the budgets that have more pods without room than they can spare.
+    pub fn stranded_budgets(&self) -> Vec<String> {
+        let mut by_budget: BTreeMap<BudgetKey, (&Pdb, Vec<&Pod>)> = BTreeMap::new();
+        for pod in self.running_pods().filter(|pod| pod.ready && self.evicts(pod)) {
+            // An operator may change its budget during the drain.
+            if let Some(budget) = self.cluster.budgets_of(pod).find(|budget| budget.operator.is_none()) {
+                by_budget.entry(budget.key()).or_insert((budget, Vec::new())).1.push(pod);
+            }
+        }
+        by_budget.retain(|_, (budget, pods)| {
+            let best = &self.explainer.budget_state(budget).best_case;
+            let spare = usize::try_from(best.healthy.saturating_sub(best.required)).unwrap_or(0);
+            0 < spare && spare < pods.len() && spare < self.without_room(pods).len()
+        });
+        by_budget.keys().map(|key| format!("{}/{}", key.namespace, key.name)).collect()
     }
 
     /// Returns those pods that find no other node. In a large cluster room is taken for granted.

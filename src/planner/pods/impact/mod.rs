@@ -11,6 +11,7 @@ use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
 use crate::planner::cache::known_impact::Impact;
 use crate::planner::input::Settings;
+use crate::planner::messages::impact::drain_lacks_room;
 use crate::planner::state::marks::NO_LOAD_BALANCERS;
 use crate::planner::state::selection::matcher;
 use drain::Drain;
@@ -43,6 +44,31 @@ pub fn problems<'n>(
         impact.add(of_node(cluster, &explainer, spec, node));
     }
     impact.problems()
+}
+
+/// Returns an error for each named node that a command could not empty for lack of room. A plan finds them in its preflight.
+pub fn without_room(
+    cluster: &Cluster,
+    spec: &DrainPlanSpec,
+    settings: &Settings,
+    now: Timestamp,
+) -> Vec<Problem> {
+    let memory = Memory::default();
+    let clock = Clock::new(now);
+    let explainer = &Explainer::new(cluster, &memory, &clock, &settings.thresholds);
+    let is_selected = &matcher(&spec.nodes);
+    let mut problems = Vec::new();
+    for node in spec.nodes.names.iter().filter_map(|name| cluster.node(name)) {
+        let drain = Drain { cluster, explainer, spec, policy: spec.pod_policy(), node, is_selected };
+        if drain.policy.deletes_pods || cluster.may_get_node_like(node) {
+            continue;
+        }
+        let budgets = drain.stranded_budgets();
+        if !budgets.is_empty() {
+            problems.push(drain_lacks_room(&node.name, budgets));
+        }
+    }
+    problems
 }
 
 /// Returns what the drain and the maintenance of one node would cost, also when other nodes of the run have sent it their pods.

@@ -38,7 +38,8 @@ pub fn of(drain: &Drain<'_, '_>, pod: &Pod) -> Option<Outage> {
         }
     }
     if drain.replicas(pod).nth(1).is_none() {
-        return Some(Outage::OneReplica);
+        let can_surge = drain.cluster.workload_of(pod).is_some_and(|owner| &*owner.kind == "Deployment");
+        return Some(if can_surge { Outage::OneReplica } else { Outage::OneFixedReplica });
     }
     leave_together(drain, pod, nodes)
 }
@@ -56,8 +57,10 @@ fn leave_together(drain: &Drain<'_, '_>, pod: &Pod, nodes: usize) -> Option<Outa
             is_not_awaited.then_some(Outage::NotAwaited)
         };
     }
-    let wait = drain.policy.one_at_a_time().filter(|_| drain.cluster.budgets_of(pod).next().is_none());
-    Some(match wait {
+    if !drain.policy.deletes_pods && drain.cluster.budgets_of(pod).next().is_some() {
+        return Some(Outage::LaxBudget);
+    }
+    Some(match drain.policy.one_at_a_time() {
         None if nodes == 1 => Outage::OnOneNode,
         None if at_once >= nodes => Outage::SeveralNodes,
         None => Outage::Gathers,
