@@ -180,7 +180,7 @@ fn withdraw(budget: &Pdb, variable: &str, found: &mut Vec<Diagnosis>, present: &
     }
     let is_listed = |of: &Statement| *of.namespace == *key.namespace && *of.name == *key.name;
     if !found.iter().any(|of| of.budget == key) && !present.not_checked.iter().any(is_listed) {
-        let message = format!("Its number of pods depends on {variable}, which has no default.");
+        let message = format!("The answer depends on {variable}, which has no default.");
         let remedy = "write a default, as in ${name:=2}, or run doctor on the cluster";
         present.not_checked.push(Statement::new(budget, VARIABLE_UNKNOWN, message, remedy));
     }

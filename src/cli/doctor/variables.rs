@@ -70,7 +70,7 @@ impl Variables {
     fn replace(&mut self, value: &mut Value, path: &[&str]) -> bool {
         match value {
             Value::Object(fields) => {
-                fields.retain(|key, field| self.replace(field, &[path, &[key.as_str()]].concat()))
+                fields.retain(|key, field| self.replace(field, &[path, &[key.as_str()]].concat()));
             }
             Value::Array(items) => items.retain_mut(|item| self.replace(item, path)),
             Value::String(written) if written.contains("${") => match Role::of(path) {
