@@ -76,10 +76,10 @@ impl<'e> Imitation<'e> {
                 let manager = manager_of(name);
                 match (node.has_budget, volumes.protects(&nodes, name)) {
                     (false, true) => {
-                        namespace.budget(&manager, &[&manager], json!({"minAvailable": 1})).await?
+                        namespace.budget(&manager, &[&manager], json!({"minAvailable": 1})).await?;
                     }
                     (true, false) => {
-                        _ = namespace.budgets().delete(&manager, &DeleteParams::default()).await?
+                        _ = namespace.budgets().delete(&manager, &DeleteParams::default()).await?;
                     }
                     _ => {}
                 }

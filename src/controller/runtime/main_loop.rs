@@ -374,7 +374,7 @@ mod tests {
             observe.send(Observation::Plan(Box::new(event))).await.map_err(|_| "closed").unwrap();
         }
         let result = tokio::time::timeout(Duration::from_secs(30), main_loop.run(std::future::pending()));
-        let error = result.await.expect("the loop still runs").unwrap_err().to_string();
+        let error = Box::pin(result).await.expect("the loop still runs").unwrap_err().to_string();
         assert!(error.starts_with("a request ended abnormally: ") && error.contains("panicked"), "{error}");
     }
 }

@@ -20,6 +20,7 @@ const MANY: usize = 501;
 const REPLAY: Duration = Duration::from_millis(300);
 
 #[derive(Default)]
+#[allow(clippy::struct_excessive_bools, reason = "any of them can be true together")]
 struct Server {
     nodes: usize,
     /// The version of etcd.
