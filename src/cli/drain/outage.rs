@@ -54,14 +54,20 @@ impl Outage {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
+    use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
     use super::*;
+    use crate::api::NodeStatus;
 
     /// Returns after how many seconds a drain ends, and why. `failing` names the watch that fails in each second.
     async fn end(timeout: &str, failing: impl Fn(i64) -> Option<&'static str>) -> Option<(i64, String)> {
-        let node = json!({"name": "a", "uid": "a", "phase": "Draining", "startedAt": "1970-01-01T00:00:00Z"});
-        let status = serde_json::from_value(json!({"nodes": [node]})).unwrap();
+        let node = NodeStatus {
+            name: "a".to_owned(),
+            phase: NodePhase::Draining,
+            started_at: Some(Time(Timestamp::UNIX_EPOCH)),
+            ..NodeStatus::default()
+        };
+        let status = DrainPlanStatus { nodes: vec![node], ..DrainPlanStatus::default() };
         let health = Health::new(Duration::MAX, ["Node", "Pod"]);
         let mut outage = Outage::default();
         for second in 0..1000 {
