@@ -8,6 +8,8 @@ image:
   digest: ""
   # Always, IfNotPresent or Never. Default: IfNotPresent
   pullPolicy: ""
+  # The architectures of the image, such as [amd64]. All pods of the chart keep to such nodes. An empty list means no limit.
+  architectures: []
 imagePullSecrets: []
 
 # The number of controller pods. One pod is the leader and drains nodes. Another pod takes over if the leader fails.
@@ -120,7 +122,7 @@ components:
   surge: false
   # Lets a plan delete the pods that are still on a node at its deadline (spec.onNodeTimeout: DeletePods).
   deletePods: false
-  # Runs a privileged DaemonSet that labels the nodes that need a reboot, and reboots a node when a plan has drained it.
+  # Runs a DaemonSet that labels the nodes that need a reboot, and reboots a node when a plan has drained it.
   reboot: false
   # Lets a plan run Jobs for each node (spec.jobs), from templates in the namespace drainplan-jobs.
   # The controller can then become root on all nodes.
@@ -128,10 +130,14 @@ components:
 
 # The settings of components.reboot. Both commands run on the machine itself, in `sh -c`. See docs/reboots.md.
 reboot:
-  # This command must exit with 0 if the machine needs a reboot, and with 1 if not. Any other code is an error.
-  # Default: test -e /var/run/reboot-required
+  # If false, the pod has no privileged container and runs no command: it reads mounts, and sends systemd the signal for a reboot.
+  # See docs/chart.md#without-privileges.
+  privileged: true
+  # The machine needs a reboot while it has this file. Default: /var/run/reboot-required
+  sentinelFile: ""
+  # Instead of a file: a command that exits with 0 if the machine needs a reboot, and with 1 if not. Any other code is an error.
   sentinelCommand: ""
-  # How often the sentinel command runs: 1 to 86400.
+  # How often the sentinel is checked: 1 to 86400.
   sentinelIntervalSeconds: 10
   # The resources of the container that runs both commands. Default: requests of 1m and 8Mi, and a limit of 256Mi
   resources: {}
@@ -139,12 +145,17 @@ reboot:
   agentResources: {}
   # This command reboots the machine. Default: systemctl reboot
   rebootCommand: ""
-  # An image with busybox, for example from your own registry. Default: busybox:1.37
+  # Has no effect, because all containers use the image of the controller.
   helperImage: ""
-  # The nodes that get the privileged pod. Default: all Linux nodes
+  # The nodes that get the pod. Default: all Linux nodes
   nodeSelector: {}
-  # The tolerations of the privileged pod. Default: all taints are tolerated
+  # The tolerations of the pod. Default: all taints are tolerated
   tolerations: []
+  affinity: {}
+  podLabels: {}
+  podAnnotations: {}
+  # Default: system-node-critical
+  priorityClassName: ""
   # Pull Secrets in the namespace drainplan-reboot, such as [{name: registry}]. Default: the top-level imagePullSecrets
   imagePullSecrets: []
   # Creates the DrainPlan drainplan-reboot, which takes each node that needs a reboot. Without a plan no node is rebooted.

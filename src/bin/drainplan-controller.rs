@@ -207,6 +207,10 @@ enum Role {
         #[arg(long, value_name = "DIRECTORY")]
         directory: PathBuf,
     },
+    /// Look at the machine of a node and reboot it, for the agent. The same DaemonSet runs these commands.
+    #[cfg(target_os = "linux")]
+    #[command(subcommand)]
+    Machine(reboot_agent::machine::Task),
     /// Send a test message to the chat. Without --notify-url-file, use the flags of the controller in this container.
     #[command(after_help = TEST_CHAT_EXAMPLES)]
     TestChat(Chat),
@@ -230,10 +234,10 @@ enum LogFormat {
 fn main() -> ExitCode {
     // An evaluator has little memory, so it starts no runtime with threads.
     let is_evaluator = std::env::args_os().nth(1).is_some_and(|first| first == evaluator::ARGUMENT);
-    let result = if is_evaluator { evaluator::serve() } else { run(Arguments::parse()) };
+    let result = if is_evaluator { evaluator::serve().map(|()| ExitCode::SUCCESS) } else { start(Arguments::parse()) };
     // Not returned from `main`, which would print a backtrace with RUST_BACKTRACE=1.
     match result {
-        Ok(()) => ExitCode::SUCCESS,
+        Ok(code) => code,
         Err(error) => {
             eprintln!("drainplan-controller: {}", sentence(&error));
             ExitCode::FAILURE
@@ -241,12 +245,21 @@ fn main() -> ExitCode {
     }
 }
 
+fn start(arguments: Arguments) -> anyhow::Result<ExitCode> {
+    start_log(&arguments)?;
+    #[cfg(target_os = "linux")]
+    if let Some(Role::Machine(task)) = &arguments.role {
+        return task.run();
+    }
+    run(arguments).map(|()| ExitCode::SUCCESS)
+}
+
 /// Limit of open files. A higher one slows down credential plugins that close every possible file.
 const MAX_OPEN_FILES: u64 = 65_536;
 
 #[tokio::main]
 async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    start_log(&arguments)?;
+    
     // Containers often start with a limit of 1,024 open files, although more are allowed.
     if let Err(error) = rlimit::increase_nofile_limit(MAX_OPEN_FILES) {
         tracing::warn!(%error, "cannot raise the limit of open files");
@@ -264,7 +277,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         Some(Role::ApplyPlan { plan, owner }) => {
             return Box::pin(controller::chart_plan::apply(&access, &plan, owner.as_deref())).await;
         }
-        None => {}
+        _ => {}
     }
     let options = controller::Options {
         access,

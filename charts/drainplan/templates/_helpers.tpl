@@ -16,7 +16,7 @@
 {{- else if and $root.Values.readOnly (eq $object.kind "ClusterRole") (eq $object.metadata.name "drainplan-controller") }}
 {{- $_ := set $object "rules" ($root.Files.Get "read-only-role.yaml" | fromYaml).rules }}
 {{- else if eq $object.kind "DaemonSet" }}
-{{- include "drainplan.configureReboot" (list $root $object.spec.template.spec) }}
+{{- include "drainplan.configureReboot" (list $root $object.spec.template) }}
 {{- else if eq $object.kind "Job" }}
 {{- include "drainplan.configurePlanJob" (list $root $object.spec.template) }}
 {{- else if and (eq $object.kind "ValidatingAdmissionPolicy") (eq $object.metadata.name "drainplan-removal") }}
@@ -108,6 +108,7 @@
 {{- $_ := set $pod.spec $field . }}
 {{- end }}
 {{- end }}
+{{- include "drainplan.limitArchitectures" (list (index . 0) $pod.spec) }}
 {{- end }}
 
 {{- /* Adds the flags for Prometheus, and mounts their files. Takes (list .Values.prometheus spec). */}}
@@ -209,43 +210,20 @@
 {{- $_ := set $container "args" (append $container.args (printf "--%s-file=%s/%s" $volume.name $mount.mountPath (index . 2))) }}
 {{- end }}
 
-{{- /* Sets the values in the pods that reboot nodes. Takes (list $ spec). */}}
-{{- define "drainplan.configureReboot" }}
-{{- $values := (index . 0).Values }}
-{{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
-{{- $reboot := $values.reboot | default dict }}
+{{- /* Keeps a pod on the architectures of the image. Takes (list $ spec). */}}
+{{- define "drainplan.limitArchitectures" }}
 {{- $pod := index . 1 }}
-{{- $agent := index $pod.containers 0 }}
-{{- $machine := index $pod.containers 1 }}
-{{- $_ := set $agent "image" (include "drainplan.image" (index . 0)) }}
-{{- with $values.image.pullPolicy }}
-{{- $_ := set $agent "imagePullPolicy" . }}
+{{- with (index . 0).Values.image.architectures }}
+{{- $limit := dict "key" "kubernetes.io/arch" "operator" "In" "values" . }}
+{{- $affinity := deepCopy ($pod.affinity | default dict) }}
+{{- $nodes := $affinity.nodeAffinity | default dict }}
+{{- /* A node must match only one term, so each term gets the limit. */}}
+{{- $terms := ($nodes.requiredDuringSchedulingIgnoredDuringExecution | default dict).nodeSelectorTerms | default (list dict) }}
+{{- range $terms }}
+{{- $_ := set . "matchExpressions" (append (.matchExpressions | default list) $limit) }}
 {{- end }}
-{{- with $reboot.helperImage }}
-{{- $_ := set $machine "image" . }}
-{{- $_ := set (first $pod.initContainers) "image" . }}
-{{- end }}
-{{- $commands := dict "IS_REBOOT_REQUIRED" $reboot.sentinelCommand "REBOOT" $reboot.rebootCommand }}
-{{- with $reboot.sentinelIntervalSeconds }}
-{{- $_ := set $commands "SENTINEL_SECONDS" (toString (int .)) }}
-{{- end }}
-{{- with $reboot.resources }}
-{{- $_ := mergeOverwrite $machine.resources . }}
-{{- end }}
-{{- $_ := mergeOverwrite $agent.resources ($reboot.agentResources | default dict) }}
-{{- range $variable := $machine.env }}
-{{- with index $commands $variable.name }}
-{{- /* Kubernetes reads $$ as $. */}}
-{{- $_ := set $variable "value" (replace "$" "$$" .) }}
-{{- end }}
-{{- end }}
-{{- $_ := merge $pod.nodeSelector ($reboot.nodeSelector | default dict) }}
-{{- include "drainplan.dropNulls" $pod.nodeSelector }}
-{{- with $reboot.tolerations }}
-{{- $_ := set $pod "tolerations" . }}
-{{- end }}
-{{- with $reboot.imagePullSecrets | default $values.imagePullSecrets }}
-{{- $_ := set $pod "imagePullSecrets" . }}
+{{- $_ := set $nodes "requiredDuringSchedulingIgnoredDuringExecution" (dict "nodeSelectorTerms" $terms) }}
+{{- $_ := set $pod "affinity" (set $affinity "nodeAffinity" $nodes) }}
 {{- end }}
 {{- end }}
 

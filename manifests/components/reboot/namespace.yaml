@@ -1,4 +1,4 @@
-# A reboot needs a privileged container, which the namespace of the controller does not allow.
+# A reboot needs hostPID, which only the Pod Security level `privileged` allows.
 apiVersion: v1
 kind: Namespace
 metadata:

@@ -9,7 +9,7 @@ kind: ClusterRole
 metadata:
   name: drainplan-reboot
 rules:
-# Wait for an order, and write one label and two annotations. admission-policy.yaml refuses every other change.
+# Wait for an order, and write one label and five annotations. admission-policy.yaml refuses every other change.
 - apiGroups: [""]
   resources: [nodes]
   verbs: [get, list, watch, patch]

@@ -2,9 +2,11 @@
 //!
 //! The agent marks its node when the machine needs a reboot, and has it rebooted when a plan has drained the node.
 //!
-//! The agent has no rights on the machine. A second container next to it has them, and no access to the API server. The two
+//! The agent has no rights on the machine. A second container next to it has them, and gets no token. The two
 //! exchange files in a shared directory.
 
+#[cfg(target_os = "linux")]
+pub mod machine;
 mod shared;
 
 use std::path::PathBuf;
@@ -118,7 +120,7 @@ async fn follow_machine(client: &Client, agent: &RebootAgent, mut changes: impl 
             });
             last = Some((host, state, Instant::now()));
         }
-        if let Err(error) = shared::report(&agent.directory, &problem) {
+        if let Err(error) = shared::write(&agent.directory, shared::PROBLEM, &problem) {
             tracing::warn!(node = agent.node, %error, "cannot write to the shared directory; the pod is not Ready");
         }
         let pause = if matches!(last, Some((_, State::Drained, _))) { DRAINED_INTERVAL } else { INTERVAL };

@@ -1,4 +1,5 @@
-//! The files that the agent exchanges with the container `machine`, whose script is in `manifests/components/reboot/daemon-set.yaml`.
+//! The files that the agent exchanges with the container `machine`. That container is root, so nothing here writes through a
+//! symbolic link, which the agent could have left.
 //!
 //! | file | writer | meaning |
 //! | --- | --- | --- |
@@ -11,7 +12,8 @@
 //! | `declined` | machine | The sentinel has said no since then. |
 //! | `agent` | agent | The problem of the agent, which the readiness probe prints. Its age shows an agent that hangs. |
 
-use std::io::{ErrorKind, Result};
+use std::fs::File;
+use std::io::{ErrorKind, Result, Write as _};
 use std::path::Path;
 
 pub const UNKNOWN: &str = "unknown";
@@ -57,16 +59,18 @@ impl Host {
 /// Creates or removes an empty file.
 pub fn set(directory: &Path, name: &str, exists: bool) -> Result<()> {
     let path = directory.join(name);
-    if exists {
-        return std::fs::write(path, "");
-    }
-    std::fs::remove_file(path)
-        .or_else(|error| if error.kind() == ErrorKind::NotFound { Ok(()) } else { Err(error) })
+    let (result, harmless) = if exists {
+        (File::create_new(path).map(drop), ErrorKind::AlreadyExists)
+    } else {
+        (std::fs::remove_file(path), ErrorKind::NotFound)
+    };
+    result.or_else(|error| if error.kind() == harmless { Ok(()) } else { Err(error) })
 }
 
-/// Replaces the file with the problem at once, so that no probe reads half of it.
-pub fn report(directory: &Path, problem: &str) -> Result<()> {
-    let new = directory.join(PROBLEM).with_extension("new");
-    std::fs::write(&new, problem)?;
-    std::fs::rename(new, directory.join(PROBLEM))
+/// Replaces a file at once, so that nobody reads half of it.
+pub fn write(directory: &Path, name: &str, text: &str) -> Result<()> {
+    let new = format!("{name}.new");
+    set(directory, &new, false)?;
+    File::create_new(directory.join(&new))?.write_all(text.as_bytes())?;
+    std::fs::rename(directory.join(new), directory.join(name))
 }

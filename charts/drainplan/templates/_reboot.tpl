@@ -1,0 +1,76 @@
+{{- /* Sets the values in the pods that reboot nodes. Takes (list $ pod). */}}
+{{- define "drainplan.configureReboot" }}
+{{- $root := index . 0 }}
+{{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
+{{- $reboot := $root.Values.reboot | default dict }}
+{{- $metadata := (index . 1).metadata }}
+{{- $pod := (index . 1).spec }}
+{{- $agent := index $pod.containers 0 }}
+{{- $machine := index $pod.containers 1 }}
+{{- range $container := concat $pod.initContainers $pod.containers }}
+{{- $_ := set $container "image" (include "drainplan.image" $root) }}
+{{- with $root.Values.image.pullPolicy }}
+{{- $_ := set $container "imagePullPolicy" . }}
+{{- end }}
+{{- end }}
+{{- if and $reboot.sentinelCommand $reboot.sentinelFile }}
+{{- fail "set only one of reboot.sentinelCommand and reboot.sentinelFile" }}
+{{- end }}
+{{- $variables := dict "IS_REBOOT_REQUIRED" $reboot.sentinelCommand "REBOOT" $reboot.rebootCommand "SENTINEL_FILE" $reboot.sentinelFile }}
+{{- with $reboot.sentinelIntervalSeconds }}
+{{- $_ := set $variables "SENTINEL_SECONDS" (toString (int .)) }}
+{{- end }}
+{{- range $variable := $machine.env }}
+{{- with index $variables $variable.name }}
+{{- /* Kubernetes reads $$ as $. */}}
+{{- $_ := set $variable "value" (replace "$" "$$" .) }}
+{{- end }}
+{{- end }}
+{{- $_ := mergeOverwrite $machine.resources ($reboot.resources | default dict) }}
+{{- $_ := mergeOverwrite $agent.resources ($reboot.agentResources | default dict) }}
+{{- $_ := merge $pod.nodeSelector ($reboot.nodeSelector | default dict) }}
+{{- include "drainplan.dropNulls" $pod.nodeSelector }}
+{{- $_ := merge $metadata.labels ($reboot.podLabels | default dict) }}
+{{- with $reboot.podAnnotations }}
+{{- $_ := set $metadata "annotations" . }}
+{{- end }}
+{{- range $field := list "tolerations" "affinity" "priorityClassName" }}
+{{- with index $reboot $field }}
+{{- $_ := set $pod $field . }}
+{{- end }}
+{{- end }}
+{{- include "drainplan.limitArchitectures" (list $root $pod) }}
+{{- with $reboot.imagePullSecrets | default $root.Values.imagePullSecrets }}
+{{- $_ := set $pod "imagePullSecrets" . }}
+{{- end }}
+{{- if not (dig "privileged" true $reboot) }}
+{{- include "drainplan.dropPrivileges" (list $root $pod) }}
+{{- end }}
+{{- end }}
+
+{{- /* Applies unprivileged.yaml, and refuses the values that need privileges. Takes (list $ spec). */}}
+{{- define "drainplan.dropPrivileges" }}
+{{- $reboot := (index . 0).Values.reboot }}
+{{- $pod := index . 1 }}
+{{- $machine := index $pod.containers 1 }}
+{{- if $reboot.sentinelCommand }}
+{{- fail "with reboot.privileged=false no command can run on the machine: replace reboot.sentinelCommand by reboot.sentinelFile" }}
+{{- else if $reboot.rebootCommand }}
+{{- fail "with reboot.privileged=false no command can run on the machine: remove reboot.rebootCommand, and systemd gets a signal" }}
+{{- end }}
+{{- $patch := ((index . 0).Files.Get "manifests/components/reboot/unprivileged.yaml" | fromYaml).spec.template.spec }}
+{{- $patched := first $patch.containers }}
+{{- $volumes := concat $pod.volumes $patch.volumes }}
+{{- $mounts := concat $machine.volumeMounts $patched.volumeMounts }}
+{{- $folder := dir ($reboot.sentinelFile | default "/run/reboot-required") }}
+{{- if eq $folder "/" }}
+{{- fail "with reboot.privileged=false the directory of reboot.sentinelFile is mounted, so choose another one than /" }}
+{{- else if not (regexMatch "^(/run|/var/run|/var/lib/dpkg|/var/lib/rpm|/etc/kernel)(/|$)" $folder) }}
+{{- $volumes = append $volumes (dict "name" "sentinel" "hostPath" (dict "path" $folder "type" "Directory")) }}
+{{- $mounts = append $mounts (dict "name" "sentinel" "mountPath" (print "/host" $folder) "readOnly" true) }}
+{{- end }}
+{{- $_ := set $pod "volumes" $volumes }}
+{{- $_ := set $machine "volumeMounts" $mounts }}
+{{- $_ := set $machine "args" $patched.args }}
+{{- $_ := set $machine "securityContext" $patched.securityContext }}
+{{- end }}
