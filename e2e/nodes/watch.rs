@@ -111,7 +111,7 @@ pub async fn work_that_never_begins_leaves_no_cordon(cluster: &Cluster) -> Resul
     was_withdrawn(&locked, "unattended-upgrades.lock").await?;
 
     let changes = [
-        ("busybox:1.37", "127.0.0.1:1/missing"),
+        ("docker.io/library/busybox:1.37", "127.0.0.1:1/missing"),
         ("maintenance: 20m", "maintenance: 90s"),
         ("maxFailedNodes: 1", "maxFailedNodes: 0"),
     ];

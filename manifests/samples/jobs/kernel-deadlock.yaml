@@ -30,7 +30,7 @@ spec:
           hostNetwork: true
           containers:
           - name: reboot
-            image: busybox:1.37
+            image: docker.io/library/busybox:1.37
             securityContext:
               privileged: true
             # The delay lets the kubelet report the success of this Job. A Job that the reboot cuts off would show as Failed.

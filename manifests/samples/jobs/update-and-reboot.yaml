@@ -27,7 +27,7 @@ spec:
           hostNetwork: true
           containers:
           - name: update
-            image: busybox:1.37
+            image: docker.io/library/busybox:1.37
             securityContext:
               privileged: true
             env:

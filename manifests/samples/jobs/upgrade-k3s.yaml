@@ -7,7 +7,7 @@
 # If an upgrade fails, its node stays cordoned, and its plan fails. The plans start no node if the version is more than one minor
 # version ahead of a server. For the next version, delete both plans and apply this file again.
 #
-# For RKE2, change only these three places: the image is rancher/rke2-upgrade:v1.35.2-rke2r1, and the version is v1.35.2+rke2r1.
+# For RKE2, change only these three places: the image is docker.io/rancher/rke2-upgrade:v1.35.2-rke2r1, and the version is v1.35.2+rke2r1.
 #
 # No test runs this file, k3s or RKE2. The template follows the source code of the two images and of system-upgrade-controller.
 apiVersion: batch/v1
@@ -36,7 +36,7 @@ spec:
           containers:
           - name: upgrade
             # The image contains the new k3s, and does not read KUBELET_VERSION. Its tag is the version with - instead of +.
-            image: rancher/k3s-upgrade:v1.35.2-k3s1
+            image: docker.io/rancher/k3s-upgrade:v1.35.2-k3s1
             args: [upgrade]
             securityContext:
               privileged: true
@@ -65,7 +65,7 @@ spec:
           nodeSelector: {kubernetes.io/os: linux}
           containers:
           - name: refuse-rancher
-            image: busybox:1.37
+            image: docker.io/library/busybox:1.37
             command: [sh, -c, 'if [ -e /host/etc/rancher/agent ]; then echo "Rancher manages this node: upgrade it there"; exit 1; fi']
             terminationMessagePolicy: FallbackToLogsOnError
             volumeMounts:

@@ -31,7 +31,7 @@ spec:
           hostNetwork: true
           containers:
           - name: upgrade
-            image: busybox:1.37
+            image: docker.io/library/busybox:1.37
             securityContext:
               privileged: true
             env:
