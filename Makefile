@@ -80,7 +80,7 @@ slow-parts: # Lists the parts of test-slow.
 steps: ## Lists the single steps, with their parameters.
 	@awk -F ':.* # ' '/^[a-z0-9-]+:.* # / {printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
-.PHONY: build lints fmt-check planted-check clippy-quick clippy deny unit unit-random crds-check scripts-check monitoring-check
+.PHONY: build lints fmt-check planted-check clippy-quick clippy deny advisories unit unit-random crds-check scripts-check monitoring-check
 build: # Builds the programs and the demo into target/debug.
 	@$(STAGE) "build" $(BUILD)
 
@@ -107,6 +107,10 @@ scripts-check: # Lints shell, Go and JavaScript files, except those in hack/lint
 deny: # Checks dependencies for duplicates, licenses and sources.
 	@$(STAGE) "cargo-deny" hack/cargo-tool --install deny
 	@$(STAGE) "dependencies" hack/cargo-tool deny check bans licenses sources
+
+advisories: # Checks dependencies for known vulnerabilities. Downloads the RustSec database from GitHub.
+	@$(STAGE) "cargo-deny" hack/cargo-tool --install deny
+	@$(STAGE) "advisories" hack/cargo-tool deny check advisories
 
 unit: # Runs the unit tests, and the tests of documents and manifests.
 	@$(STAGE) "unit tests" env PROPTEST_RNG_SEED=1 cargo test --locked --lib --test offline --test machine

@@ -1,5 +1,5 @@
 # The parts of `make test-slow`, side by side, the real neighbours, a real database, and each version of Kubernetes that the README calls tested.
-# Seeds are new in each run.
+# Seeds are new in each run. The workflow also checks advisories, and builds the Dockerfile.
 name: nightly
 on:
   schedule:
@@ -49,6 +49,22 @@ jobs:
     - run: make "$PART"
       env:
         PART: ${{ matrix.part }}
+
+  advisories:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+    - uses: actions/checkout@v6
+    - run: make advisories
+
+  dockerfile:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+    - uses: actions/checkout@v6
+    - run: docker build --tag drainplan-controller .
+    - run: docker run --name controller --read-only --network none drainplan-controller --version
+    - run: docker cp controller:/licenses licenses && grep '^=== kube ' licenses/crates.txt
 
   machine:
     runs-on: ubuntu-24.04
