@@ -9,10 +9,11 @@ WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/usr/local/cargo/registry \
     --mount=type=cache,target=/src/target \
-    hack/static-build /out
+    hack/static-build /out && release/licenses /out/licenses
 
 FROM scratch
 COPY --from=build /out/drainplan-controller /drainplan-controller
+COPY --from=build /out/licenses /licenses
 USER 65532:65532
 EXPOSE 8080
 ENTRYPOINT ["/drainplan-controller"]

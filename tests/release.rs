@@ -10,6 +10,9 @@ use std::process::Command;
 
 const ROOT: &str = env!("CARGO_MANIFEST_DIR");
 
+/// Replaces `release/licenses`, which needs the whole source.
+const FAKE_LICENSES: &str = r#"echo 'install -D -m 0600 /dev/null "$1/LICENSE"' >release/licenses"#;
+
 /// Copies the scripts into an empty directory, and runs a shell script there. Returns its success, stdout and stderr.
 fn run(name: &str, script: &str) -> (bool, String, String) {
     let directory: PathBuf = [env!("CARGO_TARGET_TMPDIR"), "release", name].iter().collect();
@@ -57,7 +60,7 @@ fn push_succeeds_only_with_both_digests() {
 fn no_image_is_built_from_a_dockerfile_that_cannot_be_used() {
     let image = |change: &str| {
         let program = "mkdir -p programs/amd64; touch programs/amd64/drainplan-controller";
-        run("image", &format!("{program}; {change}; release/image programs layout 1.0.0"))
+        run("image", &format!("{FAKE_LICENSES}; {program}; {change}; release/image programs layout 1.0.0"))
     };
     let (has_succeeded, digest, error) = image("true");
     assert!(has_succeeded && digest.starts_with("sha256:"), "{digest} {error}");
@@ -118,5 +121,59 @@ fn publish_refuses_a_wrong_registry_and_a_file_that_is_no_program() {
         let (has_succeeded, _, error) =
             run("publish", &format!("{prepare}; VERSION= PROGRAMS=p REGISTRY={registry} release/publish"));
         assert!(!has_succeeded && error.contains(words), "{error}");
+    }
+}
+
+#[test]
+fn publish_builds_each_architecture_that_has_its_tools() {
+    // The chart's values stand in for the chart. An old program for arm64 is left from an earlier build.
+    let prepare = r#"
+        cp "$ROOT/Cargo.toml" .; ln -s "$ROOT/charts" .
+        install -D /dev/null target/static/arm64/drainplan-controller
+        fake() { printf '#!/usr/bin/env bash\n%s\n' "$2" | install -D /dev/stdin "$1"; }
+        fake bin/uname 'echo Linux x86_64'
+        fake bin/rustc 'echo rust'
+        fake bin/crane true
+        fake bin/aarch64-linux-gnu-gcc false
+        fake bin/helm 'cp "$2/values.yaml" "$8/drainplan-$4.tgz"'
+        fake release/push 'grep "^  architectures:" "$PACKAGES"/*-chart.tgz'
+        fake hack/static-build 'cpu=3e; [[ $2 != aarch64-* ]] || cpu=b7
+            mkdir -p "$1"; printf "\177ELF%14s\x$cpu" >"$1/drainplan-controller"'
+        export PATH=$PWD/bin:$PATH VERSION= PROGRAMS= REGISTRY=registry.example"#;
+    let target = "mkdir -p rust/lib/rustlib/aarch64-unknown-linux-gnu";
+    let compiler = "fake bin/aarch64-linux-gnu-gcc true";
+    for (tools, architectures) in
+        [(target, "[amd64]"), (compiler, "[amd64]"), (&format!("{target}; {compiler}"), "[amd64, arm64]")]
+    {
+        let (has_succeeded, printed, error) =
+            run("architectures", &format!("{prepare}; {FAKE_LICENSES}; {tools}; release/publish"));
+        assert!(has_succeeded && printed.contains(architectures), "{tools}: {printed} {error}");
+        assert_eq!(error.contains("rustup target add aarch64-"), !tools.contains(target), "{error}");
+        assert_eq!(error.contains("install gcc-aarch64-linux-gnu"), !tools.contains(compiler), "{error}");
+    }
+}
+
+#[test]
+fn licenses_cover_linked_crates_rust_and_glibc() {
+    let script = r#""$ROOT/release/licenses" out "$(uname -m)-unknown-linux-gnu"; cat out/*.txt"#;
+    let (has_succeeded, texts, error) = run("licenses", script);
+    assert!(has_succeeded, "{error}");
+    for linked in ["=== kube ", "third_party/fiat/LICENSE", "The Rust Project", "GNU LESSER GENERAL"] {
+        assert!(texts.contains(linked), "{linked}");
+    }
+    for not_linked in ["=== proptest ", "=== serde_derive ", "=== cc "] {
+        assert!(!texts.contains(not_linked), "{not_linked}");
+    }
+}
+
+/// CRI-O can refuse a short name such as `busybox`, or look for it in another registry.
+#[test]
+fn samples_name_the_registry_of_each_image() {
+    let script = r#"cd "$ROOT"; grep -rEo '\bimage: +[^ ,}]+' manifests/samples docs/maintenance.md"#;
+    let (has_found_images, lines, error) = run("samples", script);
+    assert!(has_found_images, "{error}");
+    for line in lines.lines() {
+        let (_, image) = line.rsplit_once(' ').unwrap();
+        assert!(image.split_once('/').is_some_and(|(registry, _)| registry.contains('.')), "{line}");
     }
 }
