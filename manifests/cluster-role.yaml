@@ -1,4 +1,5 @@
-# The permissions of the controller in the whole cluster, with the reason for each.
+# The permissions of the controller in the whole cluster, with the reason for each. admission-policy.yaml limits the patches of
+# nodes and plans.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -56,15 +57,14 @@ rules:
 - apiGroups: [resource.k8s.io]
   resources: [resourceslices, resourceclaims]
   verbs: [list, watch]
-# See that the other control-plane nodes are alive before one goes down. Without this, only their Nodes and static pods tell.
-- apiGroups: [coordination.k8s.io]
-  resources: [leases]
-  verbs: [get]
+# See that the other control-plane nodes are alive before one goes down. Without this and node-leases-role.yaml, only their Nodes and
+# static pods tell.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   resourceNames: [kubernetes]
   verbs: [get]
-# Read how many pods an owner of any other kind wants, as the disruption controller does.
+# Read how many pods an owner of any other kind wants, as the disruption controller does. You can list the groups of your
+# operators instead of "*".
 - apiGroups: ["*"]
   resources: ["*/scale"]
   verbs: [get]

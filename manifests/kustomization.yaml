@@ -8,10 +8,12 @@ resources:
 - cluster-role.yaml
 - checks-role.yaml
 - role.yaml
+- node-leases-role.yaml
 - user-roles.yaml
 - priority-class.yaml
 - pod-disruption-budget.yaml
 - network-policy.yaml
+- admission-policy.yaml
 - gitops-warning.yaml
 - deprecation-warning.yaml
 - removal-policy.yaml

@@ -66,13 +66,7 @@ fn permissions_are_exactly_the_used_ones() {
     assert_eq!(with_verb(&rules, "watch"), &watched | &intermediaries);
     assert_eq!(
         with_verb(&rules, "get"),
-        &watched
-            | &set(&[
-                "*/*/scale",
-                "/services",
-                "coordination.k8s.io/leases",
-                "discovery.k8s.io/endpointslices"
-            ])
+        &watched | &set(&["*/*/scale", "/services", "discovery.k8s.io/endpointslices"])
     );
     let patched = set(&[
         "/nodes",
@@ -96,15 +90,29 @@ fn the_read_only_role_reads_the_same_and_writes_only_events() {
         let expected = match verb.as_str() {
             "get" | "list" | "watch" => {
                 // Only a controller that runs plans reads heartbeats.
-                &with_verb(&full, verb)
-                    - &["coordination.k8s.io/leases", "discovery.k8s.io/endpointslices"]
-                        .map(String::from)
-                        .into()
+                &with_verb(&full, verb) - &["discovery.k8s.io/endpointslices"].map(String::from).into()
             }
             "create" | "patch" => ["events.k8s.io/events".to_owned()].into(),
             _ => BTreeSet::new(),
         };
         assert_eq!(with_verb(&read_only, verb), expected, "{verb}");
+    }
+}
+
+#[test]
+fn the_admission_policy_knows_the_names_that_the_controller_writes() {
+    let policy = read("admission-policy.yaml");
+    for name in [
+        names::PREFIX,
+        names::NO_REMEDIATION,
+        names::NO_LOAD_BALANCERS,
+        names::SCALE_DOWN_DISABLED,
+        names::DO_NOT_DISRUPT,
+        names::PENDING_TAINT,
+        names::DRAINING_TAINT,
+        names::FINALIZER,
+    ] {
+        assert!(policy.contains(&format!("'{name}'")), "admission-policy.yaml lacks {name}");
     }
 }
 

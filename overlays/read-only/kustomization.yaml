@@ -7,6 +7,12 @@ resources:
 - ../../manifests
 patches:
 - path: cluster-role.yaml
+# Only a controller that runs plans reads the Leases of nodes.
+- target: {name: drainplan-controller-node-leases}
+  patch: |
+    $patch: delete
+    kind: Role
+    metadata: {name: drainplan-controller-node-leases}
 - target: {kind: Deployment, name: drainplan-controller}
   patch: |
     - op: add
