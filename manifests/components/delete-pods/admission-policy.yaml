@@ -13,7 +13,7 @@ spec:
       resources: [pods]
   matchConditions:
   - name: is-drainplan
-    expression: request.userInfo.username == 'system:serviceaccount:drainplan-system:drainplan-controller'
+    expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:drainplan-controller$')
   validations:
   - expression: namespaceObject.metadata.?labels['drainplan.dev/allow-delete'].orValue('') == 'true'
     message: 'drainplan may delete pods only in namespaces with the label drainplan.dev/allow-delete: "true"'

@@ -37,6 +37,8 @@ spec:
     message: the reboot agent may change only the node that its pod runs on
   - expression: >-
       object.spec == oldObject.spec && object.status == oldObject.status &&
+      [object.metadata, oldObject.metadata].all(metadata, dyn(metadata).all(field,
+        field in ['labels', 'annotations', 'managedFields'] || dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field])) &&
       variables.new.all(name, name in variables.own || (name in variables.old && variables.old[name] == variables.new[name])) &&
       variables.old.all(name, name in variables.own || name in variables.new) &&
       variables.after.all(name, name == variables.key || (name in variables.before && variables.before[name] == variables.after[name])) &&

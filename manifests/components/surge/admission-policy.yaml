@@ -14,15 +14,22 @@ spec:
       resources: [pods]
   matchConditions:
   - name: is-drainplan
-    expression: request.userInfo.username == 'system:serviceaccount:drainplan-system:drainplan-controller'
+    expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:drainplan-controller$')
   variables:
   - name: before
     expression: oldObject.metadata.?annotations.orValue({})
   - name: after
     expression: object.metadata.?annotations.orValue({})
+  # The component `jobs` withdraws a Job by a deadline on its pod, in the namespace where the controller may delete Jobs.
+  - name: withdrawsJob
+    expression: >-
+      [object.spec, oldObject.spec].all(spec, dyn(spec).all(field,
+        field == 'activeDeadlineSeconds' || dyn(object.spec)[?field] == dyn(oldObject.spec)[?field]))
+      && authorizer.group('batch').resource('jobs').namespace(object.metadata.namespace).check('delete').allowed()
   validations:
   - expression: >-
-      object.spec == oldObject.spec
+      (object.spec == oldObject.spec || variables.withdrawsJob)
+      && object.metadata.?generateName == oldObject.metadata.?generateName
       && object.metadata.?labels == oldObject.metadata.?labels
       && object.metadata.?finalizers == oldObject.metadata.?finalizers
       && object.metadata.?ownerReferences == oldObject.metadata.?ownerReferences
@@ -53,7 +60,7 @@ spec:
       resources: [deployments/scale]
   matchConditions:
   - name: is-drainplan
-    expression: request.userInfo.username == 'system:serviceaccount:drainplan-system:drainplan-controller'
+    expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:drainplan-controller$')
   validations:
   - expression: object.spec.?replicas.orValue(0) - oldObject.spec.?replicas.orValue(0) in [1, -1]
     message: drainplan may only add one replica to a Deployment, or take one back
