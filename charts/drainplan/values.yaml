@@ -51,6 +51,19 @@ networkPolicy:
   # The NetworkPolicy peers that may connect. Default: the namespace monitoring, and namespaces with the label metrics: enabled
   from: []
 
+# The rights that the chart grants. The defaults keep all features. See docs/rbac.md.
+rbac:
+  # The API groups in which the controller may read the scale of a resource that owns pods, for example [postgresql.cnpg.io], or [].
+  # For other groups it does not know how many pods such a resource wants.
+  scaleApiGroups: ["*"]
+  # Lets everybody who is `admin` in the whole cluster write plans. If false, bind the ClusterRole drainplan-admin yourself.
+  aggregateToAdmin: true
+  # Creates a Role in kube-node-lease, with which the controller sees that the other control-plane nodes are alive.
+  nodeLeases: true
+  # Creates the admission policies that limit the controller's patches of nodes and plans.
+  # They also refuse what a mutating webhook adds to these patches, so exempt the controller from such a webhook.
+  limitPatches: true
+
 crds:
   # Installs and upgrades the DrainPlan CRD. `helm uninstall` keeps the CRD, because deleting a CRD deletes all its objects.
   enabled: true

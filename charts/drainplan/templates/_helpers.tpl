@@ -2,6 +2,10 @@
 {{- define "drainplan.manifest" }}
 {{- $root := index . 0 }}
 {{- $text := $root.Files.Get (index . 1) | required (printf "the chart has no file %s" (index . 1)) }}
+{{- $rbac := $root.Values.rbac | default dict }}
+{{- $isWanted := dig (index . 1) true (dict
+    "manifests/admission-policy.yaml" (dig "limitPatches" true $rbac)
+    "manifests/node-leases-role.yaml" (and (dig "nodeLeases" true $rbac) (not $root.Values.readOnly))) }}
 {{- range regexSplit "(?m)^---$" ($text | replace "drainplan-system" $root.Release.Namespace) -1 }}
 {{- $object := fromYaml . }}
 {{- $labels := dict
@@ -13,8 +17,8 @@
 {{- $_ := set $object.metadata "labels" (merge $labels ($object.metadata.labels | default dict)) }}
 {{- if eq $object.kind "Deployment" }}
 {{- include "drainplan.configure" (list $root $object) }}
-{{- else if and $root.Values.readOnly (eq $object.kind "ClusterRole") (eq $object.metadata.name "drainplan-controller") }}
-{{- $_ := set $object "rules" ($root.Files.Get "read-only-role.yaml" | fromYaml).rules }}
+{{- else if and (eq $object.kind "ClusterRole") (has $object.metadata.name (list "drainplan-controller" "drainplan-admin")) }}
+{{- include "drainplan.configureRole" (list $root $object) }}
 {{- else if eq $object.kind "DaemonSet" }}
 {{- include "drainplan.configureReboot" (list $root $object.spec.template) }}
 {{- else if eq $object.kind "Job" }}
@@ -36,8 +40,33 @@
 {{- $_ := set (index $rule.ports 0) "port" (atoi .) }}
 {{- end }}
 {{- end }}
+{{- if $isWanted }}
 ---
 {{ toYaml $object }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- /* Sets the values in the ClusterRole of the controller, or of the authors of plans. Takes (list $ role). */}}
+{{- define "drainplan.configureRole" }}
+{{- $root := index . 0 }}
+{{- $role := index . 1 }}
+{{- /* `helm upgrade --reuse-values` from an older chart has no such value. */}}
+{{- $rbac := $root.Values.rbac | default dict }}
+{{- if and $root.Values.readOnly (eq $role.metadata.name "drainplan-controller") }}
+{{- $_ := set $role "rules" ($root.Files.Get "read-only-role.yaml" | fromYaml).rules }}
+{{- end }}
+{{- if not (dig "aggregateToAdmin" true $rbac) }}
+{{- $_ := unset $role.metadata.labels "rbac.authorization.k8s.io/aggregate-to-admin" }}
+{{- end }}
+{{- range $rule := $role.rules }}
+{{- if has "*/scale" $rule.resources }}
+{{- with dig "scaleApiGroups" $rule.apiGroups $rbac }}
+{{- $_ := set $rule "apiGroups" . }}
+{{- else }}
+{{- $_ := set $role "rules" (without $role.rules $rule) }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- end }}
 
