@@ -65,6 +65,7 @@ examples of the manual: 420
 protobuf: 29
 crash: 5
 permissions: 23
+limits of each account: 502
 leader election: 80
 gaps of watches: 390
 metrics: 120

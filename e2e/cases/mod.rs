@@ -20,6 +20,7 @@ mod forecasts;
 mod gates;
 mod gentle;
 mod gitops;
+mod guards;
 mod jobs;
 mod lasting;
 mod library;
@@ -100,6 +101,7 @@ pub fn tests() -> Result<Vec<Test>> {
         released::cases(),
         removal::cases(),
         rights::cases(),
+        guards::cases(),
         pace::cases(),
         gates::cases(),
         pod_gc::cases(),
