@@ -234,7 +234,8 @@ enum LogFormat {
 fn main() -> ExitCode {
     // An evaluator has little memory, so it starts no runtime with threads.
     let is_evaluator = std::env::args_os().nth(1).is_some_and(|first| first == evaluator::ARGUMENT);
-    let result = if is_evaluator { evaluator::serve().map(|()| ExitCode::SUCCESS) } else { start(Arguments::parse()) };
+    let result =
+        if is_evaluator { evaluator::serve().map(|()| ExitCode::SUCCESS) } else { start(Arguments::parse()) };
     // Not returned from `main`, which would print a backtrace with RUST_BACKTRACE=1.
     match result {
         Ok(code) => code,
@@ -259,7 +260,6 @@ const MAX_OPEN_FILES: u64 = 65_536;
 
 #[tokio::main]
 async fn run(arguments: Arguments) -> anyhow::Result<()> {
-    
     // Containers often start with a limit of 1,024 open files, although more are allowed.
     if let Err(error) = rlimit::increase_nofile_limit(MAX_OPEN_FILES) {
         tracing::warn!(%error, "cannot raise the limit of open files");

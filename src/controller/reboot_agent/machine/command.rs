@@ -49,7 +49,9 @@ impl Shell {
     }
 
     fn try_run(&mut self, script: &str) -> Result<Outcome> {
-        if let Some(child) = &mut self.hanging && child.try_wait()?.is_none() {
+        if let Some(child) = &mut self.hanging
+            && child.try_wait()?.is_none()
+        {
             return Ok(Outcome::Hangs);
         }
         self.hanging = None;
@@ -57,7 +59,8 @@ impl Shell {
         let output = tempfile::tempfile_in(&self.directory)?;
         let mut command = Command::new(self.program.0);
         command.args(self.program.1).arg(script).process_group(0);
-        let mut child = command.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output.try_clone()?).spawn()?;
+        let mut child =
+            command.stdin(Stdio::null()).stdout(output.try_clone()?).stderr(output.try_clone()?).spawn()?;
         let began = Instant::now();
         while began.elapsed() < self.deadline {
             if let Some(status) = child.try_wait()? {
@@ -72,7 +75,9 @@ impl Shell {
 
     /// Ends the script that hangs, with all that it has started.
     pub fn kill(&self) {
-        if let Some(child) = &self.hanging && let Err(error) = kill_process_group(Pid::from_child(child), Signal::KILL) {
+        if let Some(child) = &self.hanging
+            && let Err(error) = kill_process_group(Pid::from_child(child), Signal::KILL)
+        {
             tracing::warn!(%error, "cannot end a command that hangs");
         }
     }

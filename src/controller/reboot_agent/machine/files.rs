@@ -55,7 +55,8 @@ impl Root {
     pub fn list(&self, directory: &str) -> Result<Vec<PathBuf>> {
         let directory = Path::new(directory);
         let entries = optional(self.resolve(directory)?.read_dir())?.into_iter().flatten();
-        let mut paths = entries.map(|entry| Ok(directory.join(entry?.file_name()))).collect::<Result<Vec<_>>>()?;
+        let mut paths =
+            entries.map(|entry| Ok(directory.join(entry?.file_name()))).collect::<Result<Vec<_>>>()?;
         paths.sort();
         Ok(paths)
     }
@@ -76,7 +77,12 @@ pub fn beginning(file: &File, bytes: u64) -> Result<String> {
 /// Returns the value of a line `KEY=value`, without its quotes.
 pub fn setting<'a>(text: &'a str, key: &str) -> Option<&'a str> {
     let value = text.lines().rev().find_map(|line| line.strip_prefix(key)?.strip_prefix('='))?.trim();
-    Some(['"', '\''].into_iter().find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote)).unwrap_or(value))
+    Some(
+        ['"', '\'']
+            .into_iter()
+            .find_map(|quote| value.strip_prefix(quote)?.strip_suffix(quote))
+            .unwrap_or(value),
+    )
 }
 
 fn optional<T>(result: Result<T>) -> Result<Option<T>> {

@@ -22,7 +22,8 @@ pub fn held(root: &Root) -> Vec<String> {
         Ok(holder) => Some(format!("{} holds {path}", program(holder?))),
         Err(error) => Some(format!("cannot check the lock {path}: {error}")),
     });
-    let inhibitors = inhibitors(root).unwrap_or_else(|error| vec![format!("listing the inhibitors has failed: {error}")]);
+    let inhibitors =
+        inhibitors(root).unwrap_or_else(|error| vec![format!("listing the inhibitors has failed: {error}")]);
     packages.chain(inhibitors).collect()
 }
 
@@ -57,8 +58,12 @@ fn inhibitors(root: &Root) -> Result<Vec<String>> {
     let mut found = Vec::new();
     for path in root.list("/run/systemd/inhibit")? {
         // Beside the file of an inhibitor lie its pipe, and files that are still being written.
-        let is_inhibitor = path.file_name().is_some_and(|name| name.as_encoded_bytes().iter().all(u8::is_ascii_digit));
-        if is_inhibitor && let Some(text) = root.text(&path)? && may_block(&text) {
+        let is_inhibitor =
+            path.file_name().is_some_and(|name| name.as_encoded_bytes().iter().all(u8::is_ascii_digit));
+        if is_inhibitor
+            && let Some(text) = root.text(&path)?
+            && may_block(&text)
+        {
             let [who, why] = ["WHO", "WHY"].map(|key| setting(&text, key).unwrap_or("unknown"));
             found.push(format!("systemd has a blocking inhibitor: \"{who}\" \"{why}\""));
         }

@@ -7,7 +7,9 @@ use std::time::{Duration, Instant};
 use super::decision::{self, Facts, Order, Step};
 use super::probe;
 use super::system::{Attempt, Need, System};
-use crate::controller::reboot_agent::shared::{self, ASKED, BUSY, DECLINED, ORDERED, REBOOT, REQUIRED, UNKNOWN};
+use crate::controller::reboot_agent::shared::{
+    self, ASKED, BUSY, DECLINED, ORDERED, REBOOT, REQUIRED, UNKNOWN,
+};
 
 /// The file in the state which says that a reboot has begun, and when.
 pub const BEGUN: &str = "rebooting";
@@ -28,7 +30,16 @@ pub struct Rounds<'a> {
 
 impl<'a> Rounds<'a> {
     pub fn new(shared: &'a Path, state: &'a Path, interval: Duration) -> Self {
-        Self { shared, state, interval, next_look: None, was_asked: false, found: Vec::new(), refused: None, reported: String::new() }
+        Self {
+            shared,
+            state,
+            interval,
+            next_look: None,
+            was_asked: false,
+            found: Vec::new(),
+            refused: None,
+            reported: String::new(),
+        }
     }
 
     pub fn next(&mut self, machine: &mut impl System, now: impl Fn() -> Instant) -> Result<()> {

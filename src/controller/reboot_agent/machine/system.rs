@@ -26,7 +26,13 @@ pub struct Settings {
     #[arg(long, value_name = "FILE", env = "SENTINEL_FILE", default_value = "", hide_default_value = true)]
     pub(super) sentinel_file: String,
     /// Instead of a file: a command that exits with 0 if the machine needs a reboot, and with 1 if not
-    #[arg(long, value_name = "COMMAND", env = "IS_REBOOT_REQUIRED", default_value = "", hide_default_value = true)]
+    #[arg(
+        long,
+        value_name = "COMMAND",
+        env = "IS_REBOOT_REQUIRED",
+        default_value = "",
+        hide_default_value = true
+    )]
     pub(super) sentinel_command: String,
     /// How often to check the sentinel
     #[arg(long, value_name = "SECONDS", env = "SENTINEL_SECONDS", default_value_t = 10, value_parser = clap::value_parser!(u32).range(1..))]
@@ -84,8 +90,12 @@ pub struct Linux<'a> {
 impl<'a> Linux<'a> {
     /// Refuses settings that cannot be honoured.
     pub fn new(settings: &'a Settings, state: &Path) -> anyhow::Result<Self> {
-        let Settings { sentinel_file: file, sentinel_command: command, reboot_command, mounts, .. } = settings;
-        ensure!(file.is_empty() || command.is_empty(), "set only one of SENTINEL_FILE and IS_REBOOT_REQUIRED");
+        let Settings { sentinel_file: file, sentinel_command: command, reboot_command, mounts, .. } =
+            settings;
+        ensure!(
+            file.is_empty() || command.is_empty(),
+            "set only one of SENTINEL_FILE and IS_REBOOT_REQUIRED"
+        );
         ensure!(file.is_empty() || file.starts_with('/'), "SENTINEL_FILE must begin with /");
         ensure!(!reboot_command.trim().is_empty(), "REBOOT is empty; its default is {REBOOT}");
         ensure!(
@@ -112,7 +122,10 @@ impl<'a> Linux<'a> {
             Outcome::Exited(code, output) => Err(failed(what, code, &output)),
             Outcome::Hangs => {
                 self.questions.kill();
-                Err(format!("{what} has not ended within {} s, and was killed", self.questions.deadline.as_secs()))
+                Err(format!(
+                    "{what} has not ended within {} s, and was killed",
+                    self.questions.deadline.as_secs()
+                ))
             }
         }
     }
@@ -126,10 +139,14 @@ impl<'a> Linux<'a> {
             return test_kill_process(Pid::INIT).map_err(cannot_signal);
         }
         self.ask("the machine has no usable /bin/sh, so reboot it with a Job: the shell", ":")?;
-        let cannot = |why: &str| Err(format!("the machine cannot run the reboot command, because it {why} (reboot.rebootCommand)"));
+        let cannot = |why: &str| {
+            Err(format!("the machine cannot run the reboot command, because it {why} (reboot.rebootCommand)"))
+        };
         match first_program(&self.settings.reboot_command) {
             Some("systemctl") if !runs_systemd => cannot("does not run systemd"),
-            Some(program) if !self.ask("the shell", &format!("command -v {program} || exit 1"))? => cannot(&format!("has no {program}")),
+            Some(program) if !self.ask("the shell", &format!("command -v {program} || exit 1"))? => {
+                cannot(&format!("has no {program}"))
+            }
             _ => Ok(()),
         }
     }
@@ -157,12 +174,19 @@ impl<'a> Linux<'a> {
         let list = |directory| self.root.list(directory).unwrap_or_default().into_iter();
         let release = text("/etc/os-release".into());
         let system = setting(&release, "ID");
-        let micro_os = list("/etc/transactional-update.conf.d").chain(["/etc/transactional-update.conf".into()]);
+        let micro_os =
+            list("/etc/transactional-update.conf.d").chain(["/etc/transactional-update.conf".into()]);
         let appears = system == Some("flatcar")
             || list("/etc/kernel/postinst.d").map(text).any(|hook| hook.contains("reboot-required"))
-            || micro_os.map(text).any(|file| setting(&file, "REBOOT_METHOD").is_some_and(|method| method.contains("kured")))
+            || micro_os
+                .map(text)
+                .any(|file| setting(&file, "REBOOT_METHOD").is_some_and(|method| method.contains("kured")))
             || self.has("/usr/lib/systemd/system/check-restart.timer");
-        let package = if matches!(system, Some("azurelinux" | "mariner")) { "check-restart" } else { "unattended-upgrades" };
+        let package = if matches!(system, Some("azurelinux" | "mariner")) {
+            "check-restart"
+        } else {
+            "unattended-upgrades"
+        };
         let doubt = if self.settings.mounts.is_some() { ", as far as the mounts show" } else { "" };
         (!appears).then(|| format!("no kernel update creates {SENTINEL} here{doubt}; install {package}, or set reboot.sentinelFile"))
     }
@@ -195,7 +219,9 @@ impl System for Linux<'_> {
 
     fn reboot(&mut self) -> Attempt {
         if self.settings.mounts.is_some() {
-            let sent = Signal::rt(REBOOT_SIGNAL).ok_or(Errno::INVAL).and_then(|signal| kill_process(Pid::INIT, signal));
+            let sent = Signal::rt(REBOOT_SIGNAL)
+                .ok_or(Errno::INVAL)
+                .and_then(|signal| kill_process(Pid::INIT, signal));
             return sent.map_or_else(|error| Attempt::Failed(cannot_signal(error)), |()| Attempt::Begun);
         }
         match self.reboots.run(&self.settings.reboot_command) {
@@ -213,7 +239,8 @@ impl System for Linux<'_> {
 /// Returns the first word of a script, if that is plainly the name of a program.
 fn first_program(script: &str) -> Option<&str> {
     let word = script.split(|c: char| c.is_whitespace() || c == ';').next()?;
-    (!word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "_./-".contains(c))).then_some(word)
+    (!word.is_empty() && word.chars().all(|c| c.is_ascii_alphanumeric() || "_./-".contains(c)))
+        .then_some(word)
 }
 
 fn failed(what: &str, code: i32, output: &str) -> String {

@@ -69,7 +69,13 @@ fn tree(files: &[(&str, &str)]) -> TempDir {
 }
 
 fn settings(sentinel_command: &str, reboot_command: &str) -> Settings {
-    Settings { sentinel_file: String::new(), sentinel_command: sentinel_command.into(), sentinel_seconds: 10, reboot_command: reboot_command.into(), mounts: None }
+    Settings {
+        sentinel_file: String::new(),
+        sentinel_command: sentinel_command.into(),
+        sentinel_seconds: 10,
+        reboot_command: reboot_command.into(),
+        mounts: None,
+    }
 }
 
 fn shell(directory: &TempDir) -> Shell {
@@ -87,7 +93,9 @@ fn only_a_recorded_order_reboots_a_free_machine_that_has_not_begun() {
     let mut reboots = Vec::new();
     for order in [Order::None, Order::Announced, Order::Recorded] {
         for (has_begun, locks) in [(false, 0), (false, 1), (true, 0), (true, 1)] {
-            if next(&Facts { order, needs_reboot: true, has_begun, obstacles: vec![String::new(); locks] }) == Step::Reboot {
+            if next(&Facts { order, needs_reboot: true, has_begun, obstacles: vec![String::new(); locks] })
+                == Step::Reboot
+            {
                 reboots.push((order, has_begun, locks));
             }
         }
@@ -112,7 +120,11 @@ fn a_lock_that_comes_after_the_record_still_delays_the_reboot() {
 
 #[test]
 fn only_a_failed_reboot_is_repeated() {
-    for (attempt, problems, reboots) in [(Attempt::Begun, 0, 1), (Attempt::Hangs("hangs".into()), 1, 1), (Attempt::Failed("fails".into()), 1, 2)] {
+    for (attempt, problems, reboots) in [
+        (Attempt::Begun, 0, 1),
+        (Attempt::Hangs("hangs".into()), 1, 1),
+        (Attempt::Failed("fails".into()), 1, 2),
+    ] {
         let (directory, mut machine) = pod(Need::Yes);
         machine.attempt = attempt;
         round(directory.path(), &mut machine, &[ORDERED, REBOOT]);
@@ -124,7 +136,12 @@ fn only_a_failed_reboot_is_repeated() {
 
 #[test]
 fn a_question_gets_a_new_answer_and_only_no_declines() {
-    for (need, expected) in [(Need::No, (true, false, true)), (Need::Yes, (true, true, false)), (Need::NotOurs, (true, false, false)), (Need::Unknown, (false, false, false))] {
+    for (need, expected) in [
+        (Need::No, (true, false, true)),
+        (Need::Yes, (true, true, false)),
+        (Need::NotOurs, (true, false, false)),
+        (Need::Unknown, (false, false, false)),
+    ] {
         let (directory, mut machine) = pod(Need::Unknown);
         let path = directory.path();
         let mut rounds = Rounds::new(path, path, INTERVAL);
@@ -154,7 +171,13 @@ fn the_probe_names_an_overdue_reboot_and_a_silent_agent() {
 
 #[test]
 fn root_follows_no_link_of_the_agent() {
-    let directory = tree(&[("secret", "kept"), ("busy", "-> secret"), ("busy.new", "-> secret"), (PROBLEM, "-> secret"), ("required", "-> created")]);
+    let directory = tree(&[
+        ("secret", "kept"),
+        ("busy", "-> secret"),
+        ("busy.new", "-> secret"),
+        (PROBLEM, "-> secret"),
+        ("required", "-> created"),
+    ]);
     let path = directory.path();
     round(path, &mut pod(Need::Yes).1, &[]);
     assert_eq!(std::fs::read_to_string(path.join("secret")).unwrap(), "kept");
@@ -164,7 +187,13 @@ fn root_follows_no_link_of_the_agent() {
 
 #[test]
 fn links_stay_on_the_machine() {
-    let directory = tree(&[("run/file", ""), ("var/run", "-> /run"), ("var/up", "-> ../../../run"), ("loop", "-> loop"), ("sh", "-> /bin/sh")]);
+    let directory = tree(&[
+        ("run/file", ""),
+        ("var/run", "-> /run"),
+        ("var/up", "-> ../../../run"),
+        ("loop", "-> loop"),
+        ("sh", "-> /bin/sh"),
+    ]);
     let root = Root(directory.path().into());
     let found = ["/var/run/file", "/var/up/file", "/sh", "/loop"].map(|path| root.exists(path).ok());
     assert_eq!(found, [Some(true), Some(true), Some(false), None]);
@@ -182,14 +211,16 @@ fn knows_the_systems_that_create_the_sentinel() {
         (("etc/os-release", "ID=debian"), Some("unattended-upgrades")),
     ] {
         let (need, problems) = linux(&settings, &tree(&[file])).look();
-        let package = problems.first().and_then(|problem| problem.split("install ").nth(1)?.split(',').next());
+        let package =
+            problems.first().and_then(|problem| problem.split("install ").nth(1)?.split(',').next());
         assert_eq!((need, package), (Need::No, advice), "{file:?}");
     }
 }
 
 #[test]
 fn a_sentinel_file_needs_no_process() {
-    let (settings, root) = (settings("", "true"), tree(&[("run/reboot-required", ""), ("var/run", "-> /run")]));
+    let (settings, root) =
+        (settings("", "true"), tree(&[("run/reboot-required", ""), ("var/run", "-> /run")]));
     let mut linux = linux(&settings, &root);
     linux.look();
     linux.questions.program.0 = "/missing";
@@ -254,5 +285,9 @@ fn names_locks_and_all_inhibitors_that_may_block() {
     lock.lock().unwrap();
     let held = locks::held(&Root(directory.path().into()));
     assert!(held[0].ends_with(" holds /var/lib/dpkg/lock"), "{held:?}");
-    assert_eq!(held[1..], [r#""backup" "all disks""#, r#""unknown" "unknown""#].map(|who| format!("systemd has a blocking inhibitor: {who}")));
+    assert_eq!(
+        held[1..],
+        [r#""backup" "all disks""#, r#""unknown" "unknown""#]
+            .map(|who| format!("systemd has a blocking inhibitor: {who}"))
+    );
 }
