@@ -51,12 +51,13 @@ fn of_reboots(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<Proble
         let without: Vec<&Text> =
             up.filter(|node| !has_agent(ctx.cluster, node, ctx.now)).map(|node| &node.name).collect();
         if !without.is_empty() {
+            let message = match unserved_architecture(ctx, &without) {
+                Some(architecture) => messages::no_agent_for_architecture(&without, architecture),
+                None => messages::no_reboot_agent(&without, nodes.len()),
+            };
             warnings.push(
-                Problem::error(
-                    WarningReason::NoRebootAgent.as_str(),
-                    messages::no_reboot_agent(&without, nodes.len()),
-                )
-                .on(without.iter().take(Problem::MAX_NODES)),
+                Problem::error(WarningReason::NoRebootAgent.as_str(), message)
+                    .on(without.iter().take(Problem::MAX_NODES)),
             );
         }
         if !spec.has_maintenance() {
@@ -73,6 +74,17 @@ fn of_reboots(plan: &DrainPlan, ctx: &Context<'_>, nodes: &[Text]) -> Vec<Proble
         }
     }
     warnings
+}
+
+/// Returns the architecture that these nodes share, if agents work only on others.
+fn unserved_architecture<'a>(ctx: &Context<'a>, nodes: &[&Text]) -> Option<&'a Text> {
+    let architecture = |name: &str| ctx.cluster.node(name)?.labels.get("kubernetes.io/arch");
+    let shared = architecture(nodes.first()?)?;
+    let mut served = ctx.cluster.nodes().filter(|node| has_agent(ctx.cluster, node, ctx.now)).peekable();
+    (nodes.iter().all(|name| architecture(name) == Some(shared))
+        && served.peek().is_some()
+        && served.all(|node| architecture(&node.name) != Some(shared)))
+    .then_some(shared)
 }
 
 /// Returns the keys of the labels that a node must have.

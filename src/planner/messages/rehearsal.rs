@@ -76,6 +76,17 @@ pub fn no_reboot_agent(nodes: &[&Text], all: usize) -> Message {
     .with(remedies::check_reboot_component())
 }
 
+/// Nodes lack an agent, and none works on their architecture.
+pub fn no_agent_for_architecture(nodes: &[&Text], architecture: &str) -> Message {
+    compose!(
+        "no reboot agent works on {}, so nothing would reboot {}. Publish the image for that architecture too, and check the chart's \
+         value image.architectures",
+        architecture,
+        list(nodes)
+    )
+    .with(remedies::check_reboot_component())
+}
+
 /// A plan waits for reboots that the component would not do.
 pub fn reboot_unknown(nodes: usize, all: usize) -> String {
     format!(

@@ -225,3 +225,15 @@ fn a_pod_behind_a_blocked_one_is_no_second_cause() {
     world.run(None);
     assert_eq!(world.status("p").would_block, ["BudgetNeverAllows of shop/db"]);
 }
+
+#[test]
+fn nodes_of_another_architecture_are_named() {
+    let mut world = weekly(&json!({}));
+    world.set_node("c", |node| {
+        node.annotations.remove(names::REBOOT_AGENT);
+        node.labels = node.labels.with("kubernetes.io/arch", Some("arm64"));
+    });
+    world.run(None);
+    let said = warning(&world);
+    assert!(said.starts_with("no reboot agent works on arm64, so nothing would reboot c."), "{said}");
+}
