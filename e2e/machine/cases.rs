@@ -148,7 +148,23 @@ pub async fn waits_for_apt_and_for_an_inhibitor(cluster: &Cluster) -> Result<()>
     );
     guest(cluster, "systemctl stop --no-block inhibitor").await?;
     plan.ends(PlanPhase::Completed, TIMEOUT).await?;
-    rebooted_once(cluster, before).await
+    rebooted_once(cluster, before).await?;
+    plan.delete().await
+}
+
+pub async fn without_privileges_waits_for_apt_too(cluster: &Cluster) -> Result<()> {
+    let upgrade = |privileged: bool| {
+        format!(
+            "helm upgrade drainplan $PACKAGES/chart-$VERSION.tgz --namespace drainplan-system --reuse-values \
+            --set reboot.plan.enabled=false,reboot.privileged={privileged}; {COMPONENT_IS_READY}"
+        )
+    };
+    cluster.sh(&upgrade(false)).await?;
+    let status = "grep CapEff /proc/$(pgrep --full '^/drainplan-controller machine run')/status";
+    let capabilities = guest(cluster, status).await?;
+    ensure!(capabilities.ends_with("0000000000000000"), "{capabilities}");
+    waits_for_apt_and_for_an_inhibitor(cluster).await?;
+    cluster.sh(&upgrade(true)).await.map(drop)
 }
 
 pub async fn an_uncordon_prevents_the_reboot(cluster: &Cluster) -> Result<()> {

@@ -95,6 +95,7 @@ const RACE: &[Case] = cases![race::with_drainplan, race::with_kured];
 const ON_MACHINE: &[Case] = cases![
     machine::weekly_reboots_evict_and_reboot,
     machine::waits_for_apt_and_for_an_inhibitor,
+    machine::without_privileges_waits_for_apt_too,
     machine::an_uncordon_prevents_the_reboot,
     machine::the_sample_reboots_once_with_a_graceful_shutdown,
     machine::the_update_job_succeeds_and_reboots,
