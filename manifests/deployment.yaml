@@ -25,6 +25,10 @@ spec:
       priorityClassName: drainplan-controller
       enableServiceLinks: false
       nodeSelector: {kubernetes.io/os: linux}
+      # Otherwise these pods and their PDB would block each drain of the only worker.
+      tolerations:
+      - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+      - {key: node-role.kubernetes.io/master, operator: Exists, effect: NoSchedule}
       # The image names its user. OpenShift assigns another one, and would refuse runAsUser.
       securityContext:
         runAsNonRoot: true

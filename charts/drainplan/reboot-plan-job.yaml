@@ -25,6 +25,9 @@ spec:
       serviceAccountName: drainplan-reboot-plan
       priorityClassName: drainplan-controller
       nodeSelector: {kubernetes.io/os: linux}
+      tolerations:
+      - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
+      - {key: node-role.kubernetes.io/master, operator: Exists, effect: NoSchedule}
       securityContext:
         runAsNonRoot: true
         seccompProfile: {type: RuntimeDefault}

@@ -38,6 +38,7 @@ resources:
   limits: {memory: 1Gi}
 # The chart adds kubernetes.io/os: linux.
 nodeSelector: {}
+# Your list replaces the default, which tolerates the taint of the control plane.
 tolerations: []
 affinity: {}
 podLabels: {}
