@@ -31,32 +31,32 @@ spec:
     expression: "[dyn(oldObject), dyn(object)]"
   # The reason is Forbidden, because the controller takes the default, Invalid, for a conflict with another writer.
   validations:
-  - expression: >-
+  - expression: |-
       variables.versions.all(node, node.metadata.?labels.orValue({}).all(key,
         object.metadata.?labels[?key] == oldObject.metadata.?labels[?key]
         || key.startsWith('drainplan.dev/') || key in variables.labels))
     reason: Forbidden
     message: drainplan may change only its own labels of a node, and those for medik8s and load balancers
-  - expression: >-
+  - expression: |-
       variables.versions.all(node, node.metadata.?annotations.orValue({}).all(key,
         object.metadata.?annotations[?key] == oldObject.metadata.?annotations[?key]
         || key.startsWith('drainplan.dev/') || key in variables.annotations))
     reason: Forbidden
     message: drainplan may change only its own annotations of a node, and those for cluster-autoscaler and Karpenter
-  - expression: >-
+  - expression: |-
       object.spec.?taints.orValue([]).all(taint,
         (taint.key in variables.taints && taint.effect == 'PreferNoSchedule') || taint in oldObject.spec.?taints.orValue([]))
       && oldObject.spec.?taints.orValue([]).all(taint, taint.key in variables.taints || taint in object.spec.?taints.orValue([]))
     reason: Forbidden
     message: drainplan may change only its own taints of a node, with the effect PreferNoSchedule
-  - expression: >-
+  - expression: |-
       object.status.?conditions.orValue([]).all(condition,
         condition.type in variables.conditions || condition in oldObject.status.?conditions.orValue([]))
       && oldObject.status.?conditions.orValue([]).all(condition,
         condition.type in variables.conditions || condition in object.status.?conditions.orValue([]))
     reason: Forbidden
     message: drainplan may change only the conditions MaintenancePlanned, DrainInProgress, Drained and MaintenanceInProgress
-  - expression: >-
+  - expression: |-
       variables.versions.all(node,
         node.metadata.all(field, field in ['labels', 'annotations', 'managedFields', 'generation']
           || dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field])
@@ -90,7 +90,7 @@ spec:
   - name: is-drainplan
     expression: request.userInfo.username.matches('^system:serviceaccount:[^:]+:drainplan-controller$')
   validations:
-  - expression: >-
+  - expression: |-
       object.spec == oldObject.spec
       && [object.metadata, oldObject.metadata].all(metadata, dyn(metadata).all(field,
         field in ['finalizers', 'managedFields', 'generation'] || dyn(object.metadata)[?field] == dyn(oldObject.metadata)[?field]))
