@@ -123,7 +123,7 @@ crds-check: build # Compares crds/drainplan.yaml with the output of the program.
 
 .PHONY: crds docs screens
 screens: # Writes the snapshots of screens and chat messages again. Read their differences with git diff.
-	@INSTA_UPDATE=always cargo test --locked --lib -- screens:: chat_format::
+	@INSTA_UPDATE=always cargo test --locked --lib -- screens:: chat::format::
 
 crds: build # Writes crds/drainplan.yaml.
 	@$(DEBUG)/kubectl-drainplan crd > crds/drainplan.yaml.new && mv crds/drainplan.yaml.new crds/drainplan.yaml

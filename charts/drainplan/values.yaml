@@ -101,7 +101,7 @@ proxy:
   # More hosts, domains and networks to reach directly (NO_PROXY), besides .svc and .cluster.local. Example: [.example.com, 10.0.0.0/8]
   noProxy: []
 
-# Chat messages about plans, for Slack, Teams, Google Chat, Mattermost, Rocket.Chat or Discord. See docs/metrics.md#chat-messages.
+# Chat messages about plans, for Slack, Teams, Discord and others. docs/metrics.md#chat-messages lists the forms of the URL.
 notifications:
   # The name of a Secret that contains the URL of the webhook, and the key of the URL in that Secret.
   # Create the Secret first, in the namespace of the release.
@@ -109,6 +109,10 @@ notifications:
   key: url
   # The name of this cluster in the messages
   clusterName: ""
+  # Three more messages for each node that a plan reboots. To replace a text, set drain, reboot or uncordon here, for example
+  # drain: Draining node %s. An empty text switches that message off.
+  eachNode:
+    enabled: false
   # slack, teams or google-chat. Default: the host of the URL decides, and an unknown host gets the format of Slack
   format: ""
   # The certificate of a private CA: the name of a ConfigMap or of a Secret, and the key in it. Default: the public CAs

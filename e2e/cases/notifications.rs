@@ -8,6 +8,7 @@ use serde_json::json;
 
 use super::case::{Case, own};
 use super::chat::{Chat, SECRET};
+use super::paste::shell;
 use super::support::{TIMEOUT, over};
 
 pub fn cases() -> Vec<Case> {
@@ -15,6 +16,7 @@ pub fn cases() -> Vec<Case> {
         own!(373, a_chat_hears_of_each_change_once),
         own!(404, a_chat_hears_of_the_breaker_and_of_a_node_that_is_kept_out),
         own!(445, a_test_message_reaches_a_chat_with_a_private_ca),
+        own!(504, an_unusable_url_is_a_warning_until_it_is_corrected),
     ]
 }
 
@@ -129,5 +131,27 @@ async fn a_chat_hears_of_the_breaker_and_of_a_node_that_is_kept_out(env: CaseEnv
     }
     let is_told = |text: &String| text.contains("has completed") && text.contains(&a) && !text.contains(&b);
     ensure!(all.len() <= 3 && all.last().is_some_and(is_told), "{all:#?}");
+    Ok(())
+}
+
+async fn an_unusable_url_is_a_warning_until_it_is_corrected(env: CaseEnv) -> Result<()> {
+    let nodes = env.nodes(["a"], 10).await?;
+    let (chat, controller) = Chat::with_controller(&env, &["--log", "debug"]).await?;
+    controller.kill()?;
+    env.installation.end_lease().await?;
+    std::fs::write(&chat.file, format!("smtp://me:{SECRET}@{}", chat.address))?;
+    controller.start().await?;
+    env.plan("one", over(&nodes, "15m", "Uncordon")).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
+    controller.says("/metrics", "drainplan_chat_broken 1", TIMEOUT).await?;
+    let (_, said) = shell(&env, "kubectl drainplan status").await?;
+    ensure!(said.contains("no chat message can be sent") && !said.contains(SECRET), "{said}");
+
+    std::fs::write(&chat.file, format!("generic+http://{}/{SECRET}", chat.address))?;
+    controller.says("/metrics", "drainplan_chat_broken 0", TIMEOUT).await?;
+    let deadline = tokio::time::Instant::now() + TIMEOUT;
+    while shell(&env, "kubectl drainplan status").await?.1.contains("chat message") {
+        ensure!(tokio::time::Instant::now() < deadline, "status still warns");
+    }
+    ensure!(!controller.log_tail(usize::MAX).contains(SECRET), "the log has the address");
     Ok(())
 }

@@ -50,6 +50,8 @@ pub const CONTROLLER_LEASE: &str = "drainplan.dev/controller";
 pub const MAX_CORDONED_NODES: &str = "drainplan.dev/max-cordoned-nodes";
 pub const JOBS_IN: &str = "drainplan.dev/jobs-namespace";
 pub const READ_ONLY: &str = "drainplan.dev/read-only";
+/// An annotation of the Lease, which says why chat messages do not arrive.
+pub const CHAT_PROBLEM: &str = "drainplan.dev/chat-problem";
 /// Annotation on a node that standing plans have worked on: the last result of each, as JSON by the plan's name. It stays when a plan
 /// is deleted.
 pub const LAST_RESULT: &str = "drainplan.dev/last-result";

@@ -14,7 +14,7 @@ use drainplan::controller::error_text::sentence;
 use drainplan::controller::lease::Identity;
 use drainplan::controller::log::{VisibleFields, VisibleJson};
 use drainplan::controller::reboot_agent::{self, RebootAgent};
-use drainplan::controller::{self, ChatFormat, HookOptions, NotifyOptions, OwnPod, evaluator};
+use drainplan::controller::{self, ChatFormat, HookOptions, NodeMessages, NotifyOptions, OwnPod, evaluator};
 use tracing::instrument::WithSubscriber as _;
 use tracing::subscriber::NoSubscriber;
 use tracing_subscriber::EnvFilter;
@@ -146,6 +146,8 @@ struct Arguments {
     jobs_namespace: Option<String>,
     #[command(flatten)]
     chat: Chat,
+    #[command(flatten)]
+    node_messages: NodeMessages,
     /// The format of log lines
     #[arg(long, value_enum, default_value_t = LogFormat::Text, global = true)]
     log_format: LogFormat,
@@ -162,7 +164,7 @@ struct Arguments {
 
 #[derive(clap::Args)]
 struct Chat {
-    /// A file with the URL of the webhook of a chat.
+    /// A file with the URL of the webhook of a chat, or with a URL of shoutrrr such as `discord://TOKEN@ID`.
     ///
     /// The controller sends a message when a plan starts, is blocked, stalls, fails or completes.
     ///
@@ -187,6 +189,7 @@ impl From<Chat> for NotifyOptions {
             cluster_name: chat.cluster_name,
             format: chat.notify_format,
             ca_file: chat.notify_ca_file,
+            nodes: NodeMessages::default(),
         }
     }
 }
@@ -291,7 +294,7 @@ async fn run(arguments: Arguments) -> anyhow::Result<()> {
         explains_other_drains: arguments.explain_other_drains,
         is_read_only: arguments.read_only,
         kube_api_qps: arguments.kube_api_qps,
-        notify: arguments.chat.into(),
+        notify: NotifyOptions { nodes: arguments.node_messages, ..arguments.chat.into() },
         outside: HookOptions {
             prometheus_url: arguments.prometheus_url,
             prometheus_ca_file: arguments.prometheus_ca_file,

@@ -8,6 +8,7 @@ use kube::{Api, Client, ResourceExt as _};
 use super::args::Global;
 use super::output;
 use super::view::layout::Layout;
+use crate::api::words::shorten;
 use crate::api::{Command, Message, Remedy, compose, names};
 use crate::planner::Settings;
 
@@ -56,6 +57,15 @@ pub(super) fn problem_of(leases: &[Lease]) -> Option<Message> {
     let is_read_only = flag(leases, names::READ_ONLY) == Some("true");
     let read_only = "The controller is read-only, so it runs no plan. Install it without readOnly.";
     describe(leases, Timestamp::now()).or_else(|| is_read_only.then(|| read_only.into()))
+}
+
+/// Returns why the chat messages of the controller do not arrive.
+pub(super) fn chat_problem(leases: &[Lease]) -> Option<Message> {
+    let why = shorten(flag(leases, names::CHAT_PROBLEM)?.to_owned(), 300);
+    Some(
+        Message::from(why)
+            .with(Remedy::other("check the URL in the Secret that the value notifications.secret names")),
+    )
 }
 
 /// Returns the settings of the controller, with the defaults for those that it has not published; `None` if Leases may not be listed.

@@ -25,6 +25,9 @@ pub(super) struct Health {
     /// Why no controller runs the plans.
     #[serde(serialize_with = "as_sentence")]
     controller_problem: Option<Message>,
+    /// Why chat messages do not arrive.
+    #[serde(serialize_with = "as_sentence", skip_serializing_if = "Option::is_none")]
+    chat_problem: Option<Message>,
     /// What the user may not read.
     not_checked: Vec<&'static str>,
     /// All plans that have not completed, those that need attention first.
@@ -70,7 +73,9 @@ impl Health {
         }
         let has_work = health.plans.iter().any(PlanHealth::needs_controller);
         if let Source::Live(live) = source {
-            match controller_lease::read(live.once()).await {
+            let leases = controller_lease::read(live.once()).await;
+            health.chat_problem = leases.as_deref().and_then(controller_lease::chat_problem);
+            match leases {
                 Some(leases) if has_work => {
                     health.controller_problem = controller_lease::problem_of(&leases);
                     health.has_controller = health.controller_problem.is_none();
@@ -110,6 +115,7 @@ impl Health {
         let pen = Pen { layout, wording };
         let new = if self.needs_attention() { Problem::error } else { Problem::info };
         let mut general = Vec::from_iter(self.controller_problem.clone().map(|why| new("NoController", why)));
+        general.extend(self.chat_problem.clone().map(|why| Problem::warning("ChatBroken", why)));
         general.extend(
             self.not_checked.iter().map(|why| Problem::warning("NotChecked", format!("Not checked: {why}"))),
         );

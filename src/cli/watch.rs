@@ -58,7 +58,11 @@ pub(super) async fn run(global: &Global, name: &str, arguments: &Status) -> anyh
     let plan = plans::get(&live, name).await?;
     // Only a controller can finish the deletion of a plan.
     let is_over = plan.has_ended() && plan.metadata.deletion_timestamp.is_none();
-    let problem = if is_over { None } else { controller_lease::problem(live.once()).await };
+    let leases = if is_over { None } else { controller_lease::read(live.once()).await };
+    let problem = leases.as_deref().and_then(controller_lease::problem_of);
+    if let Some(why) = leases.as_deref().and_then(controller_lease::chat_problem) {
+        warn(&Layout::new(global).line(&why));
+    }
     if arguments.watch {
         follow(global, Api::all(live.once()), &plan, problem).await
     } else {

@@ -20,8 +20,8 @@ pub use hooks::HookOptions as OutsideOptions;
 pub use hooks::{HookOptions, evaluator};
 pub use operator::{Options, OwnPod, lease, run};
 pub use process::{error_text, log};
-pub use runtime::chat_format::ChatFormat;
+pub use runtime::chat::format::ChatFormat;
 #[cfg(test)]
-pub(crate) use runtime::chat_message::ChatMessage;
-pub use runtime::notifications::NotifyOptions;
+pub(crate) use runtime::chat::message::ChatMessage;
+pub use runtime::chat::{NodeMessages, NotifyOptions};
 pub use transport::{connection, permissions, protobuf, scales};

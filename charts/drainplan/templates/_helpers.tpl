@@ -216,7 +216,17 @@
 {{- $container := index $pod.containers 0 }}
 {{- with $notifications.secret }}
 {{- $items := list (dict "key" ($notifications.key | default "url") "path" "url") }}
-{{- include "drainplan.mountFile" (list $pod (dict "name" "notify-url" "secret" (dict "secretName" . "items" $items)) "url") }}
+{{- /* Without the Secret the controller still runs its plans, and warns. */}}
+{{- include "drainplan.mountFile" (list $pod (dict "name" "notify-url" "secret" (dict "secretName" . "items" $items "optional" true)) "url") }}
+{{- end }}
+{{- $nodes := $notifications.eachNode | default dict }}
+{{- if $nodes.enabled }}
+{{- $_ := required "notifications.eachNode needs notifications.secret" $notifications.secret }}
+{{- range $step, $default := dict "drain" "Draining node %s" "reboot" "Rebooting node %s" "uncordon" "Node %s is back from its reboot" }}
+{{- /* Kubernetes reads $$ as $. */}}
+{{- $text := dig $step $default $nodes | default "" | replace "$" "$$" }}
+{{- $_ := set $container "args" (append $container.args (print "--message-template-" $step "=" $text)) }}
+{{- end }}
 {{- end }}
 {{- with $notifications.format }}
 {{- $_ := set $container "args" (append $container.args (print "--notify-format=" .)) }}

@@ -20,9 +20,9 @@ use crate::controller::process::health::Health;
 use crate::controller::process::metrics::{Metrics, watched_kinds};
 use crate::controller::process::shutdown::{self, BackgroundTasks};
 use crate::controller::runtime::api_worker::ApiWorker;
+use crate::controller::runtime::chat::{Notifier, NotifyOptions};
 use crate::controller::runtime::events::Publisher;
 use crate::controller::runtime::main_loop::MainLoop;
-use crate::controller::runtime::notifications::{Notifier, NotifyOptions};
 use crate::controller::transport::call::{CallError, REQUEST_TIMEOUT, with_timeout};
 use crate::controller::transport::clock::Clock;
 use crate::controller::transport::connection::{Access, Pings};
@@ -88,11 +88,12 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
     let jobs_namespace = options.outside.jobs_namespace.clone();
     let published = published_flags(&options);
     let hooks = Hooks::new(options.outside)?;
-    let notifier = Notifier::start(options.notify)?;
+    let metrics = Metrics::new();
+    let notifier = Notifier::start(options.notify, metrics.clone())?;
     let target = options.access.target().await?;
     tracing::info!("{}", target.describe());
     let server = target.server();
-    let metrics = Metrics::new();
+
     // Three connections: watches and the lease do not wait behind evictions, and a dead connection affects only one of them.
     let client = target.connect(USER_AGENT, Pings::default(), Some(&metrics)).await?;
     let (report_idle, is_idle) = tokio::sync::watch::channel(false);
@@ -142,6 +143,7 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         health.clone(),
         metrics.clone(),
     );
+    let elector = elector.publishing(published).reporting_chat(notifier.problem());
     let observations = watch::start(&watch_client, &metrics, &health, elector.etcd_restores(), &mut tasks);
     let own_pod =
         options.own_pod.map(|pod| PodKey { namespace: pod.namespace.into(), name: pod.name.into() });
@@ -172,7 +174,7 @@ pub async fn run(options: Options) -> anyhow::Result<()> {
         events.run(stop_events.cancelled_owned()).await;
         Ok(())
     });
-    run_to_end(tasks, main_loop, elector.publishing(published), loop_ended, shutdown).await
+    run_to_end(tasks, main_loop, elector, loop_ended, shutdown).await
 }
 
 /// Runs the main loop and the election beside the other tasks, and ends them all.

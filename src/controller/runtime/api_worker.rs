@@ -16,9 +16,9 @@ use serde_json::json;
 use tokio::sync::watch;
 use tokio_util::sync::CancellationToken;
 
+use super::chat::Notifier;
 use super::command_plan::CommandPlan;
 use super::leadership::{Leadership, ReleaseHandle};
-use super::notifications::Notifier;
 use super::{eviction_cause, surge};
 use crate::api::DrainPlan;
 use crate::api::names::{self, FIELD_MANAGER};

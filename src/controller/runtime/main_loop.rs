@@ -13,11 +13,11 @@ use tokio::task::JoinSet;
 use tokio::time::Instant;
 
 use super::api_worker::ApiWorker;
+use super::chat::Notifier;
 use super::events::Publisher;
 use super::forecasts::Forecaster;
 use super::leadership::Leadership;
 use super::node_conditions::NodeConditions;
-use super::notifications::Notifier;
 use super::reporter::Reporter;
 use super::request_log::{log_outcome, log_request};
 use crate::cluster::Cluster;

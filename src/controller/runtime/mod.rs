@@ -6,8 +6,7 @@
 
 pub(super) mod api_worker;
 mod budget_review;
-pub(super) mod chat_format;
-pub(super) mod chat_message;
+pub(super) mod chat;
 pub(super) mod command_plan;
 pub(super) mod events;
 mod eviction_cause;
@@ -15,7 +14,6 @@ mod forecasts;
 pub(super) mod leadership;
 pub(super) mod main_loop;
 mod node_conditions;
-pub(super) mod notifications;
 mod other_drains;
 mod plan_events;
 mod reporter;

@@ -6,9 +6,9 @@ use foldhash::HashSet;
 use kube::ResourceExt as _;
 
 use super::budget_review::{BudgetReview, DueEvent};
-use super::chat_message::ChatMessage;
+use super::chat::Notifier;
+use super::chat::message::ChatMessage;
 use super::events::Publisher;
-use super::notifications::Notifier;
 use super::other_drains::Told;
 use super::plan_events::{self, EventCooldown};
 use crate::api::{Command, Wording};
@@ -110,8 +110,7 @@ impl Reporter {
         if let Some((title, problem)) = told.due_message(&stuck, now.steady) {
             tracing::info!("{title}. {}", problem.message.whole());
             let wording = Wording::new(None, jiff::Timestamp::now());
-            notifier
-                .say(None, ChatMessage::new(title, &[problem], &wording, &Command::drainplan(["status"])));
+            notifier.say(ChatMessage::new(title, &[problem], &wording, &Command::drainplan(["status"])));
         }
         self.metrics.set_other_drains(stuck);
     }

@@ -23,6 +23,7 @@ use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::{Instant, MissedTickBehavior, interval};
 use tracing::{info, warn};
 
+use crate::api::names::CHAT_PROBLEM;
 use crate::cluster::is_older_version;
 use crate::controller::process::health::Health;
 use crate::controller::process::metrics::Metrics;
@@ -66,6 +67,8 @@ pub struct Elector {
     leadership: watch::Sender<Leadership>,
     /// The annotations by which the leader tells the commands its flags.
     published: Vec<(String, String)>,
+    /// Why chat messages do not arrive. The commands read that from the Lease too.
+    chat_problem: watch::Receiver<Option<String>>,
     /// The lease after the last successful write. `None` makes the next attempt read it first.
     own_lease: Option<Lease>,
     /// Whether this process has ever held the lease.
@@ -112,6 +115,7 @@ impl Elector {
             health,
             leadership,
             published: Vec::new(),
+            chat_problem: watch::channel(None).1,
             own_lease: None,
             has_held: false,
             write_time: Duration::ZERO,
@@ -129,6 +133,10 @@ impl Elector {
     #[must_use]
     pub fn publishing(self, published: Vec<(String, String)>) -> Self {
         Self { published, ..self }
+    }
+
+    pub(crate) fn reporting_chat(self, chat_problem: watch::Receiver<Option<String>>) -> Self {
+        Self { chat_problem, ..self }
     }
 
     #[must_use]
@@ -366,7 +374,10 @@ impl Elector {
             .labels
             .get_or_insert_default()
             .insert(crate::api::names::CONTROLLER_LEASE.to_owned(), "true".to_owned());
-        metadata.annotations.get_or_insert_default().extend(self.published.iter().cloned());
+        let annotations = metadata.annotations.get_or_insert_default();
+        annotations.extend(self.published.iter().cloned());
+        annotations.remove(CHAT_PROBLEM);
+        annotations.extend(self.chat_problem.borrow().clone().map(|why| (CHAT_PROBLEM.to_owned(), why)));
         let lease = Lease { metadata, spec: Some(spec) };
         let response = if exists {
             with_timeout(timeout, self.leases.replace(&self.name, &params, &lease)).await

@@ -52,6 +52,7 @@ pub struct Metrics {
     events: Counters,
     lease_writes: Counters,
     leader: Gauge,
+    chat_broken: Gauge,
     leader_transitions: Counter,
     marked_node_visits: Counter,
     plans: PlanSeries,
@@ -89,6 +90,7 @@ impl Metrics {
             ),
             lease_writes: write_results(&mut registry, LEASE_WRITES),
             leader: Gauge::default(),
+            chat_broken: Gauge::default(),
             leader_transitions: Counter::default(),
             marked_node_visits: Counter::default(),
             plans: PlanSeries::default(),
@@ -106,6 +108,11 @@ impl Metrics {
             "marked_node_visits",
             "Times a node was looked at because somebody else may be draining it",
             metrics.marked_node_visits.clone(),
+        );
+        registry.register(
+            "chat_broken",
+            "1 while the URL of the chat is unusable or has lost the last message, else 0",
+            metrics.chat_broken.clone(),
         );
         registry.register_collector(Box::new(metrics.plans.clone()));
         registry.register(
@@ -132,6 +139,10 @@ impl Metrics {
         let mut out = String::new();
         text::encode(&mut out, &self.registry)?;
         Ok(out)
+    }
+
+    pub fn set_chat_broken(&self, is_broken: bool) {
+        self.chat_broken.set(is_broken.into());
     }
 
     /// Counts an event of a watch.

@@ -1,8 +1,8 @@
-//! The JSON that each chat service expects. In no format can text from the cluster mention a person or become a link.
+//! A message in the markup of each service. In no format can text from the cluster mention a person or become a link.
 
 use serde_json::{Value, json};
 
-use super::chat_message::{ChatMessage, Line};
+use super::message::{ChatMessage, Line};
 
 /// Discord accepts 2,000 characters.
 const MAX_CHARACTERS: usize = 2000;
@@ -51,8 +51,8 @@ fn defused(text: &str) -> String {
 fn inert(text: &str) -> String {
     let is_plain = |word: &str| {
         let has_domain = word.split('.').skip(1).any(|rest| rest.starts_with(char::is_alphabetic));
-        let is_harmless = |letter: char| letter.is_alphanumeric() || "-.,;:()'\"/%=“”…".contains(letter);
-        word.chars().all(is_harmless) && !has_domain && word.matches(':').count() < 2
+        let is_harmless = |letter: char| !letter.is_ascii_punctuation() || "-.,;:!()'\"/%=".contains(letter);
+        word == "&" || (word.chars().all(is_harmless) && !has_domain && word.matches(':').count() < 2)
     };
     let text = defused(text);
     let words =
@@ -61,19 +61,52 @@ fn inert(text: &str) -> String {
 }
 
 /// Returns as many whole lines as fit. `bold` stands on both sides of the title.
-fn markdown(message: &ChatMessage, bold: &str) -> String {
-    let mut text = format!("{bold}{}{bold}", inert(&message.title));
-    for line in &message.lines {
-        let line = match line {
-            Line::Prose(label, prose) => format!("\n{label}{}", inert(prose)),
-            Line::Command(command) => format!("\n```\n{}\n```", defused(command)),
-        };
-        if text.chars().count() + line.chars().count() > MAX_CHARACTERS {
+pub(super) fn markdown(message: &ChatMessage, bold: &str) -> String {
+    let lines = message.lines.iter().map(|line| match line {
+        Line::Prose(label, prose) => format!("{label}{}", inert(prose)),
+        Line::Command(command) => format!("```\n{}\n```", defused(command)),
+    });
+    fitting(format!("{bold}{}{bold}", inert(&message.title)), lines, MAX_CHARACTERS)
+}
+
+/// Returns the HTML that Telegram reads. It finds links and commands for bots in all text but code.
+pub(super) fn html(message: &ChatMessage, limit: usize) -> String {
+    let prose = |text: &str| {
+        let text = escaped(&inert(text));
+        let parts = text.split('`').enumerate();
+        parts
+            .map(|(at, part)| if at % 2 == 1 { format!("<code>{part}</code>") } else { part.to_owned() })
+            .collect::<String>()
+    };
+    let lines = message.lines.iter().map(|line| match line {
+        Line::Prose(label, text) => format!("{label}{}", prose(text)),
+        Line::Command(command) => format!("<pre>{}</pre>", escaped(command)),
+    });
+    fitting(prose(&message.title), lines, limit)
+}
+
+/// Returns a message without markup.
+pub(super) fn plain(message: &ChatMessage, limit: usize) -> String {
+    let lines = message.lines.iter().map(|line| match line {
+        Line::Prose(label, prose) => format!("{label}{}", defused(prose)),
+        Line::Command(command) => defused(command),
+    });
+    fitting(defused(&message.title), lines, limit)
+}
+
+/// Adds whole lines to a title, while the text has at most so many bytes.
+fn fitting(mut text: String, lines: impl Iterator<Item = String>, limit: usize) -> String {
+    for line in lines {
+        if text.len() + line.len() >= limit {
             break;
         }
-        text.push_str(&line);
+        text.extend(["\n", &line]);
     }
     text
+}
+
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
 /// Slack shows the rich text, which is never parsed. Its relatives show the Markdown.
@@ -91,7 +124,7 @@ fn slack(message: &ChatMessage) -> Value {
         }
     }));
     json!({
-        "text": markdown(message, "").replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;"),
+        "text": escaped(&markdown(message, "")),
         "blocks": [{"type": "rich_text", "elements": parts}],
         "unfurl_links": false,
         "unfurl_media": false,

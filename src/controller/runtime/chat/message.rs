@@ -41,6 +41,21 @@ pub struct ChatMessage {
 }
 
 impl ChatMessage {
+    /// Creates a message of one line.
+    pub fn titled(title: &str) -> Self {
+        Self { title: shorten(visible_line(title).into_owned(), MAX_TEXT), lines: Vec::new() }
+    }
+
+    /// Puts a name before the title.
+    pub fn prefixed(&self, name: Option<&str>) -> Self {
+        match name {
+            Some(name) => {
+                Self { lines: self.lines.clone(), ..Self::titled(&format!("{name}: {}", self.title)) }
+            }
+            None => self.clone(),
+        }
+    }
+
     /// Tells of a plan, in the time zone of its window.
     pub fn of_plan(plan: &DrainPlan, status: &DrainPlanStatus, notice: &Notice, now: Timestamp) -> Self {
         let name = plan.name_any();
@@ -85,6 +100,6 @@ impl ChatMessage {
             }
             lines.append(&mut block);
         }
-        Self { title: shorten(visible_line(&title).into_owned(), MAX_TEXT), lines }
+        Self { lines, ..Self::titled(&title) }
     }
 }

@@ -1,0 +1,215 @@
+//! One function for each service, from a URL and a message to a request. The URLs are those of shoutrrr, which kured uses.
+//!
+//! No error has any part of the URL.
+
+use anyhow::{Context as _, Result, bail, ensure};
+use serde_json::{Map, json};
+
+use super::address::{Address, with_query};
+use super::format::{ChatFormat, html, markdown, plain};
+use super::message::ChatMessage;
+use super::post::Post;
+use crate::api::words::shorten;
+
+const SCHEMES: &str = "the URL must begin with https, http, discord, slack, telegram, ntfy, gotify, pushover or generic, and ://";
+
+/// Returns the requests that deliver a message.
+pub fn posts(url: &str, format: Option<ChatFormat>, message: &ChatMessage) -> Result<Vec<Post>> {
+    // kured accepts quotes around the URL.
+    let url = url.trim_start_matches('\u{feff}').trim().trim_matches(['"', '\'']);
+    let address = &Address::parse(url).context(SCHEMES)?;
+    let titled = &message.prefixed(address.option(&["title"]));
+    Ok(match &*address.scheme {
+        "http" | "https" => {
+            let host = address.host.split(':').next().unwrap_or_default();
+            vec![Post::json(
+                url.to_owned(),
+                format.unwrap_or_else(|| ChatFormat::of_host(host)).payload(message),
+            )]
+        }
+        "discord" => vec![discord(address, titled)?],
+        "slack" => vec![slack(address, titled)?],
+        "telegram" => telegram(address, titled)?,
+        "ntfy" => vec![ntfy(address, message)?],
+        "gotify" => vec![gotify(address, message)?],
+        "pushover" => vec![pushover(address, message)?],
+        "generic" | "generic+http" | "generic+https" => vec![generic(address, message)?],
+        _ => bail!(SCHEMES),
+    })
+}
+
+fn is_token(text: &str) -> bool {
+    !text.is_empty() && text.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_.".contains(letter))
+}
+
+fn discord(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    let Address { user: token, host: id, .. } = address;
+    ensure!(is_token(token) && id.parse::<u64>().is_ok(), "the URL must look like discord://TOKEN@ID");
+    let thread = address.option(&["thread_id"]).map(|thread| ("thread_id", thread));
+    // Without `wait`, Discord also confirms a message that it does not save.
+    let url = with_query(
+        format!("https://discord.com/api/webhooks/{id}/{token}"),
+        thread.into_iter().chain([("wait", "true")]),
+    );
+    let body = json!({
+        "content": markdown(message, "**"),
+        "allowed_mentions": {"parse": []},
+        "username": address.option(&["username"]),
+        "avatar_url": address.option(&["avatar", "avatarurl"]),
+    });
+    Ok(Post::json(url, body))
+}
+
+fn slack(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    // The early form is slack://NAME@A/B/C.
+    let is_early = address.path.len() > 1;
+    let token = if is_early {
+        [address.host, address.path].concat()
+    } else {
+        format!("{}:{}", address.user, address.password)
+    };
+    let parts: Vec<&str> = token.split([':', '-', '/', ',']).filter(|part| !part.is_empty()).collect();
+    let early_name = Some(address.user.as_str()).filter(|name| is_early && !name.is_empty());
+    let icon = address.option(&["icon", "icon_emoji", "icon_url"]);
+    let mut body = ChatFormat::Slack.payload(message);
+    let options = json!({
+        "username": address.option(&["botname", "username"]).or(early_name),
+        "icon_url": icon.filter(|icon| icon.contains("://")),
+        "icon_emoji": icon.filter(|icon| !icon.contains("://")),
+        "thread_ts": address.option(&["thread_ts"]),
+        "channel": Some(address.host).filter(|channel| !is_early && *channel != "webhook"),
+    });
+    json_patch::merge(&mut body, &options);
+    match parts[..] {
+        [kind, _, ..] if kind.starts_with("xox") && body.get("channel").is_some() => {
+            let post = Post::json("https://slack.com/api/chat.postMessage".to_owned(), body);
+            Ok(Post {
+                answers_ok: true,
+                ..post.with("authorization", Some(format!("Bearer {}", parts.join("-"))))
+            })
+        }
+        ["hook", team, bot, key] | [team, bot, key] if team != "hook" => {
+            Ok(Post::json(format!("https://hooks.slack.com/services/{team}/{bot}/{key}"), body))
+        }
+        _ => bail!("the URL must look like slack://hook:A-B-C@webhook or slack://xoxb:TOKEN@CHANNEL"),
+    }
+}
+
+fn telegram(address: &Address<'_>, message: &ChatMessage) -> Result<Vec<Post>> {
+    let Address { user: bot, password: key, .. } = address;
+    let chats = address.option(&["chats", "channels"]).filter(|_| is_token(bot) && is_token(key));
+    let chats = chats.context("the URL must look like telegram://TOKEN@telegram?chats=CHAT")?;
+    let post = |chat: &str| {
+        let (chat, thread) = chat.split_once(':').unwrap_or((chat, ""));
+        let body = json!({
+            "chat_id": chat,
+            "message_thread_id": thread.parse::<i64>().ok(),
+            "text": html(message, 4096),
+            "parse_mode": "HTML",
+            "link_preview_options": {"is_disabled": true},
+            "disable_notification": address.switch("notification") == Some(false),
+        });
+        Post::json(format!("https://api.telegram.org/bot{bot}:{key}/sendMessage"), body)
+    };
+    Ok(chats.split(',').map(post).collect())
+}
+
+fn ntfy(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    const OPTIONS: [&str; 12] = [
+        "title", "priority", "tags", "actions", "click", "attach", "filename", "delay", "at", "in", "email",
+        "icon",
+    ];
+    ensure!(address.path.len() > 1, "the URL must look like ntfy://HOST/TOPIC");
+    let scheme = address.option(&["scheme"]).unwrap_or_else(|| web_scheme(address));
+    let host = if address.host.is_empty() { "ntfy.sh" } else { address.host };
+    let options = OPTIONS.into_iter().filter_map(|name| Some((name, address.option(&[name])?)));
+    let off = ["cache", "firebase"].into_iter().filter(|name| address.switch(name) == Some(false));
+    let url =
+        with_query(format!("{scheme}://{host}{}", address.path), options.chain(off.map(|name| (name, "no"))));
+    Ok(Post::new(url, "text/plain; charset=utf-8", plain(message, 4096))
+        .with("authorization", address.basic_login()))
+}
+
+fn gotify(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    let parts = address.path.trim_end_matches('/').rsplit_once('/').filter(|(_, token)| is_token(token));
+    let (path, token) = parts.context("the URL must look like gotify://HOST/TOKEN")?;
+    let body = json!({"title": address.option(&["title"]), "message": plain(message, usize::MAX), "priority": priority(address)?});
+    let url = format!("{}://{}{path}/message", web_scheme(address), address.host);
+    Ok(Post::json(url, body).with("x-gotify-key", Some(token.to_owned())))
+}
+
+fn pushover(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    ensure!(
+        is_token(&address.password) && is_token(address.host),
+        "the URL must look like pushover://shoutrrr:TOKEN@USER"
+    );
+    let body = json!({
+        "token": address.password,
+        "user": address.host,
+        "device": address.option(&["devices"]),
+        "title": address.option(&["title"]).map(|title| shorten(title.to_owned(), 250)),
+        "message": plain(message, 1024),
+        // Priority 2 needs more settings, and rings until somebody answers.
+        "priority": priority(address)?.map(|priority| priority.clamp(-2, 1)),
+    });
+    Ok(Post::json("https://api.pushover.net/1/messages.json".to_owned(), body))
+}
+
+fn generic(address: &Address<'_>, message: &ChatMessage) -> Result<Post> {
+    const OPTIONS: [&str; 7] =
+        ["contenttype", "disabletls", "template", "title", "titlekey", "messagekey", "method"];
+    let (mut query, mut headers, mut fields) = (Vec::new(), Vec::new(), Map::new());
+    for (key, value) in &address.options {
+        if let Some(name) = key.strip_prefix('@') {
+            headers.push((header_name(name), value.clone()));
+        } else if let Some(name) = key.strip_prefix('$') {
+            fields.insert(name.to_owned(), json!(value));
+        } else if !OPTIONS.contains(&&*key.to_ascii_lowercase()) {
+            query.push((key.strip_prefix("__").unwrap_or(key), value.as_str()));
+        }
+    }
+    let text = plain(message, usize::MAX);
+    let body = match address.option(&["template"]) {
+        None => text,
+        Some("json" | "JSON") => {
+            let key = |option, default: &str| address.option(&[option]).unwrap_or(default).to_owned();
+            fields.extend(address.option(&["title"]).map(|title| (key("titlekey", "title"), json!(title))));
+            fields.insert(key("messagekey", "message"), json!(text));
+            json!(fields).to_string()
+        }
+        Some(_) => bail!("the only template of a generic URL is json"),
+    };
+    let url = with_query(format!("{}://{}{}", web_scheme(address), address.host, address.path), query);
+    let mut post = Post::new(url, address.option(&["contenttype"]).unwrap_or("application/json"), body)
+        .with("authorization", address.basic_login());
+    post.method = address.option(&["method"]).unwrap_or("POST").to_ascii_uppercase();
+    post.headers.extend(headers);
+    Ok(post)
+}
+
+/// Turns `apiKey` and `Api-Key` into `api-key`.
+fn header_name(written: &str) -> String {
+    let mut name = String::new();
+    for (letter, before) in written.chars().zip("-".chars().chain(written.chars())) {
+        if letter.is_ascii_uppercase() && before.is_ascii_lowercase() {
+            name.push('-');
+        }
+        name.push(letter.to_ascii_lowercase());
+    }
+    name
+}
+
+fn web_scheme(address: &Address<'_>) -> &'static str {
+    if address.scheme.ends_with("+http") || address.switch("disabletls") == Some(true) {
+        "http"
+    } else {
+        "https"
+    }
+}
+
+fn priority(address: &Address<'_>) -> Result<Option<i32>> {
+    address
+        .option(&["priority"])
+        .map(|text| text.parse().ok().context("the priority in the URL must be a number"))
+        .transpose()
+}
