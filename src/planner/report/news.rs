@@ -4,7 +4,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::events::recovered;
-use super::notice::{Notice, end_of_run, start_of_run};
+use super::notice::{Notice, done_nodes, end_of_run, start_of_run};
 use crate::api::{
     DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodePhase, NodeReason, PlanPhase, Problem,
     ProblemSeverity, ReportedProblem, StallReason, WarningReason,
@@ -349,8 +349,10 @@ fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<
         if plan.spec.is_standing() && !has_broken_node {
             problems = failures(status);
         }
+        told.extend(done_nodes(status));
         "has failed"
     } else if reasons().any(|reason| reason == NodeReason::SignalReturned) {
+        told.extend(done_nodes(status));
         "could not repair a node"
     } else {
         told.insert(0, end_of_run(plan, status)?);

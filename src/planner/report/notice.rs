@@ -1,10 +1,10 @@
 //! One chat message about a plan, before it gets the format of a service.
 
 use crate::api::words::{count, span};
-use crate::api::{DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeStatus, Problem, compose};
+use crate::api::{DrainPlan, DrainPlanStatus, NeedState, NodePhase, NodeStatus, Problem, compose};
 
-/// How many nodes the end of a run names.
-const MAX_NODES: usize = 10;
+/// How many bytes the names of nodes may have at the end of a run. They fill one line of a message.
+const MAX_NAMES: usize = 360;
 
 /// What has happened to a plan.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -56,12 +56,20 @@ pub(super) fn end_of_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<P
         took.unwrap_or_default(),
         new_version(plan, status, &done).unwrap_or_default()
     );
-    let names: Vec<&str> = done.iter().take(MAX_NODES).map(|node| &*node.name).collect();
-    let more = (done.len() + status.more_done.len()).saturating_sub(names.len());
-    let more = (more > 0).then(|| format!(" and {more} more"));
-    let text =
-        if names.is_empty() { Message::default() } else { compose!("done: {}{}", names.join(", "), more) };
-    Some(Problem::info("Completed", text).titled(summary).on(names))
+    Some(done_nodes(status).unwrap_or_else(|| Problem::info("Completed", "")).titled(summary))
+}
+
+/// Names the nodes that a run has done, as far as they fit.
+pub(super) fn done_nodes(status: &DrainPlanStatus) -> Option<Problem> {
+    let listed = status.nodes.iter().filter(|node| node.phase == NodePhase::Done).map(|node| &*node.name);
+    let mut names: Vec<&str> = listed.chain(status.more_done.iter().map(AsRef::as_ref)).collect();
+    let (all, mut bytes) = (names.len(), 0);
+    names.retain(|name| {
+        bytes += name.len() + ", ".len();
+        bytes <= MAX_NAMES
+    });
+    let more = (all > names.len()).then(|| format!(" and {} more", all - names.len()));
+    (all > 0).then(|| Problem::info("Completed", compose!("done: {}{}", names.join(", "), more)).on(names))
 }
 
 /// Names the version that the run has given its nodes, if the status knows that all have the same one.
