@@ -43,7 +43,7 @@ pub struct Global {
     ///
     /// The default is the namespace of the kubeconfig context.
     ///
-    /// With --from, `doctor`, `explain --all` and `explain node`, the default is all namespaces.
+    /// With --from, `doctor`, `import`, `explain --all` and `explain node`, the default is all namespaces.
     #[arg(short, long, global = true, value_name = "NAME")]
     pub namespace: Option<String>,
     /// Read all namespaces.
@@ -149,6 +149,9 @@ pub enum Command {
     /// Remove all labels, annotations, taints and conditions of drainplan from the nodes.
     #[command(after_help = help::CLEAN_NODES)]
     CleanNodes(CleanNodes),
+    /// Turn the settings of kured into values for the Helm chart.
+    #[command(subcommand, after_help = help::IMPORT)]
+    Import(Import),
     /// Print the CustomResourceDefinition of DrainPlan.
     #[command(after_help = help::CRD)]
     Crd,
@@ -167,6 +170,17 @@ pub enum Command {
     Complete {
         #[arg(trailing_var_arg = true, allow_hyphen_values = true)]
         words: Vec<String>,
+    },
+}
+
+/// The tools whose settings can be imported.
+#[derive(Debug, Subcommand)]
+pub enum Import {
+    /// Read the DaemonSet of kured, and print Helm values with its behaviour.
+    #[command(after_help = help::IMPORT)]
+    Kured {
+        /// Name of the DaemonSet, if there are several.
+        name: Option<String>,
     },
 }
 
@@ -406,6 +420,7 @@ pub fn parse(words: impl IntoIterator<Item = OsString>) -> Result<Cli, clap::Err
         | Command::Doctor(_)
         | Command::Forecast(_)
         | Command::Lab(_)
+        | Command::Import(_)
         | Command::Complete { .. } => return Ok(cli),
     };
     if !cli.global.from.is_empty() {
@@ -427,6 +442,7 @@ fn suggest(error: clap::Error) -> clap::Error {
         "why" | "blockers" => "explain node NODE",
         "pdb" | "pdbs" | "poddisruptionbudgets" => "budgets",
         "new" | "apply" | "add" => "create PLAN",
+        "migrate" | "kured" => "import kured",
         "rerun" | "again" => "retry PLAN",
         "restart" | "patch" => "reboot NODE",
         "node" | "audit" | "report" | "patched" => "nodes",

@@ -6,7 +6,7 @@ pub const TASKS: [(&str, &[&str]); 5] = [
     ("Find what blocks a drain", &["doctor", "explain", "budgets"]),
     ("Work with plans", &["list", "create", "stop", "resume", "retry"]),
     ("Look ahead", &["forecast", "windows", "lab"]),
-    ("Install and remove", &["crd", "completion", "clean-nodes"]),
+    ("Install and remove", &["import", "crd", "completion", "clean-nodes"]),
 ];
 
 /// Groups the commands by task, and puts all examples before the options.
@@ -270,6 +270,17 @@ It uncordons no node, because a cordoned machine may be broken or about to reboo
 Examples:
   # Remove what drainplan has left on the nodes. The command asks first.
   kubectl drainplan clean-nodes";
+
+pub const IMPORT: &str = "\
+The command changes nothing, and prints no secret. Comments in the values name each setting that differs, is lost, or
+deletes data. The steps for the move go to the standard error.
+
+Examples:
+  # Find kured in any namespace, and save the values.
+  kubectl drainplan import kured > reboots.yaml
+
+  # Read the output of helm template instead of a cluster.
+  kubectl drainplan import kured --from kured.yaml > reboots.yaml";
 
 pub const CRD: &str = "\
 The output is always YAML. The global options do not apply.

@@ -21,6 +21,7 @@ mod forecast_text;
 mod go_flags;
 mod health;
 mod help;
+mod import;
 mod kustomize;
 mod lab;
 mod lists;
@@ -82,6 +83,7 @@ fn run(cli: &Cli) -> anyhow::Result<Outcome> {
         Command::Retry(arguments) => wait_for(new_plan::retry::run(global, arguments)),
         Command::Nodes(arguments) => wait_for(nodes::run(global, arguments)),
         Command::CleanNodes(arguments) => wait_for(clean_nodes::run(global, arguments)),
+        Command::Import(args::Import::Kured { name }) => wait_for(import::run(global, name.as_deref())),
         Command::List => wait_for(plans::list(global)),
         Command::Stop { plan } => wait_for(plans::suspend(global, plan, true)),
         Command::Resume { plan, accept: true, yes } => wait_for(accept::run(global, plan, *yes)),

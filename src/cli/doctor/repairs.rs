@@ -100,9 +100,9 @@ fn effect(cluster: &Cluster, key: &BudgetKey) -> Option<&'static str> {
     }
 }
 
-/// Returns the tool that wrote a budget, and would write it again.
-fn manager(budget: &Value) -> Option<String> {
-    let of = |kind: &str, key: &str| budget.get("metadata")?.get(kind)?.get(key)?.as_str();
+/// Returns what applies an object from git.
+pub fn git_manager(object: &Value) -> Option<String> {
+    let of = |kind: &str, key: &str| object.get("metadata")?.get(kind)?.get(key)?.as_str();
     let flux =
         of("labels", "kustomize.toolkit.fluxcd.io/name").map(|name| format!("Flux Kustomization {name}"));
     let release =
@@ -112,8 +112,13 @@ fn manager(budget: &Value) -> Option<String> {
         let name = tracked.or_else(|| of("labels", "argocd.argoproj.io/instance"))?;
         Some(format!("Argo CD application {name}"))
     };
-    let helm = || of("annotations", "meta.helm.sh/release-name").map(|name| format!("Helm release {name}"));
-    flux.or_else(release).or_else(argo).or_else(helm)
+    flux.or_else(release).or_else(argo)
+}
+
+/// Returns the tool that wrote a budget, and would write it again.
+fn manager(budget: &Value) -> Option<String> {
+    let release = || budget.pointer("/metadata/annotations/meta.helm.sh~1release-name")?.as_str();
+    git_manager(budget).or_else(|| Some(format!("Helm release {}", release()?)))
 }
 
 /// A copy of the cluster on which repairs are tried.

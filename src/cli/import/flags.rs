@@ -1,0 +1,201 @@
+//! The flags of kured, as the kubelet passes them and as kured reads them.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::str::FromStr;
+
+use anyhow::{Context as _, Result, ensure};
+use jiff::SignedDuration;
+
+use super::find::{Kured, Store, is_kured, key_of};
+
+/// The flags that take no separate value.
+const SWITCHES: [&str; 4] =
+    ["force-reboot", "annotate-nodes", "alert-firing-only", "alert-filter-match-only"];
+/// Linux passes no longer argument. Variables that repeat each other could grow without this limit.
+const MAX_TEXT: usize = 128 * 1024;
+
+/// Where kubectl finds a value.
+#[derive(Clone)]
+pub enum Origin {
+    /// A field of the container, which may begin with `--NAME=`.
+    Field {
+        path: String,
+        has_name: bool,
+    },
+    Key(Store, String),
+    /// The value is put together from variables.
+    Mixed,
+}
+
+/// A value of a flag or a variable. It has no `Debug`, because it may be a secret.
+#[derive(Clone)]
+pub struct Setting {
+    /// Absent if the value could not be read.
+    pub text: Option<String>,
+    pub is_secret: bool,
+    pub origin: Origin,
+}
+
+/// Remembers which flags were asked for, so that no other one is dropped in silence.
+#[derive(Default)]
+pub struct Flags {
+    all: BTreeMap<String, Vec<Setting>>,
+    pub variables: BTreeMap<String, Setting>,
+    known: RefCell<BTreeSet<String>>,
+    hidden: RefCell<BTreeSet<String>>,
+}
+
+impl Flags {
+    pub fn of(kured: &Kured) -> Result<Self> {
+        let mut flags = Self::default();
+        flags.read_variables(kured);
+        let (command, args) =
+            (kured.container.command.iter().flatten(), kured.container.args.iter().flatten());
+        let is_direct = command.clone().next().is_none()
+            || command.clone().chain(args.clone()).any(|word| is_kured(word));
+        ensure!(
+            is_direct,
+            "a script starts kured, so its flags are unknown; write them as args into a copy, and pass that with --from"
+        );
+        let command = command.enumerate().map(|(at, word)| (format!("command[{at}]"), word));
+        let mut words =
+            command.chain(args.enumerate().map(|(at, word)| (format!("args[{at}]"), word))).peekable();
+        while let Some((path, word)) = words.next() {
+            let Some(flag) = word.strip_prefix("--") else { continue };
+            let (name, value, origin) = match flag.split_once('=') {
+                Some((name, value)) => (name, value, Origin::Field { path, has_name: true }),
+                None => match words.next_if(|(_, next)| !SWITCHES.contains(&flag) && !next.starts_with("--"))
+                {
+                    Some((path, value)) => (flag, value.as_str(), Origin::Field { path, has_name: false }),
+                    None => (flag, "true", Origin::Mixed),
+                },
+            };
+            let is_name = name.chars().all(|letter| letter.is_ascii_alphanumeric() || "-_".contains(letter));
+            ensure!(is_name, "an argument has no = between its flag and its value, which kured refuses too");
+            let setting = flags.expand(value, origin);
+            flags.all.entry(name.to_owned()).or_default().push(setting);
+        }
+        // A variable replaces a flag, or adds to a list.
+        for (variable, setting) in &flags.variables {
+            if let Some(name) = variable.strip_prefix("KURED_") {
+                flags
+                    .all
+                    .entry(name.to_ascii_lowercase().replace('_', "-"))
+                    .or_default()
+                    .push(setting.clone());
+            }
+        }
+        Ok(flags)
+    }
+
+    fn read_variables(&mut self, kured: &Kured) {
+        let stored = |store: &Store, key: &str| Setting {
+            text: kured.stores.get(store).and_then(|data| data.get(key)).cloned(),
+            is_secret: store.is_secret,
+            origin: Origin::Key(store.clone(), key.to_owned()),
+        };
+        for (store, prefix) in kured.whole_stores() {
+            let keys = kured.stores.get(&store).into_iter().flat_map(BTreeMap::keys);
+            self.variables.extend(keys.map(|key| (format!("{prefix}{key}"), stored(&store, key))));
+        }
+        for (at, variable) in kured.container.env.iter().flatten().enumerate() {
+            let setting = match key_of(variable) {
+                Some((store, key)) => stored(&store, key),
+                None if variable.value_from.is_some() => {
+                    Setting { text: None, is_secret: false, origin: Origin::Mixed }
+                }
+                None => self.expand(
+                    variable.value.as_deref().unwrap_or_default(),
+                    Origin::Field { path: format!("env[{at}].value"), has_name: false },
+                ),
+            };
+            self.variables.insert(variable.name.clone(), setting);
+        }
+    }
+
+    /// Replaces `$(NAME)` and `$$`, as the kubelet does.
+    fn expand(&self, written: &str, origin: Origin) -> Setting {
+        let mut setting = Setting { text: Some(String::new()), is_secret: false, origin };
+        let mut rest = written;
+        while let Some((before, after)) = rest.split_once('$') {
+            let reference = after.strip_prefix('(').and_then(|inner| inner.split_once(')'));
+            let inserted = if let Some((name, after)) = reference
+                && let Some(variable) = self.variables.get(name)
+            {
+                setting.is_secret |= variable.is_secret;
+                setting.origin = if written.len() == name.len() + "$()".len() {
+                    variable.origin.clone()
+                } else {
+                    Origin::Mixed
+                };
+                rest = after;
+                variable.text.as_deref()
+            } else {
+                rest = after.strip_prefix('$').unwrap_or(after);
+                Some("$")
+            };
+            setting.text = setting
+                .text
+                .zip(inserted)
+                .map(|(text, inserted)| text + before + inserted)
+                .filter(|text| text.len() < MAX_TEXT);
+        }
+        Setting { text: setting.text.map(|text| text + rest), ..setting }
+    }
+
+    /// Returns all values of a flag, secret or not.
+    pub fn settings(&self, name: &str) -> &[Setting] {
+        self.known.borrow_mut().insert(name.to_owned());
+        self.all.get(name).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns all values of a flag, or none if one may not be printed.
+    pub fn texts(&self, name: &str) -> Vec<&str> {
+        let texts: Option<Vec<&str>> =
+            self.settings(name).iter().map(|it| it.text.as_deref().filter(|_| !it.is_secret)).collect();
+        if texts.is_none() {
+            self.hidden.borrow_mut().insert(name.to_owned());
+        }
+        texts.unwrap_or_default()
+    }
+
+    pub fn text(&self, name: &str) -> Option<&str> {
+        self.texts(name).pop().filter(|text| !text.is_empty())
+    }
+
+    /// Returns the items of a flag that may be repeated, and may have commas.
+    pub fn list(&self, name: &str) -> Vec<&str> {
+        let items = self.texts(name).into_iter().flat_map(|text| text.split(','));
+        items.map(|item| item.trim_matches('"')).filter(|item| !item.is_empty()).collect()
+    }
+
+    pub fn is_on(&self, name: &str) -> bool {
+        self.text(name).is_some_and(|text| ["1", "t", "true"].contains(&&*text.to_ascii_lowercase()))
+    }
+
+    pub fn parsed<T: FromStr>(&self, name: &str) -> Result<Option<T>> {
+        self.text(name).map(|text| text.parse().ok().with_context(|| invalid(name, text))).transpose()
+    }
+
+    /// Returns a duration in seconds, unless it is zero.
+    pub fn seconds(&self, name: &str) -> Result<Option<i64>> {
+        let duration: Option<SignedDuration> =
+            if self.text(name) == Some("0") { None } else { self.parsed(name)? };
+        Ok(duration.filter(SignedDuration::is_positive).map(|it| it.as_secs().clamp(1, 365 * 86_400)))
+    }
+
+    /// Returns the flags that nobody has asked for.
+    pub fn unknown(&self) -> impl Iterator<Item = &String> {
+        self.all.keys().filter(|name| !self.known.borrow().contains(*name))
+    }
+
+    /// Returns the flags whose values were asked for in vain.
+    pub fn hidden(&self) -> BTreeSet<String> {
+        self.hidden.borrow().clone()
+    }
+}
+
+pub fn invalid(flag: &str, value: &str) -> String {
+    format!("{value:?} is no valid value of --{flag}")
+}

@@ -1,0 +1,104 @@
+//! The nodes on which kured runs. The component and the plan must keep to the same ones.
+
+use std::collections::BTreeSet;
+
+use k8s_openapi::api::core::v1::{Node, PodSpec, Taint};
+use kube::ResourceExt as _;
+use serde_json::{Value, json};
+
+use super::find::Kured;
+use super::values::Values;
+use crate::api::words::list;
+use crate::cluster;
+
+const HOSTNAME: &str = "kubernetes.io/hostname";
+
+pub fn translate(kured: &Kured, values: &mut Values) {
+    let pod = &kured.pod;
+    values.set("reboot.nodeSelector", &pod.node_selector);
+    // An empty list would tolerate all taints. Each DaemonSet tolerates the cordon anyway.
+    let only_cordon =
+        json!([{"key": "node.kubernetes.io/unschedulable", "operator": "Exists", "effect": "NoSchedule"}]);
+    values.set(
+        "reboot.tolerations",
+        pod.tolerations.as_ref().filter(|all| !all.is_empty()).map_or(only_cordon, |all| json!(all)),
+    );
+    let mut expressions = of_affinity(pod, values);
+    expressions.extend(of_taints(kured, values));
+    if !expressions.is_empty() {
+        values.plan("nodes.selector.matchExpressions", expressions);
+    }
+    values.plan("nodes.whenCordoned", "Drain");
+
+    let is_member = |node: &&Node| {
+        cluster::Node::from_json(&json!(node).to_string())
+            .is_ok_and(|it| it.has_api_role() || it.has_etcd_role())
+    };
+    let members: Vec<&Node> = kured.nodes.iter().filter(is_member).collect();
+    if kured.nodes.is_empty() {
+        values.differ("The nodes were not read. If a taint keeps kured from some, leave them out of the plan's nodes.selector.");
+    }
+    if kured.nodes.is_empty()
+        || (members.len() < 3 && members.iter().any(|node| barrier(pod, node).is_none()))
+    {
+        values.plan("pace.allowControlPlaneOutage", true);
+        values.differ("allowControlPlaneOutage: with fewer than three control-plane nodes, a reboot stops the API server, as under kured. With more, remove that line.");
+    }
+}
+
+fn of_affinity(pod: &PodSpec, values: &mut Values) -> Vec<Value> {
+    let affinity = pod.affinity.as_ref().and_then(|it| it.node_affinity.as_ref());
+    values.set("reboot.affinity.nodeAffinity", affinity);
+    let Some(required) =
+        affinity.and_then(|it| it.required_during_scheduling_ignored_during_execution.as_ref())
+    else {
+        return Vec::new();
+    };
+    if let [term] = &required.node_selector_terms[..]
+        && let (Some(expressions), None) = (&term.match_expressions, &term.match_fields)
+        && expressions.iter().all(|it| it.operator != "Gt" && it.operator != "Lt")
+    {
+        return expressions.iter().map(|it| json!(it)).collect();
+    }
+    values.differ("affinity: the component keeps it, but no label selector says the same. Leave the other nodes out of the plan's nodes.selector.");
+    Vec::new()
+}
+
+/// Leaves out the nodes with a taint that kured does not tolerate: by the label of the same name, or else one by one.
+fn of_taints(kured: &Kured, values: &mut Values) -> Vec<Value> {
+    let reached = kured.nodes.iter().filter(|node| barrier(&kured.pod, node).is_none());
+    let labels_of_reached: BTreeSet<&String> = reached.flat_map(|node| node.labels().keys()).collect();
+    let (mut names, mut labels, mut hosts) = (Vec::new(), BTreeSet::new(), Vec::new());
+    for node in &kured.nodes {
+        let Some(Taint { key, .. }) = barrier(&kured.pod, node) else { continue };
+        names.push(node.name_any());
+        if node.labels().contains_key(key) && !labels_of_reached.contains(key) {
+            labels.insert(key);
+        } else {
+            hosts.extend(node.labels().get(HOSTNAME));
+        }
+    }
+    if !names.is_empty() {
+        values.differ(format!("tolerations: taints keep kured from {}, so the plan's selector leaves them out, and nothing reboots them.", list(&names)));
+    }
+    let by_name = (!hosts.is_empty()).then(|| json!({"key": HOSTNAME, "operator": "NotIn", "values": hosts}));
+    labels.into_iter().map(|key| json!({"key": key, "operator": "DoesNotExist"})).chain(by_name).collect()
+}
+
+/// Returns a lasting taint that keeps the pod from a node.
+fn barrier<'n>(pod: &PodSpec, node: &'n Node) -> Option<&'n Taint> {
+    let fits = |written: Option<&str>, found: &str| written.is_none_or(|it| it.is_empty() || it == found);
+    let is_tolerated = |taint: &Taint| {
+        pod.tolerations.iter().flatten().any(|it| {
+            let has_value = it.operator.as_deref() == Some("Exists")
+                || it.value.as_deref().unwrap_or_default() == taint.value.as_deref().unwrap_or_default();
+            has_value && fits(it.key.as_deref(), &taint.key) && fits(it.effect.as_deref(), &taint.effect)
+        })
+    };
+    let mut taints = node.spec.as_ref()?.taints.iter().flatten();
+    taints.find(|taint| {
+        taint.effect != "PreferNoSchedule"
+            && !taint.key.starts_with("node.kubernetes.io/")
+            && !is_tolerated(taint)
+    })
+}
