@@ -17,8 +17,8 @@ pub const TIMEOUT: Duration = Duration::from_mins(4);
 /// The files of the cluster; see `testbed`.
 pub const STATE: &str = "/run/testbed";
 /// Where the manual finds the chart. There is no registry here, so it is a file; `make install-check` has one.
-const PUBLISHED_CHART: &str = "oci://$REGISTRY/charts/drainplan --version $VERSION";
-const CHART: &str = "$PACKAGES/chart-$VERSION.tgz";
+pub const PUBLISHED_CHART: &str = "oci://$REGISTRY/charts/drainplan --version $VERSION";
+pub const CHART: &str = "$PACKAGES/chart-$VERSION.tgz";
 
 pub struct Cluster {
     pub client: Client,

@@ -9,7 +9,7 @@ use k8s_openapi::api::core::v1::{Event, Node};
 use kube::{Api, ResourceExt as _};
 use serde_json::json;
 
-use super::cluster::{Cluster, NODES, STATE, TIMEOUT, replaced};
+use super::cluster::{CHART, Cluster, NODES, PUBLISHED_CHART, STATE, TIMEOUT, replaced};
 
 const NAMESPACE: &str = "drainplan-reboot";
 pub const COMPONENT: &str = "--set components.reboot=true";
@@ -75,6 +75,23 @@ async fn are_unready(cluster: &Cluster, nodes: &[&str]) -> Result<()> {
     found.await
 }
 
+/// Pastes each command that `import kured` prints. Until kured is removed, the plan warns and reboots nothing.
+async fn follow_the_printed_steps(cluster: &Cluster) -> Result<()> {
+    let to_file = format!("2>&1 > {STATE}/tmp/reboots.yaml");
+    let steps = cluster.follow(GUIDE, "Coming from kured", &[("> reboots.yaml", &to_file)]).await?;
+    let warnings = "kubectl get drainplan drainplan-reboot --output 'jsonpath={.status.warnings[*].reason}'";
+    let warns =
+        |test| format!("until [[ $({warnings}) {test} *KuredRuns* ]]; do ((SECONDS < 120)); sleep 1; done");
+    for command in steps.lines().filter_map(|line| line.strip_prefix("     ")) {
+        if command.starts_with("kubectl delete") {
+            cluster.sh(&warns("==")).await?;
+            ensure_reboots([0, 0, 0])?;
+        }
+        cluster.sh(&format!("cd {STATE}/tmp; {}", command.replace(PUBLISHED_CHART, CHART))).await?;
+    }
+    cluster.sh(&warns("!=")).await.map(drop)
+}
+
 pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     cluster.create("web,kured").await?;
     cluster.publish("0.1.0").await?;
@@ -82,16 +99,11 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     cluster.sh("for node in n1 n3; do testbed exec $node touch /var/run/reboot-required; done").await?;
     let nodes = Recorder::start(Api::<Node>::all(cluster.client.clone()), None).await?;
 
-    // The page says to change the windows.
-    let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
-    let values = format!("{STATE}/tmp/reboots.yaml");
-    save_values(&values, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
-    let flags = format!(
-        "{values} --set reboot.rebootCommand={RESTART},reboot.sentinelCommand='test -e /run/reboot-required'"
-    );
+    let (receiver, received) = std::sync::mpsc::channel();
+    let chat = axum::Router::new().fallback(async move |text: String| _ = receiver.send(text));
+    tokio::spawn(axum::serve(tokio::net::TcpListener::bind("10.200.0.1:8099").await?, chat).into_future());
     let (plan, answers) = super::requests::during(cluster, "web", async {
-        cluster.follow(GUIDE, "Coming from kured", &[]).await?;
-        cluster.follow(GUIDE, "2. Install the chart", &[("reboots.yaml", &flags)]).await?;
+        follow_the_printed_steps(cluster).await?;
         let plan = PlanRun::watch(cluster.client.clone(), "drainplan-reboot").await?;
         plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await?;
         Ok(plan)
@@ -102,6 +114,10 @@ pub async fn replaces_kured(cluster: &Cluster) -> Result<()> {
     are_unready(cluster, &[]).await?;
     ensure_reboots([1, 0, 1])?;
     answers.none_failed("two reboots")?;
+    let told: Vec<String> = received.try_iter().collect();
+    let of_n3: Vec<&String> =
+        told.iter().filter(|text| text.contains("n3") && !text.starts_with("DrainPlan")).collect();
+    ensure!(of_n3 == ["⏳ node n3", "Rebooting node n3", "Node n3 is back from its reboot"], "{told:#?}");
 
     // Each state has the label, the cordon, and whether the node has rebooted.
     let all = [

@@ -211,7 +211,16 @@ spec:
     metadata: {labels: {app: kured}}
     spec:
       containers:
-      - {name: main, image: 'busybox:1.37', command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait']}
+      - name: kured
+        image: busybox:1.37
+        command: [sh, -c, 'trap "exit 0" TERM; sleep inf & wait', kured]
+        args:
+        - --reboot-sentinel=/sentinel/reboot-required
+        - --reboot-command=restart-this-node
+        - --notify-url=generic://10.200.0.1:8099/hook?disabletls=yes
+        env: [{name: KURED_MESSAGE_TEMPLATE_DRAIN, value: "⏳ node %s"}]
+        volumeMounts: [{name: sentinel, mountPath: /sentinel, readOnly: true}]
+      volumes: [{name: sentinel, hostPath: {path: /var/run}}]
 ---
 # Crashes after a reboot, which empties /run. It has no probe, so it is Ready between its crashes.
 apiVersion: apps/v1

@@ -404,6 +404,8 @@ reasons! {
         NodeLost,
         /// A workload has fewer Ready pods than before, ten minutes after the plan has finished its last node.
         WorkloadNotBack,
+        /// kured runs on nodes that the plan reboots.
+        KuredRuns,
     }
 }
 
@@ -451,6 +453,7 @@ impl WarningReason {
                 | Self::FailurePassedOver
                 | Self::NodeLost
                 | Self::MaintainedAgain
+                | Self::KuredRuns
         )
     }
 

@@ -543,6 +543,9 @@ impl Cluster {
     pub fn pods_deleted_first(&self) -> impl Iterator<Item = &Arc<Pod>> {
         self.surges.pods.iter().filter_map(|key| self.pod(key))
     }
+    pub(crate) fn daemon_sets(&self) -> impl Iterator<Item = &DaemonSet> {
+        self.daemon_sets.values()
+    }
     /// Returns the DaemonSet of that uid.
     #[must_use]
     pub fn daemon_set(&self, uid: &str) -> Option<&DaemonSet> {

@@ -14,6 +14,8 @@ pub const OUT_OF_SERVICE: &str = "node.kubernetes.io/out-of-service";
 pub const MAINTENANCE_CONDITIONS: [&str; 4] =
     ["MaintenancePlanned", "DrainInProgress", "Drained", "MaintenanceInProgress"];
 
+/// The label of a node that runs the API server of MicroK8s, and dqlite, which needs a quorum as etcd does.
+const MICROK8S_MEMBER: &str = "node.kubernetes.io/microk8s-controlplane";
 /// Taints that keep pods away from a machine until its network, storage or cloud provider is ready, and the prefixes of more.
 const STARTUP_TAINTS: [&str; 5] = [
     "node.kubernetes.io/network-unavailable",
@@ -146,13 +148,14 @@ impl Node {
             "node-role.kubernetes.io/control-plane",
             "node-role.kubernetes.io/controlplane",
             "node-role.kubernetes.io/master",
+            MICROK8S_MEMBER,
         ];
         roles.iter().any(|role| self.labels.get(role).is_some())
     }
     /// Whether its role says that it runs etcd. k3s and RKE2 can have such nodes without an API server.
     #[must_use]
     pub fn has_etcd_role(&self) -> bool {
-        self.labels.get("node-role.kubernetes.io/etcd").is_some()
+        ["node-role.kubernetes.io/etcd", MICROK8S_MEMBER].iter().any(|role| self.labels.get(role).is_some())
     }
     /// Whether somebody else has cordoned it too, so that it stays cordoned when a plan releases it.
     #[must_use]

@@ -8,7 +8,7 @@ use super::gates::health::NodeHealth;
 use super::gates::{canary, check_queries, checks, control_plane, losses, predictions, stops, window};
 use super::lifecycle::transition::{self, Next};
 use super::lifecycle::{
-    in_progress, job_requests, jobs, plan_end, preflight, rehearsal, release, retry, start, unhealthy,
+    in_progress, job_requests, jobs, kured, plan_end, preflight, rehearsal, release, retry, start, unhealthy,
     versions, warnings, workloads_not_back,
 };
 use super::messages;
@@ -53,6 +53,7 @@ pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a>
         unhealthy::warn(&mut draft, ctx);
         losses::warn(&mut draft, ctx);
         needs::warn(&mut draft);
+        kured::warn(&mut draft, ctx);
         rehearsal::warn(&mut draft, ctx);
         workloads_not_back::begin(&mut draft, ctx);
     }

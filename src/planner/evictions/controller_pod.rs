@@ -9,7 +9,7 @@ use std::sync::Arc;
 use foldhash::HashSet;
 use jiff::Timestamp;
 
-use crate::api::Outlook;
+use crate::api::{DrainPlanSpec, Outlook};
 use crate::cluster::{Cluster, Node, Pod, PodKey, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
@@ -24,13 +24,29 @@ pub fn is_own(own: Option<&PodKey>, pod: &Pod) -> bool {
 pub fn is_replica(ctx: &Context<'_>, pod: &Pod) -> bool {
     let has = |key: &str, value: &str| pod.labels.get(key).is_some_and(|found| &**found == value);
     let own = ctx.settings.own_pod.as_ref();
-    // Any tenant can write these labels.
-    let has_labels = own.is_none_or(|own| own.namespace == pod.namespace)
-        && has("app.kubernetes.io/name", "drainplan")
-        && has("app.kubernetes.io/component", "controller");
-    let is_beside =
-        |own: &Pod| own.uid == pod.uid || replicas(ctx.cluster, own).any(|other| other.uid == pod.uid);
-    has_labels || own.and_then(|own| ctx.cluster.pod(own)).is_some_and(|own| is_beside(own))
+    // Any tenant can write the labels.
+    if own.is_some_and(|own| own.namespace != pod.namespace) {
+        return false;
+    }
+    let is_beside = |own: &Arc<Pod>| {
+        own.uid == pod.uid
+            || (pod.owner.is_some() && workload(ctx.cluster, pod) == workload(ctx.cluster, own))
+    };
+    (has("app.kubernetes.io/name", "drainplan") && has("app.kubernetes.io/component", "controller"))
+        || own.and_then(|own| ctx.cluster.pod(own)).is_some_and(is_beside)
+}
+
+/// Whether a replica stays through the maintenance of its node, because no other node would take it. It then goes on with the plan.
+pub fn stays(ctx: &Context<'_>, spec: &DrainPlanSpec, pod: &Pod) -> bool {
+    let comes_back =
+        spec.awaits_restart() || (spec.allows_control_plane_outage() && ctx.cluster.node_count() == 1);
+    comes_back && is_replica(ctx, pod) && other_nodes(ctx.cluster, pod).next().is_none()
+}
+
+/// Returns the other nodes that a pod fits by its selectors and tolerations, cordoned or not.
+fn other_nodes<'a>(cluster: &'a Cluster, pod: &'a Pod) -> impl Iterator<Item = &'a Arc<Node>> {
+    let others = cluster.nodes().filter(|node| Some(&node.name) != pod.node.as_ref());
+    others.filter(|node| pod.placement.as_ref().is_none_or(|placement| placement.admits(node)))
 }
 
 /// What to do with the own pod.
@@ -93,12 +109,9 @@ pub fn is_indispensable(ctx: &Context<'_>, own: &Pod) -> Option<Outlook> {
     if !tried && standby(ctx, own, &HashSet::default()).is_some() {
         return None;
     }
-    let admits = |node: &&Arc<Node>| {
-        let admits = own.placement.as_ref().is_none_or(|placement| placement.admits(node));
-        Some(&node.name) != own.node.as_ref() && &*node.ready == "True" && admits
-    };
+
     let mut outlook = Some(Outlook::NeverClears);
-    for node in ctx.cluster.nodes().filter(admits) {
+    for node in other_nodes(ctx.cluster, own).filter(|node| &*node.ready == "True") {
         let held = ctx.taken.holders.contains_key(&node.name);
         if held && !keepers::exist(node) {
             outlook = Some(Outlook::MayClear);

@@ -15,6 +15,7 @@ mod early_reboot;
 pub mod in_progress;
 pub mod job_requests;
 pub mod jobs;
+pub mod kured;
 pub mod maintenance;
 mod maintenance_stages;
 pub mod plan_end;

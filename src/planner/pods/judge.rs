@@ -47,9 +47,7 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
     apply_order(&mut pods, ctx, policy);
     // Other replicas and other nodes decide about the pod of the controller.
     if changed.is_none()
-        && !judged
-            .iter()
-            .any(|judged| is_own(ctx.settings.own_pod.as_ref(), &judged.pod) || stays(&judged.pod))
+        && !judged.iter().any(|judged| controller_pod::is_replica(ctx, &judged.pod) || stays(&judged.pod))
     {
         ctx.cache.known_pods.borrow_mut().insert(plan, &node.name, &judged, &pods, &ctx.explainer);
     }
@@ -58,10 +56,7 @@ fn judged_pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> Evic
 
 /// Whether a node counts as empty with a pod that the policy would evict.
 pub fn may_stay(draft: &PlanDraft<'_>, ctx: &Context<'_>, pod: &Pod) -> bool {
-    // Without another node, only these pods can go on with the plan after the maintenance.
-    let keeps_controller = ctx.cluster.node_count() == 1 && draft.plan.spec.allows_control_plane_outage();
-    (keeps_controller && controller_pod::is_replica(ctx, pod))
-        || accepted_returns::is_accepted(draft, ctx, pod)
+    controller_pod::stays(ctx, &draft.plan.spec, pod) || accepted_returns::is_accepted(draft, ctx, pod)
 }
 
 /// Returns the policy for a node on which rules have waited for their `atMost`. These rules then evict their pods.

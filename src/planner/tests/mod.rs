@@ -57,6 +57,7 @@ mod rules;
 mod shared_checks;
 mod sharing;
 mod sick_nodes;
+mod small_clusters;
 mod standing;
 mod status;
 mod surge;
