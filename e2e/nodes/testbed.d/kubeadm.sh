@@ -1,14 +1,17 @@
 # shellcheck shell=bash
 # A cluster that the real kubeadm creates: three control-plane nodes with stacked etcd behind haproxy, and one worker.
+# With WORKERS, n1 is the only control-plane node, and clients connect to it directly.
 
 # The nodes have no cgroups and no systemd, and share the cores of the machine.
 readonly IGNORED_CHECKS='[SystemVerification, NumCPU, Mem, Swap]'
+
+api_endpoint() { if [[ $WORKERS ]]; then echo 10.200.0.11:6443; else echo 10.200.0.1:6443; fi; }
 
 kubeadm_cluster() {
     local node token key
     token=$("$KUBEADM/$FIRST_KUBERNETES/kubeadm" token generate)
     key=$(openssl rand -hex 32)
-    load_balancer
+    [[ $WORKERS ]] || load_balancer
     install -m 0600 /dev/null "$STATE/admin.kubeconfig"
     for node in "${NODES[@]}"; do
         power_on "$node"
@@ -22,7 +25,7 @@ kubeadm_cluster() {
     node_exec n1 cat /etc/kubernetes/admin.conf >"$STATE/admin.kubeconfig"
     # An upgrade needs the Deployment of CoreDNS, but there is no such program here.
     kubectl scale --namespace kube-system deployment/coredns --replicas 0 >/dev/null
-    for node in n2 n3 n4; do
+    for node in "${NODES[@]:1}"; do
         join_configuration "$node" "$token" "$key" >"$STATE/$node/kubeadm.yaml"
         run_kubeadm "$node" join
     done
@@ -76,7 +79,7 @@ nodeRegistration: {taints: [], ignorePreflightErrors: $IGNORED_CHECKS}
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 kubernetesVersion: v$FIRST_KUBERNETES
-controlPlaneEndpoint: 10.200.0.1:6443
+controlPlaneEndpoint: $(api_endpoint)
 encryptionAlgorithm: ECDSA-P256
 networking: {serviceSubnet: 10.96.0.0/16}
 proxy: {disabled: true}
@@ -93,10 +96,10 @@ join_configuration() {
     cat <<CONFIGURATION
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: JoinConfiguration
-discovery: {bootstrapToken: {apiServerEndpoint: "10.200.0.1:6443", token: "$2", unsafeSkipCAVerification: true}}
+discovery: {bootstrapToken: {apiServerEndpoint: "$(api_endpoint)", token: "$2", unsafeSkipCAVerification: true}}
 nodeRegistration: {taints: [], ignorePreflightErrors: $IGNORED_CHECKS}
 CONFIGURATION
-    [[ $1 == n4 ]] || printf 'controlPlane: {certificateKey: "%s"}\n' "$3"
+    [[ $1 == n4 || $WORKERS ]] || printf 'controlPlane: {certificateKey: "%s"}\n' "$3"
 }
 
 # kubeadm_machine NODE: gives a booting node an /etc of its own, its packages, and a systemctl for the kubelet.
@@ -112,7 +115,7 @@ kubeadm_machine() {
         echo "deb https://pkgs.k8s.io/core:/stable:/v${FIRST_KUBERNETES%.*}/deb/ /" >/etc/apt/sources.list.d/kubernetes.list
     fi
     ln -sf /var/lib/installed/kube{adm,let,ctl} /usr/local/sbin
-    for name in apt-get systemctl; do
+    for name in apt-get dpkg-deb systemctl; do
         ln -sf "$SELF.d/kubeadm-stand-in" "/usr/local/sbin/$name"
     done
 }
