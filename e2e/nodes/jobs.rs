@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use anyhow::{Context as _, Result, ensure};
-use drainplan::api::{NodePhase, PlanPhase};
+use drainplan::api::{NodePhase, PlanPhase, names};
 use harness::{Check, PlanRun, Recorder, cordoned, node_of, terminating, uid};
 use k8s_openapi::api::core::v1::{Node, Pod};
 use kube::{Api, ResourceExt as _};
@@ -14,6 +14,7 @@ use super::requests;
 
 pub const NAMESPACE: &str = "drainplan-jobs";
 pub const COMPONENT: &str = "--set components.jobs=true";
+const MAINTENANCE: &str = "--selector drainplan.dev/job=maintenance";
 /// The sample that upgrades kubelets, and its plan.
 const UPGRADE: &str = "upgrade-kubelet";
 /// The version in that sample. The testbed has such a kubelet.
@@ -31,13 +32,16 @@ pub async fn apply(cluster: &Cluster, name: &str, replacements: &[(&str, &str)])
     Ok(plan)
 }
 
-/// Waits until all pods that were ever recorded have these nodes and last phases. `expected` is sorted.
+/// Waits until all recorded pods of maintenance Jobs have these nodes and last phases. `expected` is sorted.
 pub async fn ended_as(pods: &Recorder<Pod>, expected: &[(&str, &str)]) -> Result<()> {
     let what = format!("the pods of the Jobs are {expected:?}");
     let found = pods.until(&what, TIMEOUT, |record| {
         let mut last = BTreeMap::new();
         for seen in &record.events {
             let pod = &*seen.object;
+            if pod.labels().get(names::JOB).is_some_and(|step| step != "maintenance") {
+                continue;
+            }
             let phase = pod.status.as_ref().and_then(|status| status.phase.as_deref());
             last.insert(uid(pod), (node_of(pod), phase.unwrap_or_default()));
         }
@@ -83,11 +87,12 @@ fn logs_command(message: &str) -> Option<&str> {
     Some(command.split(". ").next()?.trim_end_matches('.'))
 }
 
-/// Runs the sample with a version that does not exist. Only n1 may be touched.
+/// Runs the sample with a command that fails after the drain. Only n1 may be touched.
 async fn fails_on_the_first_node(cluster: &Cluster) -> Result<()> {
     let nodes = Recorder::start(Api::<Node>::all(cluster.client.clone()), None).await?;
     let pods = Recorder::start(Api::<Pod>::all(cluster.client.clone()), None).await?;
-    let wrong = [KUBELET_RESTART[0], KUBELET_RESTART[1], (VERSION, "1.34.99")];
+    let wrong =
+        [KUBELET_RESTART[0], KUBELET_RESTART[1], ("kubeadm upgrade node", "apt-get install kubeadm=1.34.99")];
     let plan = apply(cluster, UPGRADE, &wrong).await?;
     let status = plan.ends(PlanPhase::Failed, TIMEOUT).await?;
     plan.holds_nothing(TIMEOUT).await?;
@@ -158,9 +163,12 @@ pub async fn an_upgrade_restarts_the_runtime_under_its_job(cluster: &Cluster) ->
     ensure_ever_cordoned(&nodes, &["n1", "n3"])?;
     ended_as(&pods, &[("n1", "Failed"), ("n3", "Failed")]).await?;
     let ends = "{.items[*].status.containerStatuses[*].state.terminated['reason','exitCode']}";
-    let ends = format!(r#"kubectl --namespace {NAMESPACE} get pods --output "jsonpath={ends}""#);
+    let ends =
+        format!(r#"kubectl --namespace {NAMESPACE} get pods {MAINTENANCE} --output "jsonpath={ends}""#);
     cluster.prints(&ends, "Unknown Unknown 255 255").await?;
-    cluster.prints(&format!("kubectl --namespace {NAMESPACE} get jobs --output name | wc -l"), "2").await?;
+    cluster
+        .prints(&format!("kubectl --namespace {NAMESPACE} get jobs {MAINTENANCE} --output name | wc -l"), "2")
+        .await?;
     ensure_runs(cluster, "1 0 1").await?;
     ensure_reboots([0, 0, 0])
 }

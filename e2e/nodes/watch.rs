@@ -112,6 +112,7 @@ pub async fn work_that_never_begins_leaves_no_cordon(cluster: &Cluster) -> Resul
 
     let changes = [
         ("docker.io/library/busybox:1.37", "127.0.0.1:1/missing"),
+        ("    beforeDrain: upgrade-kubelet\n", ""),
         ("maintenance: 20m", "maintenance: 90s"),
         ("maxFailedNodes: 1", "maxFailedNodes: 0"),
     ];

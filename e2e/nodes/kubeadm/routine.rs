@@ -4,6 +4,7 @@ use anyhow::{Result, ensure};
 
 use super::cluster::{boots, no_node_is_cordoned, says, shows};
 use crate::cluster::{Cluster, STATE};
+use crate::reboots::edited;
 use crate::requests;
 
 const NODES: [&str; 4] = ["n1", "n2", "n3", "n4"];
@@ -33,12 +34,14 @@ pub async fn weekly_reboots_of_all_nodes(cluster: &Cluster) -> Result<()> {
     answers.none_failed("four reboots")
 }
 
-/// The images of the new version are missing at first, so the real kubeadm fails.
+/// The images of the new version are missing at first, and the check before the drain is switched off. So the real kubeadm fails.
 pub async fn an_upgrade_stops_at_its_first_member_and_then_completes(cluster: &Cluster) -> Result<()> {
+    let unchecked = [("$work/new/usr/bin/kubeadm", "true")];
+    let sample = edited(&format!("manifests/samples/jobs/{UPGRADE}.yaml"), &unchecked)?;
     let versions = "{..kubeletVersion}";
     let snapshots = format!("cd {STATE}; sha256sum n?/lib/drainplan/before-1.34.0/etcd.db");
     let ((), answers) = requests::during(cluster, "web", async {
-        cluster.sh(&format!("kubectl apply -f manifests/samples/jobs/{UPGRADE}.yaml")).await?;
+        cluster.sh(&format!("kubectl apply -f {sample}")).await?;
         says(cluster, UPGRADE, "NodeNotBack").await?;
         let status = cluster.sh(&format!("kubectl drainplan status {UPGRADE} || true")).await?;
         println!("{status}");

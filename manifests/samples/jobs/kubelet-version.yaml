@@ -2,8 +2,8 @@
 # Ubuntu with the packages of pkgs.k8s.io. It needs the component `jobs`; see docs/windows.md#standing-plans. Upgrade the control plane first.
 #   kubectl apply -f manifests/samples/jobs/kubelet-version.yaml
 #   kubectl drainplan status kubelet-version
-# The plan never ends. It starts at once on the nodes that have the label pool=workers and an older kubelet. For the next patch version,
-# change only kubeletVersion. For the next minor version, first change the package repository on the machines.
+# The plan never ends. It starts at once on the nodes that have the label pool=workers and an older kubelet. For the next version,
+# change only kubeletVersion.
 #
 # The Job template is a copy of the template in upgrade-kubelet.yaml. That file says how the template is tested.
 apiVersion: batch/v1
@@ -34,6 +34,9 @@ spec:
               privileged: true
             env:
             - {name: DEBIAN_FRONTEND, value: noninteractive}
+            # The plan runs this template twice on each node: before the cordon, and as the maintenance.
+            - name: STEP
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['drainplan.dev/job']"}}
             command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
             - |
@@ -55,17 +58,49 @@ spec:
                   done
                   [ -z "$errors" ] || printf '%s\n' "$errors" >&2
               }
+              # apt works here, on a copy of its sources. The sources and keys of the machine are never changed.
+              work=/var/lib/drainplan/apt
               # Keeps configuration files that were changed.
-              apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
-              apt_get --error-on=any update
+              apt_get() {
+                  when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold -o Dir::Cache=$work -o Dir::State::lists=$work/lists \
+                      -o Dir::Etc::sourcelist=$work/sources.list -o Dir::Etc::sourceparts=$work/sources.list.d "$@"
+              }
+              fetch_packages() {
+                  rm -rf $work
+                  mkdir -p $work/lists/partial $work/archives/partial $work/sources.list.d
+                  for file in /etc/apt/sources.list /etc/apt/sources.list.d/*; do
+                      [ ! -f "$file" ] || install -m 0600 "$file" "$work/${file#/etc/apt/}"
+                  done
+                  # Each minor version has a repository of its own. If no source names it, the newest source lends its address and key.
+                  minors=$(apt_get indextargets --no-release-info | sed -n 's,^Repo-URI: .*/core:/stable:/v\([0-9.]*\)/.*,\1,p' | sort -V)
+                  if ! echo "$minors" | grep -qxF "${version%.*}"; then
+                      newest=$(echo "$minors" | tail -n 1)
+                      find $work -type f -exec sed -i "s,/core:/stable:/v$newest/,/core:/stable:/v${version%.*}/,g" {} +
+                  fi
+                  # apt ignores a source that it cannot reach or verify. That matters only if a package is missing then.
+                  apt_get update || true
+                  apt_get --download-only --allow-change-held-packages install "kubeadm=$version-*" "kubelet=$version-*" || {
+                      echo "Cannot fetch version $version. Check kubeletVersion. After EXPKEYSIG or NO_PUBKEY, renew the key of that source." >&2
+                      exit 100
+                  }
+                  touch "$work/$version"
+              }
               # The hold keeps other updates from changing the version.
               install_and_hold() {
                   apt_get --allow-change-held-packages install "$1=$version-*"
                   when_unlocked apt-mark hold "$1"
               }
+
+              if [ "$STEP" != maintenance ]; then
+                  fetch_packages
+                  exit
+              fi
+
+              [ -e "$work/$version" ] || fetch_packages
               install_and_hold kubeadm
               kubeadm upgrade node
               install_and_hold kubelet
+              rm -r $work
               # Containers go on while the kubelet restarts, also this one.
               systemctl daemon-reload
               systemctl restart kubelet
@@ -91,7 +126,9 @@ spec:
     node: 15m
     maintenance: 20m
   jobs:
+    beforeDrain: kubelet-version
     maintenance: kubelet-version
   afterDrain:
     waitFor: Upgrade
+    # renovate: datasource=github-releases depName=kubernetes/kubernetes
     kubeletVersion: v1.35.2

@@ -5,7 +5,7 @@
 # The plan starts at once, so first set kubeletVersion at the end of this file. For each later upgrade, change only that version.
 #
 # This file is tested with the real kubeadm, from 1.33.4 to 1.34.0. The test imitates apt-get, apt-mark and systemctl, and both images of
-# etcd have the same program.
+# etcd have the same program. The script alone is also tested with the real apt. It needs a kubeletVersion of at least v1.32.0.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
@@ -34,6 +34,9 @@ spec:
               privileged: true
             env:
             - {name: DEBIAN_FRONTEND, value: noninteractive}
+            # The plan runs this template twice on each node: before the cordon, and as the maintenance.
+            - name: STEP
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['drainplan.dev/job']"}}
             command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
             - |
@@ -55,12 +58,33 @@ spec:
                   done
                   [ -z "$errors" ] || printf '%s\n' "$errors" >&2
               }
+              # apt works here, on a copy of its sources. The sources and keys of the machine are never changed.
+              work=/var/lib/drainplan/apt
               # Keeps configuration files that were changed.
-              apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
-              # Each minor version has a package repository of its own.
-              grep -rls pkgs.k8s.io /etc/apt/sources.list /etc/apt/sources.list.d |
-                  xargs -r sed -i -E "s,(pkgs.k8s.io/core:/stable:/v)[0-9.]+,\1${version%.*},"
-              apt_get --error-on=any update
+              apt_get() {
+                  when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold -o Dir::Cache=$work -o Dir::State::lists=$work/lists \
+                      -o Dir::Etc::sourcelist=$work/sources.list -o Dir::Etc::sourceparts=$work/sources.list.d "$@"
+              }
+              fetch_packages() {
+                  rm -rf $work
+                  mkdir -p $work/lists/partial $work/archives/partial $work/sources.list.d
+                  for file in /etc/apt/sources.list /etc/apt/sources.list.d/*; do
+                      [ ! -f "$file" ] || install -m 0600 "$file" "$work/${file#/etc/apt/}"
+                  done
+                  # Each minor version has a repository of its own. If no source names it, the newest source lends its address and key.
+                  minors=$(apt_get indextargets --no-release-info | sed -n 's,^Repo-URI: .*/core:/stable:/v\([0-9.]*\)/.*,\1,p' | sort -V)
+                  if ! echo "$minors" | grep -qxF "${version%.*}"; then
+                      newest=$(echo "$minors" | tail -n 1)
+                      find $work -type f -exec sed -i "s,/core:/stable:/v$newest/,/core:/stable:/v${version%.*}/,g" {} +
+                  fi
+                  # apt ignores a source that it cannot reach or verify. That matters only if a package is missing then.
+                  apt_get update || true
+                  apt_get --download-only --allow-change-held-packages install "kubeadm=$version-*" "kubelet=$version-*" "kubectl=$version-*" || {
+                      echo "Cannot fetch version $version. Check kubeletVersion. After EXPKEYSIG or NO_PUBKEY, renew the key of that source." >&2
+                      exit 100
+                  }
+                  touch "$work/$version"
+              }
               # The hold keeps other updates from changing the version.
               install_and_hold() {
                   apt_get --allow-change-held-packages install "$1=$version-*"
@@ -69,11 +93,27 @@ spec:
               as_admin() { kubectl --kubeconfig /etc/kubernetes/admin.conf --namespace kube-system "$@"; }
               # This directory marks the node that has begun the upgrade, so that it also finishes the upgrade after a failure.
               backup=/var/lib/drainplan/before-$version
+              is_first=false
               if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then
                   configuration=$(as_admin get configmap kubeadm-config --output 'jsonpath={.data.ClusterConfiguration}')
                   present=$(printf '%s\n' "$configuration" | sed -n 's/^kubernetesVersion: v//p')
-                  if dpkg --compare-versions "${present:?}" lt "$version"; then install -d -m 0700 "$backup"; fi
+                  if dpkg --compare-versions "${present:?}" lt "$version"; then is_first=true; fi
               fi
+
+              if [ "$STEP" != maintenance ]; then
+                  fetch_packages
+                  # The new kubeadm checks the cluster and pulls the missing images of the control plane, without being installed.
+                  (cd $work && apt_get download "kubeadm=$version-*" && dpkg-deb --extract kubeadm_*.deb new)
+                  if $is_first; then
+                      $work/new/usr/bin/kubeadm upgrade apply phase preflight --yes "v$version"
+                  else
+                      $work/new/usr/bin/kubeadm upgrade node phase preflight
+                  fi
+                  exit
+              fi
+
+              [ -e "$work/$version" ] || fetch_packages
+              if $is_first; then install -d -m 0700 "$backup"; fi
               # The snapshot has all Secrets of the cluster. A second attempt keeps the first snapshot. An external etcd gets none.
               if [ -e "$backup" ] && [ ! -e "$backup/etcd.db" ] && [ -e /etc/kubernetes/manifests/etcd.yaml ]; then
                   keys=/etc/kubernetes/pki/etcd
@@ -88,6 +128,7 @@ spec:
               if [ -e "$backup" ]; then kubeadm upgrade apply --yes "v$version"; else kubeadm upgrade node; fi
               install_and_hold kubelet
               install_and_hold kubectl
+              rm -r $work
               # Containers go on while the kubelet restarts, also this one.
               systemctl daemon-reload
               systemctl restart kubelet
@@ -102,8 +143,10 @@ spec:
       matchLabels:
         kubernetes.io/os: linux
   repeat: WhenNeeded
-  # One node may fail to drain. A second failed node ends the current run. A failed upgrade always stops the plan.
-  maxFailedNodes: 1
+  # Uncomment the next line if you have one or two control-plane nodes. The API server is then down while it and etcd restart.
+  # pace: {allowControlPlaneOutage: true}
+  # The first failed node ends the current run, so that a corrected version takes effect at once. A failed upgrade always stops the plan.
+  maxFailedNodes: 0
   pods:
     # Evict deletes the data in emptyDir volumes. docs/blocked-pods.md says how to protect a pod whose data matters.
     emptyDir: Evict
@@ -113,7 +156,9 @@ spec:
     node: 15m
     maintenance: 30m
   jobs:
+    beforeDrain: upgrade-kubeadm
     maintenance: upgrade-kubeadm
   afterDrain:
     waitFor: Upgrade
+    # renovate: datasource=github-releases depName=kubernetes/kubernetes
     kubeletVersion: v1.34.0

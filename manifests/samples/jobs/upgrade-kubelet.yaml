@@ -3,7 +3,7 @@
 # Upgrade the control plane first, and set kubeletVersion at the end of this file.
 #   kubectl apply -f manifests/samples/jobs/upgrade-kubelet.yaml
 #   kubectl get drainplan upgrade-kubelet --watch
-# The plan starts at once, on the nodes with the label pool=workers. If the Job fails, its node stays cordoned, and the plan fails.
+# The plan starts at once, on the nodes with the label pool=workers. If an upgrade fails, its node stays cordoned, and the plan fails.
 # The plan does not touch a node that already has the version.
 #
 # This file is tested on real kubelets, from 1.34.0 to 1.34.3, where apt-get, apt-mark, kubeadm and systemctl are imitated. The script
@@ -36,6 +36,9 @@ spec:
               privileged: true
             env:
             - {name: DEBIAN_FRONTEND, value: noninteractive}
+            # The plan runs this template twice on each node: before the cordon, and as the maintenance.
+            - name: STEP
+              valueFrom: {fieldRef: {fieldPath: "metadata.labels['drainplan.dev/job']"}}
             command: [nsenter, --target, "1", --mount, --uts, --ipc, --net, --, /bin/sh, -euc]
             args:
             - |
@@ -57,17 +60,49 @@ spec:
                   done
                   [ -z "$errors" ] || printf '%s\n' "$errors" >&2
               }
+              # apt works here, on a copy of its sources. The sources and keys of the machine are never changed.
+              work=/var/lib/drainplan/apt
               # Keeps configuration files that were changed.
-              apt_get() { when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold "$@"; }
-              apt_get --error-on=any update
+              apt_get() {
+                  when_unlocked apt-get --yes -o Dpkg::Options::=--force-confold -o Dir::Cache=$work -o Dir::State::lists=$work/lists \
+                      -o Dir::Etc::sourcelist=$work/sources.list -o Dir::Etc::sourceparts=$work/sources.list.d "$@"
+              }
+              fetch_packages() {
+                  rm -rf $work
+                  mkdir -p $work/lists/partial $work/archives/partial $work/sources.list.d
+                  for file in /etc/apt/sources.list /etc/apt/sources.list.d/*; do
+                      [ ! -f "$file" ] || install -m 0600 "$file" "$work/${file#/etc/apt/}"
+                  done
+                  # Each minor version has a repository of its own. If no source names it, the newest source lends its address and key.
+                  minors=$(apt_get indextargets --no-release-info | sed -n 's,^Repo-URI: .*/core:/stable:/v\([0-9.]*\)/.*,\1,p' | sort -V)
+                  if ! echo "$minors" | grep -qxF "${version%.*}"; then
+                      newest=$(echo "$minors" | tail -n 1)
+                      find $work -type f -exec sed -i "s,/core:/stable:/v$newest/,/core:/stable:/v${version%.*}/,g" {} +
+                  fi
+                  # apt ignores a source that it cannot reach or verify. That matters only if a package is missing then.
+                  apt_get update || true
+                  apt_get --download-only --allow-change-held-packages install "kubeadm=$version-*" "kubelet=$version-*" || {
+                      echo "Cannot fetch version $version. Check kubeletVersion. After EXPKEYSIG or NO_PUBKEY, renew the key of that source." >&2
+                      exit 100
+                  }
+                  touch "$work/$version"
+              }
               # The hold keeps other updates from changing the version.
               install_and_hold() {
                   apt_get --allow-change-held-packages install "$1=$version-*"
                   when_unlocked apt-mark hold "$1"
               }
+
+              if [ "$STEP" != maintenance ]; then
+                  fetch_packages
+                  exit
+              fi
+
+              [ -e "$work/$version" ] || fetch_packages
               install_and_hold kubeadm
               kubeadm upgrade node
               install_and_hold kubelet
+              rm -r $work
               # Containers go on while the kubelet restarts, also this one.
               systemctl daemon-reload
               systemctl restart kubelet
@@ -92,6 +127,7 @@ spec:
     node: 15m
     maintenance: 20m
   jobs:
+    beforeDrain: upgrade-kubelet
     maintenance: upgrade-kubelet
   afterDrain:
     waitFor: Upgrade

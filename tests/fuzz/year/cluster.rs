@@ -109,6 +109,7 @@ pub fn sample(file: &str) -> DrainPlan {
     let mut plan = only_plan(file, &read(&format!("manifests/samples/{file}"))).expect(file);
     if let Some(jobs) = &mut plan.spec.jobs {
         jobs.maintenance = Some("orders".to_owned());
+        jobs.before_drain = None;
     }
     plan
 }
