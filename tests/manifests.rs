@@ -305,7 +305,7 @@ fn standing_samples_are_valid_and_have_their_templates() {
             assert!(samples.iter().any(|(other, object)| other == file && is_template(object)), "{file}");
         }
     }
-    assert_eq!(standing.len(), 5);
+    assert_eq!(standing.len(), 7);
 }
 
 /// Only the script of `upgrade-kubelet.yaml` runs in tests.
