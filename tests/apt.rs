@@ -21,12 +21,22 @@ pub const TESTS: &[Test] = &[
     ("gives_up_after_five_minutes", gives_up_after_five_minutes),
     ("fails_at_once_on_other_errors", fails_at_once_on_other_errors),
     ("reboots_only_if_an_update_needs_it", reboots_only_if_an_update_needs_it),
+    ("upgrades_with_the_packages_from_before_the_drain", upgrades_with_the_packages_from_before_the_drain),
+    ("finds_a_typo_before_the_drain", finds_a_typo_before_the_drain),
+    ("finds_an_expired_key_before_the_drain", finds_an_expired_key_before_the_drain),
+    (
+        "reaches_the_next_minor_version_and_changes_no_source",
+        reaches_the_next_minor_version_and_changes_no_source,
+    ),
+    ("k3s_and_rke2_only_check_before_the_drain", k3s_and_rke2_only_check_before_the_drain),
 ];
 
 /// Returns why this machine cannot run the tests.
 pub fn obstacle() -> Option<String> {
-    (!Path::new("/usr/bin/apt-get").exists())
-        .then(|| "these tests need apt-get, as on Debian or Ubuntu".to_owned())
+    (!["/usr/bin/apt-get", "/usr/bin/gpg", "/usr/bin/gpg-agent"]
+        .iter()
+        .all(|program| Path::new(program).exists()))
+    .then(|| "these tests need apt-get and gpg, as on Debian or Ubuntu".to_owned())
 }
 
 const REBOOT: &str = "systemd-run --on-active=20 --timer-property=AccuracySec=1 systemctl reboot";
@@ -41,13 +51,42 @@ const LOCKS: [&str; 4] = [
 ];
 const OLD: &str = "1.34.0-1.1";
 const NEW: &str = "1.34.3-1.1";
-/// The files of the container and the machine that the samples name. The tests make these paths relative.
-const PATHS: [&str; 4] = ["/dev/termination-log", "/proc/stat", "/boot", "/var/run/reboot-required"];
+/// The files of the container and the machine that the samples name. The tests move them into the folder.
+const PATHS: [&str; 10] = [
+    "/opt",
+    "/dev/termination-log",
+    "/proc/stat",
+    "/boot",
+    "/var/run/reboot-required",
+    "/etc/apt",
+    "/etc/kubernetes",
+    "/var/lib/drainplan",
+    "/host",
+    "/bin/upgrade.sh",
+];
+/// The real programs that the scripts find.
+const PROGRAMS: &str = "apt-get apt-mark dpkg-deb find grep install mkdir rm sed sort tail tar touch";
+const FOR_APT_KEY: &str =
+    "apt-config awk base64 cat chmod cmp cp cut dpkg gpgv head id mktemp od readlink tr";
+const UPGRADES: [&str; 2] = ["upgrade-kubeadm", "upgrade-kubelet"];
+const BEFORE_DRAIN: (&str, &str) = ("STEP", "before-drain");
+const VERSION: (&str, &str) = ("KUBELET_VERSION", "v1.34.3");
 const SENTINEL: &str = "var/run/reboot-required";
 
 /// Takes a lock as apt does, with fcntl, and holds it until the standard input ends.
 const HOLD: &str = r#"use Fcntl; open(my $file, ">", $ARGV[0]) or die $!; my $whole = pack("s x62", F_WRLCK);
     fcntl($file, F_SETLK, $whole) or die $!; $| = 1; print "locked\n"; <STDIN>"#;
+
+/// As on pkgs.k8s.io, the key stays the same, and only its lifetime is extended.
+const SIGN: &str = r#"export GNUPGHOME=$PWD/gpg; mkdir -m 700 gpg; trap 'gpgconf --kill gpg-agent' EXIT
+    gpg --batch --passphrase '' --faked-system-time 20200101T000000 --quick-generate-key test ed25519 sign 1y
+    gpg --export >expired.gpg
+    gpg --batch --quick-set-expire "$(gpg --list-keys --with-colons | grep ^fpr | cut -d: -f10)" never
+    gpg --export | tee a.gpg >b.gpg
+    mkdir -p etc/apt/sources.list.d core:/stable:/v1.34; ln -s "$PWD/repository" core:/stable:/v1.34/deb
+    cd repository
+    printf 'Date: %s\nSHA256:\n %.64s %s Packages\n' "$(date -Ru)" "$(sha256sum Packages)" "$(wc -c <Packages)" |
+        gpg --clearsign >InRelease"#;
 
 /// A root directory with old versions of kubeadm and kubelet, and a repository with new ones. It asks for a reboot.
 struct Machine(PathBuf);
@@ -66,8 +105,8 @@ impl Machine {
         machine.fill_repository();
         machine.write("proc/stat", "btime 1\n");
         machine.write(SENTINEL, "");
-        for program in ["/usr/bin/apt-get", "/usr/bin/apt-mark", "/usr/bin/find", "/bin/sed"].map(Path::new) {
-            symlink(program, machine.0.join("bin").join(program.file_name().unwrap())).unwrap();
+        for program in PROGRAMS.split(' ').chain(FOR_APT_KEY.split(' ')) {
+            symlink(Path::new("/usr/bin").join(program), machine.0.join("bin").join(program)).unwrap();
         }
         for program in ["systemctl", "systemd-run", "kubeadm", "sleep"] {
             machine.stand_in(program, "");
@@ -99,7 +138,7 @@ impl Machine {
                 DPkg::Options {{ "--root={root}"; "--log={root}/var/log/dpkg.log"; "--force-not-root"; "--force-bad-path"; }};"#
             ),
         );
-        self.write("etc/apt/sources.list", &format!("deb [trusted=yes] file:{root}/repository ./\n"));
+        self.write("etc/apt/sources.list", &format!("deb [trusted=yes] copy:{root}/repository ./\n"));
         for option in [
             "Dir::State::lists/d",
             "Dir::Cache::archives/d",
@@ -114,16 +153,19 @@ impl Machine {
 
     fn fill_repository(&self) {
         let (mut installed, mut index) = (Vec::new(), Vec::new());
-        for name in ["kubeadm", "kubelet"] {
+        for name in ["kubeadm", "kubelet", "kubectl"] {
             let control = |version| {
                 format!(
                     "Package: {name}\nVersion: {version}\nArchitecture: all\nMaintainer: test\nDescription: test\n"
                 )
             };
-            installed.push(control(OLD) + "Status: install ok installed\n");
+            if name != "kubectl" {
+                installed.push(control(OLD) + "Status: install ok installed\n");
+            }
             self.write(&format!("var/lib/dpkg/info/{name}.list"), "");
             fs::create_dir_all(self.0.join(name).join("DEBIAN")).unwrap();
             self.write(&format!("{name}/DEBIAN/control"), &control(NEW));
+            self.sh(&format!("install -D /bin/echo {name}/usr/bin/{name}"));
             let file = format!("repository/{name}.deb");
             succeeds(self.command("dpkg-deb").args(["--nocheck", "-Znone", "--build", name, &file]));
             let size = fs::metadata(self.0.join(&file)).unwrap().len();
@@ -136,6 +178,21 @@ impl Machine {
         }
         self.write("var/lib/dpkg/status", &installed.join("\n"));
         self.write("repository/Packages", &index.join("\n"));
+    }
+
+    fn sh(&self, script: &str) -> String {
+        succeeds(self.command("sh").args(["-euc", script]))
+    }
+
+    /// Signs the repository as that of version 1.34, and writes the keyrings `expired.gpg`, `a.gpg` and `b.gpg`.
+    fn sign_repository(&self) {
+        self.sh(SIGN);
+    }
+
+    /// Returns a line of `sources.list`.
+    fn source(&self, minor: &str, keyring: &str) -> String {
+        let root = self.0.display();
+        format!("deb [signed-by={root}/{keyring}.gpg] copy:{root}/core:/stable:/v{minor}/deb/ /\n")
     }
 
     /// Writes a program that logs its call, and then runs `more`.
@@ -157,9 +214,14 @@ impl Machine {
 
     /// Runs the script of a sample without nsenter, with its variables and the version of its plan.
     fn run(&self, sample: &str) -> Output {
+        self.run_with(sample, &[])
+    }
+
+    fn run_with(&self, sample: &str, variables: &[(&str, &str)]) -> Output {
         let file = format!("{}/manifests/samples/jobs/{sample}.yaml", env!("CARGO_MANIFEST_DIR"));
         let text = fs::read_to_string(file).unwrap();
-        let text = PATHS.iter().fold(text, |text, path| text.replace(path, &format!(".{path}")));
+        let text =
+            PATHS.iter().fold(text, |text, path| text.replace(path, &format!("{}{path}", self.0.display())));
         let (job, plan) = text.split_once("\n---\n").unwrap();
         let [job, plan] = [job, plan].map(|text| serde_saphyr::from_str::<Value>(text).unwrap());
         let container = &job["spec"]["jobTemplate"]["spec"]["template"]["spec"]["containers"][0];
@@ -169,13 +231,15 @@ impl Machine {
         let on_machine = words("command").skip_while(|word| *word != "--").skip(1);
         let mut line = in_container.chain(on_machine).chain(words("args"));
         let mut command = self.command(line.next().unwrap());
+        // Only STEP has no value in the file.
         for variable in container["env"].as_array().unwrap() {
-            command.env(variable["name"].as_str().unwrap(), variable["value"].as_str().unwrap());
+            command
+                .env(variable["name"].as_str().unwrap(), variable["value"].as_str().unwrap_or("maintenance"));
         }
         if let Some(version) = plan["spec"]["afterDrain"]["kubeletVersion"].as_str() {
             command.env("KUBELET_VERSION", version);
         }
-        command.args(line).env("PATH", self.0.join("bin")).output().unwrap()
+        command.envs(variables.iter().copied()).args(line).env("PATH", self.0.join("bin")).output().unwrap()
     }
 
     fn calls(&self) -> Vec<String> {
@@ -206,7 +270,8 @@ fn release(mut holder: Child) {
 
 fn waits_for_each_lock() {
     for (sample, last) in SAMPLES {
-        for lock in LOCKS {
+        // An upgrade has lists and archives of its own.
+        for lock in &LOCKS[if UPGRADES.contains(&sample) { 2 } else { 0 }..] {
             let machine = Machine::new("waits");
             let holder = machine.hold(lock);
             machine.stand_in("sleep", &format!("kill {}", holder.id()));
@@ -236,11 +301,11 @@ fn waits_for_a_lock_before_it_holds_a_package() {
 fn gives_up_after_five_minutes() {
     for (sample, _) in SAMPLES {
         let machine = Machine::new("gives-up");
-        let holder = machine.hold(LOCKS[0]);
+        let holder = machine.hold(LOCKS[2]);
         let output = machine.run(sample);
         release(holder);
         assert_eq!(output.status.code(), Some(100), "{sample}: {output:?}");
-        assert!(String::from_utf8_lossy(&output.stderr).contains(LOCKS[0]), "{sample}: {output:?}");
+        assert!(String::from_utf8_lossy(&output.stderr).contains(LOCKS[2]), "{sample}: {output:?}");
         assert_eq!(machine.calls(), ["sleep 5"; 60], "{sample}");
     }
 }
@@ -281,5 +346,90 @@ fn reboots_only_if_an_update_needs_it() {
         let (calls, message) = if reboots { (REBOOT, "") } else { ("", "complete\n") };
         assert_eq!(machine.read("calls").trim_end(), calls, "{file}, {booted}");
         assert_eq!(machine.read("dev/termination-log"), message, "{file}, {booted}");
+    }
+}
+
+fn upgrades_with_the_packages_from_before_the_drain() {
+    for (sample, packages) in UPGRADES.into_iter().zip([3, 2]) {
+        let machine = Machine::new("fetches");
+        let output = machine.run_with(sample, &[BEFORE_DRAIN, VERSION]);
+        assert!(output.status.success(), "{sample}: {output:?}");
+        assert_eq!((machine.calls(), machine.upgraded_packages()), (Vec::new(), 0), "{sample}");
+        machine.sh("rm -r repository; apt-get clean");
+        let output = machine.run_with(sample, &[VERSION]);
+        assert!(output.status.success() && machine.upgraded_packages() == packages, "{sample}: {output:?}");
+    }
+}
+
+fn fails_with(output: &Output, text: &str) {
+    let has_text =
+        [&output.stdout, &output.stderr].iter().any(|it| String::from_utf8_lossy(it).contains(text));
+    assert!(!output.status.success() && has_text, "{text}: {output:?}");
+}
+
+fn finds_a_typo_before_the_drain() {
+    let machine = Machine::new("typo");
+    machine.sign_repository();
+    let source = machine.source("1.34", "a");
+    machine.write("etc/apt/sources.list", &source);
+    for sample in UPGRADES {
+        for version in ["v1.34.33", "v1.43.3"] {
+            fails_with(
+                &machine.run_with(sample, &[BEFORE_DRAIN, (VERSION.0, version)]),
+                "Cannot fetch version",
+            );
+            assert_eq!(machine.read("etc/apt/sources.list"), source);
+        }
+    }
+}
+
+fn finds_an_expired_key_before_the_drain() {
+    let machine = Machine::new("expired");
+    machine.sign_repository();
+    machine.write("etc/apt/sources.list", &machine.source("1.33", "expired"));
+    for sample in UPGRADES {
+        fails_with(&machine.run_with(sample, &[BEFORE_DRAIN, VERSION]), "is not signed");
+    }
+}
+
+fn reaches_the_next_minor_version_and_changes_no_source() {
+    let machine = Machine::new("sources");
+    machine.sign_repository();
+    let root = machine.0.display();
+    let deb822 = |minor: &str, more: &str| {
+        format!(
+            "Types: deb\nURIs: copy:{root}/core:/stable:/v{minor}/deb/\nSuites: /\nSigned-By: {root}/a.gpg\n{more}\n"
+        )
+    };
+    for (lines, stanzas) in [
+        ([machine.source("1.32", "expired"), machine.source("1.33", "b")].concat(), String::new()),
+        ([machine.source("1.33", "a"), machine.source("1.34", "b")].concat(), String::new()),
+        (format!("# {}", machine.source("1.34", "b")), deb822("1.33", "")),
+        (machine.source("1.33", "b"), deb822("1.34", "Enabled: no")),
+    ] {
+        machine.write("etc/apt/sources.list", &lines);
+        machine.write("etc/apt/sources.list.d/kubernetes.sources", &stanzas);
+        let before = machine.sh("grep -r . etc/apt");
+        for sample in UPGRADES {
+            let output = machine.run_with(sample, &[BEFORE_DRAIN, VERSION]);
+            assert!(output.status.success(), "{sample}, {before}: {output:?}");
+            assert_eq!(machine.sh("grep -r . etc/apt"), before, "{sample}");
+        }
+    }
+}
+
+fn k3s_and_rke2_only_check_before_the_drain() {
+    for (name, version) in [("k3s", "v1.35.2+k3s1"), ("rke2", "v1.35.2+rke2r1")] {
+        let (machine, sample) = (Machine::new(name), format!("upgrade-{name}"));
+        machine.sh("ln -s bin opt");
+        machine.stand_in(name, &format!("echo '{name} version {version} (0123abcd)'"));
+        machine.stand_in("upgrade.sh", "");
+        assert!(machine.run_with(&sample, &[BEFORE_DRAIN]).status.success());
+        fails_with(&machine.run_with(&sample, &[BEFORE_DRAIN, VERSION]), "but the image has");
+        assert!(!machine.read("calls").contains("upgrade.sh"));
+        assert!(machine.run(&sample).status.success());
+        assert!(machine.read("calls").ends_with("upgrade.sh upgrade\n"));
+        machine.sh("mkdir -p host/etc/rancher/agent");
+        fails_with(&machine.run_with(&sample, &[BEFORE_DRAIN]), "Rancher manages");
     }
 }
