@@ -50,8 +50,7 @@ test-databases: database-packages ## Reboots real nodes under CloudNativePG whil
 test-kubeadm: ## Reboots and upgrades a cluster of the real kubeadm, while members of etcd fail; needs root. [ONLY=word]
 	@$(STAGE) "programs for real nodes" e2e/nodes/testbed build
 	@$(STAGE) "image and chart" e2e/nodes/packages $(or $(CARGO_TARGET_DIR),target)/nodes/packages
-	@$(STAGE) "cases with kubeadm" env KUBEADM=1 cargo test --locked --test nodes \
-		--config 'target."cfg(unix)".runner = ["e2e/nodes/testbed", "run", "--logs", "$(or $(CARGO_TARGET_DIR),target)/nodes/logs/kubeadm"]' -- --kubeadm $(ONLY)
+	@$(STAGE) "cases with kubeadm" cargo test --locked --test nodes -- --all-kubeadm $(ONLY)
 
 test-machine: ## Reboots a Debian guest in QEMU with the chart and the reboot component; needs root. [ONLY=word]
 	@$(STAGE) "QEMU and the guest" e2e/machine/testbed build

@@ -32,7 +32,7 @@ use libtest_mimic::{Arguments, Conclusion, Trial};
 
 use cluster::Cluster;
 use databases::{bench, race};
-use kubeadm::{controllers, members, routine};
+use kubeadm::{controllers, members, routine, small};
 
 /// Clusters that run at the same time, unless --test-threads says otherwise. Each needs 1.5 GB of memory.
 const CLUSTERS: usize = 3;
@@ -101,7 +101,7 @@ const ON_MACHINE: &[Case] = cases![
     machine::the_update_job_succeeds_and_reboots,
 ];
 
-/// The cases of `make test-kubeadm`, in their order. The first ones need members that are not watched after a reboot.
+/// The cases of `make test-kubeadm` that share a cluster, in their order. The first ones need members that are not watched after a reboot.
 const ON_KUBEADM: &[Case] = cases![
     controllers::a_wrong_clock_fails_no_node_and_starts_none,
     controllers::the_controller_leaves_an_api_server_without_etcd,
@@ -110,6 +110,13 @@ const ON_KUBEADM: &[Case] = cases![
     members::a_member_hangs_right_after_its_return,
     routine::weekly_reboots_of_all_nodes,
     routine::an_upgrade_stops_at_its_first_member_and_then_completes,
+];
+
+/// The cases of `make test-kubeadm` with a single control-plane node. The index of a case is the number of its workers.
+const SMALL: &[Case] = cases![
+    small::small_cluster_of_one_node,
+    small::small_cluster_with_one_worker,
+    small::small_cluster_with_two_agents,
 ];
 
 fn main() -> Result<ExitCode> {
@@ -127,6 +134,7 @@ fn main() -> Result<ExitCode> {
         Some("--kubeadm") => {
             run_on_kubeadm(&std::env::args().nth(2).unwrap_or_default()).map(|()| ExitCode::SUCCESS)
         }
+        Some("--all-kubeadm") => run_all_kubeadm(&std::env::args().nth(2).unwrap_or_default()),
         Some("--slow") => Ok(run_all(SLOW, after_flag()).exit_code()),
         Some("--databases") => Ok(run_all(WITH_DATABASES, after_flag()).exit_code()),
         Some("--bench-kured") => Ok(run_all(RACE, after_flag()).exit_code()),
@@ -148,6 +156,23 @@ fn run_all(cases: &[Case], mut arguments: Arguments) -> Conclusion {
     libtest_mimic::run(&arguments, cases.iter().map(trial).collect())
 }
 
+/// Runs the cases of `make test-kubeadm` with a word in their name, on one cluster at a time.
+fn run_all_kubeadm(word: &str) -> Result<ExitCode> {
+    let selects = |cases: &[Case]| cases.iter().any(|(name, _)| name.contains(word));
+    ensure!(selects(SMALL) || selects(ON_KUBEADM), "no case has {word} in its name");
+    let arguments =
+        Arguments { filter: Some(word.to_owned()), test_threads: Some(1), ..Arguments::default() };
+    let small = run_all(SMALL, arguments);
+    if selects(ON_KUBEADM) {
+        let mut testbed = Command::new(harness::in_repository("e2e/nodes/testbed"));
+        testbed.env("KUBEADM", "1").env_remove("WORKERS");
+        testbed.args(["run", "--logs"]).arg(directory().join("logs/kubeadm"));
+        let status = testbed.arg(std::env::current_exe()?).args(["--kubeadm", word]).status()?;
+        ensure!(status.success(), "a case on the shared cluster has failed");
+    }
+    Ok(small.exit_code())
+}
+
 /// Returns the directory with the packages and the logs.
 fn directory() -> PathBuf {
     Path::new(env!("CARGO_TARGET_TMPDIR")).with_file_name("nodes")
@@ -162,6 +187,9 @@ fn on_new_cluster(name: &str) -> Result<()> {
     }
     let mut testbed = Command::new(harness::in_repository("e2e/nodes/testbed"));
     testbed.args(["run", "--logs"]).arg(&logs).arg(std::env::current_exe()?).args([INSIDE, name]);
+    if let Some(workers) = SMALL.iter().position(|(small, _)| *small == name) {
+        testbed.env("KUBEADM", "1").env("WORKERS", workers.to_string());
+    }
     let output = testbed.stdin(Stdio::null()).output().context("cannot run e2e/nodes/testbed")?;
     let complaint = String::from_utf8_lossy(&output.stderr);
     let printed = String::from_utf8_lossy(&output.stdout);
@@ -174,7 +202,7 @@ fn on_new_cluster(name: &str) -> Result<()> {
 
 #[tokio::main(flavor = "current_thread")]
 async fn run_inside(name: &str) -> Result<()> {
-    let mut cases = CASES.iter().chain(SLOW).chain(WITH_DATABASES).chain(BENCHMARK).chain(RACE);
+    let mut cases = CASES.iter().chain(SLOW).chain(WITH_DATABASES).chain(BENCHMARK).chain(RACE).chain(SMALL);
     let (_, case) = cases.find(|(known, _)| *known == name).context("no such case")?;
     let cluster = Cluster::connect(directory().join("packages")).await?;
     let result = case(&cluster).await;

@@ -1,10 +1,11 @@
-//! Cases on a cluster of the real kubeadm. They share it, so each leaves it healthy. `README.md` says how to run them.
+//! Cases on a cluster of the real kubeadm. Most share one, so each leaves it healthy. `README.md` says how to run them.
 
 mod cluster;
 pub mod controllers;
 mod etcd;
 pub mod members;
 pub mod routine;
+pub mod small;
 
 use anyhow::Result;
 
