@@ -143,15 +143,28 @@ async fn an_unusable_url_is_a_warning_until_it_is_corrected(env: CaseEnv) -> Res
     controller.start().await?;
     env.plan("one", over(&nodes, "15m", "Uncordon")).await?.ends(PlanPhase::Completed, TIMEOUT).await?;
     controller.says("/metrics", "drainplan_chat_broken 1", TIMEOUT).await?;
-    let (_, said) = shell(&env, "kubectl drainplan status").await?;
-    ensure!(said.contains("no chat message can be sent") && !said.contains(SECRET), "{said}");
+    let said = status_until(&env, |said| said.contains("no chat message can be sent")).await?;
+    ensure!(!said.contains(SECRET), "{said}");
 
     std::fs::write(&chat.file, format!("generic+http://{}/{SECRET}", chat.address))?;
     controller.says("/metrics", "drainplan_chat_broken 0", TIMEOUT).await?;
-    let deadline = tokio::time::Instant::now() + TIMEOUT;
-    while shell(&env, "kubectl drainplan status").await?.1.contains("chat message") {
-        ensure!(tokio::time::Instant::now() < deadline, "status still warns");
-    }
+    status_until(&env, |said| !said.contains("chat message")).await?;
     ensure!(!controller.log_tail(usize::MAX).contains(SECRET), "the log has the address");
     Ok(())
+}
+
+/// Repeats `status`, which reads what the leader has written with its last renewal of the Lease.
+async fn status_until(env: &CaseEnv, holds: fn(&str) -> bool) -> Result<String> {
+    let status = format!(
+        "kubectl drainplan status --kubeconfig '{}'",
+        env.installation.testbed.kubeconfig().display()
+    );
+    let deadline = tokio::time::Instant::now() + TIMEOUT;
+    loop {
+        let (code, said) = shell(env, &status).await?;
+        if code == Some(0) && holds(&said) {
+            return Ok(said);
+        }
+        ensure!(tokio::time::Instant::now() < deadline, "{said}");
+    }
 }

@@ -64,8 +64,10 @@ pub(super) fn done_nodes(status: &DrainPlanStatus) -> Option<Problem> {
     let listed = status.nodes.iter().filter(|node| node.phase == NodePhase::Done).map(|node| &*node.name);
     let mut names: Vec<&str> = listed.chain(status.more_done.iter().map(AsRef::as_ref)).collect();
     let (all, mut bytes) = (names.len(), 0);
+    // A message drops the domain that all nodes share.
+    let domain = status.problems.as_ref().map_or("", |problems| &problems.node_domain);
     names.retain(|name| {
-        bytes += name.len() + ", ".len();
+        bytes += name.strip_suffix(domain).unwrap_or(name).len() + ", ".len();
         bytes <= MAX_NAMES
     });
     let more = (all > names.len()).then(|| format!(" and {} more", all - names.len()));

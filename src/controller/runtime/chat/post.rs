@@ -56,7 +56,7 @@ impl Post {
         if let Some(fields) = body.as_object_mut() {
             fields.retain(|_, value| !value.is_null());
         }
-        Self::new(url, "application/json; charset=utf-8", body.to_string())
+        Self::new(url, "application/json", body.to_string())
     }
 
     /// Adds a header, if it has a value.
