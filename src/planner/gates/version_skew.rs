@@ -55,7 +55,7 @@ fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold
     };
     let is_behind = |member: &&Arc<Node>| {
         target.has_higher_minor_than(&member.kubelet_version)
-            && !(draft.is_preflight() && will_catch_up(member))
+            && !(draft.is_preflight() && (draft.is_pending(&member.name) || will_catch_up(member)))
     };
     let member = ctx.cluster.control_plane_nodes().find(is_behind)?;
     let ends = if control_plane::is_recovering(draft, ctx) { Ends::ByItself } else { Ends::ByChange };

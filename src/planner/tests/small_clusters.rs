@@ -40,8 +40,8 @@ fn one_server_and_two_agents_are_all_rebooted() {
     members(&mut world, &["a"], "control-plane");
     world.run(None);
     world.maintain("b");
-    world.maintain("c");
     maintain_member(&mut world, "a");
+    world.maintain("c");
     assert_eq!(world.phase("p"), PlanPhase::Completed);
 }
 

@@ -219,3 +219,16 @@ fn workers_wait_for_a_member_whose_job_has_not_succeeded_also_for_a_patch_versio
         assert!(world.cordoned("w"), "{field} {seconds}");
     }
 }
+
+#[test]
+fn a_failed_job_of_the_member_is_not_blamed_on_the_version_of_workers() {
+    let spec = json!({"repeat": "WhenNeeded", "maxFailedNodes": 0, "jobs": {"beforeDrain": "x"}, "pace": {"allowControlPlaneOutage": true}});
+    let mut world = to_version(&["a", "w"], &spec);
+    world.settings.rehearses = true;
+    world.add_label("a", MEMBER, "");
+    world.run(None);
+    world.ends(JobStep::BeforeDrain, failed("exit code 100", false));
+    world.after(30);
+    let errors = world.status("p").problems().iter().filter(|problem| problem.is_error());
+    assert_eq!(errors.map(|problem| &problem.reason).collect::<Vec<_>>(), ["JobFailed"]);
+}
