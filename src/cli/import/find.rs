@@ -140,10 +140,16 @@ pub fn in_files(global: &Global, name: Option<&str>) -> Result<Kured> {
         let (file, text) = source::read(&path)?;
         objects.extend(manifests(&file, &text, Accept::All, &mut notes).into_iter().map(|it| it.object));
     }
-    for skipped in source::skipped(&notes) {
-        warn(&skipped);
+    let (found, skipped) = (among(&objects, global.namespace.as_deref(), name), source::skipped(&notes));
+    ensure!(
+        found.is_ok() || skipped.is_empty(),
+        "kured may be in what cannot be read: {}",
+        skipped.join("; ")
+    );
+    for warning in skipped {
+        warn(&warning);
     }
-    among(&objects, global.namespace.as_deref(), name)
+    found
 }
 
 pub fn among(objects: &[Value], namespace: Option<&str>, name: Option<&str>) -> Result<Kured> {

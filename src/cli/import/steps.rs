@@ -9,7 +9,7 @@ use super::values::Values;
 use crate::api::words::{count, plural};
 use crate::api::{ClusterFlags, Command, shell_word, visible_line};
 use crate::cli::doctor::repairs::git_manager;
-use crate::cli::table::fitted;
+use crate::cli::table::lines_of;
 
 /// What to do, and the lines to paste.
 type Step = (String, Vec<String>);
@@ -40,7 +40,7 @@ pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
         );
         steps.push(("Send a test message.".into(), vec![test]));
     }
-    steps.push(("Look at the rehearsal, and correct what would block a node. For now it also warns of kured and of the pause.".into(), vec![status.clone()]));
+    steps.push(("Look at the windows and the rehearsal. Correct each line with ✗, which would block a node. The warnings about kured and the pause are expected, so do not resume yet.".into(), vec![format!("kubectl drainplan windows drainplan-reboot{kubectl}"), status.clone()]));
     steps.push((
         "Repeat this until it lists no node that kured has cordoned. Nothing would uncordon that node later."
             .into(),
@@ -54,7 +54,7 @@ pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
 
     let mut text = "Nothing was changed. To move from kured to drainplan:\n".to_owned();
     for (number, (prose, commands)) in (1..).zip(steps) {
-        text.extend(["\n", &fitted(&format!("{number}. {}", visible_line(&prose)), 80)]);
+        text.extend(["\n", &format!("{number}. "), &lines_of(&prose, 76).join("\n   "), "\n"]);
         for command in commands {
             text.extend(["     ", &visible_line(&command), "\n"]);
         }
@@ -130,7 +130,7 @@ fn remove(kured: &Kured, flags: &ClusterFlags) -> Step {
             ("Remove kured with the tool that applies its chart, such as Helm, Flux or Argo CD.".into(), wait)
         }
         None => (
-            "Remove kured, also from any file or tool that would apply it again.".into(),
+            "Remove kured, also from any file or tool that would apply it again. Its roles, ServiceAccount and Secrets are then unused.".into(),
             Vec::from_iter(on_kured("delete").line(flags)),
         ),
     }

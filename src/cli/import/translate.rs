@@ -51,17 +51,21 @@ pub fn values(kured: &Kured, flags: &Flags) -> Result<Values> {
 fn sentinel(kured: &Kured, flags: &Flags, values: &mut Values) -> Result<()> {
     let period = flags.seconds("period")?.unwrap_or(3600);
     let file = flags.text("reboot-sentinel").unwrap_or("/var/run/reboot-required");
-    if let Some(command) = command(flags, "reboot-sentinel-command", values)? {
+    if let Some(command) = command(flags, "reboot-sentinel-command", "reboot.sentinelCommand", values)? {
         values.set("reboot.sentinelCommand", command);
         values.set("reboot.sentinelIntervalSeconds", period.min(86_400));
         values
             .differ("--reboot-sentinel-command: an exit code other than 0 and 1 is an error, and not a no.");
-    } else if let Some(file) = on_machine(kured, Path::new(file)) {
-        values.set("reboot.sentinelFile", file);
-    } else {
-        values.set("reboot.sentinelFile", format!("/{}", file.trim_matches('/')));
+        return Ok(());
+    }
+    let mounted = on_machine(kured, Path::new(file));
+    let file = mounted.clone().unwrap_or_else(|| format!("/{}", file.trim_matches('/')));
+    if file.trim_start_matches("/var") == "/run/reboot-required" {
+        values.differ("sentinelFile: like kured, drainplan now trusts that something creates this file. Without that line, it checks on each node that kernel updates do.");
+    } else if mounted.is_none() {
         values.differ("--reboot-sentinel: no hostPath volume has this path, so it is taken as a path of the machine. Check reboot.sentinelFile.");
     }
+    values.set("reboot.sentinelFile", file);
     Ok(())
 }
 
@@ -88,13 +92,15 @@ fn on_machine(kured: &Kured, file: &Path) -> Option<String> {
 }
 
 /// Returns a command for a shell. kured only splits its commands into words, so each word is quoted again.
-fn command(flags: &Flags, flag: &str, values: &mut Values) -> Result<Option<String>> {
+fn command(flags: &Flags, flag: &str, value: &str, values: &mut Values) -> Result<Option<String>> {
     let Some(text) = flags.text(flag) else { return Ok(None) };
     if ["://", "curl ", "wget ", "token", "passw", "secret", "key="]
         .iter()
         .any(|sign| text.to_lowercase().contains(sign))
     {
-        values.lose(format!("--{flag} may contain a secret, so it is not printed. Copy it into the command under reboot yourself."));
+        values.lose(format!(
+            "--{flag} may contain a secret, so it is not printed. Copy it into {value} yourself."
+        ));
         return Ok(None);
     }
     let words = shlex::split(text).filter(|words| !words.is_empty()).with_context(|| invalid(flag, text))?;
@@ -105,7 +111,8 @@ fn reboot(flags: &Flags, values: &mut Values) -> Result<()> {
     let is_default = |command: &String| {
         command.trim_start_matches("/usr").trim_start_matches("/bin/") == "systemctl reboot"
     };
-    let command = command(flags, "reboot-command", values)?.filter(|command| !is_default(command));
+    let command = command(flags, "reboot-command", "reboot.rebootCommand", values)?
+        .filter(|command| !is_default(command));
     let signal = flags.parsed("reboot-signal")?.unwrap_or(REBOOT_SIGNAL);
     match flags.text("reboot-method").unwrap_or("command") {
         "command" => values.set("reboot.rebootCommand", command),
@@ -130,6 +137,8 @@ fn drain(flags: &Flags, values: &mut Values) -> Result<()> {
         values.plan(&format!("pods.{field}"), "Evict");
         values.deletes_data.push(format!("pods.{field}: Evict deletes {loss}."));
     }
+    values.plan("pods.unbudgeted", "AllAtOnce");
+    values.differ("unbudgeted: as under kured, replicas without a PDB leave together. Without that line they leave one at a time, which takes longer.");
     let grace = flags.parsed::<i32>("drain-grace-period")?.filter(|seconds| *seconds >= 0);
     values.plan("pods.gracePeriodSeconds", grace.map(|seconds| seconds.max(1)));
     if grace == Some(0) {
@@ -138,11 +147,11 @@ fn drain(flags: &Flags, values: &mut Values) -> Result<()> {
     match flags.seconds("drain-timeout")? {
         Some(timeout) => {
             values.plan("timeouts.node", duration(timeout));
-            // The timeout was chosen for a drain that evicts all pods at once.
-            values.plan("pods.unbudgeted", "AllAtOnce");
-values.differ("--drain-timeout also limits the wait for volumes, and for replacements before the next node (timeouts.idle).");
+            values.differ("--drain-timeout also limits the wait for volumes, and for replacements before the next node (timeouts.idle).");
         }
-        None => values.differ("--drain-timeout: after 30 minutes a node that is not empty is uncordoned, and tried again later (timeouts.node)."),
+        None => values.differ(
+            "After 30 minutes a node that is not empty is uncordoned, and tried again later (timeouts.node).",
+        ),
     }
     if flags.is_on("force-reboot") {
         values.lose("--force-reboot: only an empty node is rebooted. To leave a pod running until the reboot, write a rule with Skip in pods.rules.");
@@ -186,9 +195,13 @@ fn pod_selectors(flags: &Flags, values: &mut Values) -> Result<()> {
 }
 
 fn pace(flags: &Flags, values: &mut Values) -> Result<()> {
-    values.plan("pace.maxConcurrentNodes", flags.parsed::<u16>("concurrency")?.filter(|nodes| *nodes > 1));
+    let at_once = flags.parsed::<u16>("concurrency")?.filter(|nodes| *nodes > 1);
+    values.plan("pace.maxConcurrentNodes", at_once);
+    values.set("maxCordonedNodes", at_once.map_or(json!("20%"), |nodes| json!(nodes)));
     values.plan("pace.soak", flags.seconds("lock-release-delay")?.map(duration));
-    values.differ("--period: the next node starts as soon as the last one and its pods are back. pace.soak adds a pause.");
+    values.differ(
+        "The next node starts as soon as the last one and its pods are back. pace.soak adds a pause.",
+    );
     values.differ("Reboots wait for package managers, for the PDBs of DaemonSets, and while a rebooted node is unhealthy.");
     if flags.seconds("lock-ttl")?.is_some() {
         values.differ("--lock-ttl: there is no lock. A node that does not come back stops the plan until it recovers, or you accept or delete it.");
@@ -233,9 +246,11 @@ fn alerts(flags: &Flags, values: &mut Values) {
         return;
     }
     // The check stays without its URL too, so that no reboot passes an alert.
-    let matchers: Vec<String> = name.into_iter().chain(state).collect();
+    let mut matchers: Vec<String> = name.into_iter().chain(state).collect();
+    // An alert about an overdue reboot must not prevent that reboot.
+    matchers.push(r#"alertname!~"Drainplan.*""#.to_owned());
     values.plan("checks", [json!({"name": "alerts", "query": format!("ALERTS{{{}}}", matchers.join(", "))})]);
-    values.differ("--prometheus-url: alerts must be gone for two minutes. After an hour of alerts the run fails, and is tried again (timeouts.checks).");
+    values.differ("--prometheus-url: alerts must be gone for two minutes, except drainplan's own. After an hour of alerts the run fails, and is tried again (timeouts.checks).");
     match flags.text("prometheus-url") {
         Some(url) if url.contains(['@', '?']) => values.lose("--prometheus-url may contain a secret, so it is not printed. Set prometheus.url and prometheus.basicAuth yourself."),
         url => values.set("prometheus.url", url),

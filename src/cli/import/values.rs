@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::flags::Origin;
 use crate::api::visible_line;
-use crate::cli::table::fitted;
+use crate::cli::table::lines_of;
 
 #[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
@@ -59,9 +59,7 @@ impl Values {
                 text.extend(["#\n# ", heading, ":\n"]);
             }
             for note in notes {
-                for (at, line) in fitted(&visible_line(note), 110).lines().enumerate() {
-                    text.extend([if at == 0 { "# - " } else { "#   " }, line.trim_start(), "\n"]);
-                }
+                text.extend(["# - ", &lines_of(note, 110).join("\n#   "), "\n"]);
             }
         }
         Ok(text + &serde_saphyr::to_string(&self.chart)?)

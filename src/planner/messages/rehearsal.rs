@@ -90,7 +90,7 @@ pub fn no_agent_for_architecture(nodes: &[&Text], architecture: &str) -> Message
 /// kured reboots the same nodes.
 pub fn kured_runs(namespace: &str, name: &str) -> Message {
     compose!("DaemonSet {namespace}/{name} runs on nodes of this plan, so kured may reboot a second node at the same time")
-        .with(remedies::leave_kured(namespace, name))
+        .with(remedies::leave_kured(namespace))
 }
 
 /// A plan waits for reboots that the component would not do.

@@ -167,8 +167,8 @@ pub fn allow_outage(plan: &str) -> Remedy {
     set(plan, text, "pace.allowControlPlaneOutage", json!(true))
 }
 
-pub fn leave_kured(namespace: &str, name: &str) -> Remedy {
-    Remedy::run("to see how to remove kured", Command::drainplan(["import", "kured", name, "-n", namespace]))
+pub fn leave_kured(namespace: &str) -> Remedy {
+    Remedy::run("to see how to remove kured", Command::drainplan(["import", "kured", "-n", namespace]))
 }
 
 pub fn end_preflight(plan: &str) -> Remedy {
