@@ -14,7 +14,7 @@
 {{- end }}
 {{- end }}
 {{- if and $reboot.sentinelCommand $reboot.sentinelFile }}
-{{- fail "set only one of reboot.sentinelCommand and reboot.sentinelFile" }}
+{{- fail "set only one of reboot.sentinelCommand and reboot.sentinelFile, and the other one to null" }}
 {{- end }}
 {{- $variables := dict "IS_REBOOT_REQUIRED" $reboot.sentinelCommand "REBOOT" $reboot.rebootCommand "SENTINEL_FILE" $reboot.sentinelFile }}
 {{- with $reboot.sentinelIntervalSeconds }}
@@ -54,9 +54,9 @@
 {{- $pod := index . 1 }}
 {{- $machine := index $pod.containers 1 }}
 {{- if $reboot.sentinelCommand }}
-{{- fail "with reboot.privileged=false no command can run on the machine: replace reboot.sentinelCommand by reboot.sentinelFile" }}
+{{- fail "with reboot.privileged=false no command can run on the machine: set reboot.sentinelCommand to null, and use reboot.sentinelFile" }}
 {{- else if $reboot.rebootCommand }}
-{{- fail "with reboot.privileged=false no command can run on the machine: remove reboot.rebootCommand, and systemd gets a signal" }}
+{{- fail "with reboot.privileged=false no command can run on the machine: set reboot.rebootCommand to null, and systemd gets a signal" }}
 {{- end }}
 {{- $patch := ((index . 0).Files.Get "manifests/components/reboot/unprivileged.yaml" | fromYaml).spec.template.spec }}
 {{- $patched := first $patch.containers }}

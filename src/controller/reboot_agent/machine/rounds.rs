@@ -13,6 +13,7 @@ use crate::controller::reboot_agent::shared::{
 
 /// The file in the state which says that a reboot has begun, and when.
 pub const BEGUN: &str = "rebooting";
+const UNANSWERED: &str = "the sentinel has not answered yet";
 const OVERDUE: Duration = Duration::from_mins(10);
 
 pub struct Rounds<'a> {
@@ -36,9 +37,9 @@ impl<'a> Rounds<'a> {
             interval,
             next_look: None,
             was_asked: false,
-            found: Vec::new(),
+            found: vec![UNANSWERED.to_owned()],
             refused: None,
-            reported: String::new(),
+            reported: UNANSWERED.to_owned(),
         }
     }
 
@@ -48,6 +49,8 @@ impl<'a> Rounds<'a> {
             shared::set(self.shared, DECLINED, false)?;
         }
         if (is_asked && !self.was_asked) || self.next_look.is_none_or(|at| now() >= at) {
+            // A command may take minutes.
+            self.report()?;
             self.look(machine, is_asked)?;
             // Counted from the end, so that a slow command does not run all the time.
             self.next_look = Some(now() + self.interval);
