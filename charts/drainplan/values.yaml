@@ -172,7 +172,7 @@ reboot:
   affinity: {}
   podLabels: {}
   podAnnotations: {}
-  # Default: system-node-critical
+  # The PriorityClass of the pod. Default: system-node-critical
   priorityClassName: ""
   # Pull Secrets in the namespace drainplan-reboot, such as [{name: registry}]. Default: the top-level imagePullSecrets
   imagePullSecrets: []
