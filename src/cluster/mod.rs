@@ -65,8 +65,8 @@ pub use observe::{ObjectEvent, ObservedObject, is_older_version};
 pub use pdb::{Amount, BudgetKey, Pdb, PdbStatus, UnhealthyPolicy};
 pub use placement::{HostPort, NodeTerm, Placement, PodTerm, Spread, Toleration, Unmodelled};
 pub use pod::{
-    ContainerTrouble, Deletion, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection, RestartPolicy, Running,
-    Start,
+    ContainerTrouble, Deletion, JOB_FINALIZER, OwnerRef, Pod, PodKey, PodPhase, PreStop, Protection,
+    RestartPolicy, Running, Start,
 };
 pub use pod_indexes::PodsOfOwner;
 pub use resources::{DEVICE_MARK, Resources, quantity};

@@ -7,6 +7,9 @@ use jiff::{SignedDuration, Timestamp};
 use super::{Labels, NodeTerm, Placement, Text};
 use crate::api::{after, names};
 
+/// The finalizer with which the Job controller keeps a pod until it has counted it. Without it the count would be wrong.
+pub const JOB_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
+
 /// A pod's namespace and name.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, PartialOrd, Ord, Default)]
 pub struct PodKey {
@@ -217,6 +220,12 @@ impl ContainerTrouble {
 const START_LIMIT: SignedDuration = SignedDuration::from_mins(10);
 
 impl Pod {
+    /// Whether the pod has a finalizer that Kubernetes does not remove by itself.
+    #[must_use]
+    pub fn has_foreign_finalizer(&self) -> bool {
+        self.finalizers.iter().any(|finalizer| &**finalizer != JOB_FINALIZER)
+    }
+
     /// Whether the pod was created less than ten minutes ago and no container has failed.
     #[must_use]
     pub fn just_starting(&self, now: Timestamp) -> bool {

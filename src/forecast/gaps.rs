@@ -100,8 +100,7 @@ fn gaps_of(cluster: &Cluster, pod: &Pod) -> impl Iterator<Item = Gap> {
     // This is said even if no volume at all is known.
     let lacks_volume = pod.lasting_claims().any(|claim| cluster.volumes.of_claim(&claim).is_none());
     let finalizers = ("Finalizers", "has finalizers", "have finalizers");
-    // The Job controller removes its own.
-    let is_held = pod.finalizers.iter().any(|finalizer| &**finalizer != "batch.kubernetes.io/job-tracking");
+    let is_held = pod.has_foreign_finalizer();
     let failing = (
         "UnreadyPods",
         "is not Ready, and its replacement may fail too",

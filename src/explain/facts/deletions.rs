@@ -8,13 +8,10 @@ use std::collections::BTreeSet;
 use jiff::Timestamp;
 
 use crate::api::{Command, Message, Remedy, compose};
-use crate::cluster::{Cluster, Deletion, Node, OUT_OF_SERVICE, Pod, Text};
+use crate::cluster::{Cluster, Deletion, JOB_FINALIZER, Node, OUT_OF_SERVICE, Pod, Text};
 use crate::explain::judgement::Thresholds;
 use crate::explain::messages;
 use crate::explain::snapshot::Snapshot;
-
-/// The finalizer with which the Job controller keeps a pod until it has counted it. Without it the count would be wrong.
-const JOB_FINALIZER: &str = "batch.kubernetes.io/job-tracking";
 
 /// Why no kubelet confirms the end of a terminating pod.
 pub enum Unconfirmed<'a> {
@@ -51,20 +48,27 @@ pub enum Delay<'a> {
 /// Returns why a terminating pod needs more than time. The pod's own wait is `MayClear` in the same cases.
 pub fn delay<'a>(snapshot: &Snapshot<'a>, pod: &'a Pod) -> Option<Delay<'a>> {
     let deletion = pod.deletion?;
-    let has_finalizers = !pod.finalizers.is_empty();
-    if has_finalizers && deletion.grace_seconds == 0 {
+    if is_held_by_finalizers(snapshot, pod) {
         return Some(Delay::Finalizers);
     }
     match unconfirmed(snapshot.cluster, pod) {
         Some(Unconfirmed::Silent(node)) => Some(Delay::SilentKubelet(&node.name)),
         Some(Unconfirmed::OutOfService(_) | Unconfirmed::NodeGone(_)) => {
-            has_finalizers.then_some(Delay::Finalizers)
+            (!pod.finalizers.is_empty()).then_some(Delay::Finalizers)
         }
         None => {
             let overdue_at = overdue_at(deletion, snapshot.thresholds);
             snapshot.clock.has_come(overdue_at).then_some(Delay::Overdue(overdue_at))
         }
     }
+}
+
+/// Whether the containers have ended, and finalizers keep the object. Kubernetes gets as much time for its own finalizer as a kubelet gets.
+pub fn is_held_by_finalizers(snapshot: &Snapshot<'_>, pod: &Pod) -> bool {
+    let Some(deletion) = pod.deletion else { return false };
+    deletion.grace_seconds == 0
+        && !pod.finalizers.is_empty()
+        && (pod.has_foreign_finalizer() || snapshot.clock.has_come(overdue_at(deletion, snapshot.thresholds)))
 }
 
 /// Returns when a terminating pod is overdue.
@@ -145,7 +149,7 @@ pub fn bring_back(nodes: &[&Text]) -> Remedy {
 
 /// The remedy for a pod whose finalizers keep the object.
 pub fn remove_finalizers(pod: &Pod) -> String {
-    if pod.finalizers.iter().all(|finalizer| &**finalizer == JOB_FINALIZER) {
+    if !pod.has_foreign_finalizer() {
         return format!(
             "check that kube-controller-manager runs: its Job controller removes {JOB_FINALIZER}"
         );

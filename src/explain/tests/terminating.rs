@@ -63,6 +63,17 @@ fn finalizers_are_the_reason_once_the_grace_period_is_zero() {
 }
 
 #[test]
+fn the_job_controller_has_time_to_remove_its_finalizer() {
+    let after = |seconds| {
+        let world = terminating(ago(seconds), 0)
+            .change("web-0", |pod| pod.finalizers = [crate::cluster::JOB_FINALIZER.into()].into());
+        world.judge("web-0").wait.map(|wait| (wait.reason, wait.outlook))
+    };
+    assert_eq!(after(29), Some((Reason::Terminating, Outlook::WillClear)));
+    assert_eq!(after(30), Some((Reason::FinalizerHolds, Outlook::MayClear)));
+}
+
+#[test]
 fn a_silent_kubelet_is_the_reason() {
     let mut world = terminating(ago(-20), 30);
     world.cluster.apply_node(Node { name: "node-a".into(), ready: "Unknown".into(), ..Node::default() });
