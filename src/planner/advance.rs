@@ -1,7 +1,5 @@
 //! The steps of one plan in one decision: everything but the choice of evictions, which all plans share.
 
-use std::sync::Arc;
-
 use super::context::Context;
 use super::draft::{PlanDraft, Stall};
 use super::gates::health::NodeHealth;
@@ -15,6 +13,7 @@ use super::messages;
 use super::needs::{self, standing};
 use super::pods::{moved_owners, operators, surge};
 use super::state::plan_state::{KnownPlan, NodeState, PlanState};
+use super::state::selection::Selection;
 use super::windows::calendar::Calendar;
 use super::windows::window_state::WindowState;
 use crate::api::{AfterDrain, NodeReason, StallReason, WarningReason, compose};
@@ -26,99 +25,181 @@ const MAX_NODES: usize = 5000;
 /// Advances one plan.
 pub fn advance<'a>(ctx: &mut Context<'_>, known: &'a KnownPlan) -> PlanDraft<'a> {
     let mut draft = PlanDraft::of(known);
-    jobs::observe(&mut draft, ctx);
-    if draft.is_being_deleted() {
+    jobs::observe(&known.plan.spec, ctx, &mut draft.state);
+    if known.is_being_deleted() {
         in_progress::step_nodes(&mut draft, ctx);
-        jobs::follow_up(&mut draft, ctx);
-    } else if !draft.plan.has_ended() {
-        check_spec(&mut draft, ctx);
-        check_queries::observe(&mut draft, ctx);
-        check_names(&mut draft, ctx);
-        moved_owners::forget_recovered(&mut draft, ctx);
-        if draft.state.finished.is_some() || draft.stands_by() {
-            check_queries::stall(&mut draft);
-        }
-        needs::observe(&mut draft, ctx);
-        stops::find(&mut draft, ctx);
-        losses::follow(&mut draft, ctx);
-        stops::stall(&mut draft, ctx);
-        standing::record_failures(&mut draft, ctx);
-        draft.standby = draft.stands_by().then(|| standing::standby(&draft, ctx)).flatten();
+        jobs::follow_up(known, ctx, &mut draft.state);
+    } else if !known.plan.has_ended() {
+        look_around(&mut draft, ctx);
+        record_last_run(&mut draft, ctx);
+        draft.findings.standby = draft.stands_by().then(|| standing::standby(&draft, ctx)).flatten();
         start_next_run(&mut draft, ctx);
-        let has_no_run = draft.stands_by() && !(draft.is_next_run_due() && draft.stalled.is_none());
+        let has_no_run = draft.stands_by() && !(draft.is_next_run_due() && draft.findings.stalled.is_none());
         if draft.state.finished.is_none() && !has_no_run {
             work(&mut draft, ctx);
         }
-        warnings::check_spec(&mut draft, ctx);
-        unhealthy::warn(&mut draft, ctx);
-        losses::warn(&mut draft, ctx);
-        needs::warn(&mut draft);
-        kured::warn(&mut draft, ctx);
-        rehearsal::warn(&mut draft, ctx);
-        workloads_not_back::begin(&mut draft, ctx);
+        about_the_present(&mut draft, ctx);
+        workloads_not_back::start_patience(ctx, &mut draft.state);
     }
-    workloads_not_back::warn(&mut draft, ctx);
-    job_requests::send(&mut draft, ctx);
-    release::release_nodes(&mut draft, ctx);
+    about_workloads(&mut draft, ctx);
+    draft.actions.requests.extend(job_requests::due(&draft, ctx));
+    draft.actions.requests.extend(release::release_nodes(&draft, ctx));
     draft
+}
+
+/// Finds out whether the plan may work. The first cause that stalls it is reported.
+fn look_around(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    check_spec(draft, ctx);
+    read_hooks(draft, ctx);
+    check_names(draft, ctx);
+    if draft.is_between_runs() {
+        moved_owners::forget_recovered(ctx, &mut draft.state);
+    }
+    if draft.state.finished.is_some() || draft.stands_by() {
+        check_hooks(draft);
+    }
+    needs::observe(draft, ctx);
+    find_stops(draft, ctx);
+}
+
+fn read_hooks(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let answers = check_queries::answers(draft, ctx);
+    draft.findings.hooks = answers.hooks;
+    draft.actions.requests.extend(answers.requests);
+    if let Some(why) = answers.invalid {
+        draft.stall(StallReason::InvalidSpec, why);
+    }
+}
+
+/// Stalls the plan for a wrong expression or template.
+fn check_hooks(draft: &mut PlanDraft<'_>) {
+    if let Some(why) = check_queries::why_invalid(draft) {
+        draft.stall(StallReason::InvalidSpec, why);
+    }
+}
+
+/// Finds the nodes that may have got a bad update.
+fn find_stops(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let (found, passed_over) = stops::find(draft, ctx);
+    draft.findings.stops = found;
+    draft.state.set_warning(WarningReason::FailurePassedOver, passed_over);
+    draft.set_problem(WarningReason::RecordUnreadable, stops::unreadable_records(draft, ctx));
+    losses::follow(draft.known, ctx, &mut draft.state);
+    if let Some(stop) = losses::of_loss(draft, ctx) {
+        draft.findings.stops.insert(0, stop);
+    }
+    if let Some(why) = stops::prevents_run(draft, ctx) {
+        draft.stall(StallReason::NodeNotBack, why);
+    }
+}
+
+/// Stores failures on their nodes. A standing plan starts its next run only when all nodes have their result.
+fn record_last_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let patches = standing::record_failures(draft, ctx);
+    let has_ended = draft.written.finished.is_some() && !ctx.found.claimed.contains_key(draft.uid());
+    if draft.plan.spec.is_standing() && patches.is_empty() && has_ended {
+        draft.state.recorded_run = Some(draft.written.run);
+    }
+    draft.actions.requests.extend(patches);
+}
+
+/// Keeps the warnings up to date that end together with their cause.
+fn about_the_present(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    if ctx.mode.mentions_spec {
+        warnings::about_spec(draft, ctx);
+    }
+    about_unhealthy_nodes(draft, ctx);
+    draft.state.set_warning(WarningReason::NodeLost, losses::last_loss(draft, ctx));
+    draft.state.set_warning(WarningReason::NeedRemains, needs::need_remains(draft));
+    draft.state.warn_of(needs::no_signal_limit(draft));
+    draft.set_problem(WarningReason::KuredRuns, kured::problem(draft, ctx));
+    if !draft.is_preflight() {
+        draft.notes.foreseen = rehearsal::foresee(draft, ctx);
+        draft.state.warnings.retain(|warning| !warning.is_of_rehearsal());
+        draft.state.warnings.append(&mut draft.notes.foreseen.warnings);
+    }
+}
+
+fn about_unhealthy_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let problems = unhealthy::problems(draft, ctx);
+    let nodes: Vec<&String> = problems.iter().flat_map(|problem| &problem.nodes).collect();
+    draft.state.set_warning(WarningReason::WatchedNodeUnhealthy, messages::watched_nodes_unhealthy(&nodes));
+    // A plan that ends keeps its status for ever.
+    if draft.continues() {
+        draft.notes.problems.extend(problems);
+    }
+}
+
+/// Keeps the warning about workloads that are not back up to date, also in a plan that has ended.
+fn about_workloads(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let overdue = workloads_not_back::overdue(draft.known, ctx, &mut draft.state);
+    let problem = workloads_not_back::problem(draft, ctx, &overdue);
+    draft.state.set_warning(WarningReason::WorkloadNotBack, problem.as_ref().map(|it| it.summary.clone()));
+    draft.notes.problems.extend(problem);
 }
 
 /// Advances the nodes of a run that has not ended. The gates of the next node read what all steps before them have recorded.
 fn work(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    let known = draft.known;
     select_nodes(draft, ctx);
-    check_queries::stall(draft);
+    check_hooks(draft);
     if draft.is_preflight() {
         preflight::check_nodes(draft, ctx);
         return;
     }
-    retry::finish_healthy(draft, ctx);
+    finish_healthy_retries(draft, ctx);
     if draft.state.started_at.is_none()
-        && draft.stalled.is_none()
+        && draft.findings.stalled.is_none()
         && !draft.plan.spec.suspend
-        && draft.window.is_open()
-        && !draft.hooks.lacks_answers
+        && draft.findings.window.is_open()
+        && !draft.findings.hooks.lacks_answers
     {
         draft.state.started_at = Some(ctx.now);
-        versions::warn(draft, ctx);
+        draft.state.warn_of(versions::before_upgrade(draft, ctx));
     }
     if draft.state.started_at.is_none() {
         let unanswered = || checks::failing(draft).map(checks::waiting);
-        let unanswered = unanswered().or(draft.hooks.template.clone()).filter(|_| draft.stalled.is_none());
+        let unanswered = unanswered()
+            .or(draft.findings.hooks.template.clone())
+            .filter(|_| draft.findings.stalled.is_none());
         if let Some(hold) = window::hold(draft, ctx).or(unanswered) {
-            draft.hold_all_pending(hold);
+            draft.waiting.hold_all(hold);
         }
         return;
     }
 
     // Take in what has happened since the last decision.
-    control_plane::remember(draft, ctx);
-    skip_deleted_nodes(draft, ctx);
-    versions::finish_up_to_date(draft, ctx);
-    operators::retry(draft, ctx);
-    moved_owners::count_evictions(draft, ctx);
+    control_plane::remember_members(ctx, &mut draft.state);
+    skip_deleted_nodes(&draft.targets.selection, ctx, &mut draft.state);
+    finish_up_to_date(draft, ctx);
+    operators::retry(known, ctx, &mut draft.state);
+    moved_owners::count_evictions(ctx, &mut draft.state);
 
     // Advance the nodes in progress.
     in_progress::step_nodes(draft, ctx);
-    jobs::follow_up(draft, ctx);
+    jobs::follow_up(known, ctx, &mut draft.state);
 
     // Record what the gates read.
     count_nodes(draft);
-    checks::count_from(draft, ctx);
-    stops::list_late_failures(draft, ctx);
-    canary::observe(draft, ctx);
-    moved_owners::update(draft, ctx);
+    draft.state.checks_from = checks::counted_from(draft, ctx);
+    stops::list_late_failures(known, ctx, &mut draft.state);
+    draft.findings.canary = canary::observe(known, ctx, &mut draft.state);
+    moved_owners::update(&known.plan.spec, ctx, &draft.pods, &mut draft.state);
     moved_owners::wake_when_available(draft, ctx);
-    predictions::observe(draft, ctx);
-    surge::update(draft, ctx);
-    draft.health = NodeHealth::of(ctx.cluster, &draft.state, &draft.plan.spec);
+    let room = predictions::compare(draft, ctx);
+    draft.state.predictions = room.predictions;
+    draft.state.warn_of(room.warning);
+    let movable = draft.actions.movable(&draft.pods);
+    surge::update(known, ctx, &movable, &mut draft.state, &mut draft.actions.requests);
+    draft.findings.health = NodeHealth::of(ctx.cluster, &draft.state, &draft.plan.spec);
 
     // Start the next nodes, or end the run.
-    if !plan_end::end_early(draft, ctx) && draft.stalled.is_none() {
+    if !plan_end::end_early(draft, ctx) && draft.findings.stalled.is_none() {
         start::start_nodes(draft, ctx);
     }
     plan_end::end(draft, ctx);
     if draft.state.finished.is_some() {
-        warnings::check_later_nodes(draft, ctx);
+        draft.state.warn_of(warnings::added_later(draft, ctx));
     }
 }
 
@@ -134,11 +215,14 @@ fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     let problem = match Calendar::of(&draft.plan.spec) {
         Ok(calendar) => {
-            draft.window = WindowState::at(ctx.now, &calendar);
-            draft.window.changes().for_each(|change| ctx.wake(change));
-            if draft.window.is_never_open() {
+            draft.findings.window = WindowState::at(ctx.now, &calendar);
+            draft.findings.window.changes().for_each(|change| ctx.wake(change));
+            if draft.findings.window.is_never_open() {
                 messages::awaiting_window(false, None)
-            } else if draft.repeats() && !draft.plan.spec.is_standing() && draft.window.never_closes() {
+            } else if draft.repeats()
+                && !draft.plan.spec.is_standing()
+                && draft.findings.window.never_closes()
+            {
                 messages::never_opens_again().into()
             } else {
                 return;
@@ -157,7 +241,7 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.state.missing.clear();
         return;
     }
-    let is_new = draft.has_new_spec();
+    let is_new = draft.known.has_new_spec();
     let selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
     let is_missing = |name: &&Text| {
         ctx.cluster.node(name).is_none()
@@ -170,14 +254,18 @@ fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         && !draft.is_preflight()
         && let Some(stall) = Stall::nodes_missing(ctx.cluster, &draft.state.missing)
     {
-        draft.stalled.get_or_insert(stall);
+        draft.findings.stalled.get_or_insert(stall);
     }
 }
 
 /// Starts the next run if it is due, and the last one holds no node any more.
 fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let holds_nodes = ctx.found.claimed.contains_key(draft.uid());
-    if draft.is_next_run_due() && draft.state.finished.is_some() && !holds_nodes && draft.stalled.is_none() {
+    if draft.is_next_run_due()
+        && draft.state.finished.is_some()
+        && !holds_nodes
+        && draft.findings.stalled.is_none()
+    {
         let warning = standing::outdated_image(draft, ctx);
         let number = draft.state.run.checked_add(1).unwrap_or(1);
         let PlanState { last, missing, moved, job_attempts, maintained, worse_nodes, .. } =
@@ -199,34 +287,54 @@ fn start_next_run(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 fn select_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    draft.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
-    draft.remaining = ctx.cache.selections.remaining(draft.plan, &draft.state.unlisted);
+    draft.targets.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
+    draft.targets.remaining = ctx.cache.selections.remaining(draft.plan, &draft.state.unlisted);
     needs::narrow(draft);
     count_nodes(draft);
-    if draft.total > MAX_NODES {
-        draft.stall(StallReason::TooManyNodes, messages::too_many_nodes(draft.total, MAX_NODES));
+    if draft.targets.total > MAX_NODES {
+        draft.stall(StallReason::TooManyNodes, messages::too_many_nodes(draft.targets.total, MAX_NODES));
     }
-    if draft.selection.is_empty() && draft.state.node_count() == 0 && !draft.plan.spec.nodes.may_be_none() {
+    if draft.targets.selection.is_empty()
+        && draft.state.node_count() == 0
+        && !draft.plan.spec.nodes.may_be_none()
+    {
         draft.stall(StallReason::NoNodes, messages::no_nodes(&draft.plan.spec.nodes));
     }
 }
 
 /// Counts the nodes that percentages refer to. A node that is no longer selected counts until its step gives it up.
 fn count_nodes(draft: &mut PlanDraft<'_>) {
-    draft.total = draft.state.node_count() + draft.pending_count();
+    draft.targets.total = draft.state.node_count() + draft.pending_count();
 }
 
 /// Skips nodes that were deleted before the start of the run.
-fn skip_deleted_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let missing = draft.state.missing.clone();
+fn skip_deleted_nodes(selection: &Selection, ctx: &Context<'_>, plan_state: &mut PlanState) {
+    let missing = plan_state.missing.clone();
     let existed = |name: &&Text| !missing.contains(&***name);
-    for name in Arc::clone(&draft.selection).missing.iter().filter(existed) {
-        if draft.state.node(name).is_none() {
+    for name in selection.missing.iter().filter(existed) {
+        if plan_state.node(name).is_none() {
             let next = Next::Skip(
                 NodeReason::NodeGone,
                 compose!("there is no node {name} that existed when the plan started"),
             );
-            transition::apply(&mut draft.state, name, NodeState::default(), next, ctx.now);
+            transition::apply(plan_state, name, NodeState::default(), next, ctx.now);
         }
+    }
+}
+
+fn finish_healthy_retries(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    for node in retry::healthy_nodes(draft, ctx) {
+        draft.state.started_at.get_or_insert(ctx.now);
+        let next = Next::UpToDate("the node is healthy, and needs no more work".to_owned());
+        transition::apply(&mut draft.state, &node.name, NodeState::pending(&node.uid), next, ctx.now);
+    }
+}
+
+fn finish_up_to_date(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let nodes = versions::needing_no_upgrade(draft, ctx);
+    draft.state.warn_of(versions::newer_than_target(&draft.plan.spec, &nodes));
+    for node in nodes {
+        let next = Next::UpToDate(messages::up_to_date(&node.kubelet_version));
+        transition::apply(&mut draft.state, &node.name, NodeState::pending(&node.uid), next, ctx.now);
     }
 }

@@ -19,9 +19,10 @@ use super::input::Settings;
 use super::mode::Mode;
 use super::needs::known::KnownNeeds;
 use super::node_record::format::Failure;
-use super::state::plan_state::KnownPlan;
+use super::state::plan_state::{KnownPlan, NodeState};
 use super::state::selection::Selections;
-use crate::api::{DrainPlan, Message};
+use crate::api::after;
+use crate::api::{DrainPlan, DrainPlanSpec, Message};
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
@@ -250,6 +251,11 @@ impl<'a> Context<'a> {
     pub fn extended(&self, timeout: SignedDuration, since: Timestamp) -> SignedDuration {
         let lost = self.memory.watch_gaps.since(since);
         timeout.saturating_add(if self.mode.limits_extensions { lost.min(timeout) } else { lost })
+    }
+
+    /// Returns when a node that was started at `since` must be empty.
+    pub fn drain_deadline(&self, spec: &DrainPlanSpec, since: Timestamp, node: &NodeState) -> Timestamp {
+        after(since, self.extended(node.drain_time(spec), since))
     }
 
     /// Whether an instant is still to come. If so, asks for a decision then.

@@ -61,12 +61,11 @@ pub fn decide(
 
     // Choose the pods to evict.
     let taints = taint_next_nodes(&ctx, &mut drafts, &cleanup);
-    webhooks::hold_back(&ctx, &mut drafts);
-    choose::evict_pods(&mut ctx, &mut drafts);
-    deadlock::resolve(&ctx, &mut drafts);
+    choose_evictions(&mut ctx, &mut drafts);
 
     // Report.
-    let records = standing::defer_records(&mut drafts, records, cleanup.iter().chain(&taints.patches));
+    let actions = drafts.iter_mut().map(|draft| &mut draft.actions).collect();
+    let records = standing::defer_records(actions, records, cleanup.iter().chain(&taints.patches));
     cleanup.extend(records);
     add_awaited_scales(&ctx, &drafts, &mut questions);
     let decisions = Decisions {
@@ -121,9 +120,30 @@ fn taint_next_nodes(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>], cleanup: &[
     let avoided: Vec<_> = drafts.iter().map(|draft| pending_taint::avoided_nodes(ctx, draft)).collect();
     let taints = pending_taint::compare(ctx, drafts, &avoided, cleanup);
     for (draft, avoided) in drafts.iter_mut().zip(&avoided) {
-        pending_taint::hold_back_evictions(ctx, draft, avoided);
+        pending_taint::hold_back_evictions(
+            ctx,
+            &draft.waiting.upcoming,
+            avoided,
+            &mut draft.actions.draining,
+        );
     }
     taints
+}
+
+fn choose_evictions(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
+    let delays = webhooks::delays(ctx, drafts);
+    for draft in drafts.iter_mut() {
+        webhooks::hold_back(ctx, &delays, &draft.actions.draining, &mut draft.pods);
+    }
+    let by_plan = choose::evict_pods(ctx, drafts);
+    for (draft, evictions) in drafts.iter_mut().zip(by_plan) {
+        draft.actions.requests.extend(evictions);
+    }
+    if let Some(found) = deadlock::find(ctx, drafts)
+        && let Some(draft) = drafts.get_mut(found.plan)
+    {
+        deadlock::resolve_deadlock(draft, ctx, &found);
+    }
 }
 
 /// Returns the decision for each plan. No plan loses its finalizer while a taint is left over.
@@ -131,7 +151,7 @@ fn report(ctx: &Context<'_>, drafts: Vec<PlanDraft<'_>>, plans: &Plans, taints: 
     let mut decisions = Vec::new();
     for mut draft in drafts {
         if !taints.left_over {
-            release::remove_finalizer(&mut draft, ctx);
+            draft.actions.requests.extend(release::remove_finalizer(&draft, ctx));
         }
         decisions.push(to_decision(draft, ctx, plans));
     }
@@ -149,7 +169,7 @@ fn to_decision(draft: PlanDraft<'_>, ctx: &Context<'_>, plans: &Plans) -> Decisi
         plan: draft.name().to_owned(),
         uid: draft.uid().to_owned(),
         status: if is_postponed { None } else { status::of(&draft, ctx) },
-        waits: if draft.preflight == Preflight::Reused { None } else { Some(counts::waits(&draft)) },
-        requests: draft.requests,
+        waits: if draft.notes.preflight == Preflight::Reused { None } else { Some(counts::waits(&draft)) },
+        requests: draft.actions.requests,
     }
 }

@@ -4,10 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use jiff::Timestamp;
-use kube::ResourceExt as _;
 
 use super::cache::known_rehearsal::Foreseen;
-use super::context::Context;
 use super::gates::health::NodeHealth;
 use super::gates::hold::{Hold, Scope};
 use super::messages;
@@ -19,21 +17,38 @@ use super::state::selection::{self, RemainingNodes, Selection};
 use super::windows::window_state::WindowState;
 use crate::api::{
     CheckStatus, DrainPlan, DrainPlanStatus, JobStep, Message, PodPolicy, Problem, StallReason, StoppingNode,
-    WarningReason, after, except, names,
+    WarningReason, except,
 };
 use crate::cluster::{Cluster, Text};
 use crate::memory::{Sample, Template};
 
-/// The decision for one plan while it is being made. The steps in [`super::advance`] fill it in, in their order.
+/// The decision for one plan while it is being made.
+///
+/// Any function may read all of it. Only `run/` and `decide` may change all of it: any other step gets the parts that it changes, or returns
+/// its result.
 pub struct PlanDraft<'a> {
+    /// The plan as the API server has it. `plan` and `written` are its two halves.
+    pub known: &'a KnownPlan,
     pub plan: &'a DrainPlan,
+    pub written: &'a PlanState,
     pub policy: PodPolicy,
-    /// The state from the status.
-    pub written: Arc<PlanState>,
-    /// The same, changed by this decision.
-    pub state: PlanState,
 
-    // May the plan work now?
+    /// The written state, changed by this decision.
+    pub state: PlanState,
+    pub findings: Findings,
+    pub targets: Targets,
+    pub pods: PodsByNode,
+    pub waiting: Waiting,
+    pub notes: Notes,
+    pub actions: Actions,
+}
+
+/// The pods of the nodes that were checked.
+pub type PodsByNode = BTreeMap<Text, EvictablePods>;
+
+/// Whether a plan may work now.
+#[derive(Default)]
+pub struct Findings {
     pub window: WindowState,
     pub hooks: HookResults,
     pub health: NodeHealth,
@@ -47,8 +62,11 @@ pub struct PlanDraft<'a> {
     pub stalled: Option<Stall>,
     /// Why the plan ends early. It still waits for nodes in maintenance.
     pub ending: Option<Message>,
+}
 
-    // Which nodes does it have?
+/// The nodes of a plan.
+#[derive(Default)]
+pub struct Targets {
     pub selection: Arc<Selection>,
     /// Which nodes need the plan, with `nodes.when` or `repeat: WhenNeeded`.
     pub needs: Option<Arc<Survey>>,
@@ -56,32 +74,57 @@ pub struct PlanDraft<'a> {
     pub remaining: Arc<RemainingNodes>,
     /// How many nodes the plan has, deleted ones included.
     pub total: usize,
-    /// The pods of the nodes that were checked.
-    pub pods: BTreeMap<Text, EvictablePods>,
+}
 
-    // What do its pending nodes wait for?
+/// What the pending nodes of a plan wait for.
+#[derive(Default)]
+pub struct Waiting {
     /// Why some pending nodes are not started.
-    pub pending: BTreeMap<Text, Hold>,
+    pub holds: BTreeMap<Text, Hold>,
     /// Why all other pending nodes are not started.
-    pub others_pending: Option<Hold>,
+    pub others: Option<Hold>,
     /// The first node that waits to be started.
     pub next_node: Option<Text>,
     /// The next nodes that nothing blocks.
     pub upcoming: Vec<Text>,
     /// When the pending nodes fail, if the plan has been idling for some time.
     pub fails_at: Option<Timestamp>,
+}
+
+impl Waiting {
+    /// Starts no node now, for this reason.
+    pub fn hold_all(&mut self, hold: Hold) {
+        self.holds.clear();
+        self.others = Some(hold);
+        self.upcoming.clear();
+    }
+}
+
+/// What only the report needs.
+#[derive(Default)]
+pub struct Notes {
     pub preflight: Preflight,
     /// What a preflight or a rehearsal says about the next run.
     pub foreseen: Foreseen,
     /// The warnings of this decision that have more than a sentence.
     pub problems: Vec<Problem>,
+}
 
-    // What does it do now?
+/// What a plan does now.
+#[derive(Default)]
+pub struct Actions {
     /// The nodes to empty, in the order of the plan.
     pub draining: Vec<DrainingNode>,
     /// The uids of pods that are not evicted before the next status is written.
     pub pods_awaiting_status: BTreeSet<Text>,
     pub requests: Vec<Request>,
+}
+
+impl Actions {
+    /// Returns the pods of the nodes from which pods may move now.
+    pub fn movable<'p>(&self, pods: &'p PodsByNode) -> Vec<&'p EvictablePods> {
+        self.draining.iter().filter(|node| node.is_prepared).filter_map(|node| pods.get(&node.node)).collect()
+    }
 }
 
 /// What is known about the checks and the templates of a plan.
@@ -167,57 +210,30 @@ impl Stall {
 
 impl<'a> PlanDraft<'a> {
     /// Reads a plan and its status.
-    pub fn of(KnownPlan { plan, state }: &'a KnownPlan) -> Self {
+    pub fn of(known: &'a KnownPlan) -> Self {
         Self {
-            plan,
-            policy: plan.spec.pod_policy(),
-            pods_awaiting_status: BTreeSet::new(),
-            written: Arc::clone(state),
-            state: PlanState::clone(state),
-            window: WindowState::default(),
-            selection: Arc::default(),
-            needs: None,
-            standby: None,
-            remaining: Arc::default(),
-            total: 0,
-            health: NodeHealth::default(),
-            stops: Vec::new(),
-            pods: BTreeMap::new(),
-            pending: BTreeMap::new(),
-            others_pending: None,
-            next_node: None,
-            fails_at: None,
-            canary: None,
-            upcoming: Vec::new(),
-            draining: Vec::new(),
-            requests: Vec::new(),
-            stalled: None,
-            ending: None,
-            preflight: Preflight::NotRun,
-            foreseen: Foreseen::default(),
-            problems: Vec::new(),
-            hooks: HookResults::default(),
+            known,
+            plan: &known.plan,
+            written: &known.state,
+            policy: known.plan.spec.pod_policy(),
+            state: PlanState::clone(&known.state),
+            findings: Findings::default(),
+            targets: Targets::default(),
+            pods: PodsByNode::new(),
+            waiting: Waiting::default(),
+            notes: Notes::default(),
+            actions: Actions::default(),
         }
     }
 
     /// Returns the name of the plan.
     pub fn name(&self) -> &'a str {
-        self.plan.metadata.name.as_deref().unwrap_or_default()
+        self.known.name()
     }
 
     /// Returns the uid of the plan.
     pub fn uid(&self) -> &'a str {
-        self.plan.metadata.uid.as_deref().unwrap_or_default()
-    }
-
-    /// Whether somebody deletes the plan.
-    pub fn is_being_deleted(&self) -> bool {
-        self.plan.metadata.deletion_timestamp.is_some()
-    }
-
-    /// Whether the plan has the finalizer. It makes sure that the nodes are released before the plan is gone.
-    pub fn has_finalizer(&self) -> bool {
-        self.plan.finalizers().iter().any(|finalizer| finalizer == names::FINALIZER)
+        self.known.uid()
     }
 
     /// Whether the plan only checks its nodes. A run that has started is not stopped by `preflightOnly`.
@@ -225,15 +241,9 @@ impl<'a> PlanDraft<'a> {
         self.plan.spec.preflight_only && self.state.started_at.is_none() && self.state.finished.is_none()
     }
 
-    /// Whether the spec has changed since the last status.
-    pub fn has_new_spec(&self) -> bool {
-        self.plan.status.as_ref().and_then(|status| status.observed_generation)
-            != self.plan.metadata.generation
-    }
-
     /// Whether a preflight has found that a node could be drained.
     pub fn passes_preflight(&self, node: &Text) -> bool {
-        self.is_preflight() && self.pending.get(node).is_some_and(|hold| hold.scope == Scope::Turn)
+        self.is_preflight() && self.waiting.holds.get(node).is_some_and(|hold| hold.scope == Scope::Turn)
     }
 
     // --- runs: with `repeat: EachWindow` a new one starts whenever a window opens, with `WhenNeeded` when a node needs it ---
@@ -257,7 +267,7 @@ impl<'a> PlanDraft<'a> {
 
     /// Whether a standing plan has no run, and no node needs one. Its status then has nothing that changes by itself.
     pub fn is_at_rest(&self) -> bool {
-        self.stands_by() && self.needs.as_ref().is_some_and(|needs| needs.status.needed == 0)
+        self.stands_by() && self.targets.needs.as_ref().is_some_and(|needs| needs.status.needed == 0)
     }
 
     /// Whether the plan waits for a window or a signal.
@@ -275,10 +285,10 @@ impl<'a> PlanDraft<'a> {
             return false;
         }
         if self.plan.spec.is_standing() {
-            return self.stands_by() && self.standby.is_none();
+            return self.stands_by() && self.findings.standby.is_none();
         }
         let Some((ended, _)) = self.state.finished else { return false };
-        self.window.open.and_then(|open| open.opens).is_some_and(|opened| opened > ended)
+        self.findings.window.open.and_then(|open| open.opens).is_some_and(|opened| opened > ended)
     }
 
     /// Whether the plan has more to do, now or in a later run.
@@ -297,23 +307,25 @@ impl<'a> PlanDraft<'a> {
 
     /// Returns how many nodes may be in progress.
     pub fn slots(&self) -> usize {
-        self.plan.spec.max_concurrent_nodes(self.needs.as_ref().map_or(self.total, |needs| needs.selected))
+        self.plan.spec.max_concurrent_nodes(
+            self.targets.needs.as_ref().map_or(self.targets.total, |needs| needs.selected),
+        )
     }
 
     /// Returns the selected nodes that were not started, by name.
     pub fn pending_nodes(&self) -> impl Iterator<Item = &Text> {
-        except(self.remaining.by_name.iter(), self.state.nodes.keys())
+        except(self.targets.remaining.by_name.iter(), self.state.nodes.keys())
     }
 
     /// Whether a node is selected, and was not started.
     pub fn is_pending(&self, node: &Text) -> bool {
-        self.remaining.contains(node) && !self.state.nodes.contains_key(node)
+        self.targets.remaining.contains(node) && !self.state.nodes.contains_key(node)
     }
 
     /// Returns how many selected nodes were not started.
     pub fn pending_count(&self) -> usize {
-        let started = self.state.nodes.keys().filter(|node| self.remaining.contains(node));
-        self.remaining.by_name.len() - started.count()
+        let started = self.state.nodes.keys().filter(|node| self.targets.remaining.contains(node));
+        self.targets.remaining.by_name.len() - started.count()
     }
 
     /// Returns why each pending node is not started, by name.
@@ -322,37 +334,43 @@ impl<'a> PlanDraft<'a> {
     }
 
     fn hold_of(&self, pending_node: &Text) -> Option<&Hold> {
-        self.pending.get(pending_node).or(self.others_pending.as_ref())
+        self.waiting.holds.get(pending_node).or(self.waiting.others.as_ref())
     }
 
-    /// Returns the holds of the pending nodes. Thousands of them may share `others_pending`, which comes only once.
+    /// Returns the holds of the pending nodes. Thousands of them may share `waiting.others`, which comes only once.
     pub fn distinct_holds(&self) -> impl Iterator<Item = &Hold> {
-        let has_others = self.pending_count() > self.pending.len();
-        self.pending.values().chain(self.others_pending.iter().filter(move |_| has_others))
+        let has_others = self.pending_count() > self.waiting.holds.len();
+        self.waiting.holds.values().chain(self.waiting.others.iter().filter(move |_| has_others))
     }
 
     /// Returns why the next node does not start, and its name if the hold is its own. If no node is next, that is the hold with the best
     /// prospect.
     pub fn next_hold(&self) -> Option<(Option<&Text>, &Hold)> {
         self.pending_nodes().next()?;
-        let best = || self.pending.iter().min_by_key(|(_, hold)| hold.ends).map(|(name, _)| name);
-        match self.next_node.as_ref().or_else(best).and_then(|name| self.pending.get_key_value(name)) {
+        let best = || self.waiting.holds.iter().min_by_key(|(_, hold)| hold.ends).map(|(name, _)| name);
+        match self
+            .waiting
+            .next_node
+            .as_ref()
+            .or_else(best)
+            .and_then(|name| self.waiting.holds.get_key_value(name))
+        {
             Some((name, hold)) => {
                 Some((matches!(hold.scope, Scope::Unavailable | Scope::Node).then_some(name), hold))
             }
-            None => Some((None, self.others_pending.as_ref()?)),
+            None => Some((None, self.waiting.others.as_ref()?)),
         }
     }
 
     /// Stalls the plan, unless an earlier step has.
     pub fn stall(&mut self, reason: StallReason, message: impl Into<Message>) {
-        self.stalled.get_or_insert(Stall(reason, message.into()));
+        self.findings.stalled.get_or_insert(Stall(reason, message.into()));
     }
 
     /// Replaces or removes a warning that describes the present.
     pub fn set_problem(&mut self, reason: WarningReason, problem: Option<Problem>) {
         self.state.set_warning(reason, problem.as_ref().map(|problem| problem.to_warning().message));
-        self.problems.extend(problem);
+        self.notes.problems.extend(problem);
     }
 
     /// Whether the plan allows evictions now: it is not suspended or stalled, and no window has ended its drains.
@@ -362,38 +380,26 @@ impl<'a> PlanDraft<'a> {
 
     /// Whether the nodes in progress go on. Too many signals only keep further nodes from starting.
     pub fn finishes_nodes(&self) -> bool {
-        self.stalled.as_ref().is_none_or(|Stall(reason, _)| *reason == StallReason::TooManySignals)
+        self.findings.stalled.as_ref().is_none_or(|Stall(reason, _)| *reason == StallReason::TooManySignals)
     }
 
     /// Whether nodes that are being drained must be uncordoned, because the window has closed.
     pub fn must_stop_for_window(&self) -> bool {
-        !self.window.is_open() && !self.plan.spec.finishes_after_window()
+        !self.findings.window.is_open() && !self.plan.spec.finishes_after_window()
     }
 
     /// Whether the plan waits for a window and holds no node.
     pub fn is_scheduled(&self) -> bool {
         let is_ending = self.state.awaiting_checks_since.is_some() && self.state.finished.is_none();
-        !self.window.is_open()
+        !self.findings.window.is_open()
             && self.state.in_progress().next().is_none()
             && self.state.jobs.is_empty()
             && !is_ending
-    }
-
-    /// Returns when a node that was started at `since` must be empty.
-    pub fn drain_deadline(&self, ctx: &Context<'_>, since: Timestamp, node: &NodeState) -> Timestamp {
-        after(since, ctx.extended(node.drain_time(&self.plan.spec), since))
     }
 
     /// Returns when the maintenance of a node must be over.
     pub fn maintenance_deadline(&self, node: &NodeState) -> Option<Timestamp> {
         let resumed_at = node.maintenance.resumed_at.as_ref().map(|at| at.0);
         resumed_at.or(node.drained_at)?.checked_add(self.plan.spec.maintenance_timeout().value()).ok()
-    }
-
-    /// Starts no node now, for this reason.
-    pub fn hold_all_pending(&mut self, hold: Hold) {
-        self.pending.clear();
-        self.others_pending = Some(hold);
-        self.upcoming.clear();
     }
 }

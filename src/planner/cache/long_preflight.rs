@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use super::known_impact::Impact;
-use crate::api::WarningReason;
 use crate::cluster::Text;
 use crate::planner::gates::hold::Hold;
 use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::state::plan_state::Warning;
 
 /// A preflight over many nodes that is in progress.
 #[derive(Debug, Default)]
@@ -20,7 +20,7 @@ pub struct LongPreflight {
 pub struct CheckedNode {
     pub hold: Hold,
     pub pods: Option<EvictablePods>,
-    pub warnings: Vec<(WarningReason, String)>,
+    pub warnings: Vec<Warning>,
     pub impact: Impact,
     /// Whether the API server has answered all questions about the pods.
     pub is_complete: bool,

@@ -12,16 +12,16 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use super::needs::known::KnownNeeds;
-use super::state::plan_state::{KnownPlan, PlanState};
-use super::state::selection::Selections;
+use self::known_capacity::KnownCapacity;
+use self::known_pods::KnownPods;
+use self::known_records::KnownRecords;
+use self::known_rehearsal::KnownRehearsal;
+use self::long_preflight::LongPreflight;
 use crate::api::DrainPlan;
 use crate::explain;
-use known_capacity::KnownCapacity;
-use known_pods::KnownPods;
-use known_records::KnownRecords;
-use known_rehearsal::KnownRehearsal;
-use long_preflight::LongPreflight;
+use crate::planner::needs::known::KnownNeeds;
+use crate::planner::state::plan_state::{KnownPlan, PlanState};
+use crate::planner::state::selection::Selections;
 
 /// What a decision has found out, for the next one. With an empty cache a decision is the same, and takes longer.
 #[derive(Debug, Default)]

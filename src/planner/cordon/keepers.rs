@@ -11,7 +11,7 @@ use crate::planner::state::claims::Claim;
 use crate::planner::state::record::{Outcome, Record};
 
 /// The annotations that name the keepers.
-pub(super) const MARKS: [&str; 4] =
+pub const MARKS: [&str; 4] =
     [names::WAS_CORDONED, names::KEPT_CORDONED, names::LEFT_CORDONED, names::CORDON_DETAILS];
 /// How many bytes of these annotations a status copies for one node.
 const MAX_COPY: usize = 1024;
@@ -33,7 +33,7 @@ pub enum Keeper<'a> {
 
 /// The annotation [`names::CORDON_DETAILS`].
 #[derive(Default, Serialize, Deserialize)]
-pub(super) struct Details {
+pub struct Details {
     pub since: Timestamp,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub signals: Vec<NodeSignal>,
@@ -65,7 +65,7 @@ pub fn has_lost_cordon(node: &Node) -> bool {
 }
 
 /// Whether the marks of a node name a plan that works on it, or that keeps it cordoned.
-pub(super) fn has_plan(node: &Node) -> bool {
+pub fn has_plan(node: &Node) -> bool {
     [names::CLAIM, names::KEPT_CORDONED, names::LEFT_CORDONED]
         .iter()
         .any(|key| node.annotations.contains_key(*key))

@@ -218,7 +218,7 @@ impl<'a> Release<'a> {
 }
 
 /// Removes the marks of all keepers but these.
-pub(super) fn drop_other_keepers(patch: &mut Patch<'_>, node: &Node, remaining: &[Keeper<'_>]) {
+pub fn drop_other_keepers(patch: &mut Patch<'_>, node: &Node, remaining: &[Keeper<'_>]) {
     let needed: Vec<&str> = remaining.iter().flat_map(|keeper| marks_of(keeper, node)).copied().collect();
     for key in keepers::MARKS.into_iter().filter(|key| !needed.contains(key)) {
         patch.remove(&[key]);
@@ -240,7 +240,7 @@ fn marks_of(keeper: &Keeper<'_>, node: &Node) -> &'static [&'static str] {
 }
 
 /// Stores since when a node is kept out, and adds signals to those of an earlier keeper.
-pub(super) fn store_details(
+pub fn store_details(
     patch: &mut Patch<'_>,
     node: &Node,
     earlier: &[Keeper<'_>],

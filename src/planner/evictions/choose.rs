@@ -31,17 +31,18 @@ struct NodeInOrder {
     is_prepared: bool,
 }
 
-/// Chooses evictions. The node that was started first may use a budget first.
-pub fn evict_pods(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
+/// Returns the evictions of each plan. The node that was started first may use a budget first.
+pub fn evict_pods(ctx: &mut Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<Vec<Request>> {
     let turns = turns(ctx, drafts);
     // Owners of pods without a budget, if these pods are evicted one at a time.
     let mut moving = HashSet::default();
+    let mut by_plan = vec![Vec::new(); drafts.len()];
     for turn in &turns {
-        let Some(draft) = drafts.get_mut(turn.plan) else { continue };
-        let evictions = choose(ctx, draft, turn, &mut moving);
-        draft.requests.extend(evictions);
+        let Some((draft, requests)) = drafts.get(turn.plan).zip(by_plan.get_mut(turn.plan)) else { continue };
+        requests.extend(choose(ctx, draft, turn, &mut moving));
     }
-    evict_own_pod(ctx, drafts, &turns, &mut moving);
+    evict_own_pod(ctx, drafts, &turns, &mut moving, &mut by_plan);
+    by_plan
 }
 
 /// Returns the draining nodes in the order of their start, then in the order of their plan.
@@ -55,7 +56,7 @@ fn turns(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<NodeInOrder> {
         |node: &DrainingNode| node.is_prepared || reserved_until(&node.node, node.since) > ctx.now;
     let mut turns: Vec<NodeInOrder> = Vec::new();
     for (plan, draft) in drafts.iter().enumerate() {
-        let nodes = draft.draining.iter().filter(|node| keeps_place(node));
+        let nodes = draft.actions.draining.iter().filter(|node| keeps_place(node));
         turns.extend(nodes.map(|node| NodeInOrder {
             since: node.since,
             plan,
@@ -103,15 +104,17 @@ fn budget_priority(judged: &JudgedPod) -> (bool, Reverse<bool>) {
 /// Evicts the pod of the controller, or hands over the lease. All other evictions are known by then.
 fn evict_own_pod(
     ctx: &mut Context<'_>,
-    drafts: &mut [PlanDraft<'_>],
+    drafts: &[PlanDraft<'_>],
     turns: &[NodeInOrder],
     moving: &mut HashSet<Text>,
+    by_plan: &mut [Vec<Request>],
 ) {
     let Some(own) = ctx.settings.own_pod.clone() else { return };
-    let requests = drafts.iter().flat_map(|draft| &draft.requests);
-    let leaving: HashSet<Text> = requests.filter_map(|request| Some(request.evicts()?.uid.clone())).collect();
+
+    let leaving: HashSet<Text> =
+        by_plan.iter().flatten().filter_map(|request| Some(request.evicts()?.uid.clone())).collect();
     for turn in turns.iter().filter(|turn| turn.is_prepared) {
-        let Some(draft) = drafts.get_mut(turn.plan) else { continue };
+        let Some((draft, requests)) = drafts.get(turn.plan).zip(by_plan.get_mut(turn.plan)) else { continue };
         let mut pods = draft.pods.get(&turn.node).into_iter().flat_map(|pods| &pods.pods);
         let Some(judged) = pods.find(|judged| is_own(Some(&own), &judged.pod)) else { continue };
         for (_, until) in controller_pod::starting_replicas(ctx, &judged.pod) {
@@ -125,7 +128,7 @@ fn evict_own_pod(
             Action::Evict => eviction(draft, judged, &turn.node),
             Action::Wait => continue,
         };
-        draft.requests.push(request);
+        requests.push(request);
     }
 }
 
@@ -149,7 +152,7 @@ fn eviction(draft: &PlanDraft<'_>, judged: &JudgedPod, node: &Text) -> Request {
         node: node.clone(),
         spends: judged.judgement.spends.clone(),
         signals_operator: judged.is_moved_by_operator(),
-        owner: moved_owners::owner_to_list(draft, judged).map(|owner| owner.uid.clone()),
+        owner: moved_owners::owner_to_list(&draft.plan.spec, judged).map(|owner| owner.uid.clone()),
         grace_period_seconds: draft.policy.grace_period_seconds,
         // The reconciler decides this when it queues the request.
         check_first: false,

@@ -29,32 +29,41 @@ struct StuckNode {
     since: Timestamp,
 }
 
-/// Uncordons the latest node that could take a replacement which an earlier node waits for.
-pub fn resolve(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
+/// A node that has to make way for an earlier one.
+pub struct Deadlock {
+    /// The index of its plan.
+    pub plan: usize,
+    pub node: Text,
+    pub earlier: Text,
+    /// The pod that would fit on it.
+    pub replacement: String,
+}
+
+/// Returns the latest node that could take a replacement which an earlier node waits for.
+pub fn find(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Option<Deadlock> {
     let stuck = stuck_nodes(ctx, drafts);
     if stuck.len() < 2 {
-        return;
+        return None;
     }
-    let Some((earlier, later, replacement)) = find_deadlock(ctx, drafts, &stuck) else { return };
+    let (earlier, later, replacement) = find_deadlock(ctx, drafts, &stuck)?;
     let yielded = drafts.iter().flat_map(|draft| &draft.state.yielded).map(|yielded| yielded.at.0);
     let since = yielded.chain(replacement.created).max().unwrap_or(Timestamp::MIN);
     let until = after(since, PATIENCE);
     if until > ctx.now {
         ctx.wake(until);
-        return;
+        return None;
     }
     let replacement = format!("{}/{}", replacement.namespace, replacement.name);
-    if let Some(draft) = drafts.get_mut(later.plan) {
-        uncordon(draft, ctx, &later.node, &earlier.node, &replacement);
-    }
+    Some(Deadlock { plan: later.plan, node: later.node.clone(), earlier: earlier.node.clone(), replacement })
 }
 
 /// Releases a node: it is pending again and starts after the other one.
-fn uncordon(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text, to: &Text, replacement: &str) {
+pub fn resolve_deadlock(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, deadlock: &Deadlock) {
+    let Deadlock { node: name, earlier: to, replacement, .. } = deadlock;
     let Some(state) = draft.state.nodes.remove(name) else { return };
-    draft.draining.retain(|node| node.node != *name);
+    draft.actions.draining.retain(|node| node.node != *name);
     draft.pods.remove(name);
-    draft.pending.insert(name.clone(), slots::waiting(ctx, messages::yielded(to)));
+    draft.waiting.holds.insert(name.clone(), slots::waiting(ctx, messages::yielded(to)));
     let yielded = YieldedNode {
         name: name.to_string(),
         uid: state.uid.clone(),
@@ -71,8 +80,9 @@ fn stuck_nodes(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Vec<StuckNode> {
     let mut stuck = Vec::new();
     for (index, draft) in drafts.iter().enumerate() {
         let evicting: HashSet<&Text> =
-            draft.requests.iter().filter_map(|request| Some(&request.evicts()?.node)).collect();
-        for DrainingNode { node, since, .. } in draft.draining.iter().filter(|node| node.is_prepared) {
+            draft.actions.requests.iter().filter_map(|request| Some(&request.evicts()?.node)).collect();
+        for DrainingNode { node, since, .. } in draft.actions.draining.iter().filter(|node| node.is_prepared)
+        {
             let pods = draft.pods.get(node);
             if !evicting.contains(node) && pods.is_some_and(|pods| is_stuck(ctx, pods)) {
                 stuck.push(StuckNode { node: node.clone(), plan: index, since: *since });

@@ -13,7 +13,7 @@ use crate::api::after;
 use crate::cluster::{Node, Placement, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::request::Request;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch::{self, has_draining_taint, has_pending_taint};
@@ -46,7 +46,7 @@ pub fn compare(
         // The taints belong to the plans of the controller.
         return Taints { patches: Vec::new(), left_over: false };
     }
-    let requests = drafts.iter().flat_map(|draft| &draft.requests).chain(cleanup);
+    let requests = drafts.iter().flat_map(|draft| &draft.actions.requests).chain(cleanup);
     let patched: HashSet<&Text> = requests.filter_map(patched_node).collect();
     let mut wanted: HashSet<&Text> = HashSet::default();
     let mut added = Vec::new();
@@ -58,7 +58,7 @@ pub fn compare(
                 added.push(node_patch::add_draining_taints(node));
             }
         }
-        for name in &draft.upcoming {
+        for name in &draft.waiting.upcoming {
             let Some(node) = ctx.cluster.node(name) else { continue };
             // An earlier claim ends first, and that patch would remove the taint.
             let is_busy = patched.contains(name) || Claim::on(node).is_some();
@@ -77,7 +77,7 @@ pub fn compare(
     for node in ctx.cluster.marked_nodes().filter(|node| is_unwanted(node)) {
         // The patch that claims the node removes the taint. A plan that is being deleted sends none.
         let is_deleted =
-            |uid: &str| drafts.iter().any(|draft| draft.uid() == uid && draft.is_being_deleted());
+            |uid: &str| drafts.iter().any(|draft| draft.uid() == uid && draft.known.is_being_deleted());
         let holder = ctx.taken.holders.get(&node.name).filter(|holder| !is_deleted(&holder.uid));
         let is_starting = holder.is_some() && Claim::on(node).is_none();
         if is_starting {
@@ -98,7 +98,7 @@ pub fn compare(
 /// A plan with one node taints no other. It leaves the choice to the scheduler, unless the taints of another plan would repel the pods.
 pub fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a Node> {
     // The nodes are needed only to add taints, and to hold back evictions.
-    let is_needed = may_add_taints(draft) || !draft.draining.is_empty();
+    let is_needed = may_add_taints(draft) || !draft.actions.draining.is_empty();
     if !ctx.mode.knows_all_plans || !is_needed {
         return Vec::new();
     }
@@ -114,7 +114,7 @@ pub fn avoided_nodes<'a>(ctx: &Context<'a>, draft: &PlanDraft<'_>) -> Vec<&'a No
     let is_avoided = |node: &Node| {
         let leaving = draft.pods.get(&node.name).into_iter().flat_map(|pods| &pods.pods);
         let mut placements = leaving.filter_map(|judged| judged.pod.placement.as_deref());
-        draft.total > 1 || has_draining_taint(node) || placements.any(is_repelled)
+        draft.targets.total > 1 || has_draining_taint(node) || placements.any(is_repelled)
     };
     let nodes = draft.state.in_progress().filter_map(|(name, _)| ctx.cluster.node(name)).map(AsRef::as_ref);
     nodes
@@ -130,7 +130,10 @@ fn has_both_taints(node: &Node) -> bool {
 /// Whether a plan may add taints: it has started, and its finalizer makes sure that they are removed.
 fn may_add_taints(draft: &PlanDraft<'_>) -> bool {
     let has_started = draft.plan.status.as_ref().is_some_and(|status| status.started_at.is_some());
-    has_started && draft.has_finalizer() && draft.state.finished.is_none() && !draft.is_being_deleted()
+    has_started
+        && draft.known.has_finalizer()
+        && draft.state.finished.is_none()
+        && !draft.known.is_being_deleted()
 }
 
 fn patched_node(request: &Request) -> Option<&Text> {
@@ -141,15 +144,20 @@ fn patched_node(request: &Request) -> Option<&Text> {
 }
 
 /// Holds back the evictions of a plan until the next nodes have the taint: the pods might land there, and would be moved twice.
-pub fn hold_back_evictions(ctx: &Context<'_>, draft: &mut PlanDraft<'_>, avoided: &[&Node]) {
+pub fn hold_back_evictions(
+    ctx: &Context<'_>,
+    upcoming: &[Text],
+    avoided: &[&Node],
+    draining: &mut [DrainingNode],
+) {
     let lacks_taint = |name: &Text| ctx.cluster.node(name).is_some_and(|node| !has_pending_taint(node));
     let are_avoided = avoided.iter().all(|node| has_both_taints(node));
-    if are_avoided && !draft.upcoming.iter().take(FIRST_NODES).any(lacks_taint) {
+    if are_avoided && !upcoming.iter().take(FIRST_NODES).any(lacks_taint) {
         return;
     }
     let patching = SignedDuration::from_secs(i64::try_from(avoided.len() / FIRST_NODES).unwrap_or(0));
     let wait = if are_avoided { MAX_WAIT } else { MAX_WAIT_CORDONED } + patching.min(MAX_PATCHING);
-    for node in &mut draft.draining {
+    for node in draining {
         let until = after(node.since, wait);
         if until > ctx.now {
             node.is_prepared = false;

@@ -13,7 +13,7 @@ use crate::api::{Reason, after};
 use crate::cluster::{Cluster, Pod, Text, Webhook};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::{DrainingNode, PlanDraft, PodsByNode};
 use crate::planner::pods::evictable_pods::JudgedPod;
 
 /// How long a replacement is awaited.
@@ -22,21 +22,22 @@ const PATIENCE: SignedDuration = SignedDuration::from_mins(2);
 const ROUTING: SignedDuration = SignedDuration::from_secs(3);
 
 /// The pods that wait because of one webhook.
-enum Delay<'a> {
+pub enum Delay<'a> {
     /// All but its own pods.
     Others(&'a Webhook),
     /// Its last pod, by its uid.
     Last(&'a Webhook, Text),
 }
 
-/// Holds back the pods on the draining nodes of all plans.
-pub fn hold_back(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
+/// Says which pods wait, on the draining nodes of all plans.
+pub fn delays<'a>(ctx: &Context<'a>, drafts: &[PlanDraft<'_>]) -> Vec<Delay<'a>> {
     let webhooks = &ctx.cluster.intermediaries().webhooks;
-    if webhooks.is_empty() || drafts.iter().all(|draft| draft.draining.is_empty()) {
-        return;
+    if webhooks.is_empty() || drafts.iter().all(|draft| draft.actions.draining.is_empty()) {
+        return Vec::new();
     }
-    let on_nodes =
-        drafts.iter().flat_map(|draft| draft.draining.iter().filter_map(|node| draft.pods.get(&node.node)));
+    let on_nodes = drafts
+        .iter()
+        .flat_map(|draft| draft.actions.draining.iter().filter_map(|node| draft.pods.get(&node.node)));
     let leaving: Vec<&JudgedPod> =
         on_nodes.flat_map(|pods| &pods.pods).filter(|judged| is_evicted(judged)).collect();
     let serves_any = |judged: &&&JudgedPod| webhooks.iter().any(|webhook| serves(&judged.pod, webhook));
@@ -76,13 +77,19 @@ pub fn hold_back(ctx: &Context<'_>, drafts: &mut [PlanDraft<'_>]) {
             delays.push(Delay::Others(webhook));
         }
     }
-    for draft in drafts {
-        for node in &draft.draining {
-            let pods = draft.pods.get_mut(&node.node).into_iter().flat_map(|pods| &mut pods.pods);
-            for judged in pods.filter(|judged| may_be_held(ctx, judged)) {
-                if let Some(wait) = delays.iter().find_map(|delay| delay.of(ctx, &judged.pod)) {
-                    judged.set_wait(wait);
-                }
+    delays
+}
+
+/// Holds back the pods on the draining nodes of a plan.
+pub fn hold_back(ctx: &Context<'_>, delays: &[Delay<'_>], draining: &[DrainingNode], pods: &mut PodsByNode) {
+    if delays.is_empty() {
+        return;
+    }
+    for node in draining {
+        let pods = pods.get_mut(&node.node).into_iter().flat_map(|pods| &mut pods.pods);
+        for judged in pods.filter(|judged| may_be_held(ctx, judged)) {
+            if let Some(wait) = delays.iter().find_map(|delay| delay.of(ctx, &judged.pod)) {
+                judged.set_wait(wait);
             }
         }
     }

@@ -8,9 +8,10 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
+use super::domain;
 use super::hold::{Ends, Hold, Scope};
+use super::predictions::{self, RoomForecast};
 use super::unmodelled_pods::{self, UnmodelledPods};
-use super::{domain, predictions};
 use crate::api::{NodeReason, WarningReason};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::cache::known_capacity::{Away, Refusals};
@@ -20,7 +21,7 @@ use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::plan_state::{NodeState, Warning};
 use crate::scheduler::{Shortage, Vacancies};
 
 /// Each node that is refused costs a look at all nodes. After so many looks, the other nodes wait unexamined.
@@ -84,31 +85,32 @@ impl<'a> Capacity<'a> {
     }
 
     /// Warns if the room for a pod was not known.
-    pub fn warn(&mut self, draft: &mut PlanDraft<'_>) {
-        self.unmodelled.warn(draft);
+    pub fn warning(&self, draft: &PlanDraft<'_>) -> Option<Warning> {
+        self.unmodelled.warning(draft)
     }
 
     /// Counts a node that is about to be started. Warns if the plan does not wait for room that it lacks.
-    pub fn take(&mut self, draft: &mut PlanDraft<'_>, ctx: &Context<'a>, node: &Node) {
+    pub fn take(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> RoomForecast {
         let pods = would_leave(draft, ctx, node);
         self.unmodelled.take(draft, ctx, node, &pods);
         // A node that has ended is uncordoned before the pods of this one look for room.
         let is_in_progress = |name: &Text| draft.state.nodes.get(name).is_some_and(NodeState::is_in_progress);
+        let mut warning = None;
         if needs_warning(draft, ctx)
             && held(draft, ctx).all(is_in_progress)
             && let Some(Shortage { pod, .. }) = self.shortage(draft, ctx, node, &pods)
         {
             let nodes = draft.state.in_progress().count() + 1;
-            draft.state.warn(WarningReason::CapacityExceeded, messages::capacity_exceeded(nodes, &pod));
+            warning = Some((WarningReason::CapacityExceeded, messages::capacity_exceeded(nodes, &pod)));
         }
         if let Some(vacancies) = &mut self.vacancies {
             vacancies.take(node, &pods);
         } else {
             self.away = None;
         }
-        if predictions::are_tested_by(draft, ctx, &pods) {
+        let predictions = if predictions::are_tested_by(draft, ctx, &pods) {
             if let Some(vacancies) = &self.vacancies {
-                predictions::record(draft, ctx, node, &pods, vacancies);
+                Some(predictions::with_node(draft, ctx, node, &pods, vacancies))
             } else {
                 let away = ctx.taken.holders.keys().chain([&node.name]).cloned().collect();
                 let vacancies = Vacancies::new(
@@ -118,14 +120,19 @@ impl<'a> Capacity<'a> {
                     &[node],
                     &pods,
                 );
-                predictions::record(draft, ctx, node, &pods, &vacancies);
+                Some(predictions::with_node(draft, ctx, node, &pods, &vacancies))
             }
         } else {
-            predictions::expect_no_room(draft, ctx, pods.iter());
-        }
+            draft
+                .state
+                .predictions
+                .clone()
+                .map(|earlier| predictions::expect_no_room(earlier, ctx, pods.iter()))
+        };
         self.has_taken = true;
         self.refusal = None;
         self.answers.clear();
+        RoomForecast { predictions, warning }
     }
 
     /// Returns a pod that would have to wait for a node if this one was started.
@@ -163,14 +170,15 @@ impl<'a> Capacity<'a> {
 }
 
 /// Warns in a preflight if the cluster cannot spare as many nodes as the plan would start together, or if that is not known.
-pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let limit = draft.plan.spec.max_concurrent_nodes(draft.total);
+pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Warning> {
+    let limit = draft.plan.spec.max_concurrent_nodes(draft.targets.total);
     let can_start = |name: &&Text| draft.passes_preflight(name);
-    let nodes = draft.remaining.in_order.iter().filter(can_start).filter_map(|name| ctx.cluster.node(name));
+    let nodes =
+        draft.targets.remaining.in_order.iter().filter(can_start).filter_map(|name| ctx.cluster.node(name));
     let nodes: Vec<&Node> = nodes.map(AsRef::as_ref).collect();
-    unmodelled_pods::check(draft, ctx, &nodes, limit);
+    let mut warnings = Vec::from_iter(unmodelled_pods::check(draft, ctx, &nodes, limit));
     if limit < 2 || !needs_warning(draft, ctx) || !nodes_return(&draft.plan.spec) {
-        return;
+        return warnings;
     }
     let mut domains: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();
     for node in nodes.into_iter().filter(|node| !ctx.cluster.is_control_plane(&node.name)) {
@@ -191,8 +199,9 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         })
     };
     if let Some(warning) = domains.values().filter_map(|nodes| nodes.chunks(limit).next()).find_map(lacking) {
-        draft.state.warn(WarningReason::CapacityExceeded, warning);
+        warnings.push((WarningReason::CapacityExceeded, warning));
     }
+    warnings
 }
 
 /// Whether the plan does not wait for room, and has not said yet that it lacks some.

@@ -1,4 +1,4 @@
-//! Asks for the results of checks and for the state of Job templates, and puts the answers into the draft.
+//! Asks for the results of checks and for the state of Job templates.
 
 use std::sync::Arc;
 
@@ -6,12 +6,11 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
 use crate::api::{
-    Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, StallReason,
-    after,
+    Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, after,
 };
 use crate::memory::{CheckAnswer, CheckQuery, ObjectsQuery, Sample};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::{HookResults, PlanDraft};
 use crate::planner::messages;
 use crate::planner::request::Request;
 use crate::planner::state::seconds::as_stored;
@@ -22,40 +21,55 @@ const SELDOM: SignedDuration = SignedDuration::from_secs(30);
 /// A slow query is repeated after ten times its duration, or after this time.
 const LONGEST_PAUSE: SignedDuration = SignedDuration::from_secs(45);
 
+/// The answers for a plan.
+#[derive(Default)]
+pub struct Answers {
+    pub hooks: HookResults,
+    /// The queries that are due.
+    pub requests: Vec<Request>,
+    /// The first error in `spec.checks`.
+    pub invalid: Option<String>,
+}
+
 /// Reads the answers for a plan, and asks again where that is due.
-pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn answers(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Answers {
     let spec = &draft.plan.spec;
+    let mut answers = Answers::default();
     if let Some(check) = spec.checks.iter().find(|check| check.duration() >= spec.checks_timeout().value()) {
-        let message = messages::check_too_long(check, &spec.checks_timeout());
-        draft.stall(StallReason::InvalidSpec, message);
+        answers.invalid = Some(messages::check_too_long(check, &spec.checks_timeout()));
     }
     let is_working = draft.state.started_at.is_some() && draft.state.finished.is_none();
     let pause = if is_working && !spec.suspend && !draft.is_scheduled() { OFTEN } else { SELDOM };
     for check in &spec.checks {
-        observe_check(draft, ctx, check, pause);
+        observe_check(draft, ctx, check, pause, &mut answers);
     }
     for (step, name) in JobStep::ALL.into_iter().filter_map(|step| Some((step, spec.job(step)?))) {
-        observe_template(draft, ctx, step, name);
+        observe_template(ctx, step, name, &mut answers);
     }
+    answers
 }
 
-/// Makes the plan invalid if an expression is wrong, or a template that a further node needs. Nodes in progress go on first.
-pub fn stall(draft: &mut PlanDraft<'_>) {
-    let mut checks = draft.hooks.checks.iter().map(|(status, _)| status);
+/// Says which expression is wrong, or which template that a further node needs. Nodes in progress go on first.
+pub fn why_invalid(draft: &PlanDraft<'_>) -> Option<String> {
+    let mut checks = draft.findings.hooks.checks.iter().map(|(status, _)| status);
     let check = checks.find(|status| status.result == CheckResult::Invalid);
     let check = check.map(|status| format!("check {}: {}", status.name, status.message));
     let has_more =
         || draft.state.finished.is_some() || draft.stands_by() || draft.pending_nodes().next().is_some();
-    let why = check.or_else(|| draft.hooks.wrong_template.clone().filter(|_| has_more()));
-    if let Some(why) = why.filter(|_| draft.state.in_progress().next().is_none()) {
-        draft.stall(StallReason::InvalidSpec, why);
-    }
+    let why = check.or_else(|| draft.findings.hooks.wrong_template.clone().filter(|_| has_more()));
+    why.filter(|_| draft.state.in_progress().next().is_none())
 }
 
-fn observe_check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, check: &Check, pause: SignedDuration) {
+fn observe_check(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    check: &Check,
+    pause: SignedDuration,
+    answers: &mut Answers,
+) {
     let Some(query) = query_of(check) else {
         // The schema refuses this, but a plan in a file has not passed the schema.
-        draft.stall(StallReason::InvalidSpec, messages::check_incomplete(&check.name));
+        answers.invalid.get_or_insert(messages::check_incomplete(&check.name));
         return;
     };
     let from = draft.state.checks_from.as_ref().copied();
@@ -63,31 +77,31 @@ fn observe_check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, check: &Check, pa
         let passing = from.filter(|_| sample.verdict.result == CheckResult::Passing)?;
         passing.max(sample.since).checked_add(check.duration()).ok()
     };
-    let sample = ask(draft, ctx, query, pause, passes_at);
+    let sample = ask(answers, ctx, query, pause, passes_at);
     let status = status_of(draft, check, sample.as_ref(), ctx.now);
-    draft.hooks.checks.push((status, sample.filter(|sample| ctx.now < sample.outdated_at())));
+    answers.hooks.checks.push((status, sample.filter(|sample| ctx.now < sample.outdated_at())));
 }
 
-fn observe_template(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, step: JobStep, name: &str) {
+fn observe_template(ctx: &Context<'_>, step: JobStep, name: &str, answers: &mut Answers) {
     // Somebody who has just created the template should not wait for half a minute.
     let query = CheckQuery::Template(name.to_owned());
     let is_usable =
         ctx.memory.probes.get(&query).is_some_and(|last| last.verdict.result == CheckResult::Passing);
-    let sample = ask(draft, ctx, query, if is_usable { SELDOM } else { OFTEN }, |_| None);
+    let sample = ask(answers, ctx, query, if is_usable { SELDOM } else { OFTEN }, |_| None);
     let why = match sample.as_ref().map(|sample| &sample.verdict) {
         Some(CheckAnswer { result: CheckResult::Passing, template, .. }) => {
-            draft.hooks.templates.extend(template.clone().map(|template| (step, template)));
+            answers.hooks.templates.extend(template.clone().map(|template| (step, template)));
             return;
         }
         Some(CheckAnswer { result: CheckResult::Invalid, message, .. }) => {
-            draft.hooks.wrong_template.get_or_insert_with(|| format!("{step}: {message}"));
+            answers.hooks.wrong_template.get_or_insert_with(|| format!("{step}: {message}"));
             message
         }
         Some(CheckAnswer { message, .. }) => message,
         None => "it has not been read yet",
     };
     let message = format!("waits for the template {name} ({step}): {why}");
-    draft.hooks.template.get_or_insert(Hold::new(
+    answers.hooks.template.get_or_insert(Hold::new(
         NodeReason::AwaitingJob,
         Scope::Plan,
         Ends::Uncertain,
@@ -97,7 +111,7 @@ fn observe_template(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, step: JobStep,
 
 /// Returns the last answer to a query, and asks again after a pause, or at the time that `needed_at` returns.
 fn ask(
-    draft: &mut PlanDraft<'_>,
+    answers: &mut Answers,
     ctx: &Context<'_>,
     query: CheckQuery,
     pause: SignedDuration,
@@ -123,9 +137,9 @@ fn ask(
     ctx.wake(due);
     // The clock may have been set back.
     if due <= ctx.now || sample.as_ref().is_some_and(|last| last.asked_at > ctx.now) {
-        draft.requests.push(Request::Probe { probe: Arc::new(query), at: ctx.now });
+        answers.requests.push(Request::Probe { probe: Arc::new(query), at: ctx.now });
     }
-    draft.hooks.lacks_answers |= sample.is_none();
+    answers.hooks.lacks_answers |= sample.is_none();
     sample
 }
 

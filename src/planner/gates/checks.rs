@@ -14,20 +14,18 @@ use crate::planner::draft::{PlanDraft, Stall};
 use crate::planner::messages;
 use crate::planner::state::seconds::next_second;
 
-/// Records from when on results count: from the moment at which the plan has released all nodes that it is finished with, and the
+/// Returns from when on results count: from the moment at which the plan has released all nodes that it is finished with, and the
 /// plans that share a check have released all of theirs.
-pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn counted_from(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestamp> {
     if draft.plan.spec.checks.is_empty() {
-        draft.state.checks_from = None;
-        return;
+        return None;
     }
     let is_over = |node: &Text| draft.state.nodes.get(node).is_none_or(|state| !state.is_in_progress());
     let claimed = ctx.found.claimed.get(draft.uid()).into_iter().flatten();
     if claimed.chain(draft.written.in_progress().map(|(node, _)| node)).any(is_over)
         || shared_checks::is_other_busy(draft, ctx)
     {
-        draft.state.checks_from = None;
-        return;
+        return None;
     }
     // Before the first node of a run, the results from its preflight or from before its window count.
     let is_first = draft.written.started_at.is_none() || draft.written.run != draft.state.run;
@@ -36,8 +34,7 @@ pub fn count_from(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     let from =
         earlier.map_or_else(|| next_second(ctx.now).0, |earlier| earlier.0.min(next_second(ctx.now).0));
     let from = draft.state.checks_from.unwrap_or(from);
-    draft.state.checks_from =
-        Some(shared_checks::last_return(draft, ctx).map_or(from, |other| other.max(from)));
+    Some(shared_checks::last_return(draft, ctx).map_or(from, |other| other.max(from)))
 }
 
 /// Holds all nodes until the checks have passed. A check that does not pass is reported before one that needs more time.
@@ -46,7 +43,7 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
         return Some(waiting(failing));
     }
     let mut latest: Option<(Timestamp, &str)> = None;
-    for (check, (_, sample)) in draft.plan.spec.checks.iter().zip(&draft.hooks.checks) {
+    for (check, (_, sample)) in draft.plan.spec.checks.iter().zip(&draft.findings.hooks.checks) {
         let (Some(from), Some(sample)) = (draft.state.checks_from, sample) else {
             return Some(waiting("the checks count from the uncordon of the last node".to_owned()));
         };
@@ -68,21 +65,31 @@ pub fn waiting(message: impl Into<Message>) -> Hold {
 
 /// Describes the checks that do not pass now.
 pub fn failing(draft: &PlanDraft<'_>) -> Option<Message> {
-    let statuses = draft.hooks.checks.iter().map(|(status, _)| status);
+    let statuses = draft.findings.hooks.checks.iter().map(|(status, _)| status);
     let mut failing: Vec<_> = statuses.filter(|status| status.result != CheckResult::Passing).collect();
     failing.sort_by_key(|status| status.result == CheckResult::Unknown);
     let (first, others) = failing.split_first()?;
     Some(messages::checks_failing(first, others))
 }
 
-/// Records whether only the checks keep the plan from going on, and since when.
+/// The wait of a plan for its checks.
+pub struct CheckWait {
+    pub awaited: Option<Message>,
+    pub since: Option<Timestamp>,
+    /// The length of the wait before its last pause.
+    pub earlier_seconds: i32,
+    /// Since when the plan waits for another one that shares a check.
+    pub turn_since: Option<Timestamp>,
+}
+
+/// Says whether only the checks keep the plan from going on.
 ///
 /// A check that passes for a moment does not start the time again. Otherwise a flapping one could hold the plan for ever. Neither
 /// does the end of a window, which may be shorter than the timeout. The turn of another plan starts it again, as a node of this one does.
-pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next: bool) {
+pub fn wait(draft: &PlanDraft<'_>, ctx: &Context<'_>, completes_next: bool) -> CheckWait {
     let is_paused = draft.plan.spec.suspend
-        || matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)))
-        || !(draft.window.is_open() || completes_next);
+        || matches!(draft.findings.stalled, Some(Stall(StallReason::InvalidSpec, _)))
+        || !(draft.findings.window.is_open() || completes_next);
     let is_busy = draft.state.in_progress().next().is_some();
     let with = |reason| draft.distinct_holds().find(|hold| hold.reason == reason).cloned();
     let (other_plan, check) = if completes_next {
@@ -93,7 +100,7 @@ pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next:
         (with(NodeReason::AwaitingOtherPlan), with(NodeReason::AwaitingCheck))
     };
     let may_go_on = !is_paused && (completes_next || window::hold(draft, ctx).is_none());
-    shared_checks::record_turn(
+    let turn_since = shared_checks::awaits_turn_since(
         draft,
         ctx,
         may_go_on && (other_plan.is_some() || check.is_some()),
@@ -101,26 +108,27 @@ pub fn record_wait(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, completes_next:
     );
     let waits_for_other = other_plan.is_some();
     let why = if completes_next { other_plan.or(check) } else { check.filter(|_| !is_busy) };
-    draft.hooks.awaited = why.map(|hold| hold.message);
+    let mut wait = CheckWait {
+        awaited: why.map(|hold| hold.message),
+        turn_since,
+        since: draft.state.awaiting_checks_since,
+        earlier_seconds: draft.state.awaited_checks_seconds,
+    };
     if is_busy || waits_for_other || draft.plan.spec.checks.is_empty() {
-        draft.state.awaiting_checks_since = None;
-        draft.state.awaited_checks_seconds = 0;
+        wait.since = None;
+        wait.earlier_seconds = 0;
     } else if is_paused {
-        let waited = draft
-            .state
-            .awaiting_checks_since
-            .take()
-            .map_or(0, |since| ctx.now.duration_since(since).as_secs().max(0));
-        let waited = i32::try_from(waited).unwrap_or(i32::MAX);
-        draft.state.awaited_checks_seconds = draft.state.awaited_checks_seconds.saturating_add(waited);
-    } else if draft.hooks.awaited.is_some() {
-        draft.state.awaiting_checks_since.get_or_insert(next_second(ctx.now).0);
+        let waited = wait.since.take().map_or(0, |since| ctx.now.duration_since(since).as_secs().max(0));
+        wait.earlier_seconds = wait.earlier_seconds.saturating_add(i32::try_from(waited).unwrap_or(i32::MAX));
+    } else if wait.awaited.is_some() {
+        wait.since.get_or_insert(next_second(ctx.now).0);
     }
+    wait
 }
 
 /// Returns when the plan fails if the checks still hold it.
 pub fn deadline(draft: &PlanDraft<'_>) -> Option<Timestamp> {
-    let since = draft.state.awaiting_checks_since.filter(|_| draft.hooks.awaited.is_some())?;
+    let since = draft.state.awaiting_checks_since.filter(|_| draft.findings.hooks.awaited.is_some())?;
     let waited = SignedDuration::from_secs(draft.state.awaited_checks_seconds.into());
     Some(after(since, draft.plan.spec.checks_timeout().value().saturating_sub(waited)))
 }
@@ -129,7 +137,7 @@ pub fn deadline(draft: &PlanDraft<'_>) -> Option<Timestamp> {
 pub fn timed_out(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
     let deadline = deadline(draft)?;
     ctx.wake(deadline);
-    let awaited = draft.hooks.awaited.as_ref().filter(|_| ctx.now >= deadline)?;
+    let awaited = draft.findings.hooks.awaited.as_ref().filter(|_| ctx.now >= deadline)?;
     Some(compose!(
         "the checks did not pass within {} (timeouts.checks): {}",
         draft.plan.spec.checks_timeout().to_string(),

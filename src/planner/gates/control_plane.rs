@@ -6,14 +6,15 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::hold::{Ends, Hold, Scope};
 use super::members;
-use crate::api::{Message, NodePhase, NodeReason, WaitFor, WarningReason, compose};
+use crate::api::{DrainPlanSpec, Message, NodePhase, NodeReason, WaitFor, WarningReason, compose};
 use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::Order;
 use crate::planner::draft::PlanDraft;
-use crate::planner::lifecycle::versions;
 use crate::planner::messages;
+use crate::planner::state::plan_state::{PlanState, Warning};
+use crate::planner::state::selection;
 
 /// So many healthy members keep a quorum, whatever happens to the others.
 const QUORUM: usize = 3;
@@ -21,10 +22,10 @@ const QUORUM: usize = 3;
 const RECOVERY: SignedDuration = SignedDuration::from_mins(2);
 
 /// Remembers how many members the control plane has when a run starts.
-pub fn remember(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn remember_members(ctx: &Context<'_>, plan_state: &mut PlanState) {
     let members = i32::try_from(ctx.cluster.control_plane_nodes().count()).ok();
-    draft.state.control_plane_members =
-        draft.state.control_plane_members.or(members.filter(|count| *count > 0));
+    plan_state.control_plane_members =
+        plan_state.control_plane_members.or(members.filter(|count| *count > 0));
 }
 
 /// Holds a member that must not go down now.
@@ -164,7 +165,8 @@ fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Opt
     if now >= before {
         return None;
     }
-    let stays = |member: &&Arc<Node>| !draft.selection.contains(&member.name) && is_alike(member, node);
+    let stays =
+        |member: &&Arc<Node>| !draft.targets.selection.contains(&member.name) && is_alike(member, node);
     let may_return = ctx.taken.going_down.iter().any(|name| ctx.cluster.node(name).is_none());
     let is_safe = !may_return && ctx.cluster.control_plane_nodes().filter(stays).count() >= QUORUM;
     (!is_safe).then(|| messages::members_missing(now, before).into())
@@ -173,8 +175,8 @@ fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Opt
 // --- waitFor: Upgrade. No kubelet may be newer than an API server. ---
 
 /// Whether a node goes before all workers.
-pub fn goes_first(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
-    draft.plan.spec.wait_for() == WaitFor::Upgrade && ctx.cluster.is_control_plane(node)
+pub fn goes_first(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &str) -> bool {
+    spec.wait_for() == WaitFor::Upgrade && ctx.cluster.is_control_plane(node)
 }
 
 /// Holds a worker behind a member that is in progress, or is next.
@@ -191,21 +193,22 @@ pub fn is_recovering(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 
 /// Returns when the control plane has had its time to recover from the last upgrade.
 fn recovered_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestamp> {
-    let members = ctx.cluster.control_plane_nodes().filter(|member| goes_first(draft, ctx, &member.name));
+    let members =
+        ctx.cluster.control_plane_nodes().filter(|member| goes_first(&draft.plan.spec, ctx, &member.name));
     let states = members.filter_map(|member| draft.state.nodes.get(&member.name));
     let done = states.filter(|state| state.was_done()).filter_map(|state| state.finished_at);
     done.max()?.checked_add(RECOVERY).ok()
 }
 
 /// Warns if a worker is upgraded before a member that the plan selects.
-pub fn warn_of_skew(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, worker: &str) {
+pub fn skew(draft: &PlanDraft<'_>, ctx: &Context<'_>, worker: &str) -> Option<Warning> {
     if draft.plan.spec.wait_for() != WaitFor::Upgrade || ctx.cluster.is_control_plane(worker) {
-        return;
+        return None;
     }
     let is_behind = |name: &&Text| {
         let is_needed =
-            ctx.cluster.node(name).is_some_and(|member| !versions::is_up_to_date(&draft.plan.spec, member));
-        let is_waiting = draft.selection.contains(name) && !draft.passes_preflight(name) && is_needed;
+            ctx.cluster.node(name).is_some_and(|member| !selection::is_up_to_date(&draft.plan.spec, member));
+        let is_waiting = draft.targets.selection.contains(name) && !draft.passes_preflight(name) && is_needed;
         draft
             .state
             .node(name)
@@ -213,7 +216,5 @@ pub fn warn_of_skew(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, worker: &str) 
     };
     let behind: Vec<&Text> =
         ctx.cluster.control_plane_nodes().map(|member| &member.name).filter(is_behind).collect();
-    if !behind.is_empty() {
-        draft.state.warn(WarningReason::VersionSkew, messages::version_skew(&behind));
-    }
+    (!behind.is_empty()).then(|| (WarningReason::VersionSkew, messages::version_skew(&behind)))
 }

@@ -39,12 +39,12 @@ fn after_return(draft: &PlanDraft<'_>, ctx: &Context<'_>, in_progress: usize) ->
 /// The rest of the window must have room for the wait of the node's pods too.
 fn before_window_end(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let spec = &draft.plan.spec;
-    let closes = draft.window.open?.closes.filter(|_| !spec.finishes_after_window())?;
+    let closes = draft.findings.window.open?.closes.filter(|_| !spec.finishes_after_window())?;
     let needed = spec.node_timeout().value().saturating_add(load_balancers::delay(draft, ctx, node)?);
     if closes.duration_since(ctx.now).saturating_add(grace(needed)) >= needed {
         return None;
     }
-    let ends = draft.window.next_opens().map_or(Ends::ByItself, Ends::At);
+    let ends = draft.findings.window.next_opens().map_or(Ends::ByItself, Ends::At);
     Some(Hold::new(
         NodeReason::WindowTooShort,
         Scope::Node,

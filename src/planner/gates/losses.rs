@@ -7,7 +7,7 @@ use jiff::{SignedDuration, Timestamp};
 use kube::ResourceExt as _;
 
 use super::stops;
-use crate::api::{NodePhase, StopEnd, StoppingNode, WaitFor, WarningReason, WorseNode, after, names};
+use crate::api::{NodePhase, StopEnd, StoppingNode, WaitFor, WorseNode, after, names};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::draft::{PlanDraft, Stop};
@@ -15,6 +15,7 @@ use crate::planner::messages;
 use crate::planner::node_record::failure;
 use crate::planner::node_record::format::Reach;
 use crate::planner::node_record::work::has_routine_work;
+use crate::planner::state::plan_state::{KnownPlan, PlanState};
 use crate::planner::state::seconds::as_stored;
 
 /// How many worse nodes a status remembers.
@@ -23,17 +24,17 @@ const MAX_NODES: usize = 10;
 const WARNING: SignedDuration = SignedDuration::from_hours(24);
 
 /// Lists the nodes that are worse now, and finds those that are gone.
-pub fn follow(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn follow(known: &KnownPlan, ctx: &Context<'_>, plan_state: &mut PlanState) {
     let accepted: Option<Timestamp> =
-        draft.plan.annotations().get(names::LOSSES_ACCEPTED).and_then(|at| at.parse().ok());
-    let listed = &mut draft.state.worse_nodes;
+        known.plan.annotations().get(names::LOSSES_ACCEPTED).and_then(|at| at.parse().ok());
+    let listed = &mut plan_state.worse_nodes;
     let earlier: Vec<WorseNode> = listed.extract_if(.., |node| node.lost_at.is_none()).collect();
     listed.retain(|node| node.lost_at.as_ref().map(|at| at.0) > accepted);
     for node in earlier {
         let is_gone = ctx.cluster.node(&node.name).is_none_or(|now| *now.uid != *node.uid);
         // The plan that has a node in maintenance waits for it to register again.
         if is_gone && !ctx.taken.in_maintenance.contains(node.name.as_str()) {
-            lose(draft, ctx, node);
+            lose(known, ctx, node, plan_state);
         }
     }
     let failed = ctx
@@ -42,13 +43,12 @@ pub fn follow(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         .iter()
         .filter(|(name, it)| it.stops == Reach::AllPlans && !ctx.found.unhealthy.contains_key(*name));
     let worse = failed.map(|(name, _)| name).chain(ctx.found.unhealthy.keys());
-    let worse: Vec<WorseNode> = worse.filter_map(|name| entry(draft, ctx, name)).take(MAX_NODES).collect();
-    draft.state.worse_nodes.extend(worse);
-    add_stop(draft, ctx);
+    let worse: Vec<WorseNode> = worse.filter_map(|name| entry(known, ctx, name)).take(MAX_NODES).collect();
+    plan_state.worse_nodes.extend(worse);
 }
 
-fn entry(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<WorseNode> {
-    let record = ctx.cache.records.all.get(name).filter(|it| it.routine && it.has_work_of(draft.name()))?;
+fn entry(known: &KnownPlan, ctx: &Context<'_>, name: &Text) -> Option<WorseNode> {
+    let record = ctx.cache.records.all.get(name).filter(|it| it.routine && it.has_work_of(known.name()))?;
     Some(new_entry(name, &ctx.cluster.node(name)?.uid, record.ordered_at))
 }
 
@@ -63,37 +63,37 @@ fn new_entry(name: &str, uid: &str, ordered_at: Timestamp) -> WorseNode {
 }
 
 /// Counts a node whose maintenance ends without its Node object. Other work than a reboot may replace the machine on purpose.
-pub fn lose_in_maintenance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, name: &Text) {
-    let Some(state) = draft.written.nodes.get(name).filter(|it| it.phase == NodePhase::Maintenance) else {
+pub fn lose_in_maintenance(known: &KnownPlan, ctx: &Context<'_>, name: &Text, plan_state: &mut PlanState) {
+    let Some(state) = known.state.nodes.get(name).filter(|it| it.phase == NodePhase::Maintenance) else {
         return;
     };
     let course = &state.maintenance;
     let was_worse = course.well_since.is_none()
         && (course.ordered == Some(WaitFor::Reboot) || course.ready_since.is_some());
-    if was_worse && has_routine_work(&draft.plan.spec) {
+    if was_worse && has_routine_work(&known.plan.spec) {
         let node = new_entry(name, &state.uid, state.drained_at.unwrap_or(ctx.now));
-        lose(draft, ctx, node);
-        add_stop(draft, ctx);
+        lose(known, ctx, node, plan_state);
     }
 }
 
 /// Remembers a loss in place of the last one.
-fn lose(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: WorseNode) {
-    let listed = &draft.state.worse_nodes;
-    let is_second = failure::is_second_in_a_row(ctx, draft.name(), listed, node.ordered_at.0, ctx.now)
-        && failure::tolerance(ctx, |record| stops::is_of_run(draft, record)) < 2;
+fn lose(known: &KnownPlan, ctx: &Context<'_>, node: WorseNode, plan_state: &mut PlanState) {
+    let listed = &plan_state.worse_nodes;
+    let is_second = failure::is_second_in_a_row(ctx, known.name(), listed, node.ordered_at.0, ctx.now)
+        && failure::tolerance(ctx, |record| record.is_of_run(known.uid(), plan_state.run)) < 2;
     let stops = is_second || listed.iter().any(|other| other.stops);
-    let listed = &mut draft.state.worse_nodes;
+    let listed = &mut plan_state.worse_nodes;
     listed.retain(|other| other.lost_at.is_none());
     listed.insert(0, WorseNode { lost_at: Some(as_stored(ctx.now)), stops, ..node });
 }
 
-fn add_stop(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+/// Returns the stop for the second worse node in a row that was deleted, unless the plan has it.
+pub fn of_loss(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Stop> {
     let Some(WorseNode { name, lost_at: Some(at), stops: true, .. }) = draft.state.worse_nodes.first() else {
-        return;
+        return None;
     };
-    if draft.stops.iter().any(|stop| *stop.node == **name) {
-        return;
+    if draft.findings.stops.iter().any(|stop| *stop.node == **name) {
+        return None;
     }
     let failed = StoppingNode {
         name: name.clone(),
@@ -106,15 +106,14 @@ fn add_stop(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         outlook: messages::SECOND_IN_A_ROW.to_owned(),
         recovers_at: None,
     };
-    draft.stops.insert(0, stops::stalling(draft, ctx, failed));
+    Some(stops::stalling(draft, ctx, failed))
 }
 
 /// Warns of the last loss.
-pub fn warn(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn last_loss(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
     let lost = draft.state.worse_nodes.first();
     let recent =
         lost.filter(|node| node.lost_at.as_ref().is_some_and(|at| ctx.is_before(after(at.0, WARNING))));
-    let has_stopped = draft.stops.iter().any(Stop::stalls);
-    let message = recent.map(|node| messages::node_lost(&node.name, has_stopped));
-    draft.state.set_warning(WarningReason::NodeLost, message);
+    let has_stopped = draft.findings.stops.iter().any(Stop::stalls);
+    recent.map(|node| messages::node_lost(&node.name, has_stopped))
 }

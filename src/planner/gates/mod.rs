@@ -30,15 +30,15 @@ mod unmodelled_pods;
 mod version_skew;
 pub mod window;
 
-use super::context::Context;
-use super::draft::PlanDraft;
-use super::needs;
-use super::order::precedence::Precedence;
-use super::pods::evictable_pods::EvictablePods;
+use self::hold::{Hold, Moment};
+use self::replacements::Replacements;
+use self::round::Round;
 use crate::cluster::Node;
-use hold::{Hold, Moment};
-use replacements::Replacements;
-use round::Round;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::needs;
+use crate::planner::order::precedence::Precedence;
+use crate::planner::pods::evictable_pods::EvictablePods;
 
 /// A gate: its name in `docs/how-a-plan-works.md`, when it is asked, and how.
 pub struct Gate(
@@ -91,7 +91,7 @@ pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
     Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.draft, c.ctx, c.node))),
     Gate("nodes kept cordoned", &[Queue, Start], EachNode(|c| slots::kept_out(c.draft, c.ctx, c.node, &c.round.in_progress))),
-    Gate("node health", &[Queue, Start], EachNode(|c| c.draft.health.hold(c.node).filter(|_| !stops::is_repair(c.draft, c.ctx, c.node)))),
+    Gate("node health", &[Queue, Start], EachNode(|c| c.draft.findings.health.hold(c.node).filter(|_| !stops::is_repair(c.draft, c.ctx, c.node)))),
     Gate("replacements", &[Queue, Start], EachNode(|c| c.round.replacements.hold(c.draft, c.ctx, c.node))),
     Gate("space for owners", &[Start], EachNode(|c| c.round.space_for_owners(c.draft, c.ctx, c.node))),
     Gate("DaemonSet budgets", &[Preflight, Start, Maintenance], EachNode(|c| daemon_budgets::hold(c.draft, c.ctx, c.node, c.moment))),

@@ -14,12 +14,19 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{on_their_way, would_leave};
+use crate::planner::state::plan_state::Warning;
 use crate::scheduler::{self, Vacancies};
 
 /// A refused pod is often bound at the next attempt, such as when the device of a deleted pod is free.
 const REFUSED: SignedDuration = SignedDuration::from_secs(5);
 /// Some schedulers do not say that they refuse a pod.
 const UNANSWERED: SignedDuration = SignedDuration::from_mins(1);
+
+/// The next value of `status.predictions`, and what the plan has to say about room.
+pub struct RoomForecast {
+    pub predictions: Option<Predictions>,
+    pub warning: Option<Warning>,
+}
 
 /// Whether a run can predict the room for a pod, and test that. A plan follows only the replacements of owners with a scale.
 pub fn is_predictable(cluster: &Cluster, pod: &Pod) -> bool {
@@ -46,39 +53,46 @@ pub fn awaited(draft: &PlanDraft<'_>, ctx: &Context<'_>, pods: &[Arc<Pod>]) -> O
     (is_full && are_tested_by(draft, ctx, pods)).then(|| messages::awaiting_predicted(open))
 }
 
-/// Records the prediction for a node that starts. `room` has placed its pods.
-pub fn record(
-    draft: &mut PlanDraft<'_>,
+/// Returns the predictions with that for a node that starts. `room` has placed its pods.
+pub fn with_node(
+    draft: &PlanDraft<'_>,
     ctx: &Context<'_>,
     node: &Node,
     pods: &[Arc<Pod>],
     room: &Vacancies<'_>,
-) {
-    draft.state.predictions.get_or_insert_default().open.push(node.name.to_string());
-    expect_no_room(draft, ctx, pods.iter().filter(|pod| !room.has_placed(pod)));
+) -> Predictions {
+    let mut predictions = draft.state.predictions.clone().unwrap_or_default();
+    predictions.open.push(node.name.to_string());
+    expect_no_room(predictions, ctx, pods.iter().filter(|pod| !room.has_placed(pod)))
 }
 
-/// Records that no room is predicted for these pods, so that their replacements cannot prove the predictions wrong.
+/// Adds that no room is predicted for these pods, so that their replacements cannot prove the predictions wrong.
 pub fn expect_no_room<'a>(
-    draft: &mut PlanDraft<'_>,
+    mut predictions: Predictions,
     ctx: &Context<'_>,
     pods: impl Iterator<Item = &'a Arc<Pod>>,
-) {
-    let Some(Predictions { without_room, failed: false, .. }) = &mut draft.state.predictions else { return };
+) -> Predictions {
+    if predictions.failed {
+        return predictions;
+    }
+    let without_room = &mut predictions.without_room;
     let predictable = pods.filter(|pod| is_predictable(ctx.cluster, pod));
     without_room.extend(predictable.filter_map(|pod| Some(scaled_owner(ctx.cluster, pod)?.uid.to_string())));
     without_room.sort();
     without_room.dedup();
+    predictions
 }
 
 /// Compares the predictions with the replacements.
-pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let Some(mut predictions) = draft.state.predictions.take_if(|predictions| !predictions.failed) else {
-        return;
+pub fn compare(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> RoomForecast {
+    let mut predictions = match draft.state.predictions.clone() {
+        Some(predictions) if !predictions.failed => predictions,
+        predictions => return RoomForecast { predictions, warning: None },
     };
+    let mut warning = None;
     predictions.without_room.retain(|uid| draft.state.moved.contains_key(uid.as_str()));
     if let Some(pod) = mispredicted(draft, ctx, &predictions) {
-        draft.state.warn(WarningReason::CapacityUnknown, messages::mispredicted(pod));
+        warning = Some((WarningReason::CapacityUnknown, messages::mispredicted(pod)));
         predictions = Predictions { failed: true, ..Predictions::default() };
     } else if !predictions.open.is_empty() && are_all_bound(draft, ctx) {
         for name in std::mem::take(&mut predictions.open) {
@@ -90,7 +104,7 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             }
         }
     }
-    draft.state.predictions = Some(predictions);
+    RoomForecast { predictions: Some(predictions), warning }
 }
 
 /// Returns a replacement that should have a node by now.

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use super::capacity::Capacity;
 use super::hold::{Hold, Scope};
 use super::other_plans::OtherPlans;
+use super::predictions::RoomForecast;
 use super::replacements::Replacements;
 use super::slots;
 use crate::cluster::{Node, Text};
@@ -101,12 +102,12 @@ impl<'a> Round<'a> {
     }
 
     /// Counts a node that is about to be started.
-    pub fn count_start(&mut self, draft: &mut PlanDraft<'_>, ctx: &Context<'a>, node: &Node) {
+    pub fn count_start(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'a>, node: &Node) -> RoomForecast {
         self.in_progress.push(node.name.clone());
         self.owner_bytes = None;
-        self.capacity.take(draft, ctx, node);
         if let Some(ranking) = &mut self.ranking {
             ranking.start(ctx, &node.name);
         }
+        self.capacity.take(draft, ctx, node)
     }
 }

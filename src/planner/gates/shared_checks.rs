@@ -78,10 +78,15 @@ fn goes_first(draft: &PlanDraft<'_>, ctx: &Context<'_>, other: &KnownPlan) -> bo
         && ctx.is_before(after(from, other.plan.spec.checks_timeout().value()))
 }
 
-/// Records since when a plan waits for its turn. One that only has to complete takes no node, so it goes before all others.
-pub fn record_turn(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, waits: bool, completes_next: bool) {
+/// Returns since when a plan waits for its turn. One that only has to complete takes no node, so it goes before all others.
+pub fn awaits_turn_since(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    waits: bool,
+    completes_next: bool,
+) -> Option<Timestamp> {
     let since = if completes_next { draft.state.started_at } else { draft.state.awaiting_turn_since };
     let waits =
         waits && neighbours(draft, ctx).any(|(other, _)| other.plan.spec.repeats() || other.is_active());
-    draft.state.awaiting_turn_since = waits.then(|| as_stored(since.unwrap_or(ctx.now)).0);
+    waits.then(|| as_stored(since.unwrap_or(ctx.now)).0)
 }

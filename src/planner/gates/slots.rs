@@ -9,8 +9,7 @@ use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages;
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 use crate::planner::pods::daemon_pods;
 use crate::planner::state::claims::Claim;
 use crate::planner::state::node_patch::has_drained_label;
@@ -29,8 +28,13 @@ pub fn after_deadlock(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> 
 
 /// Returns the nodes whose orders use the plan's slots, although they are not in progress.
 pub fn earlier_orders(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> BTreeSet<Text> {
-    let mut ordered: BTreeSet<Text> =
-        ctx.found.abandoned_orders.iter().filter(|name| draft.selection.contains(name)).cloned().collect();
+    let mut ordered: BTreeSet<Text> = ctx
+        .found
+        .abandoned_orders
+        .iter()
+        .filter(|name| draft.targets.selection.contains(name))
+        .cloned()
+        .collect();
     for name in ctx.found.claimed.get(draft.uid()).into_iter().flatten() {
         // An order can reach a node that the plan has just given up. Only the end of the claim rules that out.
         let is_given_up = draft.plan.spec.has_maintenance() && draft.state.node(name).is_none();
@@ -114,8 +118,9 @@ pub fn earlier_order(ctx: &Context<'_>, name: &str) -> Message {
 /// Holds the other nodes of a plan that has left a maintenance without a result. The update may have broken that node.
 pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let unfinished = ctx.found.unfinished.get(draft.name()).filter(|names| !names.contains(&node.name))?;
-    let name =
-        unfinished.iter().find(|name| draft.plan.spec.awaits_restart() || draft.selection.contains(name))?;
+    let name = unfinished
+        .iter()
+        .find(|name| draft.plan.spec.awaits_restart() || draft.targets.selection.contains(name))?;
     let ends = Ends::by_itself_if(ctx.taken.holders.contains_key(name) && ctx.will_be_released(name));
     Some(Hold::new(NodeReason::AwaitingSlot, Scope::Node, ends, messages::after_unfinished(name)))
 }
@@ -170,7 +175,7 @@ pub fn kept_out(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, in_progre
     if !draft.plan.spec.keeps_nodes_out() {
         return None;
     }
-    let limit = draft.plan.spec.max_signalled(draft.needs.as_ref()?.selected);
+    let limit = draft.plan.spec.max_signalled(draft.targets.needs.as_ref()?.selected);
     let kept = ctx.cluster.marked_nodes().filter(|node| keepers::is_kept_by(node, draft.name()));
     let claimed = ctx.found.claimed.get(draft.uid()).into_iter().flatten();
     let out: BTreeSet<&Text> = kept.map(|node| &node.name).chain(claimed).chain(in_progress).collect();

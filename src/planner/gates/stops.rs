@@ -3,62 +3,64 @@
 use super::canary;
 use super::hold::{Ends, Hold, Scope};
 use crate::api::{
-    DrainPlan, Message, NodePhase, NodeReason, Problem, StallReason, StopEnd, StoppingNode, WarningReason,
-    after, compose,
+    DrainPlan, Message, NodePhase, NodeReason, Problem, StopEnd, StoppingNode, WarningReason, after, compose,
 };
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::draft::{PlanDraft, Stop};
 use crate::planner::lifecycle::transition::{self, Next};
-use crate::planner::messages;
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 use crate::planner::node_record::format::{Failure, FailureKind, NodeRecord, QUIET, Reach, WorkResult};
 use crate::planner::node_record::health::Health;
 use crate::planner::node_record::work::{MAX_CAUSE, has_routine_work};
 use crate::planner::node_record::{recovery, released};
 use crate::planner::state::claims::Claim;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::plan_state::{KnownPlan, NodeState, PlanState};
 use crate::planner::state::record::{self, Outcome, Record};
 use crate::planner::state::seconds::as_stored;
 use crate::planner::state::selection::{fault_on, selects};
 
-/// Finds the nodes that a plan waits for, the failed ones first.
-pub fn find(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+/// Finds the nodes that a plan waits for, the failed ones first. Also returns a warning about the failures that it passes over.
+pub fn find(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> (Vec<Stop>, Option<String>) {
+    let mut stops = Vec::new();
     let mut older = Vec::new();
     let mut tolerated = Vec::new();
     for (name, failure) in &ctx.found.failures {
         let Some(node) = ctx.cluster.node(name) else { continue };
         match of_failure(draft, ctx, node, failure) {
             Some(_) if is_answer_to(draft, failure.at) => older.push(name),
-            Some(stop) => draft.stops.push(stop),
+            Some(stop) => stops.push(stop),
             None if is_tolerated(failure) && failure.plan == draft.name() => tolerated.push(name),
             None => {}
         }
     }
-    draft.stops.sort_by_key(|stop| !stop.stalls());
+    stops.sort_by_key(|stop| !stop.stalls());
 
     for (name, unhealthy) in &ctx.found.unhealthy {
         let Some(stop) = ctx.cluster.node(name).and_then(|node| of_watch(draft, ctx, node, unhealthy)) else {
             continue;
         };
 
-        draft.stops.push(stop);
+        stops.push(stop);
     }
     // A plan that takes the failed node itself has a warning about its cordon.
     if draft.plan.spec.nodes.names.len() == 1 {
         older.clear();
     }
-    let unreadable: Vec<&Text> =
-        ctx.cache.records.unreadable.iter().filter(|name| is_selected(draft, ctx, name)).collect();
+
     let passed_over =
         messages::failures_passed_over(&older, true).or(messages::failures_passed_over(&tolerated, false));
-    draft.state.set_warning(WarningReason::FailurePassedOver, passed_over);
-    let reason = WarningReason::RecordUnreadable;
-    draft.set_problem(
-        reason,
-        messages::records_unreadable(&unreadable)
-            .map(|text| Problem::error(reason.as_str(), text).on(&unreadable)),
-    );
+    (stops, passed_over)
+}
+
+/// Names the selected nodes whose record cannot be read.
+pub fn unreadable_records(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
+    let nodes: Vec<&Text> =
+        ctx.cache.records.unreadable.iter().filter(|name| is_selected(draft, ctx, name)).collect();
+    Some(
+        Problem::error(WarningReason::RecordUnreadable.as_str(), messages::records_unreadable(&nodes)?)
+            .on(&nodes),
+    )
 }
 
 fn is_tolerated(failure: &Failure) -> bool {
@@ -229,13 +231,13 @@ pub fn is_repair(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bool 
 
 /// Returns the first stop that a node has to wait for.
 fn stop_of<'d>(draft: &'d PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<&'d Stop> {
-    if draft.stops.is_empty() || is_repair(draft, ctx, node) {
+    if draft.findings.stops.is_empty() || is_repair(draft, ctx, node) {
         return None;
     }
     let has_fault = fault_on(&draft.plan.spec, node).is_some();
     // A node that has failed has the update already, so trying it again spreads nothing.
     let has_failed = ctx.found.failures.contains_key(&node.name);
-    draft.stops.iter().find(|stop| {
+    draft.findings.stops.iter().find(|stop| {
         let allows_retry = stop.may_be_retried || !stop.stalls();
         let is_spared = (has_fault && stop.spares_faults) || (has_failed && allows_retry);
         !is_spared
@@ -270,59 +272,52 @@ fn stops_all<'n>(
     ctx: &Context<'_>,
     names: impl Iterator<Item = &'n Text>,
 ) -> Option<Message> {
-    let first = draft.stops.first().filter(|stop| stop.stalls())?;
+    let first = draft.findings.stops.first().filter(|stop| stop.stalls())?;
     let mut nodes = names.filter_map(|name| ctx.cluster.node(name));
     if nodes.any(|node| stop_of(draft, ctx, node).is_none_or(|stop| !stop.stalls())) {
         return None;
     }
     let others: Vec<&Text> =
-        draft.stops.iter().skip(1).filter(|stop| stop.stalls()).map(|stop| &stop.node).collect();
+        draft.findings.stops.iter().skip(1).filter(|stop| stop.stalls()).map(|stop| &stop.node).collect();
     Some(messages::with_more_failures(&first.hold.message, &others))
 }
 
-/// Stalls a plan without a run, unless that run could take a node.
-pub fn stall(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+/// Says why a plan without a run is stalled, unless that run could take a node.
+pub fn prevents_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
     if draft.state.started_at.is_some() && draft.state.finished.is_none() {
-        return;
+        return None;
     }
-    let message = if let Some(needs) = &draft.needs {
+    if let Some(needs) = &draft.targets.needs {
         stops_all(draft, ctx, needs.wanted.keys())
     } else {
-        let failed = draft.stops.iter().map(|stop| &stop.node).filter(|name| is_selected(draft, ctx, name));
+        let failed =
+            draft.findings.stops.iter().map(|stop| &stop.node).filter(|name| is_selected(draft, ctx, name));
         stops_all(
             draft,
             ctx,
             failed.filter(|name| ctx.cluster.node(name).is_some_and(|node| node.is_ready())),
         )
-    };
-    if let Some(message) = message {
-        draft.stall(StallReason::NodeNotBack, message);
     }
 }
 
 /// Says why a run ends although nodes are left, if it does.
 pub fn ends_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
-    draft.stops.first()?;
+    draft.findings.stops.first()?;
     let draining = draft.state.nodes.iter().filter(|(_, state)| state.phase == NodePhase::Draining);
     let mut left = draft.pending_nodes().chain(draining.map(|(name, _)| name)).peekable();
     left.peek()?;
     stops_all(draft, ctx, left)
 }
 
-/// Whether the present run of a plan has ordered the work of a record.
-pub fn is_of_run(draft: &PlanDraft<'_>, record: &NodeRecord) -> bool {
-    Claim::parse(&record.claim)
-        .is_some_and(|claim| claim.uid == draft.uid() && claim.run.parse() == Ok(draft.state.run))
-}
-
 /// Shows in the status which nodes of this run have failed after they were done.
-pub fn list_late_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn list_late_failures(known: &KnownPlan, ctx: &Context<'_>, plan_state: &mut PlanState) {
     for (name, failure) in &ctx.found.failures {
         let Some(record) = ctx.cache.records.all.get(name) else { continue };
-        let Some(state) = draft.state.node(name).filter(|state| state.phase == NodePhase::Done) else {
+        let Some(state) = plan_state.node(name).filter(|state| state.phase == NodePhase::Done) else {
             continue;
         };
-        if !is_of_run(draft, record) || failure.retried || failure.stops == Reach::NoPlan {
+        if !record.is_of_run(known.uid(), plan_state.run) || failure.retried || failure.stops == Reach::NoPlan
+        {
             continue;
         }
         let next = if record.result == Some(WorkResult::RebootedLater) {
@@ -336,6 +331,6 @@ pub fn list_late_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         };
         let mut state = state.into_owned();
         state.maintenance.left_cordoned = true;
-        transition::apply(&mut draft.state, name, state, next, ctx.now);
+        transition::apply(plan_state, name, state, next, ctx.now);
     }
 }

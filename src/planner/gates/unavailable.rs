@@ -8,8 +8,7 @@ use crate::planner::context::Context;
 use crate::planner::cordon::keepers::Keeper;
 use crate::planner::cordon::rules::Claimant;
 use crate::planner::draft::PlanDraft;
-use crate::planner::messages;
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 
 /// The condition by which other programs announce their maintenance.
 const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
@@ -67,7 +66,8 @@ pub fn cordoned(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
 /// Holds a node on which a Job of the plan would have to run, and cannot. No scheduler sees such a pod, and the kubelet would reject it
 /// only after the drain.
 pub fn not_admitted(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
-    let mut on_node = draft.hooks.templates.iter().filter(|(_, template)| template.on_node == Some(true));
+    let mut on_node =
+        draft.findings.hooks.templates.iter().filter(|(_, template)| template.on_node == Some(true));
     let message = on_node.find_map(|(step, template)| {
         let os = template.os.as_deref().zip(node.labels.get("kubernetes.io/os"));
         let field = match template.placement.as_deref() {

@@ -23,7 +23,7 @@ use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
-use crate::planner::state::plan_state::KnownPlan;
+use crate::planner::state::plan_state::{KnownPlan, Warning};
 use crate::scheduler::{AttachLimits, Reach, unmodelled};
 
 /// A pod, and what is not known about it.
@@ -89,17 +89,15 @@ impl<'a> UnmodelledPods<'a> {
     }
 
     /// Warns once in a run.
-    pub fn warn(&mut self, draft: &mut PlanDraft<'_>) {
-        if let Some(unknown) = self.warning.take() {
-            warn(draft, &unknown);
-        }
+    pub fn warning(&self, draft: &PlanDraft<'_>) -> Option<Warning> {
+        warning(draft, self.warning.as_ref()?)
     }
 }
 
 /// Warns in a preflight of a pod on one of the `nodes`, of which the first `limit` would start together.
-pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limit: usize) {
+pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limit: usize) -> Option<Warning> {
     if !draft.plan.spec.awaits_capacity() && (limit.min(nodes.len()) < 2 || !stranded::is_searched(ctx)) {
-        return;
+        return None;
     }
     let mut moves = Moves::none(ctx, [], true);
     let unknown = nodes.iter().enumerate().find_map(|(position, node)| {
@@ -115,17 +113,18 @@ pub fn check(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, nodes: &[&Node], limi
         moves.take(draft, ctx, node, &pods);
         own.into_iter().chain(others).next()
     });
-    if let Some(unknown) = unknown {
-        warn(draft, &unknown);
-    }
+    warning(draft, &unknown?)
 }
 
-fn warn(draft: &mut PlanDraft<'_>, (pod, what): &Unknown) {
-    if !has_warned(draft) {
-        let unknown = messages::unknown_room(pod, *what);
-        let message = messages::capacity_unknown(&unknown, draft.plan.spec.awaits_capacity());
-        draft.state.warn(WarningReason::CapacityUnknown, message);
+fn warning(draft: &PlanDraft<'_>, (pod, what): &Unknown) -> Option<Warning> {
+    if has_warned(draft) {
+        return None;
     }
+    let unknown = messages::unknown_room(pod, *what);
+    Some((
+        WarningReason::CapacityUnknown,
+        messages::capacity_unknown(&unknown, draft.plan.spec.awaits_capacity()),
+    ))
 }
 
 fn has_warned(draft: &PlanDraft<'_>) -> bool {

@@ -10,11 +10,10 @@ use crate::api::{NeedState, NodeReason, WaitFor};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
-use crate::planner::lifecycle::versions;
 use crate::planner::messages;
 use crate::planner::node_record::format::WorkResult;
 use crate::planner::state::plan_state::{KnownPlan, NodeState};
-use crate::planner::state::selection::selects;
+use crate::planner::state::selection::{self, selects};
 
 /// Holds a worker while another upgrade has control-plane nodes to do.
 pub fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
@@ -67,7 +66,7 @@ fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold
 fn behind_failed_job(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let spec = &draft.plan.spec;
     let target = spec.target_version().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
-    let behind = ctx.cluster.control_plane_nodes().filter(|member| !versions::is_up_to_date(spec, member));
+    let behind = ctx.cluster.control_plane_nodes().filter(|member| !selection::is_up_to_date(spec, member));
     // A preflight counts on its own plan, which takes the member first.
     let mut behind = behind.filter(|member| !(draft.is_preflight() && draft.is_pending(&member.name)));
     let (member, plan) = behind.find_map(|member| Some((member, plan_of_failed_job(draft, ctx, member)?)))?;
@@ -129,7 +128,7 @@ fn will_upgrade(KnownPlan { plan, state }: &KnownPlan, node: &Node) -> bool {
             && (plan.spec.is_standing()
                 || state.started_at.is_none_or(|started| node.created <= Some(started)))
             && is_needed
-            && !versions::is_up_to_date(&plan.spec, node)
+            && !selection::is_up_to_date(&plan.spec, node)
     };
     plan.spec.wait_for() == WaitFor::Upgrade
         && state

@@ -9,7 +9,7 @@ use crate::planner::windows::window_state;
 
 /// Holds all nodes while no window is open, or the rest of the window is too short for a node.
 pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
-    let window = &draft.window;
+    let window = &draft.findings.window;
     let spec = &draft.plan.spec;
     let opens = window.next_opens();
     let hold =

@@ -2,11 +2,10 @@
 
 use jiff::Timestamp;
 
-use super::early_reboot;
 use super::jobs::{self, Unfinished};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
-use super::{command_end, maintenance, volumes};
+use super::{command_end, early_reboot, maintenance, volumes};
 use crate::api::{JobStep, Message, NodeReason, NodeStage};
 use crate::cluster::Node;
 use crate::planner::context::Context;
@@ -53,12 +52,13 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             messages::node_deleted(&step.name, ctx.cluster.pods_on(&step.name).count()).into(),
         );
     };
-    if !draft.selection.contains(&node.name) {
+    if !draft.targets.selection.contains(&node.name) {
         return Next::Requeue(Requeue::GivenUp);
     }
     // Absent only if `startedAt` could not be read. Then the time starts now.
     let since = *step.state.started_at.get_or_insert(ctx.now);
-    let drain = Drain { draft, ctx, node, since, deadline: draft.drain_deadline(ctx, since, &step.state) };
+    let drain =
+        Drain { draft, ctx, node, since, deadline: ctx.drain_deadline(&draft.plan.spec, since, &step.state) };
     ctx.wake(drain.deadline);
     if draft.plan.spec.suspend && ctx.now >= drain.deadline {
         // A suspension is a pause, and no failure.
@@ -266,7 +266,7 @@ impl Drain<'_, '_> {
         let timeout = state.drain_time(&draft.plan.spec);
         let had_its_time =
             !draft.plan.spec.suspend && ctx.now.duration_until(self.deadline) <= grace(timeout);
-        if draft.must_stop_for_window() && had_its_time && draft.window.next_cuts_off(timeout) {
+        if draft.must_stop_for_window() && had_its_time && draft.findings.window.next_cuts_off(timeout) {
             // Otherwise the node would use up each window, and never reach its deadline.
             return Some(Next::Fail(NodeReason::TimedOut, pods.timed_out()));
         }

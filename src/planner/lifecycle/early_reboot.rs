@@ -3,8 +3,7 @@
 use jiff::{SignedDuration, Timestamp};
 
 use super::transition::{Next, Wait};
-use crate::api::after;
-use crate::api::{DrainPlanSpec, NodeReason, NodeStage, WaitFor};
+use crate::api::{DrainPlanSpec, NodeReason, NodeStage, WaitFor, after};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::node_record::format::Baseline;

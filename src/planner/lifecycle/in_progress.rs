@@ -21,8 +21,10 @@ use crate::planner::state::plan_state::NodeState;
 /// A deleted plan goes on only with the nodes in maintenance, which may have an order.
 pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let mut names: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
-    names.retain(|name| !draft.is_being_deleted() || draft.state.is_in_maintenance(name));
-    names.sort_by_key(|name| (!draft.selection.contains(name), draft.selection.position(name)));
+    names.retain(|name| !draft.known.is_being_deleted() || draft.state.is_in_maintenance(name));
+    names.sort_by_key(|name| {
+        (!draft.targets.selection.contains(name), draft.targets.selection.position(name))
+    });
     for name in names {
         let Some(state) = draft.state.nodes.remove(&name) else { continue };
         let jobs = draft.state.jobs.iter().filter(|job| *job.node == *name).cloned().collect();
@@ -45,11 +47,14 @@ pub fn step_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
             step.requests.push(patch);
         }
         if matches!(next, Next::Skip(..) | Next::Fail(..)) && ctx.cluster.node(&step.name).is_none() {
-            losses::lose_in_maintenance(draft, ctx, &step.name);
+            losses::lose_in_maintenance(draft.known, ctx, &step.name, &mut draft.state);
+            if let Some(stop) = losses::of_loss(draft, ctx) {
+                draft.findings.stops.insert(0, stop);
+            }
         }
         if matches!(next, Next::Maintain(_)) {
             ctx.taken.in_maintenance.insert(step.name.clone());
-            repeated::record(draft, &step.name, ctx.now);
+            repeated::record(&draft.plan.spec, &step.name, ctx.now, &mut draft.state);
         }
         finish(draft, ctx.now, step, next);
     }
@@ -76,13 +81,11 @@ fn finish(draft: &mut PlanDraft<'_>, now: Timestamp, step: Step, next: Next) {
         }
     }
     draft.state.job_attempts = job_attempts;
-    draft.requests.extend(requests);
+    draft.actions.requests.extend(requests);
     draft.pods.extend(pods.filter(|_| !matches!(next, Next::Requeue(_))).map(|pods| (name.clone(), pods)));
-    draft.draining.extend(draining);
-    draft.pods_awaiting_status.extend(pods_awaiting_status);
-    if let Some((reason, message)) = warning {
-        draft.state.warn(reason, message);
-    }
+    draft.actions.draining.extend(draining);
+    draft.actions.pods_awaiting_status.extend(pods_awaiting_status);
+    draft.state.warn_of(warning);
     for (other, Refilled { uid, message, pods }) in refilled {
         let done =
             NodeState { uid, drained_at: None, ..draft.state.node(&other).unwrap_or_default().into_owned() };

@@ -1,7 +1,5 @@
 //! The requests for the Jobs in a written status. Jobs are read again and again, because no watch shows them.
 
-use std::sync::Arc;
-
 use jiff::SignedDuration;
 
 use super::jobs;
@@ -19,11 +17,12 @@ const PAUSE_PER_JOB: SignedDuration = SignedDuration::from_millis(100);
 /// The time in which a kubelet can end a pod, and the plan can see that.
 const WITHDRAWAL: SignedDuration = SignedDuration::from_mins(1);
 
-/// Adds the requests that are due.
-pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let written = Arc::clone(&draft.written);
+/// Returns the requests that are due.
+pub fn due(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Request> {
+    let written = draft.written;
     let running = written.jobs.iter().filter(|job| !job.phase.has_ended()).count();
     let shared_pause = PAUSE_PER_JOB.saturating_mul(i32::try_from(running).unwrap_or(i32::MAX));
+    let mut requests = Vec::new();
     for job in &written.jobs {
         let is_current = draft.state.jobs.iter().any(|new| new.name == job.name && new.phase == job.phase);
         let Some((action, is_repeated)) =
@@ -51,9 +50,10 @@ pub fn send(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
                 kubelet_version: draft.plan.spec.target_version().map(|version| version.to_string()),
                 avoided: if may_start { ctx.taken.holders.keys().cloned().collect() } else { Vec::new() },
             };
-            draft.requests.push(Request::Job(Box::new(request)));
+            requests.push(Request::Job(Box::new(request)));
         }
     }
+    requests
 }
 
 /// Whether the Job of a maintenance has to be withdrawn now, unless it has started, so that this is confirmed before its deadline.

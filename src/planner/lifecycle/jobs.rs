@@ -17,13 +17,15 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::step::Step;
 use super::transition::{self, Next};
-use crate::api::{JobPhase, JobStatus, JobStep, Message, NodePhase, NodeReason, after, compose};
+use crate::api::{
+    DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodePhase, NodeReason, after, compose,
+};
 use crate::cluster::{Pod, Text};
 use crate::memory::JobView;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::plan_state::{KnownPlan, NodeState, PlanState};
 use crate::planner::state::seconds::{as_stored, next_second};
 
 /// How long a plan waits until an ended Job has its time to live, or a deleted one is gone.
@@ -49,10 +51,9 @@ pub fn owns(job: &JobStatus, pod: &Pod) -> bool {
 }
 
 /// Records the results of the Jobs that have ended.
-pub fn observe(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let spec = &draft.plan.spec;
-    for job in draft.state.jobs.iter_mut().filter(|job| job.phase == JobPhase::Running) {
-        let is_ordered = draft.state.nodes.get(job.node.as_str()).is_some_and(NodeState::has_restart_order);
+pub fn observe(spec: &DrainPlanSpec, ctx: &Context<'_>, plan_state: &mut PlanState) {
+    for job in plan_state.jobs.iter_mut().filter(|job| job.phase == JobPhase::Running) {
+        let is_ordered = plan_state.nodes.get(job.node.as_str()).is_some_and(NodeState::has_restart_order);
         let may_be_cut_off = ((spec.awaits_restart() || is_ordered) && job.step == JobStep::Maintenance)
             || ctx.cluster.node(&job.node).is_none();
         let view = ctx.memory.jobs.get(&job.name);
@@ -87,7 +88,7 @@ pub fn run(
     deadline: Timestamp,
     may_start: bool,
 ) -> Result<(), Unfinished> {
-    let template = template(draft, node.job(JobStep::BeforeDrain), step);
+    let template = template(draft.known, node.job(JobStep::BeforeDrain), step);
     let template = template.as_deref();
     if let Some(template) = template.filter(|_| node.job(step).is_none()) {
         let attempt = node.jobs.first().map(|job| job.attempt);
@@ -95,7 +96,7 @@ pub fn run(
             node.job_attempts = node.job_attempts.wrapping_add(1);
             node.job_attempts
         });
-        node.jobs.push(entry(draft, ctx.now, (&node.name, step, attempt), template));
+        node.jobs.push(entry(draft.known, ctx.now, (&node.name, step, attempt), template));
     }
     let may_start = may_start && node.job(step).is_some() && node.ensure_finalizer(draft);
     let Some(job) = node.jobs.iter_mut().find(|job| job.step == step) else { return Ok(()) };
@@ -130,28 +131,28 @@ pub fn run(
 }
 
 /// Returns the name of the template for a step. A `beforeDrain` is undone even if the spec has changed since.
-fn template(draft: &PlanDraft<'_>, before: Option<&JobStatus>, step: JobStep) -> Option<String> {
+fn template(known: &KnownPlan, before: Option<&JobStatus>, step: JobStep) -> Option<String> {
     let undo = || before.filter(|_| step == JobStep::AfterReturn)?.undone_by.clone();
-    draft.plan.spec.job(step).map(ToOwned::to_owned).or_else(undo)
+    known.plan.spec.job(step).map(ToOwned::to_owned).or_else(undo)
 }
 
 fn entry(
-    draft: &PlanDraft<'_>,
+    known: &KnownPlan,
     now: Timestamp,
     (node, step, attempt): (&str, JobStep, i32),
     template: &str,
 ) -> JobStatus {
     let since = as_stored(now);
-    let deadline = after(since.0, draft.plan.spec.node_timeout().value());
+    let deadline = after(since.0, known.plan.spec.node_timeout().value());
     JobStatus {
-        name: name(draft.uid(), node, step, attempt),
+        name: name(known.uid(), node, step, attempt),
         namespace: String::new(),
         uid: None,
         node: node.to_owned(),
         step,
         attempt,
         template: template.to_owned(),
-        undone_by: draft
+        undone_by: known
             .plan
             .spec
             .job(JobStep::AfterReturn)
@@ -203,42 +204,42 @@ fn describe(job: &JobStatus, ctx: &Context<'_>) -> Message {
 }
 
 /// Advances the Jobs of nodes that are no longer in progress, and removes their entries when nothing is left to do.
-pub fn follow_up(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    for node in left_nodes(draft) {
-        let may_start = draft.has_finalizer();
-        for job in draft.state.jobs.iter_mut().filter(|job| job.node == node) {
+pub fn follow_up(known: &KnownPlan, ctx: &Context<'_>, plan_state: &mut PlanState) {
+    for node in left_nodes(known, plan_state) {
+        let may_start = known.has_finalizer();
+        for job in plan_state.jobs.iter_mut().filter(|job| job.node == node) {
             advance_left(job, ctx, may_start);
         }
-        report_failures(draft, ctx, &node);
-        if !draft.state.jobs.iter().filter(|job| job.node == node).all(|job| is_settled(job, ctx)) {
+        report_failures(known, ctx, &node, plan_state);
+        if !plan_state.jobs.iter().filter(|job| job.node == node).all(|job| is_settled(job, ctx)) {
             continue;
         }
-        if let Some(undo) = owed_job(draft, ctx.now, &node) {
-            draft.state.jobs.push(undo);
-        } else if !decide_cordon(draft, ctx, &node) {
-            draft.state.jobs.retain(|job| job.node != node);
+        if let Some(undo) = owed_job(known, plan_state, ctx.now, &node) {
+            plan_state.jobs.push(undo);
+        } else if !decide_cordon(known, plan_state, ctx, &node) {
+            plan_state.jobs.retain(|job| job.node != node);
         }
     }
 }
 
 /// Whether only the entries of its Jobs say if a claimed node has to stay cordoned, because the status does not have its end.
-fn decide_cordon(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
-    (draft.is_being_deleted() || !draft.state.nodes.contains_key(node))
-        && is_claimed(draft, ctx, node)
+fn decide_cordon(known: &KnownPlan, plan_state: &PlanState, ctx: &Context<'_>, node: &str) -> bool {
+    (known.is_being_deleted() || !plan_state.nodes.contains_key(node))
+        && is_claimed(known, ctx, node)
         && !ctx.is_left_to_its_order(node)
 }
 
 /// Returns the nodes that have Jobs and are not in progress.
-fn left_nodes(draft: &PlanDraft<'_>) -> BTreeSet<String> {
+fn left_nodes(known: &KnownPlan, plan_state: &PlanState) -> BTreeSet<String> {
     let is_in_progress = |node: &str| {
-        draft.state.nodes.get(node).is_some_and(NodeState::is_in_progress)
-            && (!draft.is_being_deleted() || draft.state.is_in_maintenance(node))
+        plan_state.nodes.get(node).is_some_and(NodeState::is_in_progress)
+            && (!known.is_being_deleted() || plan_state.is_in_maintenance(node))
     };
-    draft.state.jobs.iter().filter(|job| !is_in_progress(&job.node)).map(|job| job.node.clone()).collect()
+    plan_state.jobs.iter().filter(|job| !is_in_progress(&job.node)).map(|job| job.node.clone()).collect()
 }
 
-fn is_claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> bool {
-    ctx.found.claimed.get(draft.uid()).is_some_and(|nodes| nodes.iter().any(|claimed| **claimed == *node))
+fn is_claimed(known: &KnownPlan, ctx: &Context<'_>, node: &str) -> bool {
+    ctx.found.claimed.get(known.uid()).is_some_and(|nodes| nodes.iter().any(|claimed| **claimed == *node))
 }
 
 /// A Job that runs may end by itself until its deadline. Of the others, only `afterReturn` is still started, unless it would run on a
@@ -268,37 +269,37 @@ fn is_settled(job: &JobStatus, ctx: &Context<'_>) -> bool {
 }
 
 /// Returns the Job `afterReturn` if a `beforeDrain` has begun and nothing has undone it.
-fn owed_job(draft: &PlanDraft<'_>, now: Timestamp, node: &str) -> Option<JobStatus> {
+fn owed_job(known: &KnownPlan, plan_state: &PlanState, now: Timestamp, node: &str) -> Option<JobStatus> {
     let step = JobStep::AfterReturn;
-    let before = find(&draft.state.jobs, node, JobStep::BeforeDrain).filter(|job| job.uid.is_some())?;
+    let before = find(&plan_state.jobs, node, JobStep::BeforeDrain).filter(|job| job.uid.is_some())?;
     let template =
-        template(draft, Some(before), step).filter(|_| find(&draft.state.jobs, node, step).is_none())?;
-    Some(entry(draft, now, (node, step, before.attempt), &template))
+        template(known, Some(before), step).filter(|_| find(&plan_state.jobs, node, step).is_none())?;
+    Some(entry(known, now, (node, step, before.attempt), &template))
 }
 
 /// A Job that fails after its node has left is a failed maintenance too, unless it is `beforeDrain`.
-fn report_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
+fn report_failures(known: &KnownPlan, ctx: &Context<'_>, node: &str, plan_state: &mut PlanState) {
     let name = Text::from(node);
     for step in [JobStep::Maintenance, JobStep::AfterReturn] {
-        let is_new = find(&draft.written.jobs, node, step).is_none_or(|job| job.phase != JobPhase::Failed);
-        let Some(job) = find(&draft.state.jobs, node, step)
+        let is_new = find(&known.state.jobs, node, step).is_none_or(|job| job.phase != JobPhase::Failed);
+        let Some(job) = find(&plan_state.jobs, node, step)
             .filter(|job| is_new && job.phase == JobPhase::Failed && !job.reported)
         else {
             continue;
         };
         let pending = || NodeState::pending(ctx.cluster.node(node).map_or("", |node| &node.uid));
-        let mut state = draft.state.node(&name).map_or_else(pending, Cow::into_owned);
+        let mut state = plan_state.node(&name).map_or_else(pending, Cow::into_owned);
         let before = state.message.take().filter(|_| state.phase == NodePhase::Failed);
         let message = messages::job_failed_too(before, job);
         if state.maintenance_failed() {
-            draft.state.replace_done(&name, NodeState { message: Some(message), ..state });
+            plan_state.replace_done(&name, NodeState { message: Some(message), ..state });
             continue;
         }
         let was_started = state.phase != NodePhase::Pending;
         state.maintenance.left_cordoned =
-            was_started && step == JobStep::Maintenance && is_claimed(draft, ctx, node);
+            was_started && step == JobStep::Maintenance && is_claimed(known, ctx, node);
         transition::apply(
-            &mut draft.state,
+            plan_state,
             &name,
             state,
             Next::Fail(NodeReason::MaintenanceJobFailed, message),
@@ -309,7 +310,7 @@ fn report_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &str) {
 
 /// Describes a Job that is left from a node that is no longer in progress.
 pub fn left_behind(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
-    let left = left_nodes(draft);
+    let left = left_nodes(draft.known, &draft.state);
     let jobs = || draft.state.jobs.iter().filter(|job| left.contains(&job.node));
     Some(if let Some(job) = jobs().find(|job| !job.phase.has_ended()) {
         compose!("node {}: {}", job.node, describe(job, ctx))

@@ -7,23 +7,23 @@ use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::state::selection::selects;
 
-pub fn warn(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
     let spec = &draft.plan.spec;
     let is_wanted = spec.wait_for() == WaitFor::Reboot && (draft.repeats() || draft.state.finished.is_none());
+    if !is_wanted {
+        return None;
+    }
     let shares_nodes = |kured: &&DaemonSet| {
         let mut nodes =
             ctx.cluster.pods_of(&kured.uid).filter_map(|pod| ctx.cluster.node(pod.node.as_ref()?));
         nodes.any(|node| selects(&spec.nodes, node))
     };
     // Its chart puts the name of the release before its own.
-    let all =
-        ctx.cluster.daemon_sets().filter(|it| is_wanted && it.name.split('-').any(|word| word == "kured"));
-    let problem = all.filter(shares_nodes).min_by_key(|it| (&it.namespace, &it.name)).map(|kured| {
+    let all = ctx.cluster.daemon_sets().filter(|it| it.name.split('-').any(|word| word == "kured"));
+    all.filter(shares_nodes).min_by_key(|it| (&it.namespace, &it.name)).map(|kured| {
         Problem::warning(
             WarningReason::KuredRuns.as_str(),
             messages::kured_runs(&kured.namespace, &kured.name),
         )
-    });
-    draft.state.set_warning(WarningReason::KuredRuns, problem.as_ref().map(|it| it.to_warning().message));
-    draft.problems.extend(problem);
+    })
 }

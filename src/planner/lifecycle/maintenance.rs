@@ -74,7 +74,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     }
     let deadline = draft.maintenance_deadline(&step.state).unwrap_or(Timestamp::MAX);
     let mut may_wait = ctx.is_before(deadline);
-    if draft.is_being_deleted() && !step.state.has_restart_order() {
+    if draft.known.is_being_deleted() && !step.state.has_restart_order() {
         return Next::Requeue(Requeue::GivenUp);
     }
     let progress = if let Some(node) = &node {
@@ -187,11 +187,11 @@ fn was_reboot_held(draft: &PlanDraft<'_>, spec: &DrainPlanSpec, node: &Node, ste
     }
     let is_due = node.unschedulable
         && !spec.suspend
-        && !draft.is_being_deleted()
+        && !draft.known.is_being_deleted()
         && order::begun_in_boot(node).is_none();
     let mut listed = draft.plan.status.iter().flat_map(|status| &status.nodes);
     let lists_pods = listed.any(|listed| *listed.name == *node.name && listed.pods_left > 0);
-    draft.has_new_spec() || (is_due && (lists_pods || !has_drained_label(node)))
+    draft.known.has_new_spec() || (is_due && (lists_pods || !has_drained_label(node)))
 }
 
 /// Returns the kind of maintenance that the label or a Job has ordered. No edit of the plan takes back a reboot or an upgrade.
@@ -328,12 +328,14 @@ fn is_uncordoned_by_hand(node: &Node, state: &NodeState) -> bool {
 fn is_given_up(draft: &PlanDraft<'_>, node: &Node, step: &Step) -> bool {
     let spec = &draft.plan.spec;
     if step.state.has_restart_order() {
-        return draft.is_being_deleted() && is_uncordoned_by_hand(node, &step.state);
+        return draft.known.is_being_deleted() && is_uncordoned_by_hand(node, &step.state);
     }
     if Claim::on(node).is_some_and(|claim| claim.uid != draft.uid()) {
         return true;
     }
-    if draft.selection.contains(&node.name) || spec.nodes.names.iter().any(|name| **name == *node.name) {
+    if draft.targets.selection.contains(&node.name)
+        || spec.nodes.names.iter().any(|name| **name == *node.name)
+    {
         return false;
     }
     let is_done = spec.wait_for() != WaitFor::Nothing

@@ -17,8 +17,9 @@ use crate::planner::cordon::claim::{self, Wanted};
 use crate::planner::cordon::keepers;
 use crate::planner::cordon::order::{self, Order};
 use crate::planner::draft::PlanDraft;
+use crate::planner::gates;
 use crate::planner::gates::hold::{Hold, Moment};
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 use crate::planner::node_record::format::{NodeRecord, State};
 use crate::planner::node_record::work;
 use crate::planner::pods::daemon_pods::{self, NotHealthy};
@@ -30,7 +31,6 @@ use crate::planner::state::node_patch::has_drained_label;
 use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::seconds::{as_stored, next_second};
 use crate::planner::state::selection::{fault_on, shows};
-use crate::planner::{gates, messages};
 
 /// How many bytes of the reason for a delayed reboot a status shows.
 const MAX_DELAY: usize = 400;

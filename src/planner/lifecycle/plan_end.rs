@@ -32,15 +32,15 @@ pub fn end_early(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) -> bool {
             fails.map_or(Next::Requeue(Requeue::GivenUp), |reason| Next::Fail(reason, message.clone()));
         transition::apply(&mut draft.state, &name, state, next, ctx.now);
     }
-    draft.draining.clear();
-    draft.hold_all_pending(Hold::new(NodeReason::PlanEnded, Scope::Plan, Ends::Never, message.clone()));
+    draft.actions.draining.clear();
+    draft.waiting.hold_all(Hold::new(NodeReason::PlanEnded, Scope::Plan, Ends::Never, message.clone()));
     if draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() {
         draft.state.idle_since = None;
-        draft.hooks.last_job = jobs::left_behind(draft, ctx);
+        draft.findings.hooks.last_job = jobs::left_behind(draft, ctx);
     } else {
         draft.state.finished = Some((ctx.now, PlanPhase::Failed));
     }
-    draft.ending = Some(message);
+    draft.findings.ending = Some(message);
     true
 }
 
@@ -70,7 +70,7 @@ fn lost_node(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
 
 fn too_many_failed(draft: &PlanDraft<'_>) -> Option<EarlyEnd> {
     let failed = draft.state.count(NodePhase::Failed);
-    let limit = draft.plan.spec.max_failed_nodes(draft.total);
+    let limit = draft.plan.spec.max_failed_nodes(draft.targets.total);
     (failed > limit).then(|| EarlyEnd {
         message: compose!("{failed} nodes failed and maxFailedNodes allows {limit}"),
         fails: None,
@@ -84,29 +84,34 @@ pub fn end(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
     }
     let has_pending = draft.pending_nodes().next().is_some();
     // Nodes may get their signal one by one. They join the run, so that they wait for its canary.
-    let awaits_canary = draft.plan.spec.is_standing() && draft.canary.is_some();
+    let awaits_canary = draft.plan.spec.is_standing() && draft.findings.canary.is_some();
     let is_busy = draft.state.in_progress().next().is_some() || !draft.state.jobs.is_empty() || awaits_canary;
     let failed = draft.state.count(NodePhase::Failed);
     let completes_next = !has_pending && !is_busy && failed == 0 && !retry::had_no_work(draft, ctx);
-    checks::record_wait(draft, ctx, completes_next);
+    let wait = checks::wait(draft, ctx, completes_next);
+    draft.findings.hooks.awaited = wait.awaited;
+    draft.state.awaiting_checks_since = wait.since;
+    draft.state.awaited_checks_seconds = wait.earlier_seconds;
+    draft.state.awaiting_turn_since = wait.turn_since;
     if end_early(draft, ctx) {
         return;
     }
-    let has_nodes =
-        draft.state.node_count() > 0 || has_pending || (draft.needs.is_some() && !draft.selection.is_empty());
+    let has_nodes = draft.state.node_count() > 0
+        || has_pending
+        || (draft.targets.needs.is_some() && !draft.targets.selection.is_empty());
     if !has_nodes && !draft.plan.spec.nodes.may_be_none() {
         // The last node is no longer selected.
         draft.stall(StallReason::NoNodes, messages::no_nodes(&draft.plan.spec.nodes));
     }
     if !has_pending {
-        draft.hooks.last_job = jobs::left_behind(draft, ctx);
+        draft.findings.hooks.last_job = jobs::left_behind(draft, ctx);
     }
-    if has_pending || is_busy || (completes_next && draft.hooks.awaited.is_some()) {
+    if has_pending || is_busy || (completes_next && draft.findings.hooks.awaited.is_some()) {
         return;
     }
     // The spec may have got new names while the plan ran.
     if let Some(stall) = Stall::nodes_missing(ctx.cluster, &draft.state.missing) {
-        draft.stalled.get_or_insert(stall);
+        draft.findings.stalled.get_or_insert(stall);
     }
     if draft.finishes_nodes() {
         let phase = if failed == 0 { PlanPhase::Completed } else { PlanPhase::Failed };

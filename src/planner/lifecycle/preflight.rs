@@ -4,8 +4,7 @@ use std::collections::BTreeMap;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::set_up;
-use super::{versions, warnings};
+use super::{set_up, versions, warnings};
 use crate::api::{NodeReason, condition};
 use crate::cluster::Text;
 use crate::planner::cache::known_impact::Impact;
@@ -18,6 +17,7 @@ use crate::planner::gates::{self, capacity, control_plane};
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::impact;
+use crate::planner::state::selection;
 
 /// Up to this many nodes are checked in every decision.
 const MAX_ALWAYS: usize = 50;
@@ -32,7 +32,7 @@ const PAUSE_INCOMPLETE: SignedDuration = SignedDuration::from_secs(1);
 /// Checks all nodes. Many nodes are not checked in every decision, because other plans would wait.
 pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let last = draft.state.preflight_at.take();
-    if draft.stalled.is_some() {
+    if draft.findings.stalled.is_some() {
         return;
     }
     let nodes: Vec<Text> = draft.pending_nodes().cloned().collect();
@@ -40,7 +40,7 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         let due = next_check(draft, last, nodes.len(), ctx.now).filter(|due| *due > ctx.now);
         ctx.wake(due.unwrap_or(ctx.now + pause(nodes.len())));
         let Some(checked) = due.is_none().then(|| check_next(draft, ctx, &nodes)).flatten() else {
-            draft.preflight = Preflight::Reused;
+            draft.notes.preflight = Preflight::Reused;
             return;
         };
         draft.state.preflight_at = Some(ctx.now);
@@ -48,33 +48,32 @@ pub fn check_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     } else {
         nodes.iter().filter_map(|name| Some((name.clone(), check(draft, ctx, name)?))).collect()
     };
-    draft.preflight = if draft.hooks.lacks_answers { Preflight::Incomplete } else { Preflight::Complete };
+    draft.notes.preflight =
+        if draft.findings.hooks.lacks_answers { Preflight::Incomplete } else { Preflight::Complete };
     let mut total = Impact::default();
     for (name, CheckedNode { hold, pods, warnings, impact, is_complete }) in checked {
         total.add(impact);
-        for (reason, warning) in warnings {
-            draft.state.warn(reason, warning);
-        }
+        draft.state.warn_of(warnings);
         if !is_complete {
-            draft.preflight = Preflight::Incomplete;
+            draft.notes.preflight = Preflight::Incomplete;
         }
         draft.pods.extend(pods.map(|pods| (name.clone(), pods)));
-        draft.pending.insert(name, hold);
+        draft.waiting.holds.insert(name, hold);
     }
-    draft.foreseen.add_impact(&total, draft.name());
+    draft.notes.foreseen.add_impact(&total, draft.name());
     let can_start = |name: &&Text| draft.passes_preflight(name);
     if let Some(worker) = nodes.iter().filter(can_start).find(|name| !ctx.cluster.is_control_plane(name)) {
-        control_plane::warn_of_skew(draft, ctx, worker);
+        draft.state.warn_of(control_plane::skew(draft, ctx, worker));
     }
-    versions::warn(draft, ctx);
-    capacity::check(draft, ctx);
+    draft.state.warn_of(versions::before_upgrade(draft, ctx));
+    draft.state.warn_of(capacity::check(draft, ctx));
     for problem in set_up::problems(draft.plan, ctx, &nodes) {
         draft.state.add_warning(problem.to_warning());
-        draft.problems.push(problem);
+        draft.notes.problems.push(problem);
     }
-    if draft.preflight == Preflight::Incomplete && has_result(draft) {
+    if draft.notes.preflight == Preflight::Incomplete && has_result(draft) {
         // Answers of the API server expire, and it is asked again. The last result counts meanwhile.
-        draft.preflight = Preflight::Reused;
+        draft.notes.preflight = Preflight::Reused;
     }
 }
 
@@ -124,11 +123,11 @@ fn check_next(
 }
 
 /// Checks a node as if it was started.
-pub(super) fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
+pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>, name: &Text) -> Option<CheckedNode> {
     let node = ctx.cluster.node(name)?;
     let cordoned = || gates::unavailable::cordoned(draft, node);
     // A standing plan takes the node for its next version.
-    let is_final = !draft.plan.spec.is_standing() && versions::is_up_to_date(&draft.plan.spec, node);
+    let is_final = !draft.plan.spec.is_standing() && selection::is_up_to_date(&draft.plan.spec, node);
     let up_to_date = is_final.then(|| {
         Hold::new(
             NodeReason::UpToDate,

@@ -28,36 +28,34 @@ const SHORT_PAUSE: SignedDuration = SignedDuration::from_millis(1);
 /// How many causes a status lists.
 const MAX_CAUSES: usize = 10;
 
-/// Keeps the warnings of the rehearsal up to date.
-pub fn warn(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    if draft.is_preflight() {
-        return;
-    }
+/// Goes on with the rehearsal, and returns the result of its last complete pass.
+pub fn foresee(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Foreseen {
     let written = draft.plan.status.as_ref().map(as_written).unwrap_or_default();
-    draft.state.warnings.retain(|warning| !warning.is_of_rehearsal());
+
     let known = ctx.cache.rehearsals.remove(draft.uid());
     // A warning lasts through the runs of a repeating plan, so that it is no news after each of them.
     let is_wanted = draft.is_waiting() || (draft.repeats() && !written.warnings.is_empty());
-    let is_invalid = matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
+    let is_invalid = matches!(draft.findings.stalled, Some(Stall(StallReason::InvalidSpec, _)));
     if !is_wanted || is_invalid || !ctx.settings.rehearses {
-        return;
+        return Foreseen::default();
     }
     let generation = draft.plan.metadata.generation;
     let mut known = known
         .filter(|known| known.generation == generation)
         .unwrap_or_else(|| KnownRehearsal { generation, ..KnownRehearsal::default() });
-    if ctx.now >= known.due && !draft.hooks.lacks_answers {
+    if ctx.now >= known.due && !draft.findings.hooks.lacks_answers {
         check_next(draft, ctx, &mut known);
     }
     if !known.left.is_empty() {
         ctx.wake(known.due);
     }
-    draft.foreseen = known.result.clone().unwrap_or(written);
-    draft.state.warnings.append(&mut draft.foreseen.warnings);
+    let mut foreseen = known.result.clone().unwrap_or(written);
+
     if !draft.is_waiting() {
-        draft.foreseen.impact.clear();
+        foreseen.impact.clear();
     }
     ctx.cache.rehearsals.insert(draft.uid().to_owned(), known);
+    foreseen
 }
 
 fn as_written(status: &DrainPlanStatus) -> Foreseen {
@@ -75,15 +73,15 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
     let plan = Arc::new(DrainPlan { metadata: draft.plan.metadata.clone(), spec, status: None });
     let new = KnownPlan { plan, state: Arc::default() };
     let mut trial = PlanDraft::of(&new);
-    trial.hooks.templates.clone_from(&draft.hooks.templates);
+    trial.findings.hooks.templates.clone_from(&draft.findings.hooks.templates);
     // A plan that runs once does not return to the nodes that it has finished.
     if !draft.repeats() {
         trial.state.nodes.clone_from(&draft.state.nodes);
         trial.state.unlisted = Arc::clone(&draft.state.unlisted);
     }
     let joined_by = if draft.repeats() { None } else { draft.state.started_at };
-    trial.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, joined_by);
-    trial.remaining = ctx.cache.selections.remaining(draft.plan, &trial.state.unlisted);
+    trial.targets.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, joined_by);
+    trial.targets.remaining = ctx.cache.selections.remaining(draft.plan, &trial.state.unlisted);
 
     if known.left.is_empty() {
         known.left = trial.pending_nodes().cloned().collect();
@@ -181,7 +179,7 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
         foreseen.problems.push(Problem::error(reason, "").titled(summary));
         foreseen.problems.extend(blockers.into_iter().take(MAX_CAUSES));
     }
-    let mut checks = draft.hooks.checks.iter().map(|(check, _)| check);
+    let mut checks = draft.findings.hooks.checks.iter().map(|(check, _)| check);
     let check = checks.find(|check| matches!(check.result, CheckResult::NoObjects | CheckResult::Forbidden));
     let check = check.map(|it| {
         Problem::error(

@@ -2,8 +2,6 @@
 //!
 //! Only the written status counts. If this decision ends a node, the next one gives it up, after the status is written.
 
-use std::sync::Arc;
-
 use super::jobs;
 use crate::api::{DrainPlanStatus, JobStep};
 use crate::cluster::Text;
@@ -17,10 +15,11 @@ use crate::planner::pods::surge;
 use crate::planner::request::Request;
 use crate::planner::state::marks;
 
-/// Ends the claims on the nodes that the plan no longer works on.
-pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let written = Arc::clone(&draft.written);
+/// Returns the patches that end the claims on the nodes that the plan no longer works on.
+pub fn release_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Request> {
+    let written = draft.written;
     let is_over = is_over(draft);
+    let mut requests = Vec::new();
     for name in ctx.found.claimed.get(draft.uid()).into_iter().flatten() {
         let state = written.node(name).unwrap_or_default();
         if (state.is_in_progress() && !is_over) || awaits_maintenance(draft, name) {
@@ -36,18 +35,19 @@ pub fn release_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         };
         let is_canary = !is_over && state.is_observed() && draft.plan.spec.expects_return();
         let kept = if is_canary { &marks::FOR_AUTOSCALERS[..] } else { &[] };
-        draft.requests.extend(record.or_else(|| release.patch(kept)));
+        requests.extend(record.or_else(|| release.patch(kept)));
     }
+    requests
 }
 
 /// Whether a deleted plan has not ended the maintenance of a node yet.
 fn awaits_maintenance(draft: &PlanDraft<'_>, node: &str) -> bool {
-    draft.is_being_deleted() && draft.written.is_in_maintenance(node)
+    draft.known.is_being_deleted() && draft.written.is_in_maintenance(node)
 }
 
 /// Removes the finalizer of a plan that is over, holds no node, has no Job left, and has taken back all extra replicas and the marks
 /// of its canaries.
-pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn remove_finalizer(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Request> {
     let is_marked = |name: &Text| {
         let node = ctx.cluster.node(name).filter(|node| marks::ours(node).next().is_some());
         node.is_some_and(|node| {
@@ -63,12 +63,11 @@ pub fn remove_finalizer(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             || !draft.written.jobs.is_empty()
             || draft.written.nodes.iter().any(|(name, state)| state.canary.is_some() && is_marked(name))
     };
-    if is_over(draft) && draft.has_finalizer() && !holds() {
-        draft.requests.push(Request::RemoveFinalizer(Box::new(draft.plan.metadata.clone())));
-    }
+    let is_free = is_over(draft) && draft.known.has_finalizer() && !holds();
+    is_free.then(|| Request::RemoveFinalizer(Box::new(draft.plan.metadata.clone())))
 }
 
 /// Whether the plan is being deleted, or its written status says that the run has ended.
 fn is_over(draft: &PlanDraft<'_>) -> bool {
-    draft.is_being_deleted() || draft.plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended)
+    draft.known.is_being_deleted() || draft.plan.status.as_ref().is_some_and(DrainPlanStatus::run_has_ended)
 }

@@ -3,9 +3,9 @@
 use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{MaintainedNode, WarningReason};
-use crate::planner::draft::PlanDraft;
+use crate::api::{DrainPlanSpec, MaintainedNode, WarningReason};
 use crate::planner::messages;
+use crate::planner::state::plan_state::PlanState;
 use crate::planner::state::seconds::as_stored;
 
 const DAY: SignedDuration = SignedDuration::from_hours(24);
@@ -13,12 +13,12 @@ const DAY: SignedDuration = SignedDuration::from_hours(24);
 const MAX_NODES: usize = 100;
 
 /// Records that the maintenance of a node begins, and warns of the third one within a day.
-pub fn record(draft: &mut PlanDraft<'_>, node: &str, now: Timestamp) {
-    if !draft.repeats() {
+pub fn record(spec: &DrainPlanSpec, node: &str, now: Timestamp, state: &mut PlanState) {
+    if !spec.repeats() {
         return;
     }
     let is_recent = |at: &Time| now.duration_since(at.0) < DAY;
-    let state = &mut draft.state;
+
     let at = as_stored(now);
     state.maintained.retain(|known| is_recent(&known.at));
     if let Some(known) = state.maintained.iter_mut().find(|known| known.name == node) {

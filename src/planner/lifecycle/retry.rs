@@ -2,31 +2,31 @@
 //!
 //! The status says first that the node is done. `node_record/recovery.rs` then lifts the cordon.
 
-use super::transition::{self, Next};
+use std::sync::Arc;
+
 use crate::api::{JobStep, NodeReason, names};
 use crate::cluster::Node;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::node_record::recovery;
-use crate::planner::state::plan_state::NodeState;
 use crate::planner::state::selection::is_up_to_date;
 
-/// Makes such nodes Done.
-pub fn finish_healthy(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if draft.stalled.is_some() || draft.plan.spec.suspend {
-        return;
+/// Returns such nodes.
+pub fn healthy_nodes<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Vec<&'a Arc<Node>> {
+    if draft.findings.stalled.is_some() || draft.plan.spec.suspend {
+        return Vec::new();
     }
+    let mut healthy = Vec::new();
     for (name, failure) in &ctx.found.failures {
         let Some(node) = ctx.cluster.node(name).filter(|_| draft.is_pending(name)) else { continue };
         if !ctx.taken.holders.contains_key(name)
             && !has_work(draft, node)
             && recovery::is_ready_for(ctx, draft.plan, node, failure)
         {
-            draft.state.started_at.get_or_insert(ctx.now);
-            let next = Next::UpToDate("the node is healthy, and needs no more work".to_owned());
-            transition::apply(&mut draft.state, name, NodeState::pending(&node.uid), next, ctx.now);
+            healthy.push(node);
         }
     }
+    healthy
 }
 
 fn has_work(draft: &PlanDraft<'_>, node: &Node) -> bool {

@@ -4,9 +4,8 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::early_reboot;
 use super::transition::{self, Next};
-use super::{volumes, warnings};
+use super::{early_reboot, volumes, warnings};
 use crate::api::{CanaryPhase, JobStep, NodeStage, StallReason, WarningReason, after, compose};
 use crate::cluster::{Node, Text};
 use crate::planner::cache::last_search::LastSearch;
@@ -53,8 +52,8 @@ impl Slots {
 /// Starts as many nodes as possible, and gives the others their holds.
 pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let idle_since = draft.state.idle_since.take();
-    if let Some(closed) = window::hold(draft, ctx).filter(|_| !draft.window.is_open()) {
-        draft.hold_all_pending(closed);
+    if let Some(closed) = window::hold(draft, ctx).filter(|_| !draft.findings.window.is_open()) {
+        draft.waiting.hold_all(closed);
         return;
     }
     let slots = Slots::of(draft, ctx);
@@ -66,8 +65,8 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         if slots.free() > 0 {
             ctx.wake(last.valid_until);
         }
-        draft.upcoming.clone_from(&last.upcoming);
-        draft.others_pending.clone_from(&last.hold);
+        draft.waiting.upcoming.clone_from(&last.upcoming);
+        draft.waiting.others.clone_from(&last.hold);
         return;
     }
     ctx.cache.known_capacity.borrow_mut().searches.remove(draft.uid());
@@ -77,7 +76,7 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let tainted = if is_quiet { tainted_nodes(draft, ctx) } else { Vec::new() };
     let are_enough = !tainted.is_empty() && tainted.len() >= slots.upcoming.min(draft.pending_count());
     let candidates = if are_enough { tainted } else { choose(draft, ctx, &slots, &round.precedence) };
-    draft.others_pending = Some(slots::waiting(ctx, messages::awaiting_slot(slots.limit)));
+    draft.waiting.others = Some(slots::waiting(ctx, messages::awaiting_slot(slots.limit)));
     if draft.plan.spec.suspend {
         return;
     }
@@ -90,8 +89,8 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         && !round.is_closed()
         && !ctx.settings.search_pause.is_zero()
     {
-        let upcoming = draft.upcoming.clone();
-        let hold = draft.others_pending.clone();
+        let upcoming = draft.waiting.upcoming.clone();
+        let hold = draft.waiting.others.clone();
         let search =
             LastSearch { valid_until: after(ctx.now, ctx.settings.search_pause), nodes, upcoming, hold };
         ctx.cache.known_capacity.borrow_mut().searches.insert(draft.uid().to_owned(), search);
@@ -108,8 +107,10 @@ fn keep_taints_if_about_to_start(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         Ends::ByItself | Ends::Uncertain => hold.scope == Scope::NodeAndLater && is_fresh,
         Ends::ByChange | Ends::Never => false,
     };
-    let starts_soon = draft.upcoming.iter().filter_map(|name| draft.pending.get(name)).any(is_short);
+    let starts_soon =
+        draft.waiting.upcoming.iter().filter_map(|name| draft.waiting.holds.get(name)).any(is_short);
     draft
+        .waiting
         .upcoming
         .retain(|name| starts_soon && ctx.cluster.node(name).is_some_and(|node| has_pending_taint(node)));
 }
@@ -123,7 +124,8 @@ fn start_candidates<'c>(
     mut candidates: Queue,
 ) {
     round.in_progress = in_progress(draft).cloned().collect();
-    round.member = in_progress(draft).find(|name| control_plane::goes_first(draft, ctx, name)).cloned();
+    round.member =
+        in_progress(draft).find(|name| control_plane::goes_first(&draft.plan.spec, ctx, name)).cloned();
     let too_short = window::hold(draft, ctx);
     let mut free = slots.free();
     let mut shared = None;
@@ -140,12 +142,12 @@ fn start_candidates<'c>(
         if !is_in_turn
             && ctx.settings.lookahead == 0
             && slots.used > 0
-            && !draft.upcoming.is_empty()
+            && !draft.waiting.upcoming.is_empty()
             && has_pending_taint(&node)
         {
             // Nobody asks why this node waits, and it was one of the next when it got the taint.
-            if draft.upcoming.len() < slots.upcoming {
-                draft.upcoming.push(node.name.clone());
+            if draft.waiting.upcoming.len() < slots.upcoming {
+                draft.waiting.upcoming.push(node.name.clone());
             }
             continue;
         }
@@ -154,7 +156,7 @@ fn start_candidates<'c>(
         }
         let (hold, _) =
             gates::ask(draft, ctx, round, &node, if has_slot { Moment::Start } else { Moment::Queue });
-        if control_plane::goes_first(draft, ctx, &node.name)
+        if control_plane::goes_first(&draft.plan.spec, ctx, &node.name)
             && hold.as_ref().is_none_or(|hold| hold.delays_workers)
         {
             round.member.get_or_insert_with(|| node.name.clone());
@@ -170,30 +172,32 @@ fn start_candidates<'c>(
             if (has_slot || too_short.is_some()) && matches!(hold.scope, Scope::Plan | Scope::NodeAndLater) {
                 shared = Some(hold.clone());
             }
-            draft.pending.insert(node.name.clone(), hold);
+            draft.waiting.holds.insert(node.name.clone(), hold);
         } else if has_slot && is_known(draft, ctx, &node.name) {
             free -= 1;
-            round.count_start(draft, ctx, &node);
+            let room = round.count_start(draft, ctx, &node);
+            draft.state.predictions = room.predictions;
+            draft.state.warn_of(room.warning);
             start(draft, ctx, &node);
             continue;
         } else if has_slot {
             round.is_incomplete = true;
-            draft.others_pending = Some(slots::waiting(ctx, messages::awaiting_answers()));
+            draft.waiting.others = Some(slots::waiting(ctx, messages::awaiting_answers()));
         }
         if is_upcoming {
-            draft.next_node.get_or_insert_with(|| node.name.clone());
+            draft.waiting.next_node.get_or_insert_with(|| node.name.clone());
         }
         // Nobody would remove the taints of a command that was killed. While something is unknown, only taints that exist stay.
         let may_taint = ctx.mode.knows_all_plans
             && too_short.is_none()
             && (!round.is_incomplete || has_pending_taint(&node));
-        if is_upcoming && may_taint && draft.upcoming.len() < slots.upcoming {
-            draft.upcoming.push(node.name.clone());
+        if is_upcoming && may_taint && draft.waiting.upcoming.len() < slots.upcoming {
+            draft.waiting.upcoming.push(node.name.clone());
         }
     }
-    round.capacity.warn(draft);
+    draft.state.warn_of(round.capacity.warning(draft));
     if let Some(shared) = shared {
-        let all = draft.pending.values_mut().chain(&mut draft.others_pending);
+        let all = draft.waiting.holds.values_mut().chain(&mut draft.waiting.others);
         all.filter(|hold| hold.scope == Scope::Turn).for_each(|hold| hold.clone_from(&shared));
     }
 }
@@ -205,7 +209,7 @@ fn is_known(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> bool {
 }
 
 fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
-    draft.pending.remove(&node.name);
+    draft.waiting.holds.remove(&node.name);
     let mut state = NodeState::pending(&node.uid);
     state.maintenance.inherited_cordon = keepers::as_annotations(node);
     state.maintenance.signal_returned = needs::has_returned(draft, node);
@@ -215,22 +219,26 @@ fn start(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>, node: &Node) {
         state.canary = Some(CanaryPhase::Observed);
     }
     early_reboot::remember(&draft.plan.spec, node, &mut state);
-    control_plane::warn_of_skew(draft, ctx, &node.name);
-    for (reason, warning) in warnings::of(draft, ctx, node, draft.pods.get(&node.name)) {
-        draft.state.warn(reason, warning);
-    }
+    draft.state.warn_of(control_plane::skew(draft, ctx, &node.name));
+    draft.state.warn_of(warnings::of(draft, ctx, node, draft.pods.get(&node.name)));
     ctx.taken.going_down.extend(draft.plan.spec.has_maintenance().then(|| node.name.clone()));
     state.maintenance.excluded_first = load_balancers::delay(draft, ctx, node).is_some();
-    volumes::begin(&draft.plan.spec, ctx.cluster, node, &mut state);
+    state.unused_attachments = volumes::unused_names(&draft.plan.spec, ctx.cluster, node);
     operators::begin(draft, ctx, node, &mut state);
-    stranded::begin(draft, ctx, node, &mut state);
+    state.awaiting_room = stranded::first_budgets(draft, ctx, node);
     if let Some(pods) = draft.pods.get(&node.name) {
         returning_pods::begin(ctx.now, &mut state, pods);
     }
     let has_job = draft.plan.spec.job(JobStep::BeforeDrain).is_some();
     let stage = if has_job { NodeStage::BeforeDrainJob } else { NodeStage::Cordoning };
     transition::apply(&mut draft.state, &node.name, state, Next::Start(stage), ctx.now);
-    moved_owners::list_owners(draft, ctx, &node.name);
+    moved_owners::list(
+        &draft.plan.spec,
+        ctx,
+        &draft.pods,
+        std::slice::from_ref(&node.name),
+        &mut draft.state,
+    );
     let uid = draft.uid().to_owned();
     let name = draft.name().to_owned();
     ctx.start(&node.name, Holder { uid, name, is_command: ctx.mode.claims_expire });
@@ -249,7 +257,7 @@ fn choose(
     precedence: &Precedence,
 ) -> Vec<Arc<Node>> {
     let needed = slots.free() + slots.upcoming;
-    let remaining = Arc::clone(&draft.remaining);
+    let remaining = Arc::clone(&draft.targets.remaining);
     let other_order = precedence.other_order(draft, ctx);
     let mut candidates = Vec::new();
     let mut checked = 0;
@@ -284,7 +292,7 @@ fn is_candidate(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> bo
     let (hold, pods) = gates::ask(draft, ctx, &mut Round::default(), node, Moment::Choice);
     let is_candidate = hold.is_none();
     draft.pods.extend(pods.map(|pods| (node.name.clone(), pods)));
-    draft.pending.extend(hold.map(|hold| (node.name.clone(), hold)));
+    draft.waiting.holds.extend(hold.map(|hold| (node.name.clone(), hold)));
     is_candidate
 }
 
@@ -298,10 +306,11 @@ fn idle(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, before: Option<Timestamp>)
         return;
     }
     let since = *draft.state.idle_since.insert(before.unwrap_or(ctx.now));
-    let timeout = ctx.extended(draft.window.idle_time(draft.plan.spec.idle_timeout().value()), since);
-    let until = draft.window.idle_until(since, timeout);
-    let fails_at = Some(until).filter(|at| draft.window.changes().all(|closes| *at < closes));
-    draft.fails_at = fails_at.filter(|_| !ctx.is_before(after(since, SHORT_IDLING)));
+    let timeout =
+        ctx.extended(draft.findings.window.idle_time(draft.plan.spec.idle_timeout().value()), since);
+    let until = draft.findings.window.idle_until(since, timeout);
+    let fails_at = Some(until).filter(|at| draft.findings.window.changes().all(|closes| *at < closes));
+    draft.waiting.fails_at = fails_at.filter(|_| !ctx.is_before(after(since, SHORT_IDLING)));
     if !ctx.is_before(until) || best == Ends::Never {
         fail_pending(draft, ctx);
     } else if best == Ends::ByChange {
@@ -327,5 +336,5 @@ fn fail_pending(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
             NodeState { times_unanswered: operators::tries(draft, node), ..NodeState::pending(&node.uid) };
         transition::apply(&mut draft.state, &name, state, next, ctx.now);
     }
-    draft.pending.clear();
+    draft.waiting.holds.clear();
 }

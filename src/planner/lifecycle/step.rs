@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::api::{JobStatus, JobStep, WarningReason};
+use crate::api::{JobStatus, JobStep};
 use crate::cluster::Text;
 use crate::planner::draft::{DrainingNode, PlanDraft};
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::returning_pods::Refilled;
 use crate::planner::request::Request;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::plan_state::{NodeState, Warning};
 
 /// One node in one decision.
 #[derive(Default)]
@@ -30,7 +30,7 @@ pub struct Step {
     pub refilled: BTreeMap<Text, Refilled>,
     /// Whether a closed gate, or a pod that another drain would remove, holds back the order of its maintenance.
     pub is_gated: bool,
-    pub warning: Option<(WarningReason, String)>,
+    pub warning: Option<Warning>,
 }
 
 impl Step {
@@ -50,14 +50,15 @@ impl Step {
     pub fn ensure_finalizer(&mut self, draft: &PlanDraft<'_>) -> bool {
         let is_asked = || {
             draft
+                .actions
                 .requests
                 .iter()
                 .chain(&self.requests)
                 .any(|request| matches!(request, Request::AddFinalizer(_)))
         };
-        if !draft.has_finalizer() && !is_asked() {
+        if !draft.known.has_finalizer() && !is_asked() {
             self.requests.push(Request::AddFinalizer(Box::new(draft.plan.metadata.clone())));
         }
-        draft.has_finalizer()
+        draft.known.has_finalizer()
     }
 }

@@ -18,19 +18,14 @@ const IN_SERVICE: SignedDuration = SignedDuration::from_mins(1);
 /// The pods of a machine that has just booted get longer.
 const AFTER_BOOT: SignedDuration = SignedDuration::from_mins(2);
 
-/// Keeps the warning up to date, with one problem for each node.
-pub fn warn(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+/// Returns one problem for each such node.
+pub fn problems(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
     let listed = draft.plan.status.iter().flat_map(|status| &status.nodes);
     let mut problems: Vec<Problem> = listed.filter_map(|node| in_maintenance(draft, ctx, node)).collect();
     let watched: BTreeSet<&str> =
-        draft.stops.iter().filter(|stop| !stop.stalls()).map(|stop| &*stop.node).collect();
+        draft.findings.stops.iter().filter(|stop| !stop.stalls()).map(|stop| &*stop.node).collect();
     problems.extend(watched.into_iter().filter_map(|name| in_service(ctx, name)));
-    let nodes: Vec<&String> = problems.iter().flat_map(|problem| &problem.nodes).collect();
-    draft.state.set_warning(WarningReason::WatchedNodeUnhealthy, messages::watched_nodes_unhealthy(&nodes));
-    // A plan that ends keeps its status for ever.
-    if draft.continues() {
-        draft.problems.append(&mut problems);
-    }
+    problems
 }
 
 fn in_maintenance(draft: &PlanDraft<'_>, ctx: &Context<'_>, listed: &NodeStatus) -> Option<Problem> {

@@ -65,7 +65,8 @@ fn replacement<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>, state: &NodeState) 
             || draft.state.nodes.values().any(replaces)
     };
     let nodes = &draft.plan.spec.nodes;
-    let is_new = |node: &Node| node.created >= state.drained_at && !draft.selection.contains(&node.name);
+    let is_new =
+        |node: &Node| node.created >= state.drained_at && !draft.targets.selection.contains(&node.name);
     let mut new = ctx.cluster.nodes().filter(|node| nodes.selector.is_some() && is_new(node));
     new.find(|node| node.is_ready() && selects(nodes, node) && !is_used(node))
 }

@@ -11,9 +11,9 @@ use crate::planner::state::plan_state::NodeState;
 /// How many unused attachments of a node a status lists. Further ones are awaited.
 const MAX_UNUSED: usize = 32;
 
-/// Records which attachments a node that starts now will not wait for.
-pub fn begin(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node, state: &mut NodeState) {
-    state.unused_attachments = unused(spec, cluster, node).iter().map(|it| it.name.to_string()).collect();
+/// Returns the attachments that a node which starts now will not wait for.
+pub fn unused_names(spec: &DrainPlanSpec, cluster: &Cluster, node: &Node) -> Vec<String> {
+    unused(spec, cluster, node).iter().map(|it| it.name.to_string()).collect()
 }
 
 /// Returns a sentence about the attachments that a drain would not wait for.

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{versions, volumes};
+use super::volumes;
 use crate::api::{
     DrainPlanSpec, IntOrPercent, NodePhase, PlanPhase, PlanWarning, Then, WaitFor, WarningReason,
 };
@@ -15,7 +15,8 @@ use crate::planner::gates::daemon_budgets;
 use crate::planner::messages;
 use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::load_balancers;
-use crate::planner::state::selection::selects;
+use crate::planner::state::plan_state::{KnownPlan, PlanState, Warning};
+use crate::planner::state::selection::{self, selects};
 use crate::planner::windows::calendar::Calendar;
 
 /// How many windows get a warning. A status needs room for the other warnings.
@@ -23,7 +24,7 @@ const MAX_WINDOWS: usize = 3;
 
 /// Returns the warnings about fields that do not mean what they seem to, for a plan with so many nodes.
 #[must_use]
-pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<(WarningReason, String)> {
+pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<Warning> {
     let windows = Calendar::warnings(spec).take(MAX_WINDOWS);
     let mut warnings: Vec<_> =
         windows.map(|warning| (WarningReason::ScheduleMatchesEitherDay, warning)).collect();
@@ -42,23 +43,26 @@ pub fn of_spec(spec: &DrainPlanSpec, selected: usize) -> Vec<(WarningReason, Str
     warnings
 }
 
-/// Keeps the warnings about the spec up to date: they end when it is corrected. `kubectl drainplan drain` has its own words.
-pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if !ctx.mode.mentions_spec {
-        return;
-    }
+/// Returns the warnings about the spec of a plan in this cluster.
+pub fn of_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Warning> {
     let last_run = draft.plan.status.as_ref().filter(|_| draft.is_between_runs());
     let of_last_run = last_run.and_then(|status| usize::try_from(status.node_counts.as_ref()?.total).ok());
-    let selected = draft.needs.as_ref().map(|needs| needs.selected);
-    let selected = selected.or(of_last_run).unwrap_or(draft.total);
+    let selected = draft.targets.needs.as_ref().map(|needs| needs.selected);
+    let selected = selected.or(of_last_run).unwrap_or(draft.targets.total);
     let mut warnings = of_spec(&draft.plan.spec, selected);
     if draft.plan.spec.max_concurrent_nodes(selected).min(selected) > ctx.max_cordoned() {
         warnings
             .push((WarningReason::ConcurrencyLimited, messages::limited_by_controller(ctx.max_cordoned())));
     }
     warnings.extend(of_templates(draft));
+    warnings
+}
+
+/// Keeps the warnings about the spec up to date: they end when it is corrected.
+pub fn about_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let warnings = of_plan(draft, ctx);
     draft.state.warnings.retain(|old| match WarningReason::parse(&old.reason) {
-        Some(WarningReason::JobRunsElsewhere) if draft.hooks.template.is_some() => true,
+        Some(WarningReason::JobRunsElsewhere) if draft.findings.hooks.template.is_some() => true,
         Some(
             WarningReason::ScheduleMatchesEitherDay
             | WarningReason::ConcurrencyLimited
@@ -66,22 +70,18 @@ pub fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         ) => warnings.iter().any(|(_, message)| *message == old.message),
         _ => true,
     });
-    for (reason, warning) in warnings {
-        draft.state.warn(reason, warning);
-    }
-    check_order(draft, ctx);
+    draft.state.warn_of(warnings);
+    about_order(draft.known, ctx, &mut draft.state);
 }
 
 /// Says once in a run what the fastest order would save. The status keeps the hint, until the plan has that order or a failure.
-fn check_order(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let uid = draft.uid();
-    let state = &mut draft.state;
+fn about_order(known: &KnownPlan, ctx: &Context<'_>, state: &mut PlanState) {
     let is_hint = |warning: &PlanWarning| warning.reason == WarningReason::FasterOrder.as_str();
     let has_failure = state.count(NodePhase::Failed) > 0
         || state.finished.is_some_and(|(_, phase)| phase == PlanPhase::Failed);
-    if draft.plan.spec.is_fastest() || has_failure {
+    if known.plan.spec.is_fastest() || has_failure {
         state.warnings.retain(|warning| !is_hint(warning));
-    } else if let Some(saving) = ctx.memory.expected.get(uid).and_then(|course| course.fastest_saves)
+    } else if let Some(saving) = ctx.memory.expected.get(known.uid()).and_then(|course| course.fastest_saves)
         && saving.run == state.run
         && state.started_at.is_some()
         && state.finished.is_none()
@@ -92,8 +92,8 @@ fn check_order(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 /// Returns the warnings about templates that would change another machine than the drained one.
-fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = (WarningReason, String)> {
-    draft.hooks.templates.iter().filter_map(|(step, template)| {
+fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = Warning> {
+    draft.findings.hooks.templates.iter().filter_map(|(step, template)| {
         let field = template.host_access.filter(|_| template.on_node.is_none())?;
         let name = draft.plan.spec.job(*step)?;
         Some((WarningReason::JobRunsElsewhere, messages::job_runs_elsewhere(name, *step, field)))
@@ -102,26 +102,25 @@ fn of_templates(draft: &PlanDraft<'_>) -> impl Iterator<Item = (WarningReason, S
 
 /// Names the nodes that have joined too late for a run that ends. A plan that has its nodes deleted expects new ones, and a standing
 /// plan takes them at once.
-pub fn check_later_nodes(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+pub fn added_later(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Warning> {
     let spec = &draft.plan.spec;
     if spec.nodes.selector.is_none()
         || spec.is_standing()
         || spec.wait_for() == WaitFor::Deletion
         || !ctx.mode.mentions_spec
     {
-        return;
+        return None;
     }
     let is_left_out = |node: &&Arc<Node>| {
         node.created > draft.state.started_at
             && draft.state.node(&node.name).is_none()
             && selects(&spec.nodes, node)
-            && draft.needs.as_ref().is_none_or(|needs| needs.wanted.contains_key(&node.name))
-            && !versions::is_up_to_date(spec, node)
+            && draft.targets.needs.as_ref().is_none_or(|needs| needs.wanted.contains_key(&node.name))
+            && !selection::is_up_to_date(spec, node)
     };
     let later: Vec<&Text> = ctx.cluster.nodes().filter(is_left_out).map(|node| &node.name).collect();
-    if !later.is_empty() {
-        draft.state.warn(WarningReason::NodesAddedLater, messages::nodes_added_later(&later, spec.repeats()));
-    }
+    (!later.is_empty())
+        .then(|| (WarningReason::NodesAddedLater, messages::nodes_added_later(&later, spec.repeats())))
 }
 
 /// Returns the warnings about a node with these pods.
@@ -130,7 +129,7 @@ pub fn of(
     ctx: &Context<'_>,
     node: &Node,
     pods: Option<&EvictablePods>,
-) -> Vec<(WarningReason, String)> {
+) -> Vec<Warning> {
     let budgets = daemon_budgets::warnings(draft, ctx, node).into_iter();
     let mut warnings: Vec<_> =
         budgets.map(|warning| (WarningReason::DaemonSetBudgetExceeded, warning)).collect();
@@ -157,7 +156,7 @@ pub fn of(
 }
 
 /// Says what becomes of the cordon that a node has before its drain.
-fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<(WarningReason, String)> {
+fn of_cordon(draft: &PlanDraft<'_>, node: &Node) -> Option<Warning> {
     let spec = &draft.plan.spec;
     let keeper = keepers::of(node).into_iter().next()?;
     let uncordons = spec.then() == Some(Then::Uncordon) && Claimant { plan: draft.plan, node }.may_uncordon();

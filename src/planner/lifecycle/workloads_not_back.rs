@@ -9,25 +9,30 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moved_owners;
+use crate::planner::state::plan_state::{KnownPlan, PlanState};
 use crate::planner::state::seconds::as_stored;
 
 /// How long a workload may take after its last node, beside its `minReadySeconds`.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(10);
 
-/// Starts that time for the workloads that are not back, once no node is in progress.
-pub fn begin(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if draft.state.in_progress().next().is_none() {
-        for owner in draft.state.moved.values_mut().filter(|owner| owner.finished_at.is_none()) {
+/// Starts the time of the workloads that are not back, once no node is in progress.
+pub fn start_patience(ctx: &Context<'_>, plan_state: &mut PlanState) {
+    if plan_state.in_progress().next().is_none() {
+        for owner in plan_state.moved.values_mut().filter(|owner| owner.finished_at.is_none()) {
             Arc::make_mut(owner).finished_at = Some(as_stored(ctx.now));
         }
     }
 }
 
-/// Keeps the warning up to date, also in a plan that has ended.
-pub fn warn(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+/// Returns the workloads whose time has passed, each with the number of pods that it needs. A plan that has ended forgets those that are back.
+pub fn overdue(
+    known: &KnownPlan,
+    ctx: &Context<'_>,
+    plan_state: &mut PlanState,
+) -> Vec<(Arc<MovedOwner>, i32)> {
     let mut overdue: Vec<(Arc<MovedOwner>, i32)> = Vec::new();
-    let has_ended = draft.plan.has_ended();
-    draft.state.moved.retain(|_, owner| {
+    let has_ended = known.plan.has_ended();
+    plan_state.moved.retain(|_, owner| {
         let patience = || PATIENCE + moved_owners::min_ready(ctx.cluster, &owner.uid);
         if owner.finished_at.as_ref().is_none_or(|at| ctx.is_before(after(at.0, patience()))) {
             return true;
@@ -37,12 +42,15 @@ pub fn warn(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         // A pod that the workload loses later is not the plan's doing.
         awaited.is_some() || !has_ended
     });
-    let problem = problem(draft, ctx, &overdue);
-    draft.state.set_warning(WarningReason::WorkloadNotBack, problem.as_ref().map(|it| it.summary.clone()));
-    draft.problems.extend(problem);
+    overdue
 }
 
-fn problem(draft: &PlanDraft<'_>, ctx: &Context<'_>, overdue: &[(Arc<MovedOwner>, i32)]) -> Option<Problem> {
+/// Names the overdue workloads, and says what the first one lacks.
+pub fn problem(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    overdue: &[(Arc<MovedOwner>, i32)],
+) -> Option<Problem> {
     let (first, awaited) = overdue.first()?;
     let name =
         |(owner, _): &(Arc<MovedOwner>, i32)| format!("{} {}/{}", owner.kind, owner.namespace, owner.name);

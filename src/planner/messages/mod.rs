@@ -14,6 +14,18 @@ mod stops;
 mod surge;
 mod versions;
 
+use std::borrow::Cow;
+
+use jiff::{SignedDuration, Timestamp};
+
+use crate::api::{
+    LastRun, Message, Nodes, Outlook, PlanDuration, PlanPhase, Reason, Remedy, RemedyKind, WaitingPod,
+    compose, names, visible_line,
+};
+use crate::cluster::{Pdb, Pod};
+use crate::explain::Wait;
+use crate::memory::{ExpectedCourse, Saving};
+
 pub use checks_and_jobs::*;
 pub use maintenance::*;
 pub use needs::*;
@@ -27,18 +39,6 @@ pub use surge::*;
 pub use versions::*;
 
 pub use crate::api::words::*;
-
-use std::borrow::Cow;
-
-use jiff::{SignedDuration, Timestamp};
-
-use crate::api::{
-    LastRun, Message, Nodes, Outlook, PlanDuration, PlanPhase, Reason, Remedy, RemedyKind, WaitingPod,
-    compose, names, visible_line,
-};
-use crate::cluster::{Pdb, Pod};
-use crate::explain::Wait;
-use crate::memory::{ExpectedCourse, Saving};
 
 const NEXT_PLAN: &str = "only a new plan or the next run takes the node again";
 

@@ -1,9 +1,8 @@
 //! The summaries and sentences of `status.problems` that no gate has.
 
 use super::remedies;
-use crate::api::NodeReason;
 use crate::api::words::{count, list, plural};
-use crate::api::{DrainPlanSpec, Message, NodeStatus, Reason, StoppingNode, compose};
+use crate::api::{DrainPlanSpec, Message, NodeReason, NodeStatus, Reason, StoppingNode, compose};
 
 /// Returns the budgets that are the cause of a wait, with their namespace.
 pub fn budgets_of(reason: Reason, namespace: &str, budgets: &[impl AsRef<str>]) -> Vec<String> {

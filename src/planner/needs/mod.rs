@@ -11,16 +11,15 @@ mod watched;
 
 use std::sync::Arc;
 
-use survey::Survey;
-
-use super::context::Context;
-use super::draft::PlanDraft;
-use super::gates::hold::{Ends, Hold, Scope};
-use super::messages;
-use super::state::plan_state::PlanState;
-use super::state::selection::RemainingNodes;
+use self::survey::Survey;
 use crate::api::{NodeReason, StallReason, WarningReason};
 use crate::cluster::Node;
+use crate::planner::context::Context;
+use crate::planner::draft::PlanDraft;
+use crate::planner::gates::hold::{Ends, Hold, Scope};
+use crate::planner::messages;
+use crate::planner::state::plan_state::{PlanState, Warning};
+use crate::planner::state::selection::RemainingNodes;
 
 /// Finds the nodes that need a plan, and stalls the plan if it must not act on that.
 pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
@@ -39,7 +38,7 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         let patches = records
             .filter_map(|(name, record)| Some(record.clone().write(ctx.cluster.node(name)?, draft.name())));
         let patches: Vec<_> = patches.collect();
-        draft.requests.extend(patches);
+        draft.actions.requests.extend(patches);
     }
     let has_run = draft.state.started_at.is_some() && draft.state.finished.is_none();
     if survey.selected == 0
@@ -59,7 +58,7 @@ pub fn observe(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         draft.stall(StallReason::TooManySignals, messages::too_many_kept_out(&survey.kept_out, limit));
         draft.state.idle_since = None;
     }
-    draft.needs = Some(survey);
+    draft.targets.needs = Some(survey);
 }
 
 fn survey(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Arc<Survey> {
@@ -67,7 +66,7 @@ fn survey(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Arc<Survey> {
     let (read, has_changed) = known.watched.update(draft.plan, ctx.cluster);
     known.visited += read;
     let still_holds = |(of, survey): &(Arc<PlanState>, Arc<Survey>)| {
-        Arc::ptr_eq(of, &draft.written)
+        Arc::ptr_eq(of, &draft.known.state)
             && !has_changed
             && !survey.is_momentary
             && survey.changes_at.is_none_or(|at| ctx.now < at)
@@ -75,43 +74,45 @@ fn survey(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Arc<Survey> {
     let (_, survey) = known.survey.take().filter(still_holds).unwrap_or_else(|| {
         known.visited += known.watched.nodes.len();
         (
-            Arc::clone(&draft.written),
-            Arc::new(Survey::of(draft.plan, &draft.written, draft.is_preflight(), &known.watched, ctx.now)),
+            Arc::clone(&draft.known.state),
+            Arc::new(Survey::of(draft.plan, draft.written, draft.is_preflight(), &known.watched, ctx.now)),
         )
     });
-    known.survey = Some((Arc::clone(&draft.written), Arc::clone(&survey)));
+    known.survey = Some((Arc::clone(&draft.known.state), Arc::clone(&survey)));
     survey
 }
 
-/// Keeps the warnings about needs up to date.
-pub fn warn(draft: &mut PlanDraft<'_>) {
-    let remains = draft.needs.as_ref().filter(|needs| !needs.unhelped.is_empty());
-    let remains = remains.map(|needs| messages::need_remains(&needs.unhelped));
-    draft.state.set_warning(WarningReason::NeedRemains, remains);
-    let selected = draft.needs.as_ref().filter(|_| draft.is_preflight()).map_or(0, |needs| needs.selected);
+/// Names the nodes whose maintenance has not ended their need.
+pub fn need_remains(draft: &PlanDraft<'_>) -> Option<String> {
+    let unhelped = &draft.targets.needs.as_ref()?.unhelped;
+    (!unhelped.is_empty()).then(|| messages::need_remains(unhelped))
+}
+
+/// Warns in a preflight if `nodes.maxSignalled` would not stop a false alarm on all nodes.
+pub fn no_signal_limit(draft: &PlanDraft<'_>) -> Option<Warning> {
+    let selected = draft.targets.needs.as_ref().filter(|_| draft.is_preflight())?.selected;
     let limit = draft.plan.spec.max_signalled(selected);
-    if draft.plan.spec.nodes.watches_faults() && (1..=limit).contains(&selected) {
-        draft.state.warn(WarningReason::NoSignalLimit, messages::no_signal_limit(limit, selected));
-    }
+    let is_unlimited = draft.plan.spec.nodes.watches_faults() && (1..=limit).contains(&selected);
+    is_unlimited.then(|| (WarningReason::NoSignalLimit, messages::no_signal_limit(limit, selected)))
 }
 
 /// Leaves only those pending nodes in the run that need the plan. A node that was started is finished whatever its signal does.
 pub fn narrow(draft: &mut PlanDraft<'_>) {
-    let Some(needs) = &draft.needs else { return };
-    if draft.is_preflight() && (draft.repeats() || !draft.window.is_open()) {
+    let Some(needs) = &draft.targets.needs else { return };
+    if draft.is_preflight() && (draft.repeats() || !draft.findings.window.is_open()) {
         // Any node may need the plan by the time it runs.
         return;
     }
     let by_name: Vec<_> =
-        needs.wanted.keys().filter(|name| draft.remaining.contains(name)).cloned().collect();
+        needs.wanted.keys().filter(|name| draft.targets.remaining.contains(name)).cloned().collect();
     let mut in_order = by_name.clone();
-    in_order.sort_by_key(|name| draft.selection.position(name));
-    draft.remaining = Arc::new(RemainingNodes { by_name, in_order });
+    in_order.sort_by_key(|name| draft.targets.selection.position(name));
+    draft.targets.remaining = Arc::new(RemainingNodes { by_name, in_order });
 }
 
 /// Holds a node whose signal has not held for long enough.
 pub fn hold(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
-    let at = draft.needs.as_ref()?.wanted.get(&node.name)?.ripe_at?;
+    let at = draft.targets.needs.as_ref()?.wanted.get(&node.name)?.ripe_at?;
     Some(Hold::new(
         NodeReason::AwaitingSignal,
         Scope::Unavailable,
@@ -124,12 +125,13 @@ pub fn hold(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
 pub fn has_cleared(draft: &PlanDraft<'_>, node: &Node) -> bool {
     let is_due =
         |needs: &Arc<Survey>| needs.wanted.get(&node.name).is_some_and(|wanted| wanted.ripe_at.is_none());
-    draft.needs.as_ref().is_some_and(|needs| !is_due(needs))
+    draft.targets.needs.as_ref().is_some_and(|needs| !is_due(needs))
 }
 
 /// Whether a node is drained and kept out, because its fault has come back after the last maintenance.
 pub fn has_returned(draft: &PlanDraft<'_>, node: &Node) -> bool {
     draft
+        .targets
         .needs
         .as_ref()
         .and_then(|needs| needs.wanted.get(&node.name))

@@ -8,7 +8,7 @@ use crate::api::{NodePhase, NodeReason, PlanPhase, after, condition};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
 use crate::planner::cordon::keepers;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::{Actions, PlanDraft};
 use crate::planner::gates::soak;
 use crate::planner::messages;
 use crate::planner::request::{NodeChange, Request};
@@ -24,7 +24,7 @@ const FIRST_BOOT: jiff::SignedDuration = jiff::SignedDuration::from_hours(1);
 
 /// Returns why a standing plan would start no run now. Stalls and `suspend` have their own words.
 pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
-    let needs = draft.needs.as_ref()?;
+    let needs = draft.targets.needs.as_ref()?;
     let wait = |reason, message, until| Some(Standby { reason, message, until });
     if needs.status.needed == 0 {
         return wait(condition::NOTHING_NEEDED, messages::observed(&needs.status), None);
@@ -34,11 +34,11 @@ pub fn standby(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Standby> {
         let until = first.and_then(|node| node.until.as_ref()).map(|at| at.0);
         return wait(condition::NODES_HELD, first.map(messages::need_is_held).unwrap_or_default(), until);
     }
-    if !draft.window.is_open() {
-        let opens = draft.window.next_opens();
+    if !draft.findings.window.is_open() {
+        let opens = draft.findings.window.next_opens();
         return wait(
             NodeReason::AwaitingWindow.as_str(),
-            messages::awaiting_window(draft.window.only_exclusions, opens),
+            messages::awaiting_window(draft.findings.window.only_exclusions, opens),
             opens,
         );
     }
@@ -80,7 +80,7 @@ fn has_new_spec_since_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool 
 /// Returns a warning if a node has needed the plan since it joined, and the run that has ended had a new node too.
 pub fn outdated_image(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<String> {
     let status = draft.plan.status.as_ref()?;
-    let needs = draft.needs.as_ref()?;
+    let needs = draft.targets.needs.as_ref()?;
     let earlier_start = status.earlier_runs.iter().filter_map(|run| Some(run.started_at.as_ref()?.0)).max();
     let earlier_start = earlier_start.or(draft.plan.metadata.creation_timestamp.as_ref().map(|at| at.0));
     let mut done = draft.state.nodes.iter().filter(|(_, state)| state.was_done());
@@ -105,7 +105,7 @@ pub fn record(
 ) -> Option<Request> {
     let state = draft.written.node(&node.name)?;
     // A failure must also stop the plan if git creates it again.
-    if !draft.repeats() || (draft.is_being_deleted() && !state.maintenance_failed()) {
+    if !draft.repeats() || (draft.known.is_being_deleted() && !state.maintenance_failed()) {
         return None;
     }
     let before = Record::on(node, draft.name());
@@ -139,11 +139,11 @@ pub fn record(
     Some(Record::of(spec, (&state, at), node, stays_cordoned, before)?.write(node, draft.name()))
 }
 
-/// Stores the results of nodes that have failed without a claim. The others get theirs before their release.
-pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let written = &draft.written;
+/// Returns the patches that store the results of nodes that have failed without a claim. The others get theirs before their release.
+pub fn record_failures(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Request> {
+    let written = draft.written;
     if !draft.repeats() || written.recorded_run == Some(written.run) {
-        return;
+        return Vec::new();
     }
     let listed =
         written.nodes.iter().filter(|(_, state)| state.phase == NodePhase::Failed).map(|(name, _)| name);
@@ -151,21 +151,13 @@ pub fn record_failures(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         listed.chain(written.unlisted.failed.iter()).filter_map(|name: &Text| ctx.cluster.node(name));
     let unclaimed = failed.filter(|node| Claim::on(node).is_none_or(|claim| claim.uid != draft.uid()));
     let patches = unclaimed.filter_map(|node| record(draft, ctx, node, false));
-    let patches: Vec<Request> = patches.take(MAX_RECORDS).collect();
-    if draft.plan.spec.is_standing()
-        && patches.is_empty()
-        && written.finished.is_some()
-        && !ctx.found.claimed.contains_key(draft.uid())
-    {
-        draft.state.recorded_run = Some(written.run);
-    }
-    draft.requests.extend(patches);
+    patches.take(MAX_RECORDS).collect()
 }
 
 /// Leaves a record to the next decision if its node gets another patch. Each patch tests the resourceVersion, so one of two would fail.
 /// Returns those patches `of_no_plan` that can be sent now.
 pub fn defer_records<'r>(
-    drafts: &mut [PlanDraft<'_>],
+    plans: Vec<&mut Actions>,
     mut of_no_plan: Vec<Request>,
     others: impl Iterator<Item = &'r Request>,
 ) -> Vec<Request> {
@@ -175,14 +167,14 @@ pub fn defer_records<'r>(
         Request::PatchNode { node, .. } => Some(node.clone()),
         _ => None,
     };
-    let of_plans = || drafts.iter().flat_map(|draft| &draft.requests);
+    let of_plans = || plans.iter().flat_map(|actions| &actions.requests);
     if of_no_plan.is_empty() && !of_plans().any(is_record) {
         return of_no_plan;
     }
     let mut patched: BTreeSet<Text> = others.filter_map(node_of).collect();
     patched.extend(of_plans().filter(|request| !is_record(request)).filter_map(node_of));
-    for draft in drafts {
-        draft.requests.retain(|request| {
+    for actions in plans {
+        actions.requests.retain(|request| {
             !is_record(request) || node_of(request).is_some_and(|node| patched.insert(node))
         });
     }

@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use crate::api::{WaitFor, names, syntax};
 use crate::cluster::Node;
 use crate::planner::cordon::keepers::{self, Keeper};
+use crate::planner::state::claims::Claim;
 
 /// A longer annotation is not read. No record that the controller writes is so long.
 const MAX_BYTES: usize = 32 * 1024;
@@ -325,6 +326,11 @@ impl NodeRecord {
     /// Returns the part of the claim that all nodes of a run share.
     pub fn run(&self) -> &str {
         self.claim.rsplit_once('/').map_or("", |(run, _)| run)
+    }
+
+    /// Whether a run of the plan with this uid has ordered the work.
+    pub fn is_of_run(&self, uid: &str, run: i32) -> bool {
+        Claim::parse(&self.claim).is_some_and(|claim| claim.uid == uid && claim.run.parse() == Ok(run))
     }
 
     /// Returns which plans stop if this work has broken the node.

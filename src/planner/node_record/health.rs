@@ -9,8 +9,7 @@ use super::format::{Baseline, QUIET, Stable, short};
 use crate::api::{DrainPlan, DrainPlanSpec, Message};
 use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::planner::context::{Context, Unhealthy};
-use crate::planner::messages;
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 use crate::planner::state::seconds::next_second;
 use crate::planner::state::selection::{selects, shows, watched_faults};
 

@@ -168,7 +168,8 @@ impl<'a> Ranking<'a> {
         let slowest = times.iter().flatten().max_by(|a, b| a.1.total_cmp(&b.1));
         let (longest, wave) = slowest.map_or((0.0, 0.0), |(_, remaining, wave)| (*remaining, *wave));
         // No budget is urgent while the nodes need many more rounds than it needs waves.
-        let rounds = draft.pending_count().div_ceil(draft.plan.spec.max_concurrent_nodes(draft.total).max(1));
+        let rounds =
+            draft.pending_count().div_ceil(draft.plan.spec.max_concurrent_nodes(draft.targets.total).max(1));
         let longest = longest.max(f64::from(number(rounds)) * wave).max(1.0);
         let cost = |groups: &Vec<(f64, f64, f64)>| {
             let wait = groups.iter().map(|(wait, ..)| *wait).fold(0.0, f64::max);

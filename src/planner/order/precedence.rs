@@ -64,9 +64,9 @@ impl Precedence {
     pub fn class(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> Class {
         let spec = &draft.plan.spec;
         Class {
-            follows_retry: draft.stops.is_empty()
+            follows_retry: draft.findings.stops.is_empty()
                 || !(ctx.found.failures.contains_key(node) || ctx.found.unhealthy.contains_key(node)),
-            follows_control_plane: !control_plane::goes_first(draft, ctx, node),
+            follows_control_plane: !control_plane::goes_first(&draft.plan.spec, ctx, node),
             is_doubtful_canary: self.chooses_canary && canary::is_doubtful(ctx, node),
             is_routine: spec.nodes.watches_faults()
                 && ctx.cluster.node(node).is_none_or(|node| fault_on(spec, node).is_none()),
@@ -82,15 +82,15 @@ impl Precedence {
     /// Returns the pending nodes by class, if there are several classes.
     pub fn other_order(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Vec<Text>> {
         let mut members = ctx.cluster.control_plane_nodes().map(|member| &member.name);
-        let has_first =
-            members.any(|name| control_plane::goes_first(draft, ctx, name) && draft.is_pending(name));
+        let has_first = members
+            .any(|name| control_plane::goes_first(&draft.plan.spec, ctx, name) && draft.is_pending(name));
         let has_last = !draft.state.yielded.is_empty()
             || !draft.state.unanswered.is_empty()
             || !self.failed.is_empty()
             || !self.primaries.is_empty();
         if self.domain.is_none()
             && !has_first
-            && draft.stops.is_empty()
+            && draft.findings.stops.is_empty()
             && !has_last
             && !self.chooses_canary
             && !self.awaits_first_worker
@@ -99,7 +99,9 @@ impl Precedence {
             return None;
         }
         let mut nodes: Vec<&Text> = draft.pending_nodes().collect();
-        nodes.sort_by_cached_key(|node| (self.class(draft, ctx, node), draft.selection.position(node)));
+        nodes.sort_by_cached_key(|node| {
+            (self.class(draft, ctx, node), draft.targets.selection.position(node))
+        });
         Some(nodes.into_iter().cloned().collect())
     }
 }

@@ -10,7 +10,7 @@ use crate::cluster::Pod;
 use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::plan_state::{NodeState, Warning};
 
 /// How many pods of one owner may come back.
 pub const MAX_RETURNS: usize = 2;
@@ -45,7 +45,7 @@ pub fn returns(state: &NodeState, owner: &str) -> usize {
 }
 
 /// Names the pods that a command leaves on a drained node.
-pub fn warning(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> Option<(WarningReason, String)> {
+pub fn warning(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &str) -> Option<Warning> {
     let left = ctx
         .cluster
         .pods_on(node)

@@ -52,7 +52,8 @@ fn wanted_delay(
 
 fn fits_window(draft: &PlanDraft<'_>, time: SignedDuration) -> bool {
     let spec = &draft.plan.spec;
-    spec.finishes_after_window() || draft.window.lasts(spec.node_timeout().value().saturating_add(time))
+    spec.finishes_after_window()
+        || draft.findings.window.lasts(spec.node_timeout().value().saturating_add(time))
 }
 
 /// Holds back the pods that get requests from a load balancer. Returns the patch that excludes the node, if that is due.

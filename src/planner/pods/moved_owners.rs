@@ -11,12 +11,13 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::evictable_pods::JudgedPod;
 use super::recreated_owners;
-use crate::api::{DrainPlan, MovedOwner, after};
+use crate::api::{DrainPlan, DrainPlanSpec, MovedOwner, after};
 use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
 use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text, WorkloadKind};
 use crate::explain::Treatment;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::{PlanDraft, PodsByNode};
+use crate::planner::state::plan_state::PlanState;
 
 /// How many bytes of a status the owners may take before no more nodes are started: about a thousand owners.
 ///
@@ -107,14 +108,13 @@ pub fn wake_when_available(draft: &PlanDraft<'_>, ctx: &Context<'_>) {
 
 /// Whether the status already has all it needs for the eviction of a pod.
 pub fn status_allows_eviction(draft: &PlanDraft<'_>, judged: &JudgedPod) -> bool {
-    let owner = owner_to_list(draft, judged);
+    let owner = owner_to_list(&draft.plan.spec, judged);
     let is_listed = owner.is_none_or(|owner| draft.written.moved.contains_key(&owner.uid));
-    is_listed && !draft.pods_awaiting_status.contains(&judged.pod.uid)
+    is_listed && !draft.actions.pods_awaiting_status.contains(&judged.pod.uid)
 }
 
 /// Returns the owner of a pod, if the status must list it: the plan looks at its replacements, or a budget selects the pod.
-pub fn owner_to_list<'j>(draft: &PlanDraft<'_>, judged: &'j JudgedPod) -> Option<&'j OwnerRef> {
-    let spec = &draft.plan.spec;
+pub fn owner_to_list<'j>(spec: &DrainPlanSpec, judged: &'j JudgedPod) -> Option<&'j OwnerRef> {
     let is_awaited = spec.awaits_replacements()
         || spec.awaits_capacity()
         || spec.awaits_node_pods()
@@ -131,10 +131,10 @@ pub fn scales_to_read(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<(Text, Ow
 }
 
 /// Counts the evictions that no status has counted yet.
-pub fn count_evictions(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let nodes: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
+pub fn count_evictions(ctx: &Context<'_>, plan_state: &mut PlanState) {
+    let nodes: Vec<Text> = plan_state.in_progress().map(|(name, _)| name.clone()).collect();
     for eviction in nodes.iter().flat_map(|name| ctx.memory.evictions.unreported_of(name)) {
-        let owner = eviction.owner.as_ref().and_then(|owner| draft.state.moved.get_mut(owner));
+        let owner = eviction.owner.as_ref().and_then(|owner| plan_state.moved.get_mut(owner));
         if let Some(owner) = owner {
             let owner = Arc::make_mut(owner);
             owner.evicted = owner.evicted.saturating_add(1);
@@ -143,21 +143,20 @@ pub fn count_evictions(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 /// Lists the owners of pods on the nodes in progress, and drops those whose replacements are Ready.
-pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    recreated_owners::follow(draft, ctx);
-    let in_progress: Vec<Text> = draft.state.in_progress().map(|(name, _)| name.clone()).collect();
-    let on_nodes = in_progress.iter().filter_map(|name| draft.pods.get(name)).flat_map(|pods| &pods.pods);
+pub fn update(spec: &DrainPlanSpec, ctx: &Context<'_>, pods: &PodsByNode, plan_state: &mut PlanState) {
+    recreated_owners::follow(ctx, plan_state);
+    let in_progress: Vec<Text> = plan_state.in_progress().map(|(name, _)| name.clone()).collect();
+    let on_nodes = in_progress.iter().filter_map(|name| pods.get(name)).flat_map(|pods| &pods.pods);
     let on_nodes: HashSet<&Text> =
         on_nodes.filter_map(|judged| Some(&judged.judgement.owner.as_ref()?.uid)).collect();
-    if on_nodes.iter().any(|owner| !draft.state.moved.contains_key(*owner)) {
-        let new = new_owners(draft, ctx, &in_progress);
-        draft.state.moved.extend(new);
+    if on_nodes.iter().any(|owner| !plan_state.moved.contains_key(*owner)) {
+        list(spec, ctx, pods, &in_progress, plan_state);
     }
     let in_progress: HashSet<&Text> = in_progress.iter().collect();
     // Evictions of the last run count too.
-    let last_run = draft.state.last.as_ref().and_then(|last| last.started_at.as_ref());
-    let started = last_run.map(|time| time.0).or(draft.state.started_at);
-    draft.state.moved.retain(|uid, owner| {
+    let last_run = plan_state.last.as_ref().and_then(|last| last.started_at.as_ref());
+    let started = last_run.map(|time| time.0).or(plan_state.started_at);
+    plan_state.moved.retain(|uid, owner| {
         if owner.finished_at.is_some() && on_nodes.contains(uid) {
             Arc::make_mut(owner).finished_at = None;
         }
@@ -169,33 +168,27 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
 }
 
 /// Drops the owners that have recovered after the end of a run. A pod that they lose later is not the plan's doing.
-pub fn forget_recovered(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    if draft.is_between_runs() {
-        draft.state.moved.retain(|_, owner| awaited_pods(ctx, owner).is_some());
-    }
+pub fn forget_recovered(ctx: &Context<'_>, plan_state: &mut PlanState) {
+    plan_state.moved.retain(|_, owner| awaited_pods(ctx, owner).is_some());
 }
 
-/// Lists the owners of the pods that must leave a node.
-pub fn list_owners(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, node: &Text) {
-    let new = new_owners(draft, ctx, std::slice::from_ref(node));
-    draft.state.moved.extend(new);
-}
-
-/// Returns the missing entries for the pods that must leave these nodes, with the uids of the owners.
-fn new_owners(draft: &PlanDraft<'_>, ctx: &Context<'_>, nodes: &[Text]) -> Vec<(Text, Arc<MovedOwner>)> {
-    let pods = nodes.iter().filter_map(|node| draft.pods.get(node)).flat_map(|pods| &pods.pods);
+/// Lists the owners of the pods that must leave these nodes.
+pub fn list(
+    spec: &DrainPlanSpec,
+    ctx: &Context<'_>,
+    pods: &PodsByNode,
+    nodes: &[Text],
+    plan_state: &mut PlanState,
+) {
+    let pods = nodes.iter().filter_map(|node| pods.get(node)).flat_map(|pods| &pods.pods);
     let evicted = pods.filter(|judged| judged.judgement.treatment == Treatment::Evict);
-    let owners = evicted.filter_map(|judged| Some((&*judged.pod, owner_to_list(draft, judged)?)));
-    let mut owners: Vec<_> =
-        owners.filter(|(_, owner)| !draft.state.moved.contains_key(&owner.uid)).collect();
+    let owners = evicted.filter_map(|judged| Some((&*judged.pod, owner_to_list(spec, judged)?)));
+    let mut owners: Vec<_> = owners.filter(|(_, owner)| !plan_state.moved.contains_key(&owner.uid)).collect();
     // An entry names the budget of the owner's first pod, and a budget may select only some of its pods.
     owners.sort_by_cached_key(|(pod, _)| ctx.cluster.budgets_of(pod).next().is_none());
-    let mut listed = HashSet::default();
-    owners
-        .into_iter()
-        .filter(|(_, owner)| listed.insert(&owner.uid))
-        .map(|(pod, owner)| (owner.uid.clone(), Arc::new(entry(ctx, pod, owner))))
-        .collect()
+    for (pod, owner) in owners {
+        plan_state.moved.entry(owner.uid.clone()).or_insert_with(|| Arc::new(entry(ctx, pod, owner)));
+    }
 }
 
 fn entry(ctx: &Context<'_>, pod: &Pod, owner: &OwnerRef) -> MovedOwner {

@@ -28,7 +28,7 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::lifecycle::volumes;
 use crate::planner::messages;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::state::plan_state::{KnownPlan, NodeState, PlanState};
 use crate::scheduler::is_tied_to;
 
 /// How many pods of a node are awaited. Operators that have moved these move the others too.
@@ -132,12 +132,12 @@ pub fn give_up(
 }
 
 /// Lets unanswered nodes start again after their pause, and after a change of the spec: the user may have repaired the operator.
-pub fn retry(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    for at in draft.state.unanswered.iter().filter_map(|failed_try| retry_at(&draft.plan.spec, failed_try)) {
+pub fn retry(known: &KnownPlan, ctx: &Context<'_>, plan_state: &mut PlanState) {
+    for at in plan_state.unanswered.iter().filter_map(|failed_try| retry_at(&known.plan.spec, failed_try)) {
         ctx.wake(at);
     }
-    if draft.has_new_spec() {
-        for node in &mut draft.state.unanswered {
+    if known.has_new_spec() {
+        for node in &mut plan_state.unanswered {
             node.pods = Vec::new();
             node.times = 0;
         }

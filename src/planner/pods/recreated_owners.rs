@@ -10,15 +10,15 @@ use crate::api::{MovedOwner, after};
 use crate::budget;
 use crate::cluster::{Cluster, Scale, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::state::plan_state::PlanState;
 use crate::planner::state::seconds::as_stored;
 
 /// How long other owners than a StatefulSet with a controller are awaited. Most of them are deleted for good.
 const SHORT_WAIT: SignedDuration = SignedDuration::from_secs(30);
 
 /// Notes since when owners are gone, and gives their entries to their successors.
-pub fn follow(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
-    let gone: Vec<_> = draft.state.moved.extract_if(.., |_, owner| is_gone(ctx.cluster, owner)).collect();
+pub fn follow(ctx: &Context<'_>, plan_state: &mut PlanState) {
+    let gone: Vec<_> = plan_state.moved.extract_if(.., |_, owner| is_gone(ctx.cluster, owner)).collect();
     for (uid, owner) in gone {
         let mut owner = Arc::unwrap_or_clone(owner);
         let successor = successor(ctx.cluster, &owner);
@@ -26,9 +26,9 @@ pub fn follow(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
         owner.gone_since = successor.is_none().then_some(since);
         let uid = successor.unwrap_or(uid);
         owner.uid = uid.to_string();
-        let listed = draft.state.moved.get(&uid).map_or(0, |listed| listed.ready_before);
+        let listed = plan_state.moved.get(&uid).map_or(0, |listed| listed.ready_before);
         owner.ready_before = owner.ready_before.max(listed);
-        draft.state.moved.insert(uid, Arc::new(owner));
+        plan_state.moved.insert(uid, Arc::new(owner));
     }
 }
 

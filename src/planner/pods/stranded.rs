@@ -182,21 +182,23 @@ pub fn check(
     first
 }
 
-/// Records which budgets go first on a node that starts now.
-pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
+/// Returns the budgets that go first on a node that starts now.
+pub fn first_budgets(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Vec<String> {
     if draft.policy.evicts_others() {
-        return;
+        return Vec::new();
     }
-    let Some(pods) = draft.pods.get(&node.name) else { return };
+    let Some(pods) = draft.pods.get(&node.name) else { return Vec::new() };
     let crowded = crowded(draft, ctx, node, pods);
     let has_others = pods.to_evict().any(|judged| !is_crowded(&crowded, &judged.pod));
     if has_others
         && without_room(draft, ctx, node, pods, &crowded).iter().any(|pod| !is_crowded(&crowded, pod))
     {
-        for Crowded { budget, .. } in crowded.iter().take(MAX_BUDGETS) {
-            state.awaiting_room.push(format!("{}/{}", budget.namespace, budget.name));
-        }
+        let budgets = crowded.iter().take(MAX_BUDGETS);
+        return budgets
+            .map(|Crowded { budget, .. }| format!("{}/{}", budget.namespace, budget.name))
+            .collect();
     }
+    Vec::new()
 }
 
 /// Holds back the other pods of a node until the budgets that go first have enough pods on other nodes.

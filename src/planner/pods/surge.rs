@@ -28,7 +28,7 @@ use crate::planner::context::Context;
 use crate::planner::draft::PlanDraft;
 use crate::planner::messages;
 use crate::planner::request::{Request, SurgeChange};
-use crate::planner::state::plan_state::{KnownPlan, NodeState};
+use crate::planner::state::plan_state::{KnownPlan, NodeState, PlanState};
 
 /// How long a Deployment is left alone after a failed attempt.
 const PAUSE: SignedDuration = SignedDuration::from_mins(5);
@@ -98,12 +98,18 @@ pub fn is_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
 }
 
 /// Advances the moves of the plan, and begins new ones on the nodes that are being drained.
-pub fn update(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
-    let has_changed = draft.has_new_spec();
-    let mut surges = std::mem::take(&mut draft.state.surges);
+pub fn update(
+    known: &KnownPlan,
+    ctx: &mut Context<'_>,
+    movable: &[&EvictablePods],
+    plan_state: &mut PlanState,
+    requests: &mut Vec<Request>,
+) {
+    let has_changed = known.has_new_spec();
+    let mut surges = std::mem::take(&mut plan_state.surges);
     surges.retain_mut(|surge| {
         if surge.failure.is_none() {
-            return advance(draft, ctx, surge);
+            return advance(known, ctx, movable, surge, plan_state, requests);
         }
         ctx.wake(retry_at(ctx.cluster, surge).unwrap_or_default());
         // The failure outlasts its pod. Otherwise each new pod of the Deployment would get new attempts, without end.
@@ -111,19 +117,26 @@ pub fn update(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
         surge.scaled &= is_unrecorded(deployment, surge);
         !has_changed || surge.scaled
     });
-    draft.state.surges = surges;
-    begin(draft, ctx);
+    plan_state.surges = surges;
+    begin(ctx, movable, plan_state);
 }
 
 /// Advances one move. Returns false when the scale can be restored.
-fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeployment) -> bool {
+fn advance(
+    known: &KnownPlan,
+    ctx: &Context<'_>,
+    movable: &[&EvictablePods],
+    surge: &mut SurgedDeployment,
+    plan_state: &mut PlanState,
+    requests: &mut Vec<Request>,
+) -> bool {
     if ctx.cluster.workload(&surge.uid).is_some_and(|deployment| is_unrecorded(deployment, surge)) {
         surge.scaled = true;
         fail(surge, messages::scale_not_recorded(&surge.name, surge.replicas), ctx.now);
         return true;
     }
     let Some(pod) = find(ctx.cluster, surge).filter(|pod| !pod.terminating()) else {
-        count_move(draft, surge);
+        count_move(surge, plan_state);
         return false;
     };
     let Some(deployment) = ctx.cluster.workload(&surge.uid) else { return false };
@@ -136,7 +149,7 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeplo
         }
         return true;
     }
-    let is_wanted = draining(draft).any(|(_, pods)| {
+    let is_wanted = movable.iter().any(|pods| {
         let judged = pods.find(&pod.uid);
         judged.is_some_and(|judged| judged.judgement.moved_by_surge)
     });
@@ -149,11 +162,11 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeplo
             // Somebody has scaled it down meanwhile. The move begins anew, with the new number.
             return false;
         }
-        let is_written = draft.written.surges.iter().any(|written| written.pod_uid == surge.pod_uid);
+        let is_written = known.state.surges.iter().any(|written| written.pod_uid == surge.pod_uid);
         if is_written && !pod.is_deleted_first() {
-            draft.requests.push(mark(pod, true));
+            requests.push(mark(pod, true));
         } else if is_written {
-            draft.requests.push(scale(deployment, surge.replicas.saturating_add(1)));
+            requests.push(scale(deployment, surge.replicas.saturating_add(1)));
         }
         return true;
     }
@@ -162,12 +175,12 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeplo
         - i32::from(moved_owners::is_available(ctx, pod, &surge.uid));
     ctx.wake(moved_owners::becoming_available(ctx, &surge.uid).min().unwrap_or_default());
     if others >= surge.replicas {
-        count_move(draft, surge);
+        count_move(surge, plan_state);
         return false;
     }
     if let Some(why) = lacks_room(ctx.cluster, deployment) {
         // A cluster autoscaler may add a node meanwhile.
-        let patience = draft.plan.spec.node_timeout().value() / 5;
+        let patience = known.plan.spec.node_timeout().value() / 5;
         let until = after(surge.since.0, patience);
         if !ctx.is_before(until) {
             fail(surge, why, ctx.now);
@@ -177,8 +190,8 @@ fn advance(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, surge: &mut SurgedDeplo
 }
 
 /// Counts a pod that leaves its node because its Deployment runs another one.
-fn count_move(draft: &mut PlanDraft<'_>, surge: &SurgedDeployment) {
-    if let Some(node) = draft.state.nodes.get_mut(surge.node.as_str()).filter(|_| surge.scaled) {
+fn count_move(surge: &SurgedDeployment, plan_state: &mut PlanState) {
+    if let Some(node) = plan_state.nodes.get_mut(surge.node.as_str()).filter(|_| surge.scaled) {
         node.evicted = node.evicted.saturating_add(1);
     }
 }
@@ -189,9 +202,9 @@ fn fail(surge: &mut SurgedDeployment, why: String, now: Timestamp) {
 }
 
 /// Begins a move for each Deployment that has none.
-fn begin(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+fn begin(ctx: &mut Context<'_>, movable: &[&EvictablePods], plan_state: &mut PlanState) {
     let mut new: Vec<SurgedDeployment> = Vec::new();
-    for judged in draining(draft).flat_map(|(_, pods)| &pods.pods).filter(|judged| judged.awaits_surge()) {
+    for judged in movable.iter().flat_map(|pods| &pods.pods).filter(|judged| judged.awaits_surge()) {
         let Some(deployment) = deployment_of(ctx.cluster, &judged.pod) else { continue };
         let is_busy = ctx.taken.surging.contains(&deployment.uid)
             || deployment.surge.extra_replica
@@ -201,7 +214,7 @@ fn begin(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
             continue;
         }
         ctx.taken.surging.insert(deployment.uid.clone());
-        let earlier = draft.state.surges.iter().find(|surge| *surge.uid == *deployment.uid);
+        let earlier = plan_state.surges.iter().find(|surge| *surge.uid == *deployment.uid);
         new.push(SurgedDeployment {
             namespace: deployment.namespace.to_string(),
             name: deployment.name.to_string(),
@@ -216,9 +229,9 @@ fn begin(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
             failure: None,
         });
     }
-    draft.state.surges.retain(|surge| new.iter().all(|new| new.uid != surge.uid));
-    draft.state.surges.extend(new);
-    draft.state.surges.sort_by(|a, b| (&a.namespace, &a.name).cmp(&(&b.namespace, &b.name)));
+    plan_state.surges.retain(|surge| new.iter().all(|new| new.uid != surge.uid));
+    plan_state.surges.extend(new);
+    plan_state.surges.sort_by(|a, b| (&a.namespace, &a.name).cmp(&(&b.namespace, &b.name)));
 }
 
 /// Explains pods whose Deployment was tried in vain: they wait for their budget again.
@@ -287,12 +300,6 @@ pub fn give_up(draft: &PlanDraft<'_>, state: &NodeState, pods: &EvictablePods) -
         judged.never_clears() && failed.any(|surge| owner.is_some_and(|owner| *owner.uid == *surge.uid))
     };
     state.evicted == 0 && !draft.policy.evicts_others() && pods.pods.iter().any(has_failed)
-}
-
-/// Returns the nodes from which pods may move now, with their pods.
-fn draining<'d>(draft: &'d PlanDraft<'_>) -> impl Iterator<Item = (&'d Text, &'d EvictablePods)> {
-    let nodes = draft.draining.iter().filter(|node| node.is_prepared);
-    nodes.filter_map(|node| Some((&node.node, draft.pods.get(&node.node)?)))
 }
 
 /// Returns the pod that moves.

@@ -13,7 +13,7 @@ pub fn stopped_by(draft: &PlanDraft<'_>) -> Vec<StoppingNode> {
     if !draft.continues() {
         return Vec::new();
     }
-    let failed = draft.stops.iter().filter_map(|stop| stop.failed.clone());
+    let failed = draft.findings.stops.iter().filter_map(|stop| stop.failed.clone());
     failed.take(MAX_STOPPING).collect()
 }
 

@@ -80,7 +80,7 @@ fn observed(needs: Option<&Needs>) -> impl Iterator<Item = &NodeNeed> {
 pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
     draft.plan.status.as_ref().and_then(|status| status.phase) != Some(phase(draft))
         || read_back_of(&draft.state) != read_back_of(&draft.written)
-        || observed(draft.needs.as_ref().map(|needs| &needs.status))
+        || observed(draft.targets.needs.as_ref().map(|needs| &needs.status))
             .ne(observed(draft.plan.status.as_ref().and_then(|old| old.needs.as_ref())))
         || draft.state.moved.keys().any(|owner| !draft.written.moved.contains_key(owner))
 }

@@ -14,8 +14,7 @@ use crate::memory::ExpectedCourse;
 use crate::planner::draft::{PlanDraft, Preflight, Stall};
 use crate::planner::gates::checks;
 use crate::planner::gates::hold::Scope;
-use crate::planner::messages;
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 use crate::planner::needs::survey::Standby;
 use crate::planner::pods::evictable_pods::{JudgedPod, rank_in_status};
 use crate::planner::state::plan_state::NodeState;
@@ -103,7 +102,7 @@ fn ready(
         let reason = if completed { "Completed" } else { "Failed" };
         return NewCondition { type_: condition::READY, status: completed, reason, message };
     }
-    let (reason, message) = match (status.phase, &draft.stalled) {
+    let (reason, message) = match (status.phase, &draft.findings.stalled) {
         (Some(PlanPhase::Suspended), _) => ("Suspended", suspended(status, unfinished)),
         (_, Some(Stall(reason, message))) => (reason.as_str(), message.whole()),
         _ if draft.is_preflight() => ("PreflightOnly", summary::preflight(draft)),
@@ -118,13 +117,20 @@ fn ready(
 fn standby<'d>(draft: &'d PlanDraft<'_>, status: &DrainPlanStatus) -> Option<&'d Standby> {
     let has_failed = status.last_run.as_ref().is_some_and(|last| last.phase == PlanPhase::Failed);
     let shows_failure = has_failed && draft.state.finished.is_some() && !draft.is_at_rest();
-    draft.standby.as_ref().filter(|_| draft.stalled.is_none() && !draft.plan.spec.suspend && !shows_failure)
+    draft
+        .findings
+        .standby
+        .as_ref()
+        .filter(|_| draft.findings.stalled.is_none() && !draft.plan.spec.suspend && !shows_failure)
 }
 
 /// Returns whether the plan, or its last run, has completed. Between runs, a suspension or a wrong spec is more important.
 fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, String)> {
     let (_, phase) = draft.state.finished?;
-    if draft.repeats() && draft.is_between_runs() && (draft.stalled.is_some() || draft.plan.spec.suspend) {
+    if draft.repeats()
+        && draft.is_between_runs()
+        && (draft.findings.stalled.is_some() || draft.plan.spec.suspend)
+    {
         return None;
     }
     if standby(draft, status).is_some() {
@@ -133,14 +139,17 @@ fn result(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<(bool, Stri
     let completed = phase == PlanPhase::Completed;
     let message = match &status.last_run {
         Some(last) if draft.plan.spec.is_standing() => {
-            let next = draft.standby.as_ref().map(|standby| standby.message.whole());
+            let next = draft.findings.standby.as_ref().map(|standby| standby.message.whole());
             join([messages::between_runs(last, None), next.unwrap_or_default()])
         }
         Some(last) if draft.repeats() => {
             // The next run waits for a node that is not back.
             let is_broken = draft.state.nodes.values().any(|node| node.maintenance.left_cordoned);
             let is_new = !draft.is_between_runs();
-            messages::between_runs(last, draft.window.next_opens().filter(|_| !(is_new && is_broken)))
+            messages::between_runs(
+                last,
+                draft.findings.window.next_opens().filter(|_| !(is_new && is_broken)),
+            )
         }
         _ if completed
             || status.node_counts.as_ref().is_none_or(|counts| counts.failed + counts.pending == 0) =>
@@ -170,8 +179,11 @@ pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed
     }
     let pending = summary::pending(draft);
     // Without a failed or a pending node, nothing else says why the plan has failed.
-    let ending =
-        draft.ending.clone().filter(|_| pending.is_empty() && draft.state.count(NodePhase::Failed) == 0);
+    let ending = draft
+        .findings
+        .ending
+        .clone()
+        .filter(|_| pending.is_empty() && draft.state.count(NodePhase::Failed) == 0);
     join([
         counts(status),
         summary::failed(status),
@@ -184,7 +196,7 @@ pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed
 
 /// Absent while only a person can help: tools read this condition before `Stalled`.
 fn reconciling(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewCondition> {
-    (status.phase == Some(PlanPhase::Running) && draft.stalled.is_none()).then(|| NewCondition {
+    (status.phase == Some(PlanPhase::Running) && draft.findings.stalled.is_none()).then(|| NewCondition {
         type_: condition::RECONCILING,
         status: true,
         reason: activity(draft, status),
@@ -196,16 +208,16 @@ fn reconciling(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewCon
 fn activity(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> &'static str {
     let only_maintenance =
         status.node_counts.as_ref().is_some_and(|counts| counts.draining == 0 && counts.maintenance > 0);
-    match draft.ending {
+    match draft.findings.ending {
         Some(_) => ENDING,
-        None if draft.hooks.awaited.is_some() => NodeReason::AwaitingCheck.as_str(),
+        None if draft.findings.hooks.awaited.is_some() => NodeReason::AwaitingCheck.as_str(),
         None if only_maintenance => "AwaitingMaintenance",
         None => "Draining",
     }
 }
 
 fn stalled(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewCondition> {
-    let (reason, message) = match (result(draft, status), &draft.stalled) {
+    let (reason, message) = match (result(draft, status), &draft.findings.stalled) {
         (Some((false, message)), _) => ("Failed", message),
         (None, Some(Stall(reason, message))) => (reason.as_str(), message.whole()),
         (Some((true, _)), _) | (None, None) => return None,
@@ -215,13 +227,16 @@ fn stalled(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<NewConditi
 
 /// Absent without windows and exclusions, when the plan has ended, and while no node needs a standing plan.
 fn window_open(draft: &PlanDraft<'_>, expected: Option<&ExpectedCourse>) -> Option<NewCondition> {
-    if !draft.window.limited || !draft.continues() || draft.is_at_rest() {
+    if !draft.findings.window.limited || !draft.continues() || draft.is_at_rest() {
         return None;
     }
-    let (status, reason, message) = if let Some(open) = draft.window.open {
+    let (status, reason, message) = if let Some(open) = draft.findings.window.open {
         (true, "Open", messages::window_open(open.closes))
     } else {
-        let closed = messages::awaiting_window(draft.window.only_exclusions, draft.window.next_opens());
+        let closed = messages::awaiting_window(
+            draft.findings.window.only_exclusions,
+            draft.findings.window.next_opens(),
+        );
         let expected = expected.and_then(messages::expected_course);
         (false, "Closed", join([closed.whole(), expected.unwrap_or_default()]))
     };
@@ -230,7 +245,7 @@ fn window_open(draft: &PlanDraft<'_>, expected: Option<&ExpectedCourse>) -> Opti
 
 /// Absent unless the plan works. Names the unhealthy nodes even if they are few enough.
 fn nodes_healthy(draft: &PlanDraft<'_>) -> Option<NewCondition> {
-    let health = &draft.health;
+    let health = &draft.findings.health;
     if draft.state.finished.is_some() || health.all == 0 {
         return None;
     }
@@ -244,7 +259,7 @@ fn nodes_healthy(draft: &PlanDraft<'_>) -> Option<NewCondition> {
 
 /// Absent without checks, when the plan has ended, and while no node needs a standing plan.
 fn checks_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
-    if draft.hooks.checks.is_empty() || !draft.continues() || draft.is_at_rest() {
+    if draft.findings.hooks.checks.is_empty() || !draft.continues() || draft.is_at_rest() {
         return None;
     }
     let (status, reason, message) = match checks::failing(draft) {
@@ -278,20 +293,23 @@ fn drain_blocked(status: &DrainPlanStatus) -> NewCondition {
 
 /// Absent until a preflight is complete. True if all nodes exist, were checked, and nothing blocks them for good or needs repair.
 fn preflight_passed(draft: &PlanDraft<'_>) -> Option<NewCondition> {
-    if !draft.is_preflight() || draft.stalled.is_some() || draft.preflight != Preflight::Complete {
+    if !draft.is_preflight()
+        || draft.findings.stalled.is_some()
+        || draft.notes.preflight != Preflight::Complete
+    {
         return None;
     }
-    let has_blocked = draft.pending.values().any(|hold| hold.reason.fails_preflight());
+    let has_blocked = draft.waiting.holds.values().any(|hold| hold.reason.fails_preflight());
     // The pods of nodes that another plan holds are not checked.
     let has_unchecked =
-        draft.pending.values().any(|hold| hold.scope != Scope::Turn && !hold.reason.needs_no_drain());
+        draft.waiting.holds.values().any(|hold| hold.scope != Scope::Turn && !hold.reason.needs_no_drain());
     let (status, reason) = if has_blocked {
         (false, "NodesBlocked")
-    } else if !draft.selection.missing.is_empty() {
+    } else if !draft.targets.selection.missing.is_empty() {
         (false, "NodesMissing")
     } else if draft.pods.values().flat_map(|pods| &pods.pods).any(JudgedPod::needs_repair) {
         (false, "RepairNeeded")
-    } else if checks::failing(draft).is_some() || draft.hooks.template.is_some() {
+    } else if checks::failing(draft).is_some() || draft.findings.hooks.template.is_some() {
         (false, "ChecksNotPassing")
     } else if draft.state.warnings.iter().any(crate::api::PlanWarning::foresees_failure) {
         (false, "SetUpIncomplete")
@@ -317,12 +335,16 @@ fn counts(status: &DrainPlanStatus) -> String {
 
 /// Says what is in progress, why other nodes are not started, and why the plan has no expected end.
 fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&ExpectedCourse>) -> String {
-    let ending =
-        draft.ending.as_ref().map(|why| format!("the plan ends: {}", why.whole())).unwrap_or_default();
+    let ending = draft
+        .findings
+        .ending
+        .as_ref()
+        .map(|why| format!("the plan ends: {}", why.whole()))
+        .unwrap_or_default();
     let declined = expected.and_then(|course| course.declined.as_ref());
     // After the last node, no pending node says what the plan waits for.
-    let last_check = draft.hooks.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
-    let last_canary = draft.canary.as_ref().filter(|_| draft.pending_nodes().next().is_none());
+    let last_check = draft.findings.hooks.awaited.clone().filter(|_| draft.pending_nodes().next().is_none());
+    let last_canary = draft.findings.canary.as_ref().filter(|_| draft.pending_nodes().next().is_none());
     let gives_up = checks::deadline(draft).filter(|_| checks::failing(draft).is_some());
     let gives_up =
         gives_up.map(|at| format!("the plan fails at {} (timeouts.checks)", messages::instant(at)));
@@ -332,7 +354,7 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
         counts(status),
         summary::in_progress(status),
         summary::pending(draft),
-        last_check.or(draft.hooks.last_job.clone()).unwrap_or_default().whole(),
+        last_check.or(draft.findings.hooks.last_job.clone()).unwrap_or_default().whole(),
         last_canary.map(|why| messages::awaiting_canary(&[], Some(why))).unwrap_or_default().whole(),
         gives_up.unwrap_or_default(),
         summary::warnings(draft),

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeMap;
 
-pub use crate::api::words::number;
 use crate::api::{
     BudgetNumbers, BudgetStatus, NodeCounts, NodePhase, NodeReason, NodeStatus, Outlook, PodCounts, Reason,
 };
@@ -14,11 +13,13 @@ use crate::planner::draft::PlanDraft;
 use crate::planner::pods::evictable_pods::JudgedPod;
 use crate::planner::state::plan_state::NodeState;
 
+pub use crate::api::words::number;
+
 /// Counts the nodes by phase.
 pub fn nodes(draft: &PlanDraft<'_>) -> NodeCounts {
     let of = |phase| number(draft.state.count(phase));
     let pending = draft.pending_count();
-    let blocked = draft.pending.values().filter(|hold| hold.reason == NodeReason::Blocked).count();
+    let blocked = draft.waiting.holds.values().filter(|hold| hold.reason == NodeReason::Blocked).count();
     NodeCounts {
         total: number(pending + draft.state.node_count()),
         pending: number(pending),
@@ -34,7 +35,8 @@ pub fn nodes(draft: &PlanDraft<'_>) -> NodeCounts {
 /// Returns the waiting pods of nodes that are in progress or blocked. A preflight counts all nodes.
 fn waiting<'r>(draft: &'r PlanDraft<'_>) -> impl Iterator<Item = &'r JudgedPod> {
     let is_blocked = |name: &Text| {
-        draft.is_preflight() || draft.pending.get(name).is_some_and(|hold| hold.reason == NodeReason::Blocked)
+        draft.is_preflight()
+            || draft.waiting.holds.get(name).is_some_and(|hold| hold.reason == NodeReason::Blocked)
     };
     let counts = move |name: &Text| {
         draft.state.nodes.get(name).map_or_else(|| is_blocked(name), NodeState::is_in_progress)

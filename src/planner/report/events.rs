@@ -59,7 +59,7 @@ pub fn left_cordoned(plan: &str, node: &Node) -> Vec<PlanEvent> {
 }
 
 /// Returns the failed nodes whose stop has just ended while they were healthy.
-pub(super) fn recovered<'s>(
+pub fn recovered<'s>(
     old: &'s DrainPlanStatus,
     new: &DrainPlanStatus,
 ) -> impl Iterator<Item = &'s StoppingNode> {

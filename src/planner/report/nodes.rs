@@ -10,8 +10,7 @@ use crate::api::{
 };
 use crate::cluster::{Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
-use crate::planner::messages;
-use crate::planner::messages::remedies;
+use crate::planner::messages::{self, remedies};
 use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
 use crate::planner::pods::evictable_pods::rank_in_status;
 use crate::planner::state::claims::Claim;

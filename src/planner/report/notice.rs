@@ -25,7 +25,7 @@ impl Notice {
 }
 
 /// Says which nodes a run will take.
-pub(super) fn start_of_run(status: &DrainPlanStatus) -> Option<Problem> {
+pub fn start_of_run(status: &DrainPlanStatus) -> Option<Problem> {
     let summary = format!("{} to drain", count(status.node_counts.as_ref()?.total, "node"));
     let due: Vec<_> = status
         .needs
@@ -42,7 +42,7 @@ pub(super) fn start_of_run(status: &DrainPlanStatus) -> Option<Problem> {
 }
 
 /// Says what a completed run has done, and to which nodes.
-pub(super) fn end_of_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<Problem> {
+pub fn end_of_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<Problem> {
     let counts = status.node_counts.as_ref()?;
     let end = status.finished_at.as_ref().or(status.ended_run().map(|run| &run.finished_at));
     let took = status
@@ -60,7 +60,7 @@ pub(super) fn end_of_run(plan: &DrainPlan, status: &DrainPlanStatus) -> Option<P
 }
 
 /// Names the nodes that a run has done, as far as they fit.
-pub(super) fn done_nodes(status: &DrainPlanStatus) -> Option<Problem> {
+pub fn done_nodes(status: &DrainPlanStatus) -> Option<Problem> {
     let listed = status.nodes.iter().filter(|node| node.phase == NodePhase::Done).map(|node| &*node.name);
     let mut names: Vec<&str> = listed.chain(status.more_done.iter().map(AsRef::as_ref)).collect();
     let (all, mut bytes) = (names.len(), 0);

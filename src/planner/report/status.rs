@@ -12,11 +12,10 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::counts::{self, number};
 use super::{blockers, conditions, history, problems, size_limit};
-use crate::api::WarningReason;
 use crate::api::{
     CheckResult, CheckStatus, DrainPlanStatus, LastRun, Message, Needs, NodePhase, NodeReason, NodeStage,
-    NodeStatus, PlanPhase, Problem, Problems, Reason, StallReason, WaitingFor, WaitingPod, compose,
-    condition, names,
+    NodeStatus, PlanPhase, Problem, Problems, Reason, StallReason, WaitingFor, WaitingPod, WarningReason,
+    compose, condition, names,
 };
 use crate::cluster::Text;
 use crate::explain::Wait;
@@ -40,14 +39,14 @@ const MAX_MESSAGE: usize = 1024;
 
 /// Returns the status after this decision; `None` if the plan is being deleted and waits for nothing.
 pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
-    if draft.is_being_deleted() {
+    if draft.known.is_being_deleted() {
         let old = draft.plan.status.as_ref().filter(|old| {
             !old.jobs.is_empty() || old.nodes.iter().any(|node| node.phase == NodePhase::Maintenance)
         })?;
         Some(while_deleted(draft, ctx, old))
     } else if draft.plan.has_ended() {
         after_end(draft)
-    } else if draft.preflight == Preflight::Reused {
+    } else if draft.notes.preflight == Preflight::Reused {
         draft.plan.status.clone()
     } else if draft.is_between_runs() {
         Some(between_runs(draft, ctx))
@@ -57,13 +56,13 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<DrainPlanStatus> {
 }
 
 fn needs(draft: &PlanDraft<'_>) -> Option<Needs> {
-    Some(Needs { recorded_run: draft.state.recorded_run, ..draft.needs.as_ref()?.status.clone() })
+    Some(Needs { recorded_run: draft.state.recorded_run, ..draft.targets.needs.as_ref()?.status.clone() })
 }
 
 /// Returns when the next window opens. A standing plan without a run names it only while nodes wait for it.
 fn next_window(draft: &PlanDraft<'_>) -> Option<Time> {
-    let is_of_interest = !draft.stands_by() || !(draft.is_at_rest() || draft.window.is_open());
-    draft.window.next_opens().filter(|_| draft.continues() && is_of_interest).map(as_stored)
+    let is_of_interest = !draft.stands_by() || !(draft.is_at_rest() || draft.findings.window.is_open());
+    draft.findings.window.next_opens().filter(|_| draft.continues() && is_of_interest).map(as_stored)
 }
 
 /// Returns the status of a deleted plan that waits for its Jobs, or for nodes whose reboot or upgrade it has ordered.
@@ -124,7 +123,7 @@ fn after_end(draft: &PlanDraft<'_>) -> Option<DrainPlanStatus> {
         status.warnings.clone_from(&draft.state.warnings);
         let listed = &mut status.problems.get_or_insert_default().items;
         listed.retain(|problem| problem.reason != WarningReason::WorkloadNotBack.as_str());
-        listed.extend(draft.problems.iter().cloned().map(Problem::bounded));
+        listed.extend(draft.notes.problems.iter().cloned().map(Problem::bounded));
         listed.sort_by_key(|problem| problem.severity);
         listed.truncate(Problems::MAX_ITEMS);
     }
@@ -135,7 +134,7 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     let none = DrainPlanStatus::default();
     let old = draft.plan.status.as_ref().unwrap_or(&none);
     let nodes = listed_nodes(draft, ctx, old);
-    let is_checked = draft.hooks.awaited.is_none() || checks::failing(draft).is_none();
+    let is_checked = draft.findings.hooks.awaited.is_none() || checks::failing(draft).is_none();
     // Nobody knows when a check will pass again.
     let expected = if is_checked { expected_course(draft, ctx) } else { None };
     let mut status = DrainPlanStatus {
@@ -152,8 +151,8 @@ fn of_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
         waiting_for: waiting_for(draft),
         control_plane_members: draft.state.control_plane_members,
         warnings: draft.state.warnings.clone(),
-        impact: draft.foreseen.impact.clone(),
-        would_block: draft.foreseen.causes.clone(),
+        impact: draft.notes.foreseen.impact.clone(),
+        would_block: draft.notes.foreseen.causes.clone(),
         stopped_by: blockers::stopped_by(draft),
         worse_nodes: draft.state.worse_nodes.clone(),
         checks: check_results(draft),
@@ -212,7 +211,7 @@ fn listed_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus)
     for (name, state) in &draft.state.nodes {
         nodes.push(started_node(draft, ctx, &previous, name, state, &mut space));
     }
-    for (name, hold) in draft.pending.iter().filter(|(name, hold)| is_listed(draft, name, hold)) {
+    for (name, hold) in draft.waiting.holds.iter().filter(|(name, hold)| is_listed(draft, name, hold)) {
         let mut node = pending_node(ctx, name, hold.reason, &hold.message);
         if let Some(pods) = draft.pods.get(name) {
             count_pods(&mut node, pods, ctx);
@@ -225,7 +224,7 @@ fn listed_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus)
 
 /// Returns the forecast, if the run is on its way to an end.
 fn expected_course<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Option<&'a ExpectedCourse> {
-    let is_invalid = matches!(draft.stalled, Some(Stall(StallReason::InvalidSpec, _)));
+    let is_invalid = matches!(draft.findings.stalled, Some(Stall(StallReason::InvalidSpec, _)));
     if is_invalid
         || draft.state.finished.is_some()
         || draft.stands_by()
@@ -244,12 +243,13 @@ fn expected_course<'a>(draft: &PlanDraft<'_>, ctx: &Context<'a>) -> Option<&'a E
 /// Returns why the next node does not start.
 fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
     let has_pending = draft.pending_nodes().next().is_some() && draft.state.finished.is_none();
-    let is_held = draft.stalled.is_some() || draft.standby.is_some() || draft.plan.spec.suspend;
+    let is_held =
+        draft.findings.stalled.is_some() || draft.findings.standby.is_some() || draft.plan.spec.suspend;
     let is_needed = draft.stands_by() && is_held && !draft.is_at_rest();
     if !has_pending && !is_needed {
         return None;
     }
-    let (reason, message, ends) = match &draft.stalled {
+    let (reason, message, ends) = match &draft.findings.stalled {
         Some(Stall(reason, message)) if *reason != StallReason::AllBlocked => {
             (reason.as_str(), message.clone(), None)
         }
@@ -257,7 +257,7 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
             ("PreflightOnly", "the plan only checks its nodes (spec.preflightOnly)".into(), None)
         }
         _ if draft.plan.spec.suspend => ("Suspended", "the plan is suspended (spec.suspend)".into(), None),
-        _ if let Some(standby) = &draft.standby => {
+        _ if let Some(standby) = &draft.findings.standby => {
             (standby.reason, standby.message.clone(), standby.until.map(Ends::At))
         }
         _ => {
@@ -267,12 +267,19 @@ fn waiting_for(draft: &PlanDraft<'_>) -> Option<WaitingFor> {
     };
     let until = ends.and_then(Ends::at).map(as_stored);
     let message = message.line(MAX_MESSAGE);
-    let fails_at = draft.fails_at.map(as_stored);
+    let fails_at = draft.waiting.fails_at.map(as_stored);
     Some(WaitingFor { reason: reason.to_owned(), message, until, fails_at })
 }
 
 fn check_results(draft: &PlanDraft<'_>) -> Vec<CheckStatus> {
-    draft.hooks.checks.iter().filter(|_| !draft.is_at_rest()).map(|(status, _)| status.clone()).collect()
+    draft
+        .findings
+        .hooks
+        .checks
+        .iter()
+        .filter(|_| !draft.is_at_rest())
+        .map(|(status, _)| status.clone())
+        .collect()
 }
 
 /// Returns the status between two runs: that of the last run, with the start of the next one.
@@ -286,8 +293,8 @@ fn between_runs(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> DrainPlanStatus {
     status.warnings.clone_from(&draft.state.warnings);
     status.moved = moved_owners::sorted(&draft.state.moved);
     status.phase = Some(phase(draft));
-    status.impact.clone_from(&draft.foreseen.impact);
-    status.would_block.clone_from(&draft.foreseen.causes);
+    status.impact.clone_from(&draft.notes.foreseen.impact);
+    status.would_block.clone_from(&draft.notes.foreseen.causes);
     status.worse_nodes.clone_from(&draft.state.worse_nodes);
     status.stopped_by = blockers::stopped_by(draft);
     status.blocked_on = blockers::blocked_on(draft, ctx, &status);
@@ -315,7 +322,7 @@ fn ended_run(draft: &PlanDraft<'_>, status: &DrainPlanStatus) -> Option<LastRun>
         phase,
         node_counts: status.node_counts.clone().unwrap_or_default(),
         pods_evicted: status.pod_counts.as_ref().map_or(0, |counts| counts.evicted),
-        stopped: draft.stops.iter().any(Stop::stalls),
+        stopped: draft.findings.stops.iter().any(Stop::stalls),
         message: conditions::result_message(draft, status, phase == PlanPhase::Completed),
     })
 }
@@ -327,23 +334,23 @@ fn suspended_at(draft: &PlanDraft<'_>, old: &DrainPlanStatus, now: Timestamp) ->
 }
 
 /// Returns the phase of the plan after this decision.
-pub(super) fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
-    match (draft.state.finished.filter(|_| !draft.repeats()), &draft.stalled) {
+pub fn phase(draft: &PlanDraft<'_>) -> PlanPhase {
+    match (draft.state.finished.filter(|_| !draft.repeats()), &draft.findings.stalled) {
         (Some((_, phase)), _) => phase,
         (
             None,
             Some(Stall(StallReason::InvalidSpec | StallReason::NodesMissing | StallReason::TooManyNodes, _)),
         ) => PlanPhase::Invalid,
         (None, Some(Stall(StallReason::NoNodes, _))) => PlanPhase::NoNodes,
-        _ if draft.is_preflight() && draft.preflight == Preflight::Complete => PlanPhase::Checked,
+        _ if draft.is_preflight() && draft.notes.preflight == Preflight::Complete => PlanPhase::Checked,
         _ if draft.is_preflight() => PlanPhase::Pending,
         _ if draft.plan.spec.suspend => PlanPhase::Suspended,
         _ if draft.state.finished.is_some() => PlanPhase::Scheduled,
-        _ if draft.stands_by() && (draft.standby.is_some() || draft.stalled.is_some()) => {
+        _ if draft.stands_by() && (draft.findings.standby.is_some() || draft.findings.stalled.is_some()) => {
             PlanPhase::Scheduled
         }
         _ if draft.is_scheduled() => PlanPhase::Scheduled,
-        _ if draft.state.started_at.is_none() && draft.hooks.lacks_answers => PlanPhase::Pending,
+        _ if draft.state.started_at.is_none() && draft.findings.hooks.lacks_answers => PlanPhase::Pending,
         _ => PlanPhase::Running,
     }
 }
@@ -429,7 +436,7 @@ fn deadline(draft: &PlanDraft<'_>, ctx: &Context<'_>, state: &NodeState) -> Opti
         _ if state.ended_by(NodeReason::MaintenanceJobFailed) => draft.maintenance_deadline(state),
         _ if state.maintenance_failed() => state.finished_at,
         _ if state.deleting_since.is_some() => deletions::deadline(draft, state),
-        _ => state.started_at.map(|since| draft.drain_deadline(ctx, since, state)),
+        _ => state.started_at.map(|since| ctx.drain_deadline(&draft.plan.spec, since, state)),
     }
 }
 

@@ -24,8 +24,8 @@ pub fn pending(draft: &PlanDraft<'_>) -> String {
     let is_idle = draft.state.in_progress().next().is_none();
     let is_shown = |hold: &Hold| hold.scope != Scope::Turn || (is_idle && !draft.is_preflight());
     // Thousands of nodes may wait for their turn.
-    let others = draft.others_pending.iter().any(is_shown).then(|| draft.holds());
-    let listed = others.is_none().then_some(&draft.pending);
+    let others = draft.waiting.others.iter().any(is_shown).then(|| draft.holds());
+    let listed = others.is_none().then_some(&draft.waiting.holds);
     let holds = others.into_iter().flatten().chain(listed.into_iter().flatten());
     let reasons = holds.filter(|(_, why)| is_shown(why)).map(|(name, Hold { reason, message, .. })| {
         let pods = draft.pods.get(name).filter(|_| *reason == NodeReason::Blocked);
@@ -135,14 +135,14 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
         .map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name))
         .collect();
     let evictions = free.iter().map(|pods| pods.evictions()).sum::<usize>().saturating_sub(surged.len());
-    let needless = draft.pending.values().filter(|hold| hold.reason.needs_no_drain()).count();
+    let needless = draft.waiting.holds.values().filter(|hold| hold.reason.needs_no_drain()).count();
     let mut text = format!(
         "preflight: {} of {} can be drained, with {}",
         free.len(),
         messages::count(draft.pending_count().saturating_sub(needless), "node"),
         messages::count(evictions, "eviction")
     );
-    if let Some(needs) = &draft.needs {
+    if let Some(needs) = &draft.targets.needs {
         let wanted: Vec<&Text> = needs.wanted.keys().take(messages::MAX_NAMES).collect();
         let wanted = (!wanted.is_empty()).then(|| messages::list_first(&wanted, needs.wanted.len()));
         text.extend(["; the plan would drain ", wanted.as_deref().unwrap_or("no node now")]);
@@ -170,14 +170,14 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
         let more = " would be deleted at the deadline of their nodes if they are still there then: ";
         text.extend(["; ", &pods, more, &messages::list(&deleted)]);
     }
-    let missing: Vec<String> = draft.selection.missing.iter().map(ToString::to_string).collect();
+    let missing: Vec<String> = draft.targets.selection.missing.iter().map(ToString::to_string).collect();
     if !missing.is_empty() {
         text.extend(["; there is no node ", &messages::list(&missing)]);
     }
     for warning in draft.state.warnings.iter().filter(|warning| warning.foresees_failure()) {
         text.extend(["; warning: ", &warning.message]);
     }
-    let hooks = checks::failing(draft).or(draft.hooks.template.clone().map(|hold| hold.message));
+    let hooks = checks::failing(draft).or(draft.findings.hooks.template.clone().map(|hold| hold.message));
     for more in [hooks.unwrap_or_default().whole(), pending(draft), warnings(draft)]
         .iter()
         .filter(|more| !more.is_empty())

@@ -12,12 +12,15 @@ use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
     MaintainedNode, MaintenanceStatus, Message, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage,
     NodeStatus, PlanPhase, PlanWarning, Predictions, ReturnedPod, SurgedDeployment, UnansweredNode, WaitFor,
-    WarningReason, WorseNode, YieldedNode,
+    WarningReason, WorseNode, YieldedNode, names,
 };
 use crate::cluster::{Node, Text};
 
 /// How many warnings a status lists.
 const MAX_WARNINGS: usize = 10;
+
+/// A warning for the status: its reason and its sentence.
+pub type Warning = (WarningReason, String);
 
 /// The state of a plan, as its status has it.
 #[derive(Debug, Clone, PartialEq)]
@@ -84,6 +87,30 @@ pub struct KnownPlan {
 }
 
 impl KnownPlan {
+    pub fn name(&self) -> &str {
+        self.plan.metadata.name.as_deref().unwrap_or_default()
+    }
+
+    pub fn uid(&self) -> &str {
+        self.plan.metadata.uid.as_deref().unwrap_or_default()
+    }
+
+    /// Whether somebody deletes the plan.
+    pub fn is_being_deleted(&self) -> bool {
+        self.plan.metadata.deletion_timestamp.is_some()
+    }
+
+    /// Whether the plan has the finalizer. It makes sure that the nodes are released before the plan is gone.
+    pub fn has_finalizer(&self) -> bool {
+        self.plan.metadata.finalizers.iter().flatten().any(|finalizer| finalizer == names::FINALIZER)
+    }
+
+    /// Whether the spec has changed since the last status.
+    pub fn has_new_spec(&self) -> bool {
+        self.plan.status.as_ref().and_then(|status| status.observed_generation)
+            != self.plan.metadata.generation
+    }
+
     /// Whether the plan is in a run, or before its first one.
     pub fn is_active(&self) -> bool {
         self.state.finished.is_none() && self.plan.metadata.deletion_timestamp.is_none()
@@ -96,9 +123,7 @@ impl KnownPlan {
 
     /// Returns the claim that the plan has had on a node of its status.
     pub fn claim_for(&self, node: &NodeState) -> String {
-        let name = self.plan.metadata.name.as_deref().unwrap_or_default();
-        let uid = self.plan.metadata.uid.as_deref().unwrap_or_default();
-        Claim::value(name, uid, self.state.run, node.started_at.unwrap_or_default(), None)
+        Claim::value(self.name(), self.uid(), self.state.run, node.started_at.unwrap_or_default(), None)
     }
 
     /// Whether a node is a canary that the plan observes now.
@@ -277,6 +302,13 @@ impl PlanState {
     /// Adds a warning with a reason.
     pub fn warn(&mut self, reason: WarningReason, message: String) {
         self.add_warning(PlanWarning { reason: reason.to_string(), message });
+    }
+
+    /// Adds the warnings that a question has returned.
+    pub(crate) fn warn_of(&mut self, warnings: impl IntoIterator<Item = Warning>) {
+        for (reason, message) in warnings {
+            self.warn(reason, message);
+        }
     }
 
     /// Adds a warning, unless it is there. In a full list, the first warning of its kind replaces one of a kind that has several.

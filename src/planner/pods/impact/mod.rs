@@ -5,6 +5,7 @@ mod outage;
 
 use jiff::Timestamp;
 
+use self::drain::Drain;
 use crate::api::{DrainPlanSpec, PlanWarning, Problem, WaitFor};
 use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System};
 use crate::explain::{Clock, Explainer};
@@ -14,7 +15,6 @@ use crate::planner::input::Settings;
 use crate::planner::messages::impact::drain_lacks_room;
 use crate::planner::state::marks::NO_LOAD_BALANCERS;
 use crate::planner::state::selection::matcher;
-use drain::Drain;
 
 /// Returns one line for each kind of impact that the drain of these nodes would have.
 pub fn of_nodes<'n>(

@@ -17,7 +17,7 @@ use crate::planner::state::plan_state::NodeState;
 
 /// Returns the failed nodes that a plan waits for.
 pub fn stops(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {
-    let stops = draft.stops.iter().filter(|_| draft.repeats() || draft.state.started_at.is_none());
+    let stops = draft.findings.stops.iter().filter(|_| draft.repeats() || draft.state.started_at.is_none());
     stops.filter_map(|stop| Some(of_stop(draft, ctx, stop, stop.failed.as_ref()?))).collect()
 }
 
@@ -171,8 +171,11 @@ fn of_nodes(
 fn of_early_end(draft: &PlanDraft<'_>) -> Problem {
     let reason = NodeReason::PlanEnded.as_str();
     let mut written = draft.plan.status.iter().flat_map(DrainPlanStatus::problems);
-    let message =
-        draft.ending.clone().or_else(|| Some(written.find(|it| it.reason == reason)?.message.clone()));
+    let message = draft
+        .findings
+        .ending
+        .clone()
+        .or_else(|| Some(written.find(|it| it.reason == reason)?.message.clone()));
     let stored = || {
         draft.state.last.as_ref().map(|last| messages::between_runs(last, None)).unwrap_or_default().into()
     };

@@ -17,7 +17,8 @@ pub fn of_checks(draft: &PlanDraft<'_>) -> Vec<Problem> {
     if draft.state.awaiting_checks_since.is_none() && !draft.is_preflight() {
         return Vec::new();
     }
-    let bad = draft.hooks.checks.iter().map(|(check, _)| check).filter(|check| check.result.is_bad());
+    let bad =
+        draft.findings.hooks.checks.iter().map(|(check, _)| check).filter(|check| check.result.is_bad());
     bad.map(|check| Problem {
         objects: vec![check.name.clone()],
         since: check.since.clone(),
@@ -33,7 +34,7 @@ pub fn add(draft: &PlanDraft<'_>, status: &DrainPlanStatus, all: &mut Vec<Proble
         all.iter().filter(|it| it.is_error()).flat_map(|it| &it.nodes).map(String::as_str).collect();
     let mut new = in_progress(status, &explained);
     new.extend(unavailable(draft, &explained));
-    let has_bad_node = draft.stops.iter().any(|stop| explained.contains(&*stop.node));
+    let has_bad_node = draft.findings.stops.iter().any(|stop| explained.contains(&*stop.node));
     let next = next(draft).filter(|next| {
         let is_for_bad_node = has_bad_node && next.reason == NodeReason::AwaitingEarlierNode.as_str();
         !is_for_bad_node && all.iter().chain(&new).all(|other| other.reason != next.reason)
@@ -76,7 +77,7 @@ fn in_progress(status: &DrainPlanStatus, explained: &BTreeSet<&str>) -> Vec<Prob
 /// Returns the nodes that the plan cannot take, by their reason.
 fn unavailable(draft: &PlanDraft<'_>, explained: &BTreeSet<&str>) -> Vec<Problem> {
     let mut groups: BTreeMap<NodeReason, (&Hold, Vec<&Text>)> = BTreeMap::new();
-    for (name, hold) in &draft.pending {
+    for (name, hold) in &draft.waiting.holds {
         let is_own = hold.scope == Scope::Unavailable || (draft.is_preflight() && hold.scope != Scope::Turn);
         if is_own && !(hold.reason == NodeReason::Blocked && explained.contains(&**name)) {
             groups.entry(hold.reason).or_insert((hold, Vec::new())).1.push(name);
@@ -95,10 +96,10 @@ fn next(draft: &PlanDraft<'_>) -> Option<Problem> {
         return None;
     }
     let Some((node, hold)) = draft.next_hold() else {
-        let canary = draft.canary.as_ref().map(|why| messages::awaiting_canary(&[], Some(why)));
+        let canary = draft.findings.canary.as_ref().map(|why| messages::awaiting_canary(&[], Some(why)));
         let last = [
-            (NodeReason::AwaitingCheck, &draft.hooks.awaited),
-            (NodeReason::AwaitingJob, &draft.hooks.last_job),
+            (NodeReason::AwaitingCheck, &draft.findings.hooks.awaited),
+            (NodeReason::AwaitingJob, &draft.findings.hooks.last_job),
             (NodeReason::AwaitingCanary, &canary),
         ];
         return last.into_iter().find_map(|(reason, why)| Some(Problem::info(reason.as_str(), why.clone()?)));
@@ -118,9 +119,10 @@ fn next(draft: &PlanDraft<'_>) -> Option<Problem> {
 fn severity(draft: &PlanDraft<'_>, hold: &Hold) -> ProblemSeverity {
     let starts_nothing = draft.state.idle_since.is_some() || draft.is_preflight();
     let is_bad = hold.reason.fails_preflight();
-    if (is_bad && starts_nothing) || matches!(draft.stalled, Some(Stall(StallReason::AllBlocked, _))) {
+    if (is_bad && starts_nothing) || matches!(draft.findings.stalled, Some(Stall(StallReason::AllBlocked, _)))
+    {
         ProblemSeverity::Error
-    } else if draft.fails_at.is_some() || (is_bad && hold.scope == Scope::Unavailable) {
+    } else if draft.waiting.fails_at.is_some() || (is_bad && hold.scope == Scope::Unavailable) {
         ProblemSeverity::Warning
     } else {
         ProblemSeverity::Info
@@ -129,7 +131,7 @@ fn severity(draft: &PlanDraft<'_>, hold: &Hold) -> ProblemSeverity {
 
 /// Says when a plan that cannot go on gives up.
 fn deadline(draft: &PlanDraft<'_>) -> Option<Problem> {
-    let message = if let Some(at) = draft.fails_at {
+    let message = if let Some(at) = draft.waiting.fails_at {
         compose!("the pending nodes fail at {} unless a drain can begin (timeouts.idle)", at)
     } else {
         compose!(

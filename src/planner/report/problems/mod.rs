@@ -18,7 +18,7 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
     let mut all = failures::stops(draft, ctx);
     let is_stopped = !all.is_empty();
     all.extend(of_stall(draft));
-    all.extend_from_slice(&draft.problems);
+    all.extend_from_slice(&draft.notes.problems);
     let mut unlisted = 0;
     if draft.state.finished.is_none() {
         all.extend(holds::of_checks(draft));
@@ -30,7 +30,7 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
     let is_of_set_up = |it: &Problem| {
         WarningReason::parse(&it.reason).is_some_and(|reason| reason != WarningReason::NodesWouldBlock)
     };
-    all.extend(draft.foreseen.problems.iter().filter(|it| shows_all || is_of_set_up(it)).cloned());
+    all.extend(draft.notes.foreseen.problems.iter().filter(|it| shows_all || is_of_set_up(it)).cloned());
     failures::add_of_run(draft, ctx, status, &mut all);
     if draft.continues() && !is_stopped {
         all.extend(of_standstill(draft, ctx));
@@ -45,10 +45,14 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
 
 /// Returns a stall that no node explains.
 fn of_stall(draft: &PlanDraft<'_>) -> Option<Problem> {
-    let Stall(reason, message) = draft.stalled.as_ref()?;
+    let Stall(reason, message) = draft.findings.stalled.as_ref()?;
     let is_of_nodes = matches!(reason, StallReason::NodeNotBack | StallReason::AllBlocked);
-    let signalled =
-        draft.needs.iter().filter(|_| *reason == StallReason::TooManySignals).flat_map(|needs| &needs.faulty);
+    let signalled = draft
+        .targets
+        .needs
+        .iter()
+        .filter(|_| *reason == StallReason::TooManySignals)
+        .flat_map(|needs| &needs.faulty);
     (!is_of_nodes).then(|| Problem::error(reason.as_str(), message.clone()).on(signalled))
 }
 
@@ -63,8 +67,11 @@ fn of_standstill(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
         let text = compose!("the plan only checks its nodes").with(remedies::end_preflight(draft.name()));
         return Some(Problem::info(NodeReason::PreflightOnly.as_str(), text));
     }
-    let standby =
-        draft.standby.as_ref().filter(|it| draft.stalled.is_none() && !it.message.text().is_empty())?;
+    let standby = draft
+        .findings
+        .standby
+        .as_ref()
+        .filter(|it| draft.findings.stalled.is_none() && !it.message.text().is_empty())?;
     let mut message = standby.message.clone();
     if standby.reason == NodeReason::AwaitingWindow.as_str()
         && draft.plan.spec.reboots_if_required()
@@ -79,7 +86,8 @@ fn of_standstill(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Problem> {
 fn of_warnings<'d>(draft: &'d PlanDraft<'_>) -> impl Iterator<Item = Problem> + 'd {
     draft.state.warnings.iter().filter_map(|warning| {
         let reason = WarningReason::parse(&warning.reason)?;
-        let is_told = reason.is_of_rehearsal() || draft.problems.iter().any(|it| it.reason == warning.reason);
+        let is_told =
+            reason.is_of_rehearsal() || draft.notes.problems.iter().any(|it| it.reason == warning.reason);
         if is_told || (draft.is_between_runs() && !reason.outlasts_run()) {
             return None;
         }

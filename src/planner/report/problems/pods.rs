@@ -44,7 +44,8 @@ fn by_cause<'d>(draft: &'d PlanDraft<'_>) -> HashMap<Cause<'d>, Group<'d>> {
     for (node, pods) in &draft.pods {
         let is_draining = draft.state.nodes.get(node).is_some_and(|state| state.phase == NodePhase::Draining);
         let is_held = draft
-            .pending
+            .waiting
+            .holds
             .get(node)
             .is_some_and(|hold| hold.scope == Scope::Unavailable || draft.is_preflight());
         if !is_draining && !is_held {
