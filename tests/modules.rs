@@ -4,6 +4,7 @@
 #![allow(clippy::unwrap_used, clippy::indexing_slicing, reason = "a test says so by failing")]
 
 mod imports;
+mod planner;
 mod source;
 
 use std::collections::{BTreeMap, BTreeSet};

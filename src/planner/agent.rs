@@ -1,9 +1,9 @@
 //! The decision of the reboot agent. The agent, the simulation and the search of all interleavings share it.
 
-use super::cordon::keepers;
-use super::cordon::order::{self, Order};
-use super::state::claims::Claim;
-use super::state::plan_state::has_changed;
+use super::stored::claims::Claim;
+use super::stored::keepers;
+use super::stored::order::{self, Order};
+use super::stored::plan_state::has_changed;
 use crate::api::{DrainPlan, NodePhase, NodeStatus, WaitFor, names};
 use crate::cluster::Node;
 

@@ -11,18 +11,17 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::cache::Cache;
 use super::cache::known_capacity::KnownCapacity;
+use super::cache::known_needs::KnownNeeds;
 use super::cache::known_pods::KnownPods;
 use super::cache::known_records::KnownRecords;
 use super::cache::known_rehearsal::KnownRehearsal;
 use super::cache::long_preflight::LongPreflight;
-use super::input::Settings;
-use super::mode::Mode;
-use super::needs::known::KnownNeeds;
-use super::node_record::format::Failure;
-use super::state::plan_state::{KnownPlan, NodeState};
-use super::state::selection::Selections;
-use crate::api::after;
-use crate::api::{DrainPlan, DrainPlanSpec, Message};
+use super::decision::input::Settings;
+use super::decision::mode::Mode;
+use super::needs::selection::Selections;
+use super::stored::plan_state::{KnownPlan, NodeState};
+use super::stored::record::Failure;
+use crate::api::{DrainPlan, DrainPlanSpec, Message, after};
 use crate::cluster::{BudgetKey, Cluster, Pod, Text};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
@@ -44,7 +43,7 @@ pub struct Context<'a> {
     pub wake_at: Cell<Option<Timestamp>>,
 }
 
-/// What the nodes and the written statuses say. Only `state/holders.rs` and `node_record/follow.rs` write it, before the first plan has its turn.
+/// What the nodes and the written statuses say. Only `lifecycle/holders.rs` and `lifecycle/records.rs` write it, before the first plan has its turn.
 #[derive(Default)]
 pub struct Found {
     /// Nodes with a claim, by the uid of the plan.

@@ -6,23 +6,23 @@ use std::sync::Arc;
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use super::advance::advance;
 use super::cache::Cache;
 use super::context::Context;
-use super::decision::{Decision, Decisions};
-use super::draft::{PlanDraft, Preflight};
+use super::decision::input::{Plans, Settings};
+use super::decision::output::{Decision, Decisions};
+use super::decision::request::Request;
+use super::draft::parts::Preflight;
+use super::draft::plan::PlanDraft;
 use super::evictions::pending_taint::{self, Taints};
 use super::evictions::{choose, deadlock, webhooks};
-use super::input::{Plans, Settings};
-use super::lifecycle::release;
-use super::needs::standing;
-use super::node_record::follow;
+use super::lifecycle::{holders, records, release, results};
+use super::moves::surge;
 use super::order::turns;
-use super::pods::{deletions, moved_owners, surge};
+use super::pods::{deletions, moved_owners};
 use super::report::{changes, counts, status};
-use super::request::Request;
-use super::state::holders;
-use super::state::plan_state::KnownPlan;
+use super::run::advance::advance;
+use super::run::in_progress;
+use super::stored::plan_state::KnownPlan;
 use crate::api::DrainPlan;
 use crate::cluster::Cluster;
 use crate::explain::{Clock, FollowUp};
@@ -52,7 +52,7 @@ pub fn decide(
     holders::add_unwritten(&mut ctx, &known, &plans.nodes_being_written);
 
     // Advance the record on each Node, and undo the moves that no plan needs any more.
-    let records = follow::follow_all(&mut ctx);
+    let records = records::follow_all(&mut ctx);
     cleanup.extend(surge::restore(&ctx, &known));
 
     // Advance each plan: its nodes in progress, and then those that may start.
@@ -65,7 +65,7 @@ pub fn decide(
 
     // Report.
     let actions = drafts.iter_mut().map(|draft| &mut draft.actions).collect();
-    let records = standing::defer_records(actions, records, cleanup.iter().chain(&taints.patches));
+    let records = results::defer_records(actions, records, cleanup.iter().chain(&taints.patches));
     cleanup.extend(records);
     add_awaited_scales(&ctx, &drafts, &mut questions);
     let decisions = Decisions {
@@ -142,7 +142,7 @@ fn choose_evictions(ctx: &mut Context<'_>, drafts: &mut [PlanDraft<'_>]) {
     if let Some(found) = deadlock::find(ctx, drafts)
         && let Some(draft) = drafts.get_mut(found.plan)
     {
-        deadlock::resolve_deadlock(draft, ctx, &found);
+        in_progress::resolve_deadlock(draft, ctx, &found);
     }
 }
 

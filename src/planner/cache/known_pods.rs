@@ -7,7 +7,7 @@ use jiff::Timestamp;
 
 use crate::cluster::Text;
 use crate::explain::{Explainer, Revision};
-use crate::planner::pods::evictable_pods::{EvictablePods, JudgedPod};
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 
 /// The checked pods of each node, by the uid of the plan. They hold until something in a namespace of these pods changes.
 #[derive(Debug, Default)]

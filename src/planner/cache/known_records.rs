@@ -8,9 +8,10 @@ use jiff::Timestamp;
 
 use crate::api::Nodes;
 use crate::cluster::{Cluster, Text};
-use crate::planner::node_record::format::{NodeRecord, Unreadable};
-use crate::planner::state::plan_state::KnownPlan;
-use crate::planner::state::selection::watched_faults;
+use crate::planner::needs::selection::watched_faults;
+use crate::planner::stored::plan_state::KnownPlan;
+use crate::planner::stored::reader::Unreadable;
+use crate::planner::stored::record::NodeRecord;
 
 /// The records as they are stored.
 #[derive(Debug, Default)]

@@ -4,11 +4,9 @@ use std::collections::BTreeMap;
 
 use jiff::Timestamp;
 
-use super::known_impact::Impact;
-use crate::api::words::MAX_NAMES;
-use crate::api::{PlanWarning, Problem};
+use crate::api::Problem;
 use crate::cluster::Text;
-use crate::planner::messages::remedies;
+use crate::planner::draft::foreseen::{Foreseen, Impact};
 
 /// The rehearsal of one generation of a plan.
 #[derive(Debug, Default)]
@@ -24,30 +22,6 @@ pub struct KnownRehearsal {
     pub impact: Impact,
     /// The result of the last complete pass.
     pub result: Option<Foreseen>,
-}
-
-/// What a status says about the next run.
-#[derive(Debug, Clone, Default)]
-pub struct Foreseen {
-    pub warnings: Vec<PlanWarning>,
-    /// The causes of blocked nodes, the most frequent first.
-    pub causes: Vec<String>,
-    pub impact: Vec<PlanWarning>,
-    /// The same warnings and impact, with one problem for each cause.
-    pub problems: Vec<Problem>,
-}
-
-impl Foreseen {
-    /// Adds the impact of a plan. A shortened list gets the command for the whole one.
-    pub fn add_impact(&mut self, impact: &Impact, plan: &str) {
-        for mut problem in impact.problems() {
-            self.impact.push(problem.to_warning());
-            if problem.objects.len() > MAX_NAMES {
-                problem.message.remedies.push(remedies::whole_impact(plan));
-            }
-            self.problems.push(problem.bounded());
-        }
-    }
 }
 
 /// One thing that would keep a node from being drained.

@@ -3,7 +3,7 @@
 use jiff::Timestamp;
 
 use crate::cluster::Text;
-use crate::planner::gates::hold::Hold;
+use crate::planner::draft::hold::Hold;
 
 /// What a search has found that started no node.
 #[derive(Debug)]

@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use super::known_impact::Impact;
 use crate::cluster::Text;
-use crate::planner::gates::hold::Hold;
-use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::state::plan_state::Warning;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::foreseen::Impact;
+use crate::planner::draft::hold::Hold;
+use crate::planner::stored::plan_state::Warning;
 
 /// A preflight over many nodes that is in progress.
 #[derive(Debug, Default)]

@@ -1,7 +1,7 @@
 //! What the next decision can reuse.
 
 pub mod known_capacity;
-pub mod known_impact;
+pub mod known_needs;
 pub mod known_pods;
 pub mod known_records;
 pub mod known_rehearsal;
@@ -13,15 +13,15 @@ use std::sync::Arc;
 use foldhash::HashMap;
 
 use self::known_capacity::KnownCapacity;
+use self::known_needs::KnownNeeds;
 use self::known_pods::KnownPods;
 use self::known_records::KnownRecords;
 use self::known_rehearsal::KnownRehearsal;
 use self::long_preflight::LongPreflight;
 use crate::api::DrainPlan;
 use crate::explain;
-use crate::planner::needs::known::KnownNeeds;
-use crate::planner::state::plan_state::{KnownPlan, PlanState};
-use crate::planner::state::selection::Selections;
+use crate::planner::needs::selection::Selections;
+use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 
 /// What a decision has found out, for the next one. With an empty cache a decision is the same, and takes longer.
 #[derive(Debug, Default)]

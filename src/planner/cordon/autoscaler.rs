@@ -1,10 +1,10 @@
 //! When cluster-autoscaler fails to delete a node, it removes its taint and the cordon, whoever has set that cordon.
 
-use super::keepers;
+use super::node_patch::Patch;
 use crate::api::names;
 use crate::cluster::Node;
-use crate::planner::request::{NodeChange, Request};
-use crate::planner::state::node_patch::Patch;
+use crate::planner::decision::request::{NodeChange, Request};
+use crate::planner::stored::keepers;
 
 /// Notes the taint on a node that a plan keeps cordoned, and restores the cordon once if both are gone.
 pub fn guard_cordon(node: &Node) -> Option<Request> {

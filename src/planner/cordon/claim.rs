@@ -2,17 +2,18 @@
 
 use std::collections::BTreeMap;
 
-use super::keepers::{self, Keeper};
-use super::order::Order;
+use super::node_patch::Patch;
 use crate::api::names;
 use crate::cluster::Node;
-use crate::planner::mode::Mode;
-use crate::planner::node_record::format::{self, NodeRecord};
-use crate::planner::request::{NodeChange, Request};
-use crate::planner::state::claims::Claim;
-use crate::planner::state::marks::{self, Mark};
-use crate::planner::state::node_patch::{Patch, has_drained_label};
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::decision::mode::Mode;
+use crate::planner::decision::request::{NodeChange, Request};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers::{self, Keeper};
+use crate::planner::stored::marks::{self, Mark, has_drained_label};
+use crate::planner::stored::order::Order;
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::reader;
+use crate::planner::stored::record::NodeRecord;
 
 /// Whether the cordon of an unclaimed node in progress is that of this start, whose annotations somebody has removed.
 pub fn was_stripped(mode: Mode, node: &Node) -> bool {
@@ -35,7 +36,7 @@ pub fn take(mode: Mode, node: &Node, state: &NodeState, claim: String, expects_r
     } else {
         mark_keepers(&mut patch, node);
     }
-    patch.remove_work(if expects_return || format::holds_plans(node) {
+    patch.remove_work(if expects_return || reader::holds_plans(node) {
         &marks::FOR_AUTOSCALERS
     } else {
         &[]

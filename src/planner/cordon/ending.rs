@@ -1,17 +1,16 @@
 //! How the work of a claim has ended. That decides whether the claim still needs its cordon.
 
-use super::keepers;
-use super::order::{self, Order};
 use crate::api::{DrainPlan, DrainPlanSpec, JobPhase, JobStatus, NodeReason, OnNodeTimeout, Then, WaitFor};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::node_record::format::NodeRecord;
+use crate::planner::needs::selection::fault_on;
 use crate::planner::node_record::health::is_healthy;
 use crate::planner::node_record::work::baseline_of_failure;
-use crate::planner::state::marks;
-use crate::planner::state::node_patch::has_drained_label;
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::selection::fault_on;
+use crate::planner::stored::keepers;
+use crate::planner::stored::marks::{self, has_drained_label};
+use crate::planner::stored::order::{self, Order};
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::record::NodeRecord;
 
 /// How the work of a claim has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

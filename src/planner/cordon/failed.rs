@@ -2,18 +2,19 @@
 
 use jiff::Timestamp;
 
-use super::keepers::{self, Keeper};
+use super::node_patch::Patch;
 use super::release::{drop_other_keepers, store_details};
+use super::results;
 use crate::api::names;
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::node_record::format::NodeRecord;
-use crate::planner::request::{NodeChange, Request};
-use crate::planner::state::claims::Claim;
-use crate::planner::state::marks;
-use crate::planner::state::node_patch::Patch;
-use crate::planner::state::record::{self, Outcome, Record};
-use crate::planner::state::seconds::as_stored;
+use crate::planner::decision::request::{NodeChange, Request};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers::{self, Keeper};
+use crate::planner::stored::last_result::{Outcome, Record};
+use crate::planner::stored::marks;
+use crate::planner::stored::record::NodeRecord;
+use crate::planner::stored::seconds::as_stored;
 
 /// Cordons a node that has broken after its claim had ended. The claim of another plan stays, and inherits this cordon.
 pub fn leave_cordoned(ctx: &Context<'_>, node: &Node, record: &NodeRecord) -> Request {
@@ -57,7 +58,7 @@ pub fn without_failure<'n>(node: &'n Node, record: &NodeRecord, now: Timestamp) 
     let mut patch = Patch::of(node);
     patch.remove_work(if record.holds_plans() { &marks::FOR_AUTOSCALERS } else { &[] });
     drop_other_keepers(&mut patch, node, &remaining);
-    record::end_failures(&mut patch, node, as_stored(now).0);
+    results::end_failures(&mut patch, node, as_stored(now).0);
     patch.annotate_json(names::MAINTENANCE, record);
     patch.set_cordon(!remaining.is_empty());
     patch

@@ -3,21 +3,22 @@
 use jiff::Timestamp;
 
 use super::ending::{Ending, Work};
-use super::keepers::{self, Details, Keeper};
-use super::order::{self, Order};
-use super::rules::Claimant;
+use super::node_patch::Patch;
+use super::results;
 use crate::api::{DrainPlan, DrainPlanSpec, NodePhase, NodeSignal, Then, names};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::node_record::format::{self, NodeRecord};
+use crate::planner::decision::request::{NodeChange, Request};
+use crate::planner::needs::claimant::Claimant;
+use crate::planner::needs::selection::shows;
 use crate::planner::node_record::work;
-use crate::planner::request::{NodeChange, Request};
-use crate::planner::state::claims::Claim;
-use crate::planner::state::marks::{self, Mark};
-use crate::planner::state::node_patch::{Patch, has_drained_label};
-use crate::planner::state::record;
-use crate::planner::state::seconds::as_stored;
-use crate::planner::state::selection::shows;
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers::{self, Details, Keeper, is_about_to_reboot};
+use crate::planner::stored::marks::{self, Mark};
+use crate::planner::stored::order::{self, Order};
+use crate::planner::stored::reader;
+use crate::planner::stored::record::NodeRecord;
+use crate::planner::stored::seconds::as_stored;
 
 /// A claim that ends.
 pub struct Release<'a> {
@@ -68,12 +69,6 @@ fn next_record(
     Some(record)
 }
 
-/// Whether the agent has asked for a reboot that has not come, under this claim or under one that has failed.
-pub fn is_about_to_reboot(node: &Node) -> bool {
-    let earlier = Details::on(node).and_then(|details| details.rebooting_from);
-    earlier.as_deref() == Some(&*node.boot_id) || order::is_rebooting(node)
-}
-
 impl<'a> Release<'a> {
     /// Returns the end of the claim of a plan, or of this command.
     pub fn by_plan(ctx: &Context<'_>, node: &'a Node, work: &Work<'a>) -> Self {
@@ -108,14 +103,12 @@ impl<'a> Release<'a> {
     /// Returns the end of a claim whose plan is gone, or whose command was killed.
     pub fn of_orphan(ctx: &Context<'_>, node: &'a Node, claim: Claim<'a>) -> Self {
         let now = ctx.now;
-        // Earlier releases have stored no order, and only the marks tell of their Jobs.
-        let was_in_maintenance =
-            Order::on(node).is_some() || has_drained_label(node) || marks::show_maintenance(node);
+
         let ending = if Order::outstanding(node, now).is_some() {
             Ending::Outstanding
         } else if claim.expires.is_some() {
             Ending::KeptByCommand
-        } else if was_in_maintenance && node.unschedulable {
+        } else if reader::was_in_maintenance(node) && node.unschedulable {
             Ending::Failed
         } else {
             Ending::Over
@@ -162,7 +155,7 @@ impl<'a> Release<'a> {
             }
             Ending::Over if node.unschedulable && remaining.is_empty() => {
                 if keepers::include_a_plan(node) {
-                    record::end_keeping_out(&mut patch, node);
+                    results::end_keeping_out(&mut patch, node);
                 }
                 patch.set_cordon(false);
                 NodeChange::Uncordon
@@ -180,7 +173,7 @@ impl<'a> Release<'a> {
         if self.ending == Ending::Over && remaining.is_empty() {
             patch.remove(&[names::REMOVAL_SEEN]);
         }
-        let stops = self.record.as_ref().map_or_else(|| format::holds_plans(node), NodeRecord::holds_plans);
+        let stops = self.record.as_ref().map_or_else(|| reader::holds_plans(node), NodeRecord::holds_plans);
         // An autoscaler that removed the empty node would end the stop.
         patch.remove_work(if stops { &marks::FOR_AUTOSCALERS } else { kept });
         if let Some(record) = &self.record {

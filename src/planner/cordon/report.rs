@@ -5,10 +5,10 @@ use std::fmt;
 
 use serde::Serialize;
 
-use super::keepers::{self, Keeper};
 use crate::api::words::list;
 use crate::cluster::{Cluster, Node};
-use crate::planner::state::claims::Claim;
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers::{self, Keeper};
 
 /// A node that drainplan has cordoned. Scripts read its JSON, so its keys stay.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]

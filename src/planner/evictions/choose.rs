@@ -5,17 +5,18 @@ use std::cmp::Reverse;
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use super::controller_pod::{self, Action, is_own};
 use crate::api::{PodPolicy, Reason, after};
 use crate::budget::Cause;
 use crate::cluster::{BudgetKey, OwnerRef, Pod, Text};
 use crate::explain::{Treatment, Wait};
 use crate::memory::Repeat;
 use crate::planner::context::Context;
-use crate::planner::draft::{DrainingNode, PlanDraft};
-use crate::planner::pods::evictable_pods::JudgedPod;
+use crate::planner::decision::request::{Evict, Request};
+use crate::planner::draft::evictable_pods::JudgedPod;
+use crate::planner::draft::parts::DrainingNode;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::pods::controller_pod::{self, Action, is_own};
 use crate::planner::pods::moved_owners;
-use crate::planner::request::{Evict, Request};
 
 /// How long a node that is not prepared yet keeps its place before nodes that were started later.
 const RESERVATION_TIME: SignedDuration = SignedDuration::from_secs(2);

@@ -5,18 +5,15 @@
 
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
-use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
-use crate::api::{Reason, YieldedNode, after};
+use crate::api::{Reason, after};
 use crate::budget;
 use crate::cluster::{BudgetKey, Pod, Text};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::draft::{DrainingNode, PlanDraft};
-use crate::planner::gates::slots;
-use crate::planner::lifecycle::transition::{self, Next, Requeue};
-use crate::planner::messages;
-use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::parts::DrainingNode;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::stored::keepers;
 
 /// How long a replacement has to wait for a node, and how long the last uncordoned node gets to help.
 const PATIENCE: SignedDuration = SignedDuration::from_secs(3);
@@ -55,24 +52,6 @@ pub fn find(ctx: &Context<'_>, drafts: &[PlanDraft<'_>]) -> Option<Deadlock> {
     }
     let replacement = format!("{}/{}", replacement.namespace, replacement.name);
     Some(Deadlock { plan: later.plan, node: later.node.clone(), earlier: earlier.node.clone(), replacement })
-}
-
-/// Releases a node: it is pending again and starts after the other one.
-pub fn resolve_deadlock(draft: &mut PlanDraft<'_>, ctx: &Context<'_>, deadlock: &Deadlock) {
-    let Deadlock { node: name, earlier: to, replacement, .. } = deadlock;
-    let Some(state) = draft.state.nodes.remove(name) else { return };
-    draft.actions.draining.retain(|node| node.node != *name);
-    draft.pods.remove(name);
-    draft.waiting.holds.insert(name.clone(), slots::waiting(ctx, messages::yielded(to)));
-    let yielded = YieldedNode {
-        name: name.to_string(),
-        uid: state.uid.clone(),
-        to: to.to_string(),
-        at: Time(ctx.now),
-        pods_evicted: state.evicted,
-        message: messages::yields(name, to, replacement),
-    };
-    transition::apply(&mut draft.state, name, state, Next::Requeue(Requeue::Deadlock(yielded)), ctx.now);
 }
 
 /// Returns the nodes that wait for a replacement without a node, in the order of their start.

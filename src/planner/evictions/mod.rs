@@ -1,7 +1,6 @@
-//! Chooses evictions for all plans, taints the next nodes, and resolves deadlocks.
+//! Which pods are evicted now? All plans share the budgets, the taints of the next nodes, and their deadlocks.
 
 pub mod choose;
-pub mod controller_pod;
 pub mod deadlock;
 pub mod pending_taint;
 pub mod webhooks;

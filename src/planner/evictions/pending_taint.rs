@@ -12,11 +12,13 @@ use jiff::SignedDuration;
 use crate::api::after;
 use crate::cluster::{Node, Placement, Text};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::draft::{DrainingNode, PlanDraft};
-use crate::planner::request::Request;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::node_patch::{self, has_draining_taint, has_pending_taint};
+use crate::planner::cordon::node_patch;
+use crate::planner::decision::request::Request;
+use crate::planner::draft::parts::DrainingNode;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers;
+use crate::planner::stored::marks::{has_draining_taint, has_pending_taint};
 
 /// Evictions wait until this many of the next nodes have the taint. As many are patched in a second.
 const FIRST_NODES: usize = 5;

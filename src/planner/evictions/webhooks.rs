@@ -13,8 +13,9 @@ use crate::api::{Reason, after};
 use crate::cluster::{Cluster, Pod, Text, Webhook};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
-use crate::planner::draft::{DrainingNode, PlanDraft, PodsByNode};
-use crate::planner::pods::evictable_pods::JudgedPod;
+use crate::planner::draft::evictable_pods::JudgedPod;
+use crate::planner::draft::parts::{DrainingNode, PodsByNode};
+use crate::planner::draft::plan::PlanDraft;
 
 /// How long a replacement is awaited.
 const PATIENCE: SignedDuration = SignedDuration::from_mins(2);

@@ -2,14 +2,14 @@
 
 use jiff::SignedDuration;
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{Message, NodeReason, Outlook, Reason};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::pods::{judge, operators, stranded};
+use crate::planner::pods::{judge, silent_operators, stranded};
 
 /// How long the eviction and the end of a pod take beside its grace period.
 const MARGIN: SignedDuration = SignedDuration::from_secs(5);
@@ -22,14 +22,14 @@ pub fn hold(
     judged: &mut Option<EvictablePods>,
 ) -> Option<Hold> {
     let pods = judged.insert(judge::pods_of(node, ctx, draft));
-    let unanswered = operators::unanswered(draft, ctx, node, pods);
+    let unanswered = silent_operators::unanswered(draft, ctx, node, pods);
     let protected = protected(draft, ctx, pods);
     stranded::mark_tied(draft, ctx, node, pods);
     let single = single_instance(draft, ctx, pods);
     if let Some(message) = pods.blocked(&draft.policy).or(unanswered).or(protected).or(single) {
         return Some(blocked(ctx, message));
     }
-    let silent = operators::silent_elsewhere(draft, ctx, node, pods)?;
+    let silent = silent_operators::silent_elsewhere(draft, ctx, node, pods)?;
     // Nothing is known against the pods of this node.
     *pods = EvictablePods::counted(pods.numbers(ctx.memory));
     let message = Message::from(messages::not_tried(&silent));

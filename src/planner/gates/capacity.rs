@@ -8,20 +8,20 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use super::domain;
-use super::hold::{Ends, Hold, Scope};
 use super::predictions::{self, RoomForecast};
 use super::unmodelled_pods::{self, UnmodelledPods};
 use crate::api::{NodeReason, WarningReason};
 use crate::cluster::{Node, Pod, Text};
 use crate::planner::cache::known_capacity::{Away, Refusals};
 use crate::planner::context::Context;
-use crate::planner::cordon::rules::Claimant;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
+use crate::planner::needs::claimant::Claimant;
+use crate::planner::order::domains;
 use crate::planner::pods::moving_pods::{is_replaced, leaving, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
-use crate::planner::state::plan_state::{NodeState, Warning};
+use crate::planner::stored::plan_state::{NodeState, Warning};
 use crate::scheduler::{Shortage, Vacancies};
 
 /// Each node that is refused costs a look at all nodes. After so many looks, the other nodes wait unexamined.
@@ -182,7 +182,7 @@ pub fn check(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Warning> {
     }
     let mut domains: BTreeMap<&str, Vec<&Node>> = BTreeMap::new();
     for node in nodes.into_iter().filter(|node| !ctx.cluster.is_control_plane(&node.name)) {
-        let domain = draft.plan.spec.topology_key().map_or("", |key| domain::domain_of(node, key));
+        let domain = draft.plan.spec.topology_key().map_or("", |key| domains::domain_of(node, key));
         domains.entry(domain).or_default().push(node);
     }
     let pods_of = |node: &Node| would_leave(draft, ctx, node);

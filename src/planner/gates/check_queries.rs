@@ -4,16 +4,17 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{
     Check, CheckResult, CheckStatus, JobStep, NodeReason, PodSelector, RequirementOperator, after,
 };
 use crate::memory::{CheckAnswer, CheckQuery, ObjectsQuery, Sample};
 use crate::planner::context::Context;
-use crate::planner::draft::{HookResults, PlanDraft};
+use crate::planner::decision::request::Request;
+use crate::planner::draft::findings::HookResults;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::request::Request;
-use crate::planner::state::seconds::as_stored;
+use crate::planner::stored::seconds::as_stored;
 
 /// The time between two queries while a plan works, and otherwise.
 const OFTEN: SignedDuration = SignedDuration::from_secs(5);

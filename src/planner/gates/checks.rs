@@ -5,14 +5,15 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::hold::{Ends, Hold, Scope};
 use super::{shared_checks, window};
 use crate::api::{CheckResult, Message, NodeReason, StallReason, after, compose};
 use crate::cluster::Text;
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::draft::findings::Stall;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::state::seconds::next_second;
+use crate::planner::stored::seconds::next_second;
 
 /// Returns from when on results count: from the moment at which the plan has released all nodes that it is finished with, and the
 /// plans that share a check have released all of theirs.

@@ -1,8 +1,8 @@
 //! With a wrong clock, nobody knows whether a window is open.
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::NodeReason;
 use crate::planner::context::Context;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
 use crate::planner::messages;
 
 /// Holds all nodes while the clocks of the controller and of the API server are minutes apart.

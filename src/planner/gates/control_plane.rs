@@ -4,29 +4,21 @@ use std::sync::Arc;
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::hold::{Ends, Hold, Scope};
 use super::members;
-use crate::api::{DrainPlanSpec, Message, NodePhase, NodeReason, WaitFor, WarningReason, compose};
-use crate::cluster::{Cluster, Node, Pod, PodPhase, Text};
+use crate::api::{Message, NodeReason, compose};
+use crate::cluster::{Cluster, Node, Pod, PodPhase};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::cordon::order::Order;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::state::plan_state::{PlanState, Warning};
-use crate::planner::state::selection;
+use crate::planner::order::upgrades::goes_first;
+use crate::planner::stored::keepers;
+use crate::planner::stored::order::Order;
 
 /// So many healthy members keep a quorum, whatever happens to the others.
 const QUORUM: usize = 3;
 /// How long after the upgrade of a member the workers wait for the next one. Components of the control plane restart at that time.
 const RECOVERY: SignedDuration = SignedDuration::from_mins(2);
-
-/// Remembers how many members the control plane has when a run starts.
-pub fn remember_members(ctx: &Context<'_>, plan_state: &mut PlanState) {
-    let members = i32::try_from(ctx.cluster.control_plane_nodes().count()).ok();
-    plan_state.control_plane_members =
-        plan_state.control_plane_members.or(members.filter(|count| *count > 0));
-}
 
 /// Holds a member that must not go down now.
 pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
@@ -174,11 +166,6 @@ fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Opt
 
 // --- waitFor: Upgrade. No kubelet may be newer than an API server. ---
 
-/// Whether a node goes before all workers.
-pub fn goes_first(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &str) -> bool {
-    spec.wait_for() == WaitFor::Upgrade && ctx.cluster.is_control_plane(node)
-}
-
 /// Holds a worker behind a member that is in progress, or is next.
 pub fn hold_worker(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, member: &str) -> Option<Hold> {
     let message =
@@ -198,23 +185,4 @@ fn recovered_at(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestamp> {
     let states = members.filter_map(|member| draft.state.nodes.get(&member.name));
     let done = states.filter(|state| state.was_done()).filter_map(|state| state.finished_at);
     done.max()?.checked_add(RECOVERY).ok()
-}
-
-/// Warns if a worker is upgraded before a member that the plan selects.
-pub fn skew(draft: &PlanDraft<'_>, ctx: &Context<'_>, worker: &str) -> Option<Warning> {
-    if draft.plan.spec.wait_for() != WaitFor::Upgrade || ctx.cluster.is_control_plane(worker) {
-        return None;
-    }
-    let is_behind = |name: &&Text| {
-        let is_needed =
-            ctx.cluster.node(name).is_some_and(|member| !selection::is_up_to_date(&draft.plan.spec, member));
-        let is_waiting = draft.targets.selection.contains(name) && !draft.passes_preflight(name) && is_needed;
-        draft
-            .state
-            .node(name)
-            .map_or(is_waiting, |state| state.phase == NodePhase::Failed && !state.was_done())
-    };
-    let behind: Vec<&Text> =
-        ctx.cluster.control_plane_nodes().map(|member| &member.name).filter(is_behind).collect();
-    (!behind.is_empty()).then(|| (WarningReason::VersionSkew, messages::version_skew(&behind)))
 }

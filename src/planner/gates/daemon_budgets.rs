@@ -8,12 +8,12 @@ use std::sync::Arc;
 
 use foldhash::HashMap;
 
-use super::hold::{Ends, Hold, Moment, Scope};
 use crate::api::NodeReason;
 use crate::budget::scaled;
 use crate::cluster::{Cluster, DaemonSet, Node, Pdb, Pod, Text};
 use crate::planner::context::{BudgetPods, Context};
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::node_record::health::daemon_set_key;
 

@@ -1,10 +1,10 @@
 //! `afterDrain.leaveLoadBalancers`: the time that load balancers need to remove a node, and to add it again.
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{NodeReason, Then, after};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::load_balancers;
 use crate::planner::windows::window_state::grace;

@@ -2,14 +2,14 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{Message, NodePhase, NodeReason, after};
 use crate::cluster::Node;
 use crate::memory::Heartbeat;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::node_record::format::State;
+use crate::planner::stored::record::State;
 
 /// A member that dies right after its return is no longer shown as Ready after this time.
 const PROBATION: SignedDuration = SignedDuration::from_mins(1);

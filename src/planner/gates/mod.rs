@@ -2,43 +2,41 @@
 //!
 //! `CONTRIBUTING.md` says how to add a gate.
 
-mod blocked_pods;
+pub mod blocked_pods;
 pub mod canary;
 pub mod capacity;
 pub mod check_queries;
 pub mod checks;
-mod clock;
+pub mod clock;
+pub mod closed;
 pub mod control_plane;
 pub mod daemon_budgets;
 pub mod domain;
-mod earlier_jobs;
-pub mod health;
-pub mod hold;
-mod load_balancers;
-pub mod losses;
-mod members;
-mod other_plans;
+pub mod earlier_jobs;
+pub mod load_balancers;
+pub mod members;
+pub mod other_plans;
 pub mod predictions;
 pub mod replacements;
 pub mod round;
 pub mod shared_checks;
+pub mod signal;
 pub mod slots;
 pub mod soak;
 pub mod stops;
 pub mod unavailable;
-mod unmodelled_pods;
-mod version_skew;
+pub mod unmodelled_pods;
+pub mod version_skew;
 pub mod window;
 
-use self::hold::{Hold, Moment};
 use self::replacements::Replacements;
 use self::round::Round;
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
-use crate::planner::needs;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::hold::{Hold, Moment};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::order::precedence::Precedence;
-use crate::planner::pods::evictable_pods::EvictablePods;
 
 /// A gate: its name in `docs/how-a-plan-works.md`, when it is asked, and how.
 pub struct Gate(
@@ -71,7 +69,7 @@ struct Case<'c, 'a> {
 #[rustfmt::skip]
 #[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
 pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
-    Gate("signal", &[Choice], EachNode(|c| needs::hold(c.draft, c.node))),
+    Gate("signal", &[Choice], EachNode(|c| signal::hold(c.draft, c.node))),
     Gate("claim", &[Preflight, Choice, Maintenance], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node, c.moment))),
     Gate("foreign cordon", &[Choice], EachNode(|c| unavailable::cordoned(c.draft, c.node))),
     Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),

@@ -6,17 +6,17 @@
 use foldhash::HashMap;
 use kube::ResourceExt as _;
 
-use super::hold::{Ends, Hold, Scope};
 use super::{replacements, slots};
 use crate::api::{Message, MovedOwner, NodeReason};
 use crate::budget::scaled_owner;
 use crate::cluster::{Node, OwnerRef, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
+use crate::planner::needs::selection::selects;
 use crate::planner::pods::moved_owners;
-use crate::planner::state::plan_state::KnownPlan;
-use crate::planner::state::selection::selects;
+use crate::planner::stored::plan_state::KnownPlan;
 
 /// The work of the other plans, as far as it concerns one plan.
 #[derive(Default)]

@@ -11,10 +11,10 @@ use crate::api::{Predictions, WarningReason};
 use crate::budget::scaled_owner;
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{on_their_way, would_leave};
-use crate::planner::state::plan_state::Warning;
+use crate::planner::stored::plan_state::Warning;
 use crate::scheduler::{self, Vacancies};
 
 /// A refused pod is often bound at the next attempt, such as when the device of a deleted pod is free.

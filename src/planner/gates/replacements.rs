@@ -16,17 +16,17 @@ use std::sync::Arc;
 use foldhash::HashMap;
 use jiff::{SignedDuration, Timestamp};
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{Message, MovedOwner, NodeReason, Then, after, compose};
 use crate::cluster::{Node, Placement, Pod, Startup, Text};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::pods::evictable_pods::EvictablePods;
+use crate::planner::needs::selection::fault_on;
 use crate::planner::pods::moved_owners;
-use crate::planner::state::plan_state::PlanState;
-use crate::planner::state::selection::fault_on;
+use crate::planner::stored::keepers;
+use crate::planner::stored::plan_state::PlanState;
 
 /// A replacement is overdue after twice the usual time of its owner's pods, and this much for its image.
 const MARGIN: SignedDuration = SignedDuration::from_secs(30);

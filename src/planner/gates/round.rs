@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use super::capacity::Capacity;
-use super::hold::{Hold, Scope};
 use super::other_plans::OtherPlans;
 use super::predictions::RoomForecast;
 use super::replacements::Replacements;
 use super::slots;
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::order::fastest::Ranking;
 use crate::planner::order::precedence::{Class, Precedence};

@@ -3,14 +3,14 @@
 use jiff::Timestamp;
 use kube::ResourceExt as _;
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{Check, CheckResult, NodeReason, after};
 use crate::cluster::Text;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::state::plan_state::KnownPlan;
-use crate::planner::state::seconds::as_stored;
+use crate::planner::stored::plan_state::KnownPlan;
+use crate::planner::stored::seconds::as_stored;
 
 /// Returns the other plans with a check on the same objects or with the same query, each with the check of this plan.
 fn neighbours<'c>(

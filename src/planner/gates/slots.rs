@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{Message, NodeReason, Then, WaitFor};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::cordon::order::{self, Order};
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages::{self, remedies};
-use crate::planner::pods::daemon_pods;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::node_patch::has_drained_label;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::node_record::daemon_pods;
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers;
+use crate::planner::stored::marks::has_drained_label;
+use crate::planner::stored::order::{self, Order};
+use crate::planner::stored::plan_state::NodeState;
 
 /// Returns the hold of a node that waits for its turn. The nodes in progress have deadlines, also those of other plans.
 pub fn waiting(ctx: &Context<'_>, message: impl Into<Message>) -> Hold {

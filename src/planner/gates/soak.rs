@@ -1,9 +1,9 @@
 //! `pace.soak`: the pause between two nodes.
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{NodeReason, after};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 
 /// A pause follows each node that is done, also if it fails later because a pod has moved to it. Other failed nodes have no pause.

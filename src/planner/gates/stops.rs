@@ -1,24 +1,26 @@
 //! Routine work waits while a node is worse than before its maintenance. This file says which plans wait for which nodes.
 
 use super::canary;
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{
-    DrainPlan, Message, NodePhase, NodeReason, Problem, StopEnd, StoppingNode, WarningReason, after, compose,
+    DrainPlan, Message, NodePhase, NodeReason, Problem, StopEnd, StoppingNode, WarningReason, WorseNode,
+    after, compose,
 };
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, Unhealthy};
-use crate::planner::draft::{PlanDraft, Stop};
-use crate::planner::lifecycle::transition::{self, Next};
+use crate::planner::draft::findings::Stop;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages::{self, remedies};
-use crate::planner::node_record::format::{Failure, FailureKind, NodeRecord, QUIET, Reach, WorkResult};
+use crate::planner::needs::selection::{fault_on, selects};
 use crate::planner::node_record::health::Health;
 use crate::planner::node_record::work::{MAX_CAUSE, has_routine_work};
 use crate::planner::node_record::{recovery, released};
-use crate::planner::state::claims::Claim;
-use crate::planner::state::plan_state::{KnownPlan, NodeState, PlanState};
-use crate::planner::state::record::{self, Outcome, Record};
-use crate::planner::state::seconds::as_stored;
-use crate::planner::state::selection::{fault_on, selects};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::last_result;
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::reader::failed_spec;
+use crate::planner::stored::record::{Failure, FailureKind, NodeRecord, QUIET, Reach};
+use crate::planner::stored::seconds::as_stored;
 
 /// Finds the nodes that a plan waits for, the failed ones first. Also returns a warning about the failures that it passes over.
 pub fn find(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> (Vec<Stop>, Option<String>) {
@@ -100,16 +102,6 @@ pub fn applies(plan: &DrainPlan, node: &Node, record: Option<&NodeRecord>, failu
     }
 }
 
-/// Returns the digest of the spec with which a plan has failed on a node, if it has.
-fn failed_spec(plan: &DrainPlan, node: &Node, failure: &Failure) -> Option<String> {
-    let name = plan.metadata.name.as_deref()?;
-    // The record has only the first failure of a node, and earlier releases have stored the spec with the last result.
-    match Record::on(node, name) {
-        Some(last) if last.result == Outcome::MaintenanceFailed => Some(last.spec),
-        _ => (failure.plan == name).then(|| failure.spec.clone()),
-    }
-}
-
 fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &Failure) -> Option<Stop> {
     let spec = &draft.plan.spec;
     let record = ctx.cache.records.all.get(&node.name).map(AsRef::as_ref);
@@ -120,7 +112,7 @@ fn of_failure(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, failure: &F
         return None;
     }
     let is_edited = spec.repeats()
-        && failed_spec.is_some_and(|old| !old.is_empty() && !record::same_digests(spec).contains(&old));
+        && failed_spec.is_some_and(|old| !old.is_empty() && !last_result::same_digests(spec).contains(&old));
     let is_being_retried = is_edited && Claim::on(node).is_some_and(|claim| claim.uid == draft.uid());
     let stop = if failure.is_on_trial() || is_being_retried {
         let until = failure.healthy_since.map(|since| after(since, QUIET));
@@ -309,28 +301,24 @@ pub fn ends_run(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
     stops_all(draft, ctx, left)
 }
 
-/// Shows in the status which nodes of this run have failed after they were done.
-pub fn list_late_failures(known: &KnownPlan, ctx: &Context<'_>, plan_state: &mut PlanState) {
-    for (name, failure) in &ctx.found.failures {
-        let Some(record) = ctx.cache.records.all.get(name) else { continue };
-        let Some(state) = plan_state.node(name).filter(|state| state.phase == NodePhase::Done) else {
-            continue;
-        };
-        if !record.is_of_run(known.uid(), plan_state.run) || failure.retried || failure.stops == Reach::NoPlan
-        {
-            continue;
-        }
-        let next = if record.result == Some(WorkResult::RebootedLater) {
-            Next::Fail(NodeReason::MaintenanceJobFailed, messages::rebooted_after_job())
-        } else if record.result != Some(WorkResult::FailedLater) {
-            continue;
-        } else if state.is_observed() {
-            Next::Fail(NodeReason::CanaryFailed, messages::canary_failed(&failure.cause.as_str().into()))
-        } else {
-            Next::Fail(NodeReason::FailedAfterReturn, messages::failed_after_return(&failure.cause))
-        };
-        let mut state = state.into_owned();
-        state.maintenance.left_cordoned = true;
-        transition::apply(plan_state, name, state, next, ctx.now);
+/// Returns the stop for the second worse node in a row that was deleted, unless the plan has it.
+pub fn of_loss(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Stop> {
+    let Some(WorseNode { name, lost_at: Some(at), stops: true, .. }) = draft.state.worse_nodes.first() else {
+        return None;
+    };
+    if draft.findings.stops.iter().any(|stop| *stop.node == **name) {
+        return None;
     }
+    let failed = StoppingNode {
+        name: name.clone(),
+        plan: draft.name().to_owned(),
+        failed_at: at.clone(),
+        cause: "the node was unhealthy, and was deleted".to_owned(),
+        problem: Some("its Node object is gone".to_owned()),
+        retried_by: None,
+        ends_by: StopEnd::Acceptance.to_string(),
+        outlook: messages::SECOND_IN_A_ROW.to_owned(),
+        recovers_at: None,
+    };
+    Some(stalling(draft, ctx, failed))
 }

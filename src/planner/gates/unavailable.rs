@@ -1,14 +1,14 @@
 //! Nodes that a plan cannot take: somebody else works on them, their machine is dead, or its Jobs cannot run there.
 
-use super::hold::{Ends, Hold, Moment, Scope};
 use super::slots;
 use crate::api::{NodeReason, compose};
 use crate::cluster::{FOREIGN_DRAIN, Node, REMOVAL_TAINTS};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers::Keeper;
-use crate::planner::cordon::rules::Claimant;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages::{self, remedies};
+use crate::planner::needs::claimant::Claimant;
+use crate::planner::stored::keepers::Keeper;
 
 /// The condition by which other programs announce their maintenance.
 const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";

@@ -18,12 +18,12 @@ use super::predictions::{self, is_predictable};
 use crate::api::{MovedOwner, WarningReason};
 use crate::cluster::{Node, Pod, Text, Unmodelled};
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::pods::moving_pods::{is_replaced, nodes_return, on_their_way, would_leave};
 use crate::planner::pods::stranded;
-use crate::planner::state::plan_state::{KnownPlan, Warning};
+use crate::planner::stored::keepers;
+use crate::planner::stored::plan_state::{KnownPlan, Warning};
 use crate::scheduler::{AttachLimits, Reach, unmodelled};
 
 /// A pod, and what is not known about it.

@@ -5,15 +5,15 @@ use std::sync::Arc;
 use kube::ResourceExt as _;
 
 use super::control_plane;
-use super::hold::{Ends, Hold, Scope};
 use crate::api::{NeedState, NodeReason, WaitFor};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::node_record::format::WorkResult;
-use crate::planner::state::plan_state::{KnownPlan, NodeState};
-use crate::planner::state::selection::{self, selects};
+use crate::planner::needs::selection::{self, selects};
+use crate::planner::stored::plan_state::{KnownPlan, NodeState};
+use crate::planner::stored::record::WorkResult;
 
 /// Holds a worker while another upgrade has control-plane nodes to do.
 pub fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {

@@ -1,9 +1,9 @@
 //! `windows` and `exclusions`.
 
-use super::hold::{Ends, Hold, Scope};
 use crate::api::NodeReason;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::windows::window_state;
 

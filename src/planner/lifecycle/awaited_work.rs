@@ -3,7 +3,7 @@
 use crate::api::{DrainPlanSpec, Message, NodeStage, WaitFor, names};
 use crate::cluster::Node;
 use crate::planner::messages;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::stored::plan_state::NodeState;
 
 /// The state of the work, with a sentence for the status.
 pub enum AwaitedWork {

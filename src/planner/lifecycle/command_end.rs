@@ -9,8 +9,8 @@ use crate::budget::Cause;
 use crate::explain::Treatment;
 use crate::memory::Refusal;
 use crate::planner::context::Context;
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
 use crate::planner::messages;
-use crate::planner::pods::evictable_pods::{EvictablePods, JudgedPod};
 
 /// How often an eviction is sent that the server refuses (4xx): that takes 3 s.
 const TRIES: u32 = 3;

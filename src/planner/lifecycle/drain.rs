@@ -5,24 +5,26 @@ use jiff::Timestamp;
 use super::jobs::{self, Unfinished};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
-use super::{command_end, early_reboot, maintenance, volumes};
+use super::{command_end, early_reboot, maintenance};
 use crate::api::{JobStep, Message, NodeReason, NodeStage};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::cordon::{claim, keepers};
-use crate::planner::draft::{DrainingNode, PlanDraft};
-use crate::planner::gates::hold::{Hold, Moment};
-use crate::planner::gates::{self, replacements};
-use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::pods::{
-    accepted_returns, deletions, judge, last_pods, load_balancers, operators, returning_pods, stranded,
-    surge, switchovers,
+use crate::planner::cordon::claim;
+use crate::planner::decision::request::Request;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::hold::{Hold, Moment};
+use crate::planner::draft::parts::DrainingNode;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::{self, replacements, signal};
+use crate::planner::messages;
+use crate::planner::moves::{
+    balanced_pods, deadline, last_pods, operators, returning_pods, surge, switchovers,
 };
-use crate::planner::request::Request;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::pods::{accepted_returns, judge, stranded, volumes};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers;
+use crate::planner::stored::plan_state::NodeState;
 use crate::planner::windows::window_state::grace;
-use crate::planner::{messages, needs};
 
 /// What keeps a cordoned node in the phase Draining.
 enum Left {
@@ -126,7 +128,7 @@ impl Drain<'_, '_> {
         step.refilled = returning_pods::refilled(draft, ctx, &node.name, state);
         step.pods_awaiting_status.append(&mut operators::update(draft, ctx, node, state, &mut pods));
         switchovers::update(draft, ctx, node, state, &mut pods);
-        step.requests.extend(load_balancers::hold_back(draft, ctx, node, state, &mut pods));
+        step.requests.extend(balanced_pods::hold_back(draft, ctx, node, state, &mut pods));
         last_pods::hold_back(ctx, &draft.policy, &mut pods);
         surge::hold_back_others(draft, ctx, &mut pods);
         if !draft.policy.evicts_others() {
@@ -165,7 +167,7 @@ impl Drain<'_, '_> {
             );
         }
         let is_unwanted =
-            gates::unavailable::cordoned(draft, node).is_some() || needs::has_cleared(draft, node);
+            gates::unavailable::cordoned(draft, node).is_some() || signal::has_cleared(draft, node);
         if draft.must_stop_for_window() || (is_unwanted && !claim::was_stripped(ctx.mode, node)) {
             return Next::Requeue(Requeue::GivenUp);
         }
@@ -237,7 +239,7 @@ impl Drain<'_, '_> {
     fn at_deadline(self, step: &mut Step, left: &Left, pods: &EvictablePods) -> Next {
         let Self { draft, ctx, node, .. } = self;
         if !matches!(left, Left::Hold(_))
-            && let Some(deletions) = deletions::step(draft, ctx, node, &mut step.state, pods)
+            && let Some(deletions) = deadline::at_deadline(draft, ctx, node, &mut step.state, pods)
         {
             step.requests.extend(deletions);
             let message = format!(

@@ -6,11 +6,11 @@ use super::transition::{Next, Wait};
 use crate::api::{DrainPlanSpec, NodeReason, NodeStage, WaitFor, after};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::node_record::format::Baseline;
+use crate::planner::needs::selection::shows;
 use crate::planner::node_record::health::is_healthy;
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::seconds::next_second;
-use crate::planner::state::selection::shows;
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::record::Baseline;
+use crate::planner::stored::seconds::next_second;
 
 /// How long a detector may take to notice the reboot.
 const DETECTION: SignedDuration = SignedDuration::from_mins(5);

@@ -6,8 +6,8 @@ use super::jobs;
 use crate::api::{JobPhase, JobStatus, JobStep, after};
 use crate::memory::JobView;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
-use crate::planner::request::{JobAction, JobRequest, Request};
+use crate::planner::decision::request::{JobAction, JobRequest, Request};
+use crate::planner::draft::plan::PlanDraft;
 
 /// A Job is read again after a tenth of its age, within these limits.
 const SHORTEST_PAUSE: SignedDuration = SignedDuration::from_secs(1);

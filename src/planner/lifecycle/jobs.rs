@@ -11,22 +11,21 @@
 //! entry: its template may be gone when it is due.
 
 use std::borrow::Cow;
-use std::collections::BTreeSet;
 
 use jiff::{SignedDuration, Timestamp};
 
 use super::step::Step;
 use super::transition::{self, Next};
-use crate::api::{
-    DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodePhase, NodeReason, after, compose,
-};
-use crate::cluster::{Pod, Text};
+use crate::api::{DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodePhase, NodeReason, after};
+use crate::cluster::Text;
 use crate::memory::JobView;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::earlier_jobs::{describe, left_nodes};
 use crate::planner::messages;
-use crate::planner::state::plan_state::{KnownPlan, NodeState, PlanState};
-use crate::planner::state::seconds::{as_stored, next_second};
+use crate::planner::stored::jobs::find;
+use crate::planner::stored::plan_state::{KnownPlan, NodeState, PlanState};
+use crate::planner::stored::seconds::{as_stored, next_second};
 
 /// How long a plan waits until an ended Job has its time to live, or a deleted one is gone.
 const SETTLING: SignedDuration = SignedDuration::from_mins(2);
@@ -37,17 +36,6 @@ const MAX_NAME: usize = 63;
 pub enum Unfinished {
     Waiting(Message),
     Failed(Message),
-}
-
-/// Returns the Job of a node for a step.
-pub fn find<'j>(jobs: &'j [JobStatus], node: &str, step: JobStep) -> Option<&'j JobStatus> {
-    jobs.iter().find(|job| job.node == node && job.step == step)
-}
-
-/// Whether a pod belongs to a Job.
-pub fn owns(job: &JobStatus, pod: &Pod) -> bool {
-    job.namespace == *pod.namespace
-        && pod.owner.as_ref().is_some_and(|owner| job.uid.as_deref() == Some(&*owner.uid))
 }
 
 /// Records the results of the Jobs that have ended.
@@ -194,15 +182,6 @@ fn start(job: &mut JobStatus, ctx: &Context<'_>) {
     }
 }
 
-/// Says what a Job does that has not ended.
-fn describe(job: &JobStatus, ctx: &Context<'_>) -> Message {
-    let problem = match ctx.memory.jobs.get(&job.name) {
-        Some(JobView::Running(Some(problem)) | JobView::Unknown(problem)) => Some(problem.as_str()),
-        _ => None,
-    };
-    messages::awaiting_job(job, problem, ctx.now >= job.deadline.0)
-}
-
 /// Advances the Jobs of nodes that are no longer in progress, and removes their entries when nothing is left to do.
 pub fn follow_up(known: &KnownPlan, ctx: &Context<'_>, plan_state: &mut PlanState) {
     for node in left_nodes(known, plan_state) {
@@ -227,15 +206,6 @@ fn decide_cordon(known: &KnownPlan, plan_state: &PlanState, ctx: &Context<'_>, n
     (known.is_being_deleted() || !plan_state.nodes.contains_key(node))
         && is_claimed(known, ctx, node)
         && !ctx.is_left_to_its_order(node)
-}
-
-/// Returns the nodes that have Jobs and are not in progress.
-fn left_nodes(known: &KnownPlan, plan_state: &PlanState) -> BTreeSet<String> {
-    let is_in_progress = |node: &str| {
-        plan_state.nodes.get(node).is_some_and(NodeState::is_in_progress)
-            && (!known.is_being_deleted() || plan_state.is_in_maintenance(node))
-    };
-    plan_state.jobs.iter().filter(|job| !is_in_progress(&job.node)).map(|job| job.node.clone()).collect()
 }
 
 fn is_claimed(known: &KnownPlan, ctx: &Context<'_>, node: &str) -> bool {
@@ -306,17 +276,6 @@ fn report_failures(known: &KnownPlan, ctx: &Context<'_>, node: &str, plan_state:
             ctx.now,
         );
     }
-}
-
-/// Describes a Job that is left from a node that is no longer in progress.
-pub fn left_behind(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Message> {
-    let left = left_nodes(draft.known, &draft.state);
-    let jobs = || draft.state.jobs.iter().filter(|job| left.contains(&job.node));
-    Some(if let Some(job) = jobs().find(|job| !job.phase.has_ended()) {
-        compose!("node {}: {}", job.node, describe(job, ctx))
-    } else {
-        compose!("waits until the Jobs of node {} are cleaned up", jobs().next()?.node)
-    })
 }
 
 #[cfg(test)]

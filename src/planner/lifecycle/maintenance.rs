@@ -1,7 +1,7 @@
 //! Nodes in maintenance: how the phase begins and ends. [`super::maintenance_stages`] has the way in between.
 //!
 //! The boot ID, the kubelet's version and the pods that stay are written to the status before the maintenance is ordered. So no
-//! reboot is missed. The maintenance is over when the node can do its work again: see [`daemon_pods`].
+//! reboot is missed. The maintenance is over when the node can do its work again: see [`return_check`].
 
 use std::borrow::Cow;
 
@@ -11,23 +11,23 @@ use super::awaited_work::AwaitedWork;
 use super::maintenance_stages::{Maintenance, Progress, has_started_job, is_job_to_come, reboot_delay};
 use super::step::Step;
 use super::transition::{Next, Requeue, Wait};
-use super::vanished;
+use super::{return_check, vanished};
 use crate::api::{
     DrainPlanSpec, JobPhase, JobStatus, JobStep, Message, NodeReason, NodeStage, WaitFor, WarningReason,
 };
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::cordon::order::{self, Order};
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
+use crate::planner::needs::selection::fault_on;
+use crate::planner::node_record::daemon_pods;
 use crate::planner::node_record::health::Health;
-use crate::planner::pods::daemon_pods;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::node_patch::has_drained_label;
-use crate::planner::state::plan_state::{NodeState, has_changed};
-use crate::planner::state::seconds::as_stored;
-use crate::planner::state::selection::fault_on;
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers;
+use crate::planner::stored::marks::has_drained_label;
+use crate::planner::stored::order::{self, Order};
+use crate::planner::stored::plan_state::{NodeState, has_changed};
+use crate::planner::stored::seconds::as_stored;
 
 /// A controller that runs decides within this time after a deadline.
 const LATE: SignedDuration = SignedDuration::from_secs(5);
@@ -45,7 +45,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
         return Next::Done(None);
     }
     remember(spec, state, node);
-    daemon_pods::store_baseline(spec, ctx, node, state);
+    return_check::store_baseline(spec, ctx, node, state);
     let (stage, awaited) = if spec.leave_load_balancers().is_some() {
         (NodeStage::LeavingLoadBalancers, messages::leaving_load_balancers(None))
     } else if spec.job(JobStep::Maintenance).is_some() {
@@ -277,8 +277,8 @@ fn time_out(
         matches!(stage, NodeStage::AwaitingReady | NodeStage::AwaitingNodePods);
     let is_ordered = step.state.maintenance.ordered.is_some();
     let is_broken = node.is_some_and(|node| {
-        let time = daemon_pods::settling(node, &step.state);
-        daemon_pods::check_stable(ctx, node, &mut step.state, time).is_err()
+        let time = return_check::settling(node, &step.state);
+        return_check::check_stable(ctx, node, &mut step.state, time).is_err()
     });
     // Other work than a reboot can fail without a trace, and its tool may have uncordoned the node.
     let has_begun = has_started_job(step) || node.and_then(order::begun_in_boot).is_some();

@@ -6,6 +6,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::awaited_work::AwaitedWork;
 use super::jobs::{self, Unfinished};
+use super::return_check::{self, NotHealthy};
 use super::step::Step;
 use crate::api::{
     DrainPlanSpec, JobPhase, JobStep, Message, NodeReason, NodeSignal, NodeStage, Then, WaitFor,
@@ -14,23 +15,21 @@ use crate::api::{
 use crate::cluster::{Node, Pod};
 use crate::planner::context::Context;
 use crate::planner::cordon::claim::{self, Wanted};
-use crate::planner::cordon::keepers;
-use crate::planner::cordon::order::{self, Order};
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::hold::{Hold, Moment};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates;
-use crate::planner::gates::hold::{Hold, Moment};
 use crate::planner::messages::{self, remedies};
-use crate::planner::node_record::format::{NodeRecord, State};
+use crate::planner::needs::selection::{fault_on, shows};
 use crate::planner::node_record::work;
-use crate::planner::pods::daemon_pods::{self, NotHealthy};
-use crate::planner::pods::evictable_pods::EvictablePods;
 use crate::planner::pods::judge;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::marks;
-use crate::planner::state::node_patch::has_drained_label;
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::seconds::{as_stored, next_second};
-use crate::planner::state::selection::{fault_on, shows};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::marks::{self, has_drained_label};
+use crate::planner::stored::order::{self, Order};
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::record::{NodeRecord, State};
+use crate::planner::stored::seconds::{as_stored, next_second};
+use crate::planner::stored::{self, keepers};
 
 /// How many bytes of the reason for a delayed reboot a status shows.
 const MAX_DELAY: usize = 400;
@@ -438,7 +437,7 @@ impl<'s> Maintenance<'s, '_> {
             return Vec::new();
         }
         let mut pods = judge::pods_of(self.node, self.ctx, self.draft);
-        pods.pods.retain(|judged| !step.jobs.iter().any(|job| jobs::owns(job, &judged.pod)));
+        pods.pods.retain(|judged| !step.jobs.iter().any(|job| stored::jobs::owns(job, &judged.pod)));
         // The plan does not evict them, so none of them waits.
         step.pods = Some(EvictablePods::counted(pods.numbers(self.ctx.memory)));
         pods.pods.iter().map(|judged| format!("{}/{}", judged.pod.namespace, judged.pod.name)).collect()
@@ -474,15 +473,15 @@ impl<'s> Maintenance<'s, '_> {
         state.maintenance.ready_since.get_or_insert_with(|| next_second(ctx.now));
         if ctx.cache.records.all.get(&node.name).is_some_and(|record| record.is_in_work() && record.accepted)
         {
-            daemon_pods::accept(node, state);
+            return_check::accept(node, state);
         }
         if !spec.awaits_node_pods() {
             // The field may have been switched off to get past a pod.
             state.maintenance.node_pods.clear();
             state.maintenance.devices.clear();
         }
-        let time = daemon_pods::settling(node, state);
-        let Err(problem) = daemon_pods::check_stable(ctx, node, state, time) else {
+        let time = return_check::settling(node, state);
+        let Err(problem) = return_check::check_stable(ctx, node, state, time) else {
             let ready = if spec.wait_for() == WaitFor::Release { "" } else { ", and the node is Ready" };
             return Progress::Over(format!("{event}{ready}"));
         };

@@ -1,36 +1,31 @@
-//! What happens to a node? It starts, is drained, is maintained, and is released.
+//! What happens to a node? It is drained, maintained, released and watched.
 //!
-//! 1. [`start`] takes a pending node whose gates are open.
-//! 2. [`in_progress`] gives it one [`step`] in each decision: first of [`drain`], and then of [`maintenance`]. A step returns what is
+//! 1. `run/start.rs` takes a pending node whose gates are open.
+//! 2. The node gets one [`step`] in each decision: first of [`drain`], and then of [`maintenance`]. A step returns what is
 //!    next, and only [`transition`] applies that.
 //! 3. The planner only requests a reboot. The component on the machine carries it out, by the rules of [`super::agent`].
-//! 4. [`release`] ends the claim, and [`super::node_record`] watches the node from then on.
+//! 4. [`release`] ends the claim, and [`records`] watches the node from then on.
 //!
-//! The other files are special cases of these steps, or concern the whole plan.
+//! The other files are special cases of these steps.
 
-mod awaited_work;
+pub mod awaited_work;
+pub mod canary_watch;
 pub mod command_end;
 pub mod drain;
-mod early_reboot;
-pub mod in_progress;
+pub mod early_reboot;
+pub mod holders;
 pub mod job_requests;
 pub mod jobs;
-pub mod kured;
+pub mod late_failures;
+pub mod losses;
 pub mod maintenance;
-mod maintenance_stages;
-pub mod plan_end;
-pub mod preflight;
-pub mod rehearsal;
+pub mod maintenance_stages;
+pub mod no_work;
+pub mod records;
 pub mod release;
 pub mod repeated;
-pub mod retry;
-pub mod set_up;
-pub mod start;
+pub mod results;
+pub mod return_check;
 pub mod step;
 pub mod transition;
-pub mod unhealthy;
 pub mod vanished;
-pub mod versions;
-pub mod volumes;
-pub mod warnings;
-pub mod workloads_not_back;

@@ -2,18 +2,17 @@
 //!
 //! Only the written status counts. If this decision ends a node, the next one gives it up, after the status is written.
 
-use super::jobs;
+use super::results;
 use crate::api::{DrainPlanStatus, JobStep};
 use crate::cluster::Text;
 use crate::planner::context::Context;
 use crate::planner::cordon::ending::{Ending, Work};
 use crate::planner::cordon::release::Release;
-use crate::planner::draft::PlanDraft;
-use crate::planner::needs::standing;
-use crate::planner::node_record::format::holds_plans;
-use crate::planner::pods::surge;
-use crate::planner::request::Request;
-use crate::planner::state::marks;
+use crate::planner::decision::request::Request;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::moves::surge;
+use crate::planner::stored::reader::holds_plans;
+use crate::planner::stored::{jobs, marks};
 
 /// Returns the patches that end the claims on the nodes that the plan no longer works on.
 pub fn release_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Request> {
@@ -31,7 +30,7 @@ pub fn release_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Request> {
         // The result comes first. Without it, the next run of a standing plan would take the node again.
         let record = match release.ending {
             Ending::Outstanding => None,
-            ending => standing::record(draft, ctx, node, ending != Ending::Over),
+            ending => results::record(draft, ctx, node, ending != Ending::Over),
         };
         let is_canary = !is_over && state.is_observed() && draft.plan.spec.expects_return();
         let kept = if is_canary { &marks::FOR_AUTOSCALERS[..] } else { &[] };

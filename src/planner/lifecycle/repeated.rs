@@ -5,8 +5,8 @@ use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use crate::api::{DrainPlanSpec, MaintainedNode, WarningReason};
 use crate::planner::messages;
-use crate::planner::state::plan_state::PlanState;
-use crate::planner::state::seconds::as_stored;
+use crate::planner::stored::plan_state::PlanState;
+use crate::planner::stored::seconds::as_stored;
 
 const DAY: SignedDuration = SignedDuration::from_hours(24);
 /// How many nodes a status remembers.

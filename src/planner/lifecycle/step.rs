@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::{JobStatus, JobStep};
 use crate::cluster::Text;
-use crate::planner::draft::{DrainingNode, PlanDraft};
-use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::pods::returning_pods::Refilled;
-use crate::planner::request::Request;
-use crate::planner::state::plan_state::{NodeState, Warning};
+use crate::planner::decision::request::Request;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::parts::DrainingNode;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::moves::returning_pods::Refilled;
+use crate::planner::stored::plan_state::{NodeState, Warning};
 
 /// One node in one decision.
 #[derive(Default)]

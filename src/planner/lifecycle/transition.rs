@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use crate::api::{Message, NodePhase, NodeReason, NodeStage, UnansweredNode, YieldedNode};
 use crate::cluster::Text;
-use crate::planner::state::plan_state::{NodeState, PlanState};
+use crate::planner::stored::plan_state::{NodeState, PlanState};
 
 /// What becomes of a node.
 pub enum Next {

@@ -9,9 +9,9 @@ use super::transition::Next;
 use crate::api::{DrainPlanSpec, NodeReason, WaitFor, compose};
 use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::selection::selects;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::needs::selection::selects;
+use crate::planner::stored::plan_state::NodeState;
 
 /// Returns the node of a state, which may have registered again, and records whether an autoscaler is removing it.
 pub fn follow(

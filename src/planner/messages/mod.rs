@@ -1,6 +1,7 @@
 //! Sentences about nodes and plans, made from plain values. Those about pods come from `explain`.
 
 mod checks_and_jobs;
+pub mod groups;
 pub mod impact;
 mod maintenance;
 mod needs;

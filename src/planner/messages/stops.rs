@@ -6,7 +6,7 @@ use super::remedies;
 use crate::api::words::{list, plural};
 use crate::api::{Message, StopEnd, StoppingNode, compose, names};
 use crate::cluster::{Pod, Text};
-use crate::planner::node_record::format::{Failure, FailureKind, LastFailure, Versions};
+use crate::planner::stored::record::{Failure, FailureKind, LastFailure, Versions};
 
 /// The cause of a failure although the node may be healthy now.
 pub const MAY_BE_UNDONE: &str =

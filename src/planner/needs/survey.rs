@@ -10,9 +10,9 @@ use super::watched::{Watched, WatchedNode};
 use crate::api::words::number;
 use crate::api::{DrainPlan, Message, NeedState, Needs, NodeNeed};
 use crate::cluster::Text;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::plan_state::PlanState;
-use crate::planner::state::record::{self, Record};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::last_result::{self, Record};
+use crate::planner::stored::plan_state::PlanState;
 
 /// How many nodes a status lists, and how many places of these the nodes that are kept out have for certain.
 const MAX_LISTED: usize = 100;
@@ -88,7 +88,7 @@ impl Survey {
         let judge = Judge {
             spec,
             causes: spec.nodes.when.iter().map(ToString::to_string).collect(),
-            digests: record::same_digests(spec),
+            digests: last_result::same_digests(spec),
             unlisted_since: old.unlisted_since.as_ref().map(|at| at.0),
             now,
         };

@@ -5,12 +5,12 @@ use jiff::{SignedDuration, Timestamp};
 use super::watched::WatchedNode;
 use crate::api::{DrainPlanSpec, NeedState, NodeNeed, NodeSignal, after, names};
 use crate::cluster::Node;
-use crate::planner::cordon::keepers;
 use crate::planner::messages;
-use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
-use crate::planner::state::claims::Claim;
-use crate::planner::state::record::{Outcome, Record};
-use crate::planner::state::seconds::{as_stored, next_second};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers;
+use crate::planner::stored::last_result::{Outcome, Record};
+use crate::planner::stored::record::{NodeRecord, reboot_required_since};
+use crate::planner::stored::seconds::{as_stored, next_second};
 
 /// The pause after a failed drain.
 pub const RETRY: SignedDuration = SignedDuration::from_hours(1);

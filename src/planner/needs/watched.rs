@@ -6,11 +6,11 @@ use std::sync::Arc;
 
 use jiff::Timestamp;
 
+use super::claimant::Claimant;
+use super::selection;
 use crate::api::{DrainPlan, NodeSignal};
 use crate::cluster::{Cluster, Node, Text};
-use crate::planner::cordon::rules::Claimant;
-use crate::planner::state::record::{Outcome, Record};
-use crate::planner::state::selection;
+use crate::planner::stored::last_result::{Outcome, Record};
 
 /// A selected node with a signal, without the target version, or with a record that its next change may end.
 #[derive(Debug)]

@@ -2,11 +2,13 @@
 
 use jiff::Timestamp;
 
-use super::format::{Failure, FailureKind, LastFailure, NodeRecord, State, Versions, WorkResult, short};
 use crate::api::{WaitFor, WorseNode};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::state::selection::selects;
+use crate::planner::needs::selection::selects;
+use crate::planner::stored::record::{
+    Failure, FailureKind, LastFailure, NodeRecord, State, Versions, WorkResult, short,
+};
 
 /// For each so many nodes of a run that have passed their watch, one late failure stops no plan.
 const PASSED_PER_FAILURE: usize = 50;

@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::Timestamp;
 
 use super::devices;
-use super::format::{Baseline, QUIET, Stable, short};
 use crate::api::{DrainPlan, DrainPlanSpec, Message};
 use crate::cluster::{Cluster, Node, Pod, Text};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::messages::{self, remedies};
-use crate::planner::state::seconds::next_second;
-use crate::planner::state::selection::{selects, shows, watched_faults};
+use crate::planner::needs::selection::{selects, shows, watched_faults};
+use crate::planner::stored::record::{Baseline, QUIET, Stable, short};
+use crate::planner::stored::seconds::next_second;
 
 /// The conditions of node-problem-detector that a bad kernel can cause.
 const FAULTS: [&str; 2] = ["ReadonlyFilesystem", "KernelDeadlock"];

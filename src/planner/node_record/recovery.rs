@@ -2,17 +2,19 @@
 
 use jiff::Timestamp;
 
-use super::format::{Failure, FailureKind, NodeRecord, QUIET, Reach, State, Versions, WorkResult, short};
 use super::health::{Health, is_healthy};
 use super::{released, watch, work};
 use crate::api::{DrainPlan, DrainPlanSpec, NodeReason, WaitFor, after};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::cordon::release::is_about_to_reboot;
-use crate::planner::cordon::rules::Claimant;
-use crate::planner::state::plan_state::has_changed;
-use crate::planner::state::seconds::as_stored;
-use crate::planner::state::selection::fault_on;
+use crate::planner::needs::claimant::Claimant;
+use crate::planner::needs::selection::fault_on;
+use crate::planner::stored::keepers::is_about_to_reboot;
+use crate::planner::stored::plan_state::has_changed;
+use crate::planner::stored::record::{
+    Failure, FailureKind, NodeRecord, QUIET, Reach, State, Versions, WorkResult, short,
+};
+use crate::planner::stored::seconds::as_stored;
 
 /// Whether a failure ends without a person once its work is done. Only a repeating plan is there to lift its cordon.
 pub fn may_end_by_itself(ctx: &Context<'_>, failure: &Failure) -> bool {

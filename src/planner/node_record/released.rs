@@ -2,11 +2,11 @@
 
 use jiff::Timestamp;
 
-use super::format::{Failure, NodeRecord, SETTLING};
 use super::work::Work;
 use crate::api::{Canary, DrainPlanSpec, NodeReason, Repeat, after, names};
 use crate::cluster::Node;
 use crate::planner::context::Context;
+use crate::planner::stored::record::{Failure, NodeRecord, SETTLING};
 
 /// Before there were records, only the status of its plan had the baseline of a failed node.
 pub fn complete_from_status(ctx: &Context<'_>, node: &Node, record: &mut NodeRecord) {

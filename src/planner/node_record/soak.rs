@@ -2,13 +2,13 @@
 
 use jiff::Timestamp;
 
-use super::format::{NodeRecord, Soak, State};
 use super::watch;
 use super::work::{self, Work};
 use crate::api::{Canary, after};
 use crate::cluster::{Node, Text};
 use crate::planner::context::{Context, SoakEnd};
-use crate::planner::state::plan_state::{KnownPlan, NodeState};
+use crate::planner::stored::plan_state::{KnownPlan, NodeState};
+use crate::planner::stored::record::{NodeRecord, Soak, State};
 
 /// Returns the canaries that are done, and that their plans wait for.
 pub fn observed<'a>(

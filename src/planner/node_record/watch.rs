@@ -2,15 +2,15 @@
 
 use jiff::{SignedDuration, Timestamp};
 
-use super::format::{Baseline, NodeRecord, QUIET, Watch, WatchedPod, short};
 use super::health::{self, Health};
 use crate::api::{Message, after};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::planner::context::{Context, Unhealthy};
 use crate::planner::messages;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::plan_state::has_changed;
-use crate::planner::state::seconds::{as_stored, next_second};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::plan_state::has_changed;
+use crate::planner::stored::record::{Baseline, NodeRecord, QUIET, Watch, WatchedPod, short};
+use crate::planner::stored::seconds::{as_stored, next_second};
 
 /// How long a node is watched after a reboot or an upgrade.
 pub const AFTER_RESTART: SignedDuration = SignedDuration::from_hours(1);

@@ -2,23 +2,22 @@
 
 use jiff::SignedDuration;
 
-use super::format::{
-    Baseline, Failure, FailureKind, NodeRecord, QUIET, Reach, Soak, State, Versions, WorkResult,
-    reboot_required_since, short,
-};
 use super::health::Health;
-use super::{failure, watch};
+use super::{daemon_pods, failure, watch};
 use crate::api::{DrainPlanSpec, JobStep, Message, NodeReason, WaitFor, after, syntax};
 use crate::cluster::Node;
 use crate::planner::context::Context;
-use crate::planner::cordon::order::{self, Order};
 use crate::planner::messages;
-use crate::planner::pods::daemon_pods;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::record::digest;
-use crate::planner::state::seconds::as_stored;
-use crate::planner::state::selection::fault_on;
+use crate::planner::needs::selection::fault_on;
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::last_result::digest;
+use crate::planner::stored::order::{self, Order};
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::record::{
+    Baseline, Failure, FailureKind, NodeRecord, QUIET, Reach, Soak, State, Versions, WorkResult,
+    reboot_required_since, short,
+};
+use crate::planner::stored::seconds::as_stored;
 
 /// How many bytes of its cause a failure stores.
 pub const MAX_CAUSE: usize = 400;

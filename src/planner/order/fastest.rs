@@ -8,7 +8,7 @@ use foldhash::HashMap;
 use crate::api::NodePhase;
 use crate::cluster::{Node, Pdb, Pod, PreStop, Startup, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::plan::PlanDraft;
 
 /// The seconds until a pod is Ready, if none of its kind ever was.
 const UNKNOWN_STARTUP: f64 = 20.0;

@@ -1,6 +1,8 @@
 //! Which node is next?
 
+pub mod canaries;
+pub mod domains;
 pub mod fastest;
 pub mod precedence;
-pub mod queue;
 pub mod turns;
+pub mod upgrades;

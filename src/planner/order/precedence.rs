@@ -10,15 +10,15 @@
 use foldhash::{HashMap, HashSet};
 use jiff::Timestamp;
 
+use super::{canaries, domains, upgrades};
 use crate::api::WaitFor;
 use crate::budget;
 use crate::cluster::Text;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
-use crate::planner::gates::{canary, control_plane, domain};
-use crate::planner::pods::operators;
-use crate::planner::state::record;
-use crate::planner::state::selection::fault_on;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::needs::selection::fault_on;
+use crate::planner::pods::silent_operators;
+use crate::planner::stored::last_result;
 
 /// Nodes of a lower class start first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -52,8 +52,8 @@ impl Precedence {
     /// Looks at the nodes that the plan has started.
     pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, has_slot: bool) -> Self {
         Self {
-            domain: domain::current_domain(draft, ctx),
-            chooses_canary: has_slot && canary::is_chosen_next(draft, ctx),
+            domain: domains::current_domain(draft, ctx),
+            chooses_canary: has_slot && canaries::is_chosen_next(draft, ctx),
             awaits_first_worker: awaits_first_worker(draft, ctx),
             failed: failed_before(draft, ctx),
             primaries: nodes_with_primaries(draft, ctx),
@@ -66,14 +66,14 @@ impl Precedence {
         Class {
             follows_retry: draft.findings.stops.is_empty()
                 || !(ctx.found.failures.contains_key(node) || ctx.found.unhealthy.contains_key(node)),
-            follows_control_plane: !control_plane::goes_first(&draft.plan.spec, ctx, node),
-            is_doubtful_canary: self.chooses_canary && canary::is_doubtful(ctx, node),
+            follows_control_plane: !upgrades::goes_first(&draft.plan.spec, ctx, node),
+            is_doubtful_canary: self.chooses_canary && canaries::is_doubtful(ctx, node),
             is_routine: spec.nodes.watches_faults()
                 && ctx.cluster.node(node).is_none_or(|node| fault_on(spec, node).is_none()),
-            unanswered_tries: ctx.cluster.node(node).map_or(0, |node| operators::tries(draft, node)),
+            unanswered_tries: ctx.cluster.node(node).map_or(0, |node| silent_operators::tries(draft, node)),
             failed_at: self.failed.get(node).copied(),
             yielded: draft.state.yielded.iter().position(|yielded| *yielded.name == **node),
-            is_in_other_domain: domain::is_in_other_domain(ctx, self.domain.as_ref(), node),
+            is_in_other_domain: domains::is_in_other_domain(ctx, self.domain.as_ref(), node),
             follows_first_worker: self.awaits_first_worker && ctx.cluster.is_control_plane(node),
             has_primary: self.primaries.contains(node),
         }
@@ -82,8 +82,8 @@ impl Precedence {
     /// Returns the pending nodes by class, if there are several classes.
     pub fn other_order(&self, draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Vec<Text>> {
         let mut members = ctx.cluster.control_plane_nodes().map(|member| &member.name);
-        let has_first = members
-            .any(|name| control_plane::goes_first(&draft.plan.spec, ctx, name) && draft.is_pending(name));
+        let has_first =
+            members.any(|name| upgrades::goes_first(&draft.plan.spec, ctx, name) && draft.is_pending(name));
         let has_last = !draft.state.yielded.is_empty()
             || !draft.state.unanswered.is_empty()
             || !self.failed.is_empty()
@@ -136,5 +136,7 @@ fn failed_before(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> HashMap<Text, Time
         return HashMap::default();
     }
     let nodes = draft.pending_nodes().filter_map(|name| ctx.cluster.node(name));
-    nodes.filter_map(|node| Some((node.name.clone(), record::failed_drain(node, draft.name())?))).collect()
+    nodes
+        .filter_map(|node| Some((node.name.clone(), last_result::failed_drain(node, draft.name())?)))
+        .collect()
 }

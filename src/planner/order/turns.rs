@@ -4,8 +4,8 @@ use jiff::Timestamp;
 
 use crate::api::NeedState;
 use crate::cluster::Cluster;
-use crate::planner::state::plan_state::KnownPlan;
-use crate::planner::state::selection::fault_on;
+use crate::planner::needs::selection::fault_on;
+use crate::planner::stored::plan_state::KnownPlan;
 
 /// Returns the plans with their indexes: first those with a sick node, then those that have waited longest, then the oldest.
 pub fn in_turn<'p>(plans: &'p [KnownPlan], cluster: &Cluster) -> Vec<(usize, &'p KnownPlan)> {

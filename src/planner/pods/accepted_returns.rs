@@ -8,9 +8,9 @@ use jiff::Timestamp;
 use crate::api::{NodePhase, WarningReason};
 use crate::cluster::Pod;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::state::plan_state::{NodeState, Warning};
+use crate::planner::stored::plan_state::{NodeState, Warning};
 
 /// How many pods of one owner may come back.
 pub const MAX_RETURNS: usize = 2;

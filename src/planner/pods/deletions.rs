@@ -5,21 +5,19 @@
 
 use jiff::Timestamp;
 
-use super::evictable_pods::{EvictablePods, JudgedPod};
+use super::controller_pod::is_own;
 use crate::api::{OnNodeTimeout, Outlook, Reason, after, names};
-use crate::cluster::{Cluster, Node, Pod, Text};
+use crate::cluster::{Cluster, Node, Text};
 use crate::explain::Treatment;
 use crate::memory::{Permission, Right};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
-use crate::planner::event::{PlanEvent, Severity, Subject};
-use crate::planner::evictions::controller_pod::is_own;
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::request::{PodDeletion, Request};
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::stored::plan_state::NodeState;
 
 /// Whether the plan deletes pods at the deadline of their node.
-fn deletes(draft: &PlanDraft<'_>) -> bool {
+pub fn deletes(draft: &PlanDraft<'_>) -> bool {
     draft.plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods
 }
 
@@ -31,7 +29,7 @@ fn is_labelled(cluster: &Cluster, namespace: &str) -> bool {
 
 /// Whether a pod would be deleted at the deadline: the plan would evict it, and its namespace allows the deletion. A pod that returns to
 /// its node would do so again.
-fn is_deleted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
+pub fn is_deleted(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
     let returns = judged.judgement.wait.as_ref().is_some_and(|wait| wait.reason == Reason::ReturnsToNode);
     judged.judgement.treatment == Treatment::Evict
         && !returns
@@ -94,88 +92,4 @@ pub fn is_complete(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Text) -> boo
 pub fn deadline(draft: &PlanDraft<'_>, state: &NodeState) -> Option<Timestamp> {
     let timeout = draft.plan.spec.termination_timeout().value();
     Some(after(state.deleting_since?, timeout))
-}
-
-/// Returns the deletions for a node that has reached its deadline, or `None` if the node fails now.
-pub fn step(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    state: &mut NodeState,
-    pods: &EvictablePods,
-) -> Option<Vec<Request>> {
-    let is_leaving = |judged: &JudgedPod| judged.pod.terminating() || is_deleted(ctx, judged);
-    let goes_on = if pods.pods.is_empty() {
-        // The API server has to confirm that, and volumes may still be attached.
-        state.deleting_since.is_some()
-    } else {
-        pods.pods.iter().any(is_leaving)
-    };
-    if !deletes(draft) || !draft.allows_evictions() || !goes_on {
-        return None;
-    }
-    state.deleting_since.get_or_insert(ctx.now);
-    // Nobody waits for operators any more.
-    state.awaited.clear();
-    state.awaited_since = None;
-    let until = deadline(draft, state).filter(|until| *until > ctx.now)?;
-    ctx.wake(until);
-    let is_written = draft.written.node(&node.name).is_some_and(|written| written.deleting_since.is_some());
-    let left = pods.pods.iter().filter(|judged| is_written && !judged.pod.terminating());
-    let deletions = left
-        .filter(|judged| {
-            is_deleted(ctx, judged) && !ctx.memory.delete_permissions.denied(&judged.pod.namespace)
-        })
-        .map(|judged| Request::Delete(Box::new(deletion(draft, ctx, node, judged))));
-    Some(deletions.collect())
-}
-
-fn deletion(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, judged: &JudgedPod) -> PodDeletion {
-    let pod = &judged.pod;
-    PodDeletion {
-        pod: pod.key(),
-        uid: pod.uid.clone(),
-        node: node.name.clone(),
-        plan: draft.uid().to_owned(),
-        events: overridden_budgets(draft, ctx, node, pod, judged.judgement.verdict.code),
-    }
-}
-
-/// Returns an event for each budget that does not allow the eviction of a pod, and one for the plan.
-fn overridden_budgets(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    pod: &Pod,
-    code: u16,
-) -> Vec<PlanEvent> {
-    let budgets = ctx.cluster.budgets_of(pod).filter(|_| code != 201);
-    let events = budgets.flat_map(|budget| {
-        let numbers = ctx.explainer.budget_state(budget).computed.numbers;
-        let note = format!(
-            "plan {} has deleted pod {}/{} at the deadline of node {}, although PDB {} allowed no eviction: expected {}, healthy \
-             {}, desired {}",
-            draft.name(),
-            pod.namespace,
-            pod.name,
-            node.name,
-            budget.name,
-            numbers.expected_pods,
-            numbers.current_healthy,
-            numbers.desired_healthy
-        );
-        let of_budget =
-            Subject::Budget { namespace: budget.namespace.to_string(), name: budget.name.to_string() };
-        let severity = Severity::Warning;
-        let reason = "BudgetOverridden";
-        let action = "Delete";
-        [Subject::Plan, of_budget].map(|subject| PlanEvent {
-            subject,
-            severity,
-            reason,
-            action,
-            note: note.clone(),
-        })
-    });
-    events.collect()
 }

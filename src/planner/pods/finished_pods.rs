@@ -4,12 +4,12 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use super::evictable_pods::JudgedPod;
 use crate::api::{Outlook, PodPolicy, Reason};
 use crate::budget;
 use crate::cluster::{BudgetKey, Pdb, Text};
 use crate::explain::{Judgement, Treatment, Wait};
 use crate::planner::context::Context;
+use crate::planner::draft::evictable_pods::JudgedPod;
 use crate::planner::messages;
 
 /// Lets the finished pods leave that alone keep others on the node. `pods` has all pods of the node.

@@ -2,19 +2,19 @@
 
 use std::sync::Arc;
 
-use super::evictable_pods::{EvictablePods, JudgedPod};
-use super::{accepted_returns, deletions, finished_pods, surge};
+use super::controller_pod::{self, is_own};
+use super::{accepted_returns, deletions, failed_surges, finished_pods};
 use crate::api::{Outlook, PodAction, PodPolicy, PodRule, Reason, after};
 use crate::cluster::{Node, Pod};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
-use crate::planner::evictions::controller_pod::{self, is_own};
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
+use crate::planner::draft::plan::PlanDraft;
 
 /// Judges the pods of a node. Pods that may stay are left out.
 pub fn pods_of(node: &Node, ctx: &Context<'_>, draft: &PlanDraft<'_>) -> EvictablePods {
     let mut pods = judged_pods_of(node, ctx, draft);
-    surge::explain_failures(draft, ctx, &mut pods);
+    failed_surges::explain_failures(draft, ctx, &mut pods);
     deletions::explain(draft, ctx, node, &mut pods);
     pods
 }

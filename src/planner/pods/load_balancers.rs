@@ -3,21 +3,14 @@
 //! The load balancer sends requests to their node for a while after they are gone. So with `afterDrain.leaveLoadBalancers` the node
 //! is excluded at the start of its drain, and these pods stay for that time.
 
-use jiff::{SignedDuration, Timestamp};
+use jiff::SignedDuration;
 
-use super::evictable_pods::EvictablePods;
-use crate::api::{Outlook, after};
 use crate::cluster::{LoadBalancer, Node, Pod};
-use crate::explain::Earlier;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::request::Request;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::marks::{self, NO_LOAD_BALANCERS};
-use crate::planner::state::node_patch;
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::seconds::next_second;
+use crate::planner::stored::marks::NO_LOAD_BALANCERS;
 
 /// Returns how long pods of a pending node would wait for their load balancers.
 ///
@@ -56,41 +49,7 @@ fn fits_window(draft: &PlanDraft<'_>, time: SignedDuration) -> bool {
         || draft.findings.window.lasts(spec.node_timeout().value().saturating_add(time))
 }
 
-/// Holds back the pods that get requests from a load balancer. Returns the patch that excludes the node, if that is due.
-pub fn hold_back(
-    draft: &PlanDraft<'_>,
-    ctx: &Context<'_>,
-    node: &Node,
-    state: &mut NodeState,
-    pods: &mut EvictablePods,
-) -> Option<Request> {
-    let spec = &draft.plan.spec;
-    let time = spec.leave_load_balancers().filter(|_| state.maintenance.excluded_first)?;
-    let lacks_label = marks::missing(spec, node).contains(&NO_LOAD_BALANCERS);
-    if !lacks_label {
-        state.maintenance.excluded_since.get_or_insert_with(|| next_second(ctx.now));
-    }
-    let since = state.maintenance.excluded_since.as_ref().map_or(next_second(ctx.now).0, |since| since.0);
-    let until = after(since, time);
-    if ctx.is_before(until) {
-        set_waits(ctx, pods, until);
-    }
-    let claim = Claim::on(node).filter(|claim| claim.uid == draft.uid())?;
-    let is_due = lacks_label && node.unschedulable && draft.allows_evictions();
-    is_due.then(|| node_patch::add_mark(node, claim.to_string(), NO_LOAD_BALANCERS))
-}
-
-fn set_waits(ctx: &Context<'_>, pods: &mut EvictablePods, until: Timestamp) {
-    for judged in pods.pods.iter_mut().filter(|judged| judged.is_free() || judged.awaits_surge()) {
-        let balancer = balancers_of(ctx, &judged.pod).next();
-        if let Some(balancer) = balancer {
-            let earlier = Earlier::LoadBalancer(&balancer.name, until);
-            judged.set_wait(ctx.explainer.awaits_turn(&judged.pod, earlier, Outlook::WillClear));
-        }
-    }
-}
-
-fn balancers_of<'a>(ctx: &Context<'a>, pod: &Pod) -> impl Iterator<Item = &'a LoadBalancer> {
+pub fn balancers_of<'a>(ctx: &Context<'a>, pod: &Pod) -> impl Iterator<Item = &'a LoadBalancer> {
     ctx.cluster.intermediaries().load_balancers.iter().filter(|balancer| balancer.sends_to(pod))
 }
 

@@ -9,15 +9,12 @@ use std::sync::Arc;
 use foldhash::HashSet;
 use jiff::{SignedDuration, Timestamp};
 
-use super::evictable_pods::JudgedPod;
-use super::recreated_owners;
 use crate::api::{DrainPlan, DrainPlanSpec, MovedOwner, after};
 use crate::budget::{self, DesiredReplicas, Moved, desired_replicas};
-use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text, WorkloadKind};
-use crate::explain::Treatment;
+use crate::cluster::{Cluster, Node, OwnerRef, Pod, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, PodsByNode};
-use crate::planner::state::plan_state::PlanState;
+use crate::planner::draft::evictable_pods::JudgedPod;
+use crate::planner::draft::plan::PlanDraft;
 
 /// How many bytes of a status the owners may take before no more nodes are started: about a thousand owners.
 ///
@@ -130,100 +127,11 @@ pub fn scales_to_read(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<(Text, Ow
     awaited.map(|owner| (Text::from(owner.namespace.as_str()), reference(owner))).collect()
 }
 
-/// Counts the evictions that no status has counted yet.
-pub fn count_evictions(ctx: &Context<'_>, plan_state: &mut PlanState) {
-    let nodes: Vec<Text> = plan_state.in_progress().map(|(name, _)| name.clone()).collect();
-    for eviction in nodes.iter().flat_map(|name| ctx.memory.evictions.unreported_of(name)) {
-        let owner = eviction.owner.as_ref().and_then(|owner| plan_state.moved.get_mut(owner));
-        if let Some(owner) = owner {
-            let owner = Arc::make_mut(owner);
-            owner.evicted = owner.evicted.saturating_add(1);
-        }
-    }
-}
-
-/// Lists the owners of pods on the nodes in progress, and drops those whose replacements are Ready.
-pub fn update(spec: &DrainPlanSpec, ctx: &Context<'_>, pods: &PodsByNode, plan_state: &mut PlanState) {
-    recreated_owners::follow(ctx, plan_state);
-    let in_progress: Vec<Text> = plan_state.in_progress().map(|(name, _)| name.clone()).collect();
-    let on_nodes = in_progress.iter().filter_map(|name| pods.get(name)).flat_map(|pods| &pods.pods);
-    let on_nodes: HashSet<&Text> =
-        on_nodes.filter_map(|judged| Some(&judged.judgement.owner.as_ref()?.uid)).collect();
-    if on_nodes.iter().any(|owner| !plan_state.moved.contains_key(*owner)) {
-        list(spec, ctx, pods, &in_progress, plan_state);
-    }
-    let in_progress: HashSet<&Text> = in_progress.iter().collect();
-    // Evictions of the last run count too.
-    let last_run = plan_state.last.as_ref().and_then(|last| last.started_at.as_ref());
-    let started = last_run.map(|time| time.0).or(plan_state.started_at);
-    plan_state.moved.retain(|uid, owner| {
-        if owner.finished_at.is_some() && on_nodes.contains(uid) {
-            Arc::make_mut(owner).finished_at = None;
-        }
-        let is_on_node = |pod: &Arc<Pod>| pod.node.as_ref().is_some_and(|node| in_progress.contains(node));
-        on_nodes.contains(uid)
-            || !(awaited_pods(ctx, owner).is_none() || is_untouched(ctx.cluster, owner, started))
-            || ctx.cluster.pods_of(uid).any(is_on_node)
-    });
-}
-
-/// Drops the owners that have recovered after the end of a run. A pod that they lose later is not the plan's doing.
-pub fn forget_recovered(ctx: &Context<'_>, plan_state: &mut PlanState) {
-    plan_state.moved.retain(|_, owner| awaited_pods(ctx, owner).is_some());
-}
-
-/// Lists the owners of the pods that must leave these nodes.
-pub fn list(
-    spec: &DrainPlanSpec,
-    ctx: &Context<'_>,
-    pods: &PodsByNode,
-    nodes: &[Text],
-    plan_state: &mut PlanState,
-) {
-    let pods = nodes.iter().filter_map(|node| pods.get(node)).flat_map(|pods| &pods.pods);
-    let evicted = pods.filter(|judged| judged.judgement.treatment == Treatment::Evict);
-    let owners = evicted.filter_map(|judged| Some((&*judged.pod, owner_to_list(spec, judged)?)));
-    let mut owners: Vec<_> = owners.filter(|(_, owner)| !plan_state.moved.contains_key(&owner.uid)).collect();
-    // An entry names the budget of the owner's first pod, and a budget may select only some of its pods.
-    owners.sort_by_cached_key(|(pod, _)| ctx.cluster.budgets_of(pod).next().is_none());
-    for (pod, owner) in owners {
-        plan_state.moved.entry(owner.uid.clone()).or_insert_with(|| Arc::new(entry(ctx, pod, owner)));
-    }
-}
-
-fn entry(ctx: &Context<'_>, pod: &Pod, owner: &OwnerRef) -> MovedOwner {
-    let budget = ctx.cluster.budgets_of(pod).next();
-    let expected = budget.filter(|budget| budget::counts_by_scale(budget)).and_then(|budget| {
-        let state = ctx.explainer.budget_state(budget);
-        let is_known = state.computed.sync_error.is_none() && state.computed.unread_scales.is_empty();
-        let now = state.computed.numbers.expected_pods;
-        is_known.then(|| state.corrected.map_or(now, |corrected| corrected.expected))
-    });
-    MovedOwner {
-        namespace: pod.namespace.to_string(),
-        api_version: owner.api_version.to_string(),
-        kind: owner.kind.to_string(),
-        name: owner.name.to_string(),
-        uid: owner.uid.to_string(),
-        evicted: 0,
-        ready_before: ready(ctx.cluster, &owner.uid),
-        budget: budget.map(|budget| budget.name.to_string()),
-        budget_expected: expected,
-        controlled: ctx
-            .cluster
-            .workload(&owner.uid)
-            .is_some_and(|set| set.kind == WorkloadKind::StatefulSet && set.owner.is_some()),
-        gone_since: None,
-        role_label: budget::role_label(ctx.cluster, pod).map(ToString::to_string),
-        finished_at: None,
-    }
-}
-
 /// Returns how many pods of an owner must be available, if fewer are: as many as before, or as its scale says now.
 pub fn awaited_pods(ctx: &Context<'_>, owner: &MovedOwner) -> Option<i32> {
     let awaited = match desired(ctx.cluster, owner) {
         DesiredReplicas::None => {
-            return recreated_owners::is_expected(ctx, owner).then_some(owner.ready_before);
+            return is_expected(ctx, owner).then_some(owner.ready_before);
         }
         DesiredReplicas::Known(pods) => pods.min(owner.ready_before),
         DesiredReplicas::Unread => owner.ready_before,
@@ -251,7 +159,7 @@ pub fn awaits_role(ctx: &Context<'_>, owner: &MovedOwner, pod: &Pod) -> bool {
     ctx.is_before(after(ready_since, patience))
 }
 
-fn desired(cluster: &Cluster, owner: &MovedOwner) -> DesiredReplicas {
+pub fn desired(cluster: &Cluster, owner: &MovedOwner) -> DesiredReplicas {
     desired_replicas(cluster, &owner.api_version, &owner.kind, &owner.uid)
 }
 
@@ -280,18 +188,12 @@ pub fn fit(draft: &PlanDraft<'_>, node: &Node, used: usize, is_first: bool) -> b
     used <= MAX_BYTES && (is_first || used + new().unwrap_or(0) <= MAX_BYTES)
 }
 
-/// Whether no pod of an owner was evicted: no eviction is counted, and all pods are older than the run.
-///
-/// The age of the pods shows evictions that a crash has kept from being counted.
-fn is_untouched(cluster: &Cluster, owner: &MovedOwner, started: Option<Timestamp>) -> bool {
-    if owner.evicted != 0 {
-        return false;
-    }
-    let DesiredReplicas::Known(wanted) = desired(cluster, owner) else { return false };
-    let mut pods = 0;
-    let is_old = |pod: &Arc<Pod>| {
-        pods += 1;
-        !pod.terminating() && pod.created < started
-    };
-    cluster.pods_of(&owner.uid).filter(|pod| !pod.finished_by_itself()).all(is_old) && pods >= wanted
+/// How long other owners than a StatefulSet with a controller are awaited. Most of them are deleted for good.
+const SHORT_WAIT: SignedDuration = SignedDuration::from_secs(30);
+
+/// Whether an owner is gone, and another one with its name may still come.
+pub fn is_expected(ctx: &Context<'_>, owner: &MovedOwner) -> bool {
+    let wait = if owner.controlled { ctx.settings.thresholds.starting } else { SHORT_WAIT };
+    owner.ready_before > 0
+        && owner.gone_since.as_ref().is_some_and(|since| ctx.is_before(after(since.0, wait)))
 }

@@ -2,15 +2,15 @@
 
 use std::sync::Arc;
 
-use super::evictable_pods::EvictablePods;
 use super::{judge, moved_owners};
 use crate::api::{DrainPlanSpec, MovedOwner, Then, WaitFor};
 use crate::cluster::{Cluster, Node, Pod};
 use crate::explain::Treatment;
 use crate::planner::context::Context;
-use crate::planner::cordon::keepers;
-use crate::planner::draft::PlanDraft;
-use crate::planner::state::claims::Claim;
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::keepers;
 
 /// How many missing pods of one owner are counted.
 const MAX_STAND_INS: usize = 1000;

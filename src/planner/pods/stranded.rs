@@ -12,16 +12,16 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::evictable_pods::{EvictablePods, JudgedPod};
 use super::moving_pods::nodes_afterwards;
 use crate::api::{OnNodeTimeout, Reason};
 use crate::budget;
 use crate::cluster::{BudgetKey, Node, Pdb, Pod, RestartPolicy};
 use crate::explain::Wait;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::stored::plan_state::NodeState;
 use crate::scheduler::{is_tied_to, without_node_among, without_other_node};
 
 /// In larger clusters the search for room would delay decisions. Only tied pods count there.

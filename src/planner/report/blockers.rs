@@ -4,7 +4,7 @@ use super::counts;
 use crate::api::{DrainPlanStatus, NodeStatus, Outlook, PlanPhase, StoppingNode, WaitingPod};
 use crate::cluster::PodKey;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
+use crate::planner::draft::plan::PlanDraft;
 
 const MAX_STOPPING: usize = 10;
 

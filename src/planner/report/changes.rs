@@ -7,8 +7,8 @@ use foldhash::HashSet;
 use super::conditions;
 use super::status::phase;
 use crate::api::{BudgetStatus, DrainPlanStatus, NeedState, Needs, NodeNeed, NodePhase};
-use crate::planner::draft::PlanDraft;
-use crate::planner::state::plan_state::PlanState;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::stored::plan_state::PlanState;
 
 /// How urgent it is to write a status.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -11,13 +11,15 @@ use crate::api::{
 use crate::cluster::Text;
 use crate::explain::NOT_FORESEEN;
 use crate::memory::ExpectedCourse;
-use crate::planner::draft::{PlanDraft, Preflight, Stall};
-use crate::planner::gates::checks;
-use crate::planner::gates::hold::Scope;
+use crate::planner::draft::evictable_pods::{JudgedPod, rank_in_status};
+use crate::planner::draft::findings::Stall;
+use crate::planner::draft::hold::Scope;
+use crate::planner::draft::parts::Preflight;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::{checks, closed};
 use crate::planner::messages::{self, remedies};
 use crate::planner::needs::survey::Standby;
-use crate::planner::pods::evictable_pods::{JudgedPod, rank_in_status};
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::stored::plan_state::NodeState;
 
 /// The longest message of a condition, in bytes.
 const MAX_MESSAGE: usize = 2048;
@@ -177,7 +179,7 @@ pub fn result_message(draft: &PlanDraft<'_>, status: &DrainPlanStatus, completed
     if completed {
         return join([counts(status), summary::kept_out(draft), summary::warnings(draft)]);
     }
-    let pending = summary::pending(draft);
+    let pending = closed::summary(draft);
     // Without a failed or a pending node, nothing else says why the plan has failed.
     let ending = draft
         .findings
@@ -353,7 +355,7 @@ fn progress(draft: &PlanDraft<'_>, status: &DrainPlanStatus, expected: Option<&E
         ending,
         counts(status),
         summary::in_progress(status),
-        summary::pending(draft),
+        closed::summary(draft),
         last_check.or(draft.findings.hooks.last_job.clone()).unwrap_or_default().whole(),
         last_canary.map(|why| messages::awaiting_canary(&[], Some(why))).unwrap_or_default().whole(),
         gives_up.unwrap_or_default(),

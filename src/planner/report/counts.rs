@@ -8,10 +8,10 @@ use crate::api::{
 use crate::budget::Numbers;
 use crate::cluster::{BudgetKey, Text};
 use crate::planner::context::Context;
-use crate::planner::decision::Waits;
-use crate::planner::draft::PlanDraft;
-use crate::planner::pods::evictable_pods::JudgedPod;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::decision::output::Waits;
+use crate::planner::draft::evictable_pods::JudgedPod;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::stored::plan_state::NodeState;
 
 pub use crate::api::words::number;
 

@@ -11,7 +11,7 @@ use crate::api::{
     condition,
 };
 use crate::cluster::Node;
-use crate::planner::event::{PlanEvent, Severity, Subject};
+use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
 
 /// How many events about waiting pods one decision publishes for a plan.

@@ -9,9 +9,9 @@ use crate::api::{
 };
 use crate::planner::context::Context;
 use crate::planner::messages;
-use crate::planner::node_record::format::Versions;
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::seconds::as_stored;
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::record::Versions;
+use crate::planner::stored::seconds::as_stored;
 
 /// How many runs a status keeps, and the bytes of each message.
 const MAX_RUNS: usize = 10;

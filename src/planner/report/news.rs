@@ -9,9 +9,9 @@ use crate::api::{
     DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodePhase, NodeReason, PlanPhase, Problem,
     ProblemSeverity, ReportedProblem, StallReason, WarningReason,
 };
-use crate::planner::event::{PlanEvent, Severity, Subject};
+use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
-use crate::planner::state::seconds::as_stored;
+use crate::planner::stored::seconds::as_stored;
 
 /// How many problems of nodes a status remembers, and how many others. Further ones get no message of their own.
 const MAX_PROBLEMS: usize = 30;

@@ -10,12 +10,12 @@ use crate::api::{
 };
 use crate::cluster::{Cluster, Node};
 use crate::planner::cordon::report::CordonedNode;
+use crate::planner::draft::evictable_pods::rank_in_status;
 use crate::planner::messages::{self, remedies};
-use crate::planner::node_record::format::{NodeRecord, reboot_required_since};
-use crate::planner::pods::evictable_pods::rank_in_status;
-use crate::planner::state::claims::Claim;
-use crate::planner::state::record;
-use crate::planner::state::selection::{is_up_to_date, matcher, shows};
+use crate::planner::needs::selection::{is_up_to_date, matcher, shows};
+use crate::planner::stored::claims::Claim;
+use crate::planner::stored::last_result;
+use crate::planner::stored::record::{NodeRecord, reboot_required_since};
 use crate::planner::windows::calendar::Calendar;
 
 /// The maintenance of one node. Scripts read its JSON, so its keys stay. An absent value is unknown.
@@ -304,7 +304,7 @@ impl ComingPlan<'_> {
     fn is_needed_by(&self, node: &Node) -> bool {
         let spec = &self.plan.spec;
         let has_cause = !spec.repeats() || !spec.nodes.when.is_empty() || spec.target_version().is_some();
-        self.would_take(node) && (has_cause || record::failed_drain(node, self.name()).is_some())
+        self.would_take(node) && (has_cause || last_result::failed_drain(node, self.name()).is_some())
     }
 
     fn needed_since(&self, node: &Node) -> Option<Timestamp> {
@@ -374,8 +374,8 @@ impl ComingPlan<'_> {
         {
             let withdrawn =
                 listed.filter(|it| it.reason.as_deref() == Some(NodeReason::MaintenanceNotBegun.as_str()));
-            let was_done =
-                need.state == NeedState::AwaitingRetry && record::failed_drain(node, self.name()).is_none();
+            let was_done = need.state == NeedState::AwaitingRetry
+                && last_result::failed_drain(node, self.name()).is_none();
             let cause = match withdrawn.and_then(NodeStatus::said) {
                 Some(why) => Some(compose!("; {}", why)),
                 None => was_done
@@ -389,7 +389,7 @@ impl ComingPlan<'_> {
         if let Some(cordoned) = CordonedNode::of(node).filter(|_| self.plan.spec.repeats()) {
             return Some(Blocker::new(cordoned.reason, cordoned.message));
         }
-        if let Some(at) = record::failed_drain(node, self.name()) {
+        if let Some(at) = last_result::failed_drain(node, self.name()) {
             let message = compose!("the drain failed at {}", at).with(remedies::explain_node(&node.name));
             return Some(Blocker::new("DrainFailed", message));
         }

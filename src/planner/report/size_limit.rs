@@ -6,7 +6,8 @@ use jiff::{SignedDuration, Timestamp};
 
 use crate::api::{DrainPlanStatus, Message, NodePhase, NodeReason, NodeStatus, Problems, SurgedDeployment};
 use crate::planner::messages;
-use crate::planner::pods::{daemon_pods, moved_owners};
+use crate::planner::node_record::daemon_pods;
+use crate::planner::pods::moved_owners;
 
 /// How many nodes are listed besides those in progress.
 const MAX_OTHER_NODES: usize = 100;

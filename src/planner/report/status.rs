@@ -21,15 +21,16 @@ use crate::cluster::Text;
 use crate::explain::Wait;
 use crate::memory::ExpectedCourse;
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, Preflight, Stall, Stop};
-use crate::planner::gates::checks;
-use crate::planner::gates::hold::{Ends, Hold, Scope};
-use crate::planner::lifecycle::jobs;
+use crate::planner::draft::evictable_pods::{EvictablePods, JudgedPod};
+use crate::planner::draft::findings::{Stall, Stop};
+use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::parts::Preflight;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::{checks, earlier_jobs};
 use crate::planner::messages;
-use crate::planner::pods::evictable_pods::{EvictablePods, JudgedPod};
-use crate::planner::pods::{deletions, moved_owners, operators};
-use crate::planner::state::plan_state::NodeState;
-use crate::planner::state::seconds::as_stored;
+use crate::planner::pods::{deletions, moved_owners, silent_operators};
+use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::seconds::as_stored;
 
 /// How many waiting pods are listed for a node, and for a plan.
 const MAX_WAITING_OF_NODE: usize = 20;
@@ -89,7 +90,7 @@ fn while_deleted(draft: &PlanDraft<'_>, ctx: &Context<'_>, old: &DrainPlanStatus
         draft.state.outlives_plan(spec, &node.name)
             && node.stage.as_deref() != Some(NodeStage::AfterReturnJob.as_str())
     });
-    let message = match (outliving, jobs::left_behind(draft, ctx)) {
+    let message = match (outliving, earlier_jobs::left_behind(draft, ctx)) {
         (Some(node), _) => messages::deleted_when_back(node),
         (None, Some(why)) => compose!("the plan is deleted when its Jobs have ended; {}", why),
         (None, None) if status.jobs.is_empty() => {
@@ -416,7 +417,7 @@ fn started_node(
         // The text about attached volumes says already that no pods are left.
         let left = (pods > 0 || state.message.is_none())
             .then(|| messages::left(pods, waiting, node.waiting().next()).into());
-        let operators = operators::deadline(draft, state)
+        let operators = silent_operators::deadline(draft, state)
             .map(|deadline| messages::awaiting_operators(state.awaited.len(), deadline));
         let parts =
             message.into_iter().chain(left).chain(operators).chain(drained_again(draft, ctx, name, state));

@@ -7,45 +7,12 @@ use crate::api::{
     compose,
 };
 use crate::cluster::Text;
-use crate::planner::draft::PlanDraft;
-use crate::planner::gates::checks;
-use crate::planner::gates::hold::{Hold, Scope};
+use crate::planner::draft::evictable_pods::EvictablePods;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::{checks, closed};
 use crate::planner::messages;
-use crate::planner::pods::evictable_pods::EvictablePods;
-use crate::planner::state::plan_state::NodeState;
-
-/// How many reasons a line shows. Each names [`messages::MAX_NAMES`] nodes.
-const MAX_GROUPS: usize = 3;
-/// The longest text of all groups together, in bytes.
-const MAX_BYTES: usize = 480;
-
-/// Says why pending nodes are not started. Nodes that wait for their turn are left out while others are in progress.
-pub fn pending(draft: &PlanDraft<'_>) -> String {
-    let is_idle = draft.state.in_progress().next().is_none();
-    let is_shown = |hold: &Hold| hold.scope != Scope::Turn || (is_idle && !draft.is_preflight());
-    // Thousands of nodes may wait for their turn.
-    let others = draft.waiting.others.iter().any(is_shown).then(|| draft.holds());
-    let listed = others.is_none().then_some(&draft.waiting.holds);
-    let holds = others.into_iter().flatten().chain(listed.into_iter().flatten());
-    let reasons = holds.filter(|(_, why)| is_shown(why)).map(|(name, Hold { reason, message, .. })| {
-        let pods = draft.pods.get(name).filter(|_| *reason == NodeReason::Blocked);
-        let blocker = pods.and_then(|pods| {
-            let by_operator = || pods.pods.iter().find(|judged| judged.is_moved_by_operator());
-            pods.blocking(&draft.policy)
-                .min_by_key(|judged| judged.rank())
-                .or_else(by_operator)
-                .or_else(|| pods.worst().filter(|judged| !judged.awaits_surge()))
-        });
-        let why = blocker.and_then(|blocker| {
-            let wait = blocker.judgement.wait.as_ref()?;
-            let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
-            let cause = messages::cause(wait.reason.as_str(), &blocker.pod.namespace, &budgets);
-            Some(format!("{reason} ({cause})"))
-        });
-        (&**name, why.map_or_else(|| Cow::Borrowed(message), |why| Cow::Owned(why.into())))
-    });
-    group(reasons, 0)
-}
+use crate::planner::messages::groups::{MAX_GROUPS, group};
+use crate::planner::stored::plan_state::NodeState;
 
 /// Says which risks the plan takes.
 pub fn warnings(draft: &PlanDraft<'_>) -> String {
@@ -103,28 +70,6 @@ fn why_failed(node: &NodeStatus) -> Message {
     }
 }
 
-/// Groups nodes by reason: `a, b, c and 4 more: this; d: that; and 2 more nodes`.
-fn group<'a>(nodes: impl Iterator<Item = (&'a str, Cow<'a, Message>)>, not_listed: usize) -> String {
-    let mut groups: Vec<(Cow<'_, Message>, Vec<&str>)> = Vec::new();
-    for (name, why) in nodes {
-        match groups.iter_mut().find(|(known, _)| *known == why) {
-            Some((_, names)) => names.push(name),
-            None => groups.push((why, vec![name])),
-        }
-    }
-    let rest: usize = groups.iter().skip(MAX_GROUPS).map(|(_, names)| names.len()).sum();
-    let each = MAX_BYTES / groups.len().clamp(1, MAX_GROUPS);
-    let mut parts: Vec<String> = groups
-        .into_iter()
-        .take(MAX_GROUPS)
-        .map(|(why, names)| format!("{}: {}", messages::list(&names), why.line(each)))
-        .collect();
-    if rest + not_listed > 0 {
-        parts.push(format!("and {}", messages::count(rest + not_listed, "more node")));
-    }
-    parts.join("; ")
-}
-
 /// Says what a preflight has found.
 pub fn preflight(draft: &PlanDraft<'_>) -> String {
     let free: Vec<&EvictablePods> =
@@ -178,7 +123,7 @@ pub fn preflight(draft: &PlanDraft<'_>) -> String {
         text.extend(["; warning: ", &warning.message]);
     }
     let hooks = checks::failing(draft).or(draft.findings.hooks.template.clone().map(|hold| hold.message));
-    for more in [hooks.unwrap_or_default().whole(), pending(draft), warnings(draft)]
+    for more in [hooks.unwrap_or_default().whole(), closed::summary(draft), warnings(draft)]
         .iter()
         .filter(|more| !more.is_empty())
     {

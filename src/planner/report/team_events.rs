@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::api::{
     DrainPlanStatus, NodePhase, NodeReason, NodeStatus, Outlook, Reason, RemedyKind, WaitingPod,
 };
-use crate::planner::event::{PlanEvent, Severity, Subject};
+use crate::planner::decision::event::{PlanEvent, Severity, Subject};
 use crate::planner::messages;
 
 /// How many events about pods, and how many about budgets, one decision publishes.

@@ -133,7 +133,7 @@ fn checks_names_between_runs() {
 fn suggests_the_only_similar_name() {
     let meant = |nodes: &[&str], name: &str| {
         let world = nodes.iter().fold(World::new(), |world, node| world.node(node));
-        crate::planner::state::selection::suggestion(&world.cluster, name).map(ToString::to_string)
+        crate::planner::needs::selection::suggestion(&world.cluster, name).map(ToString::to_string)
     };
     let aws = ["ip-10-0-0-1.eu-west-1.compute.internal", "ip-10-0-7-2.eu-west-1.compute.internal"];
     assert_eq!(meant(&aws, "ip-10-0-0-1").as_deref(), Some(aws[0]));

@@ -10,11 +10,11 @@ use crate::api::{DrainPlanSpec, PlanWarning, Problem, WaitFor};
 use crate::cluster::{Cluster, Node, Pod, RestartPolicy, System};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
-use crate::planner::cache::known_impact::Impact;
-use crate::planner::input::Settings;
+use crate::planner::decision::input::Settings;
+use crate::planner::draft::foreseen::Impact;
 use crate::planner::messages::impact::drain_lacks_room;
-use crate::planner::state::marks::NO_LOAD_BALANCERS;
-use crate::planner::state::selection::matcher;
+use crate::planner::needs::selection::matcher;
+use crate::planner::stored::marks::NO_LOAD_BALANCERS;
 
 /// Returns one line for each kind of impact that the drain of these nodes would have.
 pub fn of_nodes<'n>(

@@ -7,13 +7,14 @@ use crate::api::{
     Reason, RemedyKind, StallReason, StopEnd, StoppingNode, WaitingPod,
 };
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, Stop};
+use crate::planner::draft::findings::Stop;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::{checks, control_plane};
 use crate::planner::messages::{self, remedies};
 use crate::planner::node_record::health::Health;
 use crate::planner::report::blockers::is_still_held;
 use crate::planner::report::summary;
-use crate::planner::state::plan_state::NodeState;
+use crate::planner::stored::plan_state::NodeState;
 
 /// Returns the failed nodes that a plan waits for.
 pub fn stops(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Problem> {

@@ -7,9 +7,10 @@ use crate::api::{
     compose,
 };
 use crate::cluster::Text;
-use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::draft::findings::Stall;
+use crate::planner::draft::hold::{Hold, Scope};
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::gates::checks;
-use crate::planner::gates::hold::{Hold, Scope};
 use crate::planner::messages;
 
 /// Returns the checks that do not pass while only they hold the plan.

@@ -10,7 +10,8 @@ use crate::api::{
     DrainPlanStatus, NodeReason, Problem, Problems, StallReason, WarningReason, compose, shared_domain,
 };
 use crate::planner::context::Context;
-use crate::planner::draft::{PlanDraft, Stall};
+use crate::planner::draft::findings::Stall;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages::remedies;
 
 /// Returns the problems for a status whose other fields are complete.

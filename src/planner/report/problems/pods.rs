@@ -8,8 +8,8 @@ use crate::api::{NodePhase, Outlook, Problem, ProblemSeverity, Problems, Reason,
 use crate::cluster::{Pod, Text};
 use crate::explain::Wait;
 use crate::planner::context::Context;
-use crate::planner::draft::PlanDraft;
-use crate::planner::gates::hold::Scope;
+use crate::planner::draft::hold::Scope;
+use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages::{self, remedies};
 
 /// How many waits are listed that end by themselves.

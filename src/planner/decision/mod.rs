@@ -1,0 +1,7 @@
+//! What goes into a decision, and what comes out?
+
+pub mod event;
+pub mod input;
+pub mod mode;
+pub mod output;
+pub mod request;

@@ -1,0 +1,251 @@
+//! Requests to the API server.
+
+use std::sync::Arc;
+
+use foldhash::HashSet;
+use jiff::Timestamp;
+use kube::core::ObjectMeta;
+
+use super::event::PlanEvent;
+use crate::api::{DrainPlan, DrainPlanStatus, JobStatus, names};
+use crate::cluster::{BudgetKey, OwnerRef, PodKey, Text};
+use crate::memory::{CheckQuery, InFlight, Right, UnreportedEviction};
+use crate::planner::stored::marks::Mark;
+
+/// One request to the API server.
+#[derive(Debug, Clone, PartialEq)]
+pub enum Request {
+    /// Write the status of a plan, unless the plan has changed since it was read.
+    WriteStatus(Box<StatusWrite>),
+    /// Add the finalizer to the plan with this metadata.
+    AddFinalizer(Box<ObjectMeta>),
+    /// Remove the finalizer from the plan with this metadata: the plan holds no node.
+    RemoveFinalizer(Box<ObjectMeta>),
+    /// Change a node by one JSON patch that tests its resourceVersion.
+    PatchNode { node: Text, change: NodeChange, patch: serde_json::Value },
+    /// Evict a pod.
+    Evict(Evict),
+    /// Take a step of a move with an extra replica.
+    Surge(SurgeChange),
+    /// Delete a pod, whatever its budgets say.
+    Delete(Box<PodDeletion>),
+    /// List the pods of a node that looks empty. `since` is the node's start.
+    ListPods { node: Text, since: Timestamp },
+    /// List the plans.
+    ListPlans,
+    /// Read the scale of an owner that is not watched.
+    ReadScale { namespace: Text, owner: OwnerRef },
+    /// Check whether the controller has a permission, in a namespace or in the whole cluster.
+    CheckPermission { right: Right, namespace: Option<Text> },
+    /// Evaluate a check, or try a template. `at` is the time of the decision.
+    Probe { probe: Arc<CheckQuery>, at: Timestamp },
+    /// Take the next step with a Job.
+    Job(Box<JobRequest>),
+    /// Release the lease, so that another replica evicts the pod of this controller. `pod` is the uid of that pod.
+    HandOverLease { pod: Text },
+}
+
+impl Request {
+    /// Returns the eviction, if the request is one.
+    #[must_use]
+    pub fn evicts(&self) -> Option<&Evict> {
+        match self {
+            Self::Evict(evict) => Some(evict),
+            _ => None,
+        }
+    }
+}
+
+/// The eviction of a pod.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Evict {
+    pub pod: PodKey,
+    /// The uid of the pod. A new pod with the same name is another pod.
+    pub uid: Text,
+    pub node: Text,
+    /// The budgets that the eviction takes one disruption from.
+    pub spends: Vec<BudgetKey>,
+    /// The budget allows no eviction. The request tells the pod's operator to move the pod.
+    pub signals_operator: bool,
+    /// The uid of the owner that the status lists, such as a Deployment.
+    pub owner: Option<Text>,
+    /// Overrides the grace period of the pod.
+    pub grace_period_seconds: Option<i64>,
+    /// Read the pod first: another pod may have its name by now.
+    pub check_first: bool,
+}
+
+impl Evict {
+    /// Whether a pod that was read is still the one to evict.
+    ///
+    /// The API server refuses a stale uid but charges the budget for it.
+    #[must_use]
+    pub fn is_about(&self, uid: Option<&str>, terminating: bool) -> bool {
+        uid == Some(&*self.uid) && !terminating
+    }
+
+    /// Returns what to remember of the request until its budgets show the eviction.
+    #[must_use]
+    pub fn in_flight(&self) -> InFlight {
+        InFlight {
+            pod: self.pod.clone(),
+            uid: self.uid.clone(),
+            node: self.node.clone(),
+            owner: self.owner.clone(),
+            budgets: self.spends.clone(),
+            accepted: None,
+        }
+    }
+}
+
+/// A step with a Job. Each may be repeated without harm.
+#[derive(Debug, Clone, PartialEq)]
+pub struct JobRequest {
+    /// The name of the plan.
+    pub plan: String,
+    /// The Job as the written status has it.
+    pub job: JobStatus,
+    pub action: JobAction,
+    /// The name of the Job that undoes this one.
+    pub undo: Option<String>,
+    /// The version that the plan upgrades to.
+    pub kubelet_version: Option<String>,
+    /// The nodes that plans work on, if the request may start the Job.
+    pub avoided: Vec<Text>,
+}
+
+/// What to do with a Job.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum JobAction {
+    /// Create it suspended, unless it exists.
+    Create,
+    /// Start it, unless it was started before, and read its state.
+    Run,
+    /// As `Run`, but end it if none of its containers has started.
+    Withdraw,
+    /// Give it a time to live if it has ended, and delete it if not.
+    Settle,
+}
+
+/// The deletion of a pod at the deadline of its node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct PodDeletion {
+    pub pod: PodKey,
+    /// The uid of the pod. A new pod with the same name is another pod.
+    pub uid: Text,
+    pub node: Text,
+    /// The uid of the plan.
+    pub plan: String,
+    /// Events to publish once the pod is deleted.
+    pub events: Vec<PlanEvent>,
+}
+
+/// A step of a move with an extra replica.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum SurgeChange {
+    /// Change the scale of a Deployment, unless somebody else has changed it.
+    Scale { namespace: Text, name: Text, uid: Text, from: i32, to: i32 },
+    /// Set or remove the deletion cost of a pod, so that its ReplicaSet deletes it first.
+    Mark { pod: PodKey, uid: Text, delete_first: bool },
+}
+
+impl SurgeChange {
+    /// Returns the uid of the object that is changed.
+    #[must_use]
+    pub fn uid(&self) -> &Text {
+        match self {
+            Self::Scale { uid, .. } | Self::Mark { uid, .. } => uid,
+        }
+    }
+
+    /// Returns the state of the object before the change, as a text.
+    #[must_use]
+    pub fn before(&self) -> Text {
+        match self {
+            Self::Scale { from, .. } => from.to_string().into(),
+            Self::Mark { delete_first, .. } => (!delete_first).to_string().into(),
+        }
+    }
+
+    /// Returns the name of the field manager. Whoever adds a replica has another one than whoever takes it back, so the
+    /// Deployment shows that it has one more.
+    #[must_use]
+    pub fn field_manager(&self) -> &'static str {
+        match self {
+            Self::Scale { from, to, .. } if to > from => names::SURGE_FIELD_MANAGER,
+            Self::Scale { .. } | Self::Mark { .. } => names::FIELD_MANAGER,
+        }
+    }
+
+    /// Whether the step is a server-side apply. If nobody owns `spec.replicas`, the API server records no field manager for any other
+    /// write to the scale.
+    #[must_use]
+    pub fn is_applied(&self) -> bool {
+        self.field_manager() == names::SURGE_FIELD_MANAGER
+    }
+}
+
+/// What a patch does to a node.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum NodeChange {
+    /// Claim and cordon the node. An earlier cordon is recorded. `claim` is the value of the annotation.
+    Claim { claim: String },
+    /// Label the node as drained, so that maintenance may begin. Restores a claim that somebody removed.
+    AnnounceMaintenance { claim: String },
+    /// Remove that label. The claim and the order stay, because a tool may have read the label.
+    WithdrawLabel,
+    /// Set marks for other programs on a node in progress, or store its order. Restores a claim that somebody removed.
+    AddMarks { claim: String, marks: Vec<Mark> },
+    /// Claim and cordon a node that has registered again during its maintenance.
+    ClaimAgain { claim: String },
+    /// Uncordon a node in maintenance, and remove its label. The claim and the marks stay.
+    UncordonEarly,
+    /// Note that an autoscaler has tainted a cordoned node, or restore the cordon that it has lifted.
+    GuardCordon,
+    /// Remove the claim and uncordon the node.
+    Uncordon,
+    /// Remove the claim and leave the node cordoned, as the plan says. An annotation names the plan.
+    KeepCordoned { plan: String },
+    /// Remove the claim and cordon the node, because it is not back after maintenance. An annotation names the plan.
+    LeaveCordoned { plan: String },
+    /// Remove the claim. The cordon stays as it is.
+    Release,
+    /// Add the taint `drainplan.dev/pending`: pods prefer other nodes.
+    AddPendingTaint,
+    /// Add that taint and `drainplan.dev/draining` to a cordoned node: pods that tolerate its cordon prefer even the next nodes.
+    AddDrainingTaints,
+    /// Remove these taints.
+    RemovePendingTaint,
+    /// Remove the annotation of an earlier plan: somebody has uncordoned the node since.
+    DropStaleAnnotation,
+    /// Remove the label and the marks of a node that is not in maintenance, and is no canary.
+    DropStaleLabel,
+    /// Store the results of standing plans, or the record of a maintenance. `value` is the value of the annotation.
+    Record { value: String },
+}
+
+impl NodeChange {
+    /// Whether the patch sets the claim of a plan.
+    #[must_use]
+    pub fn is_claim(&self) -> bool {
+        matches!(
+            self,
+            Self::Claim { .. }
+                | Self::AnnounceMaintenance { .. }
+                | Self::AddMarks { .. }
+                | Self::ClaimAgain { .. }
+        )
+    }
+}
+
+/// A status to write.
+#[derive(Debug, Clone, PartialEq)]
+pub struct StatusWrite {
+    /// The plan as it was read.
+    pub plan: Arc<DrainPlan>,
+    pub status: DrainPlanStatus,
+    /// The accepted evictions that the status counts.
+    pub counted: HashSet<UnreportedEviction>,
+    /// Events to publish once the status is written.
+    pub events: Vec<PlanEvent>,
+}

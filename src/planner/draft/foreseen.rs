@@ -1,0 +1,82 @@
+//! What a preflight or a rehearsal says about the next run.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::api::words::MAX_NAMES;
+use crate::api::{PlanWarning, Problem};
+use crate::planner::messages::impact::{self, Outage};
+use crate::planner::messages::remedies;
+
+/// The objects that suffer, by what happens to them.
+#[derive(Debug, Clone, Default)]
+pub struct Impact {
+    outages: BTreeMap<String, Outage>,
+    /// Whether the pods of some node do not fit on the others. Only then does [`Outage::LittleRoom`] count.
+    pub lacks_room: bool,
+    pub lost_work: BTreeSet<String>,
+    pub load_balancers: BTreeSet<String>,
+    pub unchecked_systems: BTreeSet<String>,
+    pub sharing_members: BTreeSet<String>,
+    pub awaiting_new_nodes: BTreeSet<String>,
+}
+
+impl Impact {
+    /// Adds the outage of a workload. The most certain cause stays.
+    pub fn insert_outage(&mut self, workload: String, why: Outage) {
+        let known = self.outages.entry(workload).or_insert(why);
+        *known = why.min(*known);
+    }
+
+    /// Adds the impact of another node.
+    pub fn add(&mut self, other: Self) {
+        for (workload, why) in other.outages {
+            self.insert_outage(workload, why);
+        }
+        self.lacks_room |= other.lacks_room;
+        self.lost_work.extend(other.lost_work);
+        self.load_balancers.extend(other.load_balancers);
+        self.unchecked_systems.extend(other.unchecked_systems);
+        self.sharing_members.extend(other.sharing_members);
+        self.awaiting_new_nodes.extend(other.awaiting_new_nodes);
+    }
+
+    /// Returns one problem for each kind, with all its objects.
+    pub fn problems(&self) -> Vec<Problem> {
+        let mut outages = self.outages.clone();
+        outages.retain(|_, why| self.lacks_room || *why != Outage::LittleRoom);
+        let any = |names: &BTreeSet<String>| (!names.is_empty()).then(|| names.iter().cloned().collect());
+        let problems = [
+            any(&self.unchecked_systems).map(impact::checks_missing),
+            (!outages.is_empty()).then(|| impact::workloads_down(&outages)),
+            any(&self.lost_work).map(impact::work_lost),
+            any(&self.load_balancers).map(impact::load_balancer_targets),
+            any(&self.sharing_members).map(impact::members_share_node),
+            any(&self.awaiting_new_nodes).map(impact::needs_new_nodes),
+        ];
+        problems.into_iter().flatten().collect()
+    }
+}
+
+/// What a status says about the next run.
+#[derive(Debug, Clone, Default)]
+pub struct Foreseen {
+    pub warnings: Vec<PlanWarning>,
+    /// The causes of blocked nodes, the most frequent first.
+    pub causes: Vec<String>,
+    pub impact: Vec<PlanWarning>,
+    /// The same warnings and impact, with one problem for each cause.
+    pub problems: Vec<Problem>,
+}
+
+impl Foreseen {
+    /// Adds the impact of a plan. A shortened list gets the command for the whole one.
+    pub fn add_impact(&mut self, impact: &Impact, plan: &str) {
+        for mut problem in impact.problems() {
+            self.impact.push(problem.to_warning());
+            if problem.objects.len() > MAX_NAMES {
+                problem.message.remedies.push(remedies::whole_impact(plan));
+            }
+            self.problems.push(problem.bounded());
+        }
+    }
+}

@@ -1,0 +1,115 @@
+//! The first steps of a plan, which fill in its findings.
+
+use super::targets;
+use crate::api::{AfterDrain, StallReason, WarningReason};
+use crate::cluster::Text;
+use crate::planner::context::Context;
+use crate::planner::draft::findings::Stall;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::gates::{check_queries, stops};
+use crate::planner::lifecycle::losses;
+use crate::planner::messages;
+use crate::planner::moves::owners;
+use crate::planner::windows::calendar::Calendar;
+use crate::planner::windows::window_state::WindowState;
+
+/// Finds out whether the plan may work. The first cause that stalls it is reported.
+pub fn look_around(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    check_spec(draft, ctx);
+    read_hooks(draft, ctx);
+    check_names(draft, ctx);
+    if draft.is_between_runs() {
+        owners::forget_recovered(ctx, &mut draft.state);
+    }
+    if draft.state.finished.is_some() || draft.stands_by() {
+        check_hooks(draft);
+    }
+    targets::find_needs(draft, ctx);
+    find_stops(draft, ctx);
+}
+
+/// Stalls the plan if its spec makes no sense, and reads its windows.
+fn check_spec(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    if draft.plan.spec.then().is_none() {
+        // The schema requires this field, but a plan may be older than the schema.
+        let message = "afterDrain.then is missing: write KeepCordoned or Uncordon".to_owned();
+        draft.stall(StallReason::InvalidSpec, message);
+    }
+    if let Some(problem) = draft.plan.spec.after_drain.as_ref().and_then(AfterDrain::problem) {
+        draft.stall(StallReason::InvalidSpec, problem.to_owned());
+    }
+    let problem = match Calendar::of(&draft.plan.spec) {
+        Ok(calendar) => {
+            draft.findings.window = WindowState::at(ctx.now, &calendar);
+            draft.findings.window.changes().for_each(|change| ctx.wake(change));
+            if draft.findings.window.is_never_open() {
+                messages::awaiting_window(false, None)
+            } else if draft.repeats()
+                && !draft.plan.spec.is_standing()
+                && draft.findings.window.never_closes()
+            {
+                messages::never_opens_again().into()
+            } else {
+                return;
+            }
+        }
+        Err(problem) => problem.into(),
+    };
+    draft.stall(StallReason::InvalidSpec, problem);
+}
+
+fn read_hooks(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let answers = check_queries::answers(draft, ctx);
+    draft.findings.hooks = answers.hooks;
+    draft.actions.requests.extend(answers.requests);
+    if let Some(why) = answers.invalid {
+        draft.stall(StallReason::InvalidSpec, why);
+    }
+}
+
+/// Stalls the plan for a wrong expression or template.
+pub fn check_hooks(draft: &mut PlanDraft<'_>) {
+    if let Some(why) = check_queries::why_invalid(draft) {
+        draft.stall(StallReason::InvalidSpec, why);
+    }
+}
+
+/// Finds names in the spec that have never matched a node. A typo must not count as a node that is done.
+///
+/// A node that existed once and was deleted since is not among them.
+fn check_names(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
+    if draft.plan.spec.nodes.selector.is_some() {
+        draft.state.missing.clear();
+        return;
+    }
+    let is_new = draft.known.has_new_spec();
+    let selection = ctx.cache.selections.select(draft.plan, ctx.cluster, draft.state.started_at);
+    let is_missing = |name: &&Text| {
+        ctx.cluster.node(name).is_none()
+            && draft.state.node(name).is_none()
+            && (is_new || draft.state.missing.contains(&***name))
+    };
+    draft.state.missing = selection.missing.iter().filter(is_missing).map(ToString::to_string).collect();
+    let is_working = draft.state.started_at.is_some() && draft.state.finished.is_none();
+    if !is_working
+        && !draft.is_preflight()
+        && let Some(stall) = Stall::nodes_missing(ctx.cluster, &draft.state.missing)
+    {
+        draft.findings.stalled.get_or_insert(stall);
+    }
+}
+
+/// Finds the nodes that may have got a bad update.
+fn find_stops(draft: &mut PlanDraft<'_>, ctx: &Context<'_>) {
+    let (found, passed_over) = stops::find(draft, ctx);
+    draft.findings.stops = found;
+    draft.state.set_warning(WarningReason::FailurePassedOver, passed_over);
+    draft.set_problem(WarningReason::RecordUnreadable, stops::unreadable_records(draft, ctx));
+    losses::follow(draft.known, ctx, &mut draft.state);
+    if let Some(stop) = stops::of_loss(draft, ctx) {
+        draft.findings.stops.insert(0, stop);
+    }
+    if let Some(why) = stops::prevents_run(draft, ctx) {
+        draft.stall(StallReason::NodeNotBack, why);
+    }
+}

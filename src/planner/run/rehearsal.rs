@@ -1,0 +1,224 @@
+//! The preflight of a plan that waits for a window or a signal, so that its status says today what would fail then.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use jiff::SignedDuration;
+
+use super::preflight;
+use crate::api::{
+    CheckResult, DrainPlan, DrainPlanSpec, DrainPlanStatus, NodeReason, PlanWarning, Problem, Reason,
+    StallReason, WarningReason, after,
+};
+use crate::cluster::Text;
+use crate::planner::cache::known_rehearsal::{KnownRehearsal, Obstacle};
+use crate::planner::cache::long_preflight::CheckedNode;
+use crate::planner::context::Context;
+use crate::planner::draft::evictable_pods::JudgedPod;
+use crate::planner::draft::findings::Stall;
+use crate::planner::draft::foreseen::Foreseen;
+use crate::planner::draft::hold::Ends;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::messages;
+use crate::planner::pods::impact::workload_name;
+use crate::planner::stored::plan_state::KnownPlan;
+use crate::planner::warnings::set_up;
+
+/// So many nodes are checked at once, with this pause between them: 5,000 nodes in 17 minutes. A new spec has the short pause.
+const AT_ONCE: usize = 50;
+const PAUSE: SignedDuration = SignedDuration::from_secs(10);
+const SHORT_PAUSE: SignedDuration = SignedDuration::from_millis(1);
+/// How many causes a status lists.
+const MAX_CAUSES: usize = 10;
+
+/// Goes on with the rehearsal, and returns the result of its last complete pass.
+pub fn foresee(draft: &PlanDraft<'_>, ctx: &mut Context<'_>) -> Foreseen {
+    let written = draft.plan.status.as_ref().map(as_written).unwrap_or_default();
+
+    let known = ctx.cache.rehearsals.remove(draft.uid());
+    // A warning lasts through the runs of a repeating plan, so that it is no news after each of them.
+    let is_wanted = draft.is_waiting() || (draft.repeats() && !written.warnings.is_empty());
+    let is_invalid = matches!(draft.findings.stalled, Some(Stall(StallReason::InvalidSpec, _)));
+    if !is_wanted || is_invalid || !ctx.settings.rehearses {
+        return Foreseen::default();
+    }
+    let generation = draft.plan.metadata.generation;
+    let mut known = known
+        .filter(|known| known.generation == generation)
+        .unwrap_or_else(|| KnownRehearsal { generation, ..KnownRehearsal::default() });
+    if ctx.now >= known.due && !draft.findings.hooks.lacks_answers {
+        check_next(draft, ctx, &mut known);
+    }
+    if !known.left.is_empty() {
+        ctx.wake(known.due);
+    }
+    let mut foreseen = known.result.clone().unwrap_or(written);
+
+    if !draft.is_waiting() {
+        foreseen.impact.clear();
+    }
+    ctx.cache.rehearsals.insert(draft.uid().to_owned(), known);
+    foreseen
+}
+
+fn as_written(status: &DrainPlanStatus) -> Foreseen {
+    Foreseen {
+        warnings: status.warnings.iter().filter(|warning| warning.is_of_rehearsal()).cloned().collect(),
+        causes: status.would_block.clone(),
+        impact: status.impact.clone(),
+        problems: status.problems().iter().filter(|problem| problem.foreseen).cloned().collect(),
+    }
+}
+
+/// Checks the next nodes as a new plan with `preflightOnly` would, and sums up after the last ones.
+fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownRehearsal) {
+    let spec = DrainPlanSpec { preflight_only: true, ..draft.plan.spec.clone() };
+    let plan = Arc::new(DrainPlan { metadata: draft.plan.metadata.clone(), spec, status: None });
+    let new = KnownPlan { plan, state: Arc::default() };
+    let mut trial = PlanDraft::of(&new);
+    trial.findings.hooks.templates.clone_from(&draft.findings.hooks.templates);
+    // A plan that runs once does not return to the nodes that it has finished.
+    if !draft.repeats() {
+        trial.state.nodes.clone_from(&draft.state.nodes);
+        trial.state.unlisted = Arc::clone(&draft.state.unlisted);
+    }
+    let joined_by = if draft.repeats() { None } else { draft.state.started_at };
+    trial.targets.selection = ctx.cache.selections.select(draft.plan, ctx.cluster, joined_by);
+    trial.targets.remaining = ctx.cache.selections.remaining(draft.plan, &trial.state.unlisted);
+
+    if known.left.is_empty() {
+        known.left = trial.pending_nodes().cloned().collect();
+    }
+    for name in known.left.split_off(known.left.len().saturating_sub(AT_ONCE)) {
+        // A node that a plan holds keeps its last result.
+        if !ctx.taken.holders.contains_key(&name) {
+            check_node(&trial, ctx, known, name);
+        }
+    }
+    if known.left.is_empty() {
+        known.blocked.retain(|name, _| trial.is_pending(name));
+        let nodes: Vec<Text> = trial.pending_nodes().cloned().collect();
+        known.result = Some(sum_up(draft, ctx, known, &nodes));
+    }
+    known.due = after(ctx.now, if known.result.is_none() { SHORT_PAUSE } else { PAUSE });
+}
+
+/// Stores the obstacles and the impact of a node. A node that is not Ready has other reports.
+fn check_node(trial: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, name: Text) {
+    let before = known.blocked.remove(&name).unwrap_or_default();
+    if !ctx.cluster.node(&name).is_some_and(|node| node.is_ready()) {
+        return;
+    }
+    let Some(checked) = preflight::check(trial, ctx, &name) else { return };
+    let mut found = obstacles(ctx, trial.name(), &name, &checked);
+    found.retain(|new| !new.may_be_of_drain || before.iter().any(|old| old.cause == new.cause));
+    found.sort_by(|a, b| a.cause.cmp(&b.cause));
+    found.dedup_by(|a, b| a.cause == b.cause);
+    if !found.is_empty() {
+        known.blocked.insert(name, found);
+    }
+    known.impact.add(checked.impact);
+}
+
+/// Returns what would keep a node from being drained.
+fn obstacles(ctx: &Context<'_>, plan: &str, name: &Text, checked: &CheckedNode) -> Vec<Obstacle> {
+    let pods = checked.pods.iter().flat_map(|pods| &pods.pods);
+    let mut found: Vec<Obstacle> = pods.filter_map(|judged| of_pod(ctx, plan, judged)).collect();
+    let hold = &checked.hold;
+    let is_of_pods = hold.reason == NodeReason::Blocked;
+    if hold.reason.fails_preflight() && hold.ends > Ends::ByItself && (found.is_empty() || !is_of_pods) {
+        found.push(Obstacle {
+            cause: hold.reason.to_string(),
+            problem: Problem::error(hold.reason.as_str(), messages::of_nodes(&[name], &hold.message)),
+            may_be_of_drain: !is_of_pods && !ctx.taken.holders.is_empty(),
+        });
+    }
+    found
+}
+
+fn of_pod(ctx: &Context<'_>, plan: &str, judged: &JudgedPod) -> Option<Obstacle> {
+    // A pod that only waits for its turn is no cause of its own.
+    let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason != Reason::AwaitingOrder)?;
+    let is_lasting =
+        judged.never_clears() || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline);
+    if !is_lasting && !judged.needs_repair() {
+        return None;
+    }
+    let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
+    Some(Obstacle {
+        cause: messages::cause(wait.reason.as_str(), &judged.pod.namespace, &budgets),
+        problem: messages::would_stay(
+            plan,
+            &judged.pod.namespace,
+            &workload_name(ctx.cluster, &judged.pod),
+            wait,
+        ),
+        may_be_of_drain: !is_lasting && is_being_moved(ctx, judged),
+    })
+}
+
+/// Whether a drain in progress may have taken a pod from the same workload. Nobody knows what a command evicts.
+fn is_being_moved(ctx: &Context<'_>, judged: &JudgedPod) -> bool {
+    let Some(owner) = &judged.judgement.owner else { return !ctx.taken.holders.is_empty() };
+    let mut running = ctx.plans.iter().filter(|known| known.state.finished.is_none());
+    ctx.taken.holders.values().any(|holder| holder.is_command)
+        || running.any(|known| known.state.moved.contains_key(&*owner.uid))
+}
+
+/// Returns the result of a pass over these nodes.
+fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, nodes: &[Text]) -> Foreseen {
+    let (causes, blockers): (Vec<&str>, Vec<Problem>) = by_cause(&known.blocked).into_iter().unzip();
+    let mut foreseen = Foreseen {
+        causes: causes.into_iter().take(MAX_CAUSES).map(str::to_owned).collect(),
+        ..Foreseen::default()
+    };
+    if !blockers.is_empty() {
+        let summary = messages::would_be_blocked(known.blocked.len(), nodes.len());
+        let reason = WarningReason::NodesWouldBlock.as_str();
+        foreseen.warnings.push(PlanWarning {
+            reason: reason.to_owned(),
+            message: messages::with_causes(&summary, &blockers),
+        });
+        foreseen.problems.push(Problem::error(reason, "").titled(summary));
+        foreseen.problems.extend(blockers.into_iter().take(MAX_CAUSES));
+    }
+    let mut checks = draft.findings.hooks.checks.iter().map(|(check, _)| check);
+    let check = checks.find(|check| matches!(check.result, CheckResult::NoObjects | CheckResult::Forbidden));
+    let check = check.map(|it| {
+        Problem::error(
+            WarningReason::CheckCannotPass.as_str(),
+            messages::check_cannot_pass(&it.name, &it.message),
+        )
+    });
+    for problem in set_up::problems(draft.plan, ctx, nodes).into_iter().chain(check) {
+        foreseen.warnings.push(problem.to_warning());
+        foreseen.problems.push(problem);
+    }
+    foreseen.add_impact(&std::mem::take(&mut known.impact), draft.name());
+    for problem in &mut foreseen.problems {
+        problem.foreseen = true;
+    }
+    foreseen
+}
+
+/// Returns each cause with one problem for all its nodes, the most frequent first.
+fn by_cause(blocked: &BTreeMap<Text, Vec<Obstacle>>) -> Vec<(&str, Problem)> {
+    let mut causes: BTreeMap<&str, (&Problem, Vec<&Text>)> = BTreeMap::new();
+    for (node, obstacles) in blocked {
+        for Obstacle { cause, problem, .. } in obstacles {
+            let (example, nodes) = causes.entry(cause).or_insert((problem, Vec::new()));
+            // The example must not depend on where its pod runs.
+            *example = std::cmp::min_by_key(*example, problem, |it| it.message.text());
+            nodes.push(node);
+        }
+    }
+    let mut causes = Vec::from_iter(causes);
+    causes.sort_by_key(|(_, (_, nodes))| std::cmp::Reverse(nodes.len()));
+    let problem = |example: &Problem, nodes: Vec<&Text>| {
+        example
+            .clone()
+            .titled(messages::would_block(example, nodes.len()))
+            .on(nodes.iter().take(Problem::MAX_NODES))
+    };
+    causes.into_iter().map(|(cause, (example, nodes))| (cause, problem(example, nodes))).collect()
+}

@@ -1,0 +1,394 @@
+//! The annotation [`names::MAINTENANCE`]. A kubelet can write it too, so no value is trusted to be small or printable.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use jiff::{SignedDuration, Timestamp};
+use serde::{Deserialize, Serialize};
+
+use super::claims::Claim;
+use crate::api::{WaitFor, names};
+use crate::cluster::Node;
+
+/// How long the pods must stay Ready after a reboot or an upgrade. A crashing container without a probe is Ready between its crashes.
+pub const SETTLING: SignedDuration = SignedDuration::from_secs(10);
+/// How long a pod that has crashed twice must stay up, and a node whose failure is to end. It is twice the kubelet's longest back-off.
+pub const QUIET: SignedDuration = SignedDuration::from_mins(10);
+
+/// The last maintenance of a node.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct NodeRecord {
+    pub plan: String,
+    /// The claim under which the work was done. It is empty if the record is derived from the marks of an earlier release.
+    pub claim: String,
+    pub kind: Option<WaitFor>,
+    /// Whether it is a reboot, an upgrade or a Job that no fault of the node has asked for.
+    pub routine: bool,
+    /// The digest of the plan's spec.
+    pub spec: String,
+    /// The plan's `timeouts.maintenance`.
+    pub timeout: SignedDuration,
+    pub ordered_at: Timestamp,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub finished_at: Option<Timestamp>,
+    /// The earliest end of the watch. Work that interrupts a watch inherits it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub watched_until: Option<Timestamp>,
+    /// The other plans whose watch or failure this work has inherited, the latest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub earlier_plans: Vec<String>,
+    /// Since when the node has needed this work, or earlier work that has failed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub needed_since: Option<Timestamp>,
+    /// The end of the last earlier work that has succeeded.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub earlier_success: Option<Timestamp>,
+    pub before: Versions,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub after: Option<Versions>,
+    pub baseline: Baseline,
+    pub state: State,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub result: Option<WorkResult>,
+    /// The first failure that nothing has ended yet. It may be that of earlier work.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub failure: Option<Failure>,
+    /// The last failure, also after its end. It stops nothing.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_failure: Option<Box<LastFailure>>,
+    /// The soak of a canary, by the name of the plan that waits for it.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub soaks: BTreeMap<String, Soak>,
+    /// Whether a person has accepted the node as this work has left it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub accepted: bool,
+}
+
+/// The time for which a canary must stay healthy.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Soak {
+    pub since: Timestamp,
+    pub time: SignedDuration,
+    pub passed: bool,
+}
+
+/// What a record remembers of a failure.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct LastFailure {
+    pub plan: String,
+    pub ordered_at: Timestamp,
+    pub at: Timestamp,
+    pub cause: String,
+    pub before: Versions,
+    /// `None` if the machine went down, and was not seen with its update.
+    pub after: Option<Versions>,
+}
+
+/// How far a maintenance has come.
+#[derive(Debug, Clone, Default, PartialEq, Serialize, Deserialize)]
+pub enum State {
+    /// A tool or a Job may act at any time.
+    Ordered,
+    /// The node has shown that the work has begun.
+    Begun,
+    /// The claim has ended, and a problem of the node still counts as a result of the work.
+    Watched(Watch),
+    #[default]
+    Ended,
+}
+
+/// What the work has come to.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum WorkResult {
+    Succeeded,
+    /// The reboot component has declined the order.
+    NotNeeded,
+    /// The plan has given up the node, or is gone.
+    Unfinished,
+    Failed,
+    /// The node was back, and did not stay healthy.
+    FailedLater,
+    /// The machine has rebooted after its Job had ended, with pods on it.
+    RebootedLater,
+}
+
+/// The software of a node.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Versions {
+    pub kernel: String,
+    pub kubelet: String,
+}
+
+/// What worked on a node before its maintenance.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Baseline {
+    /// The keys of its DaemonSet pods and static pods.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub pods: BTreeSet<String>,
+    /// Whether its other such pods count too, because nothing says which of them worked.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub all_pods: bool,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub devices: BTreeMap<String, i64>,
+    /// The start-up taints that it had already.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub startup_taints: Vec<String>,
+    /// The types of the conditions that it had already. If they are unknown, no condition counts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub conditions: Option<Vec<String>>,
+}
+
+/// What the watch of a node has seen so far.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct Watch {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub unhealthy_since: Option<Timestamp>,
+    /// When its last unhealthy time has ended.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovered_at: Option<Timestamp>,
+    /// The sum of the earlier unhealthy times.
+    #[serde(skip_serializing_if = "SignedDuration::is_zero")]
+    pub unhealthy_before: SignedDuration,
+    /// The boot in which the node is unhealthy and left cordoned. A person who uncordons it then accepts it as it is.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub left_in_boot: Option<String>,
+    /// The boot ID after a Job from which the plan has expected no reboot.
+    #[serde(rename = "bootID", skip_serializing_if = "Option::is_none")]
+    pub boot_id: Option<String>,
+    /// The boot ID as last seen, unless an ordered reboot may still come.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub last_boot: Option<String>,
+    /// When the machine has last booted without an order.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub booted_at: Option<Timestamp>,
+    /// Whether somebody may have undone the update.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub undone: bool,
+    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    pub pods: BTreeMap<String, WatchedPod>,
+}
+
+/// One pod of the baseline during the watch.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase", default)]
+pub struct WatchedPod {
+    /// Its restart count as last seen.
+    pub restarts: i32,
+    /// How many of these restarts count against the node.
+    pub crashes: i32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub crashed_at: Option<Timestamp>,
+}
+
+/// A maintenance that has failed.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Failure {
+    pub plan: String,
+    pub at: Timestamp,
+    pub cause: String,
+    pub stops: Reach,
+    /// The digest of the last spec of that plan that has failed on the node.
+    pub spec: String,
+    pub baseline: Baseline,
+    /// Whether only pods and devices were broken.
+    pub only_pods: bool,
+    /// Whether the node has recovered, or later work may have repaired it. Its watch then decides, and not its cordon.
+    pub retried: bool,
+    /// Since when the node is healthy in that watch.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub healthy_since: Option<Timestamp>,
+    /// `None` in the failures of earlier releases, which keep their rules.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub kind: Option<FailureKind>,
+    /// Whether the node has shown that the ordered work was done.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub work_done: bool,
+    /// The boot in which the node has failed, or has shown that work.
+    #[serde(default, rename = "bootID", skip_serializing_if = "String::is_empty")]
+    pub boot_id: String,
+    /// Only earlier releases write this: see [`super::released::recovers_at`].
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recovers_after: Option<SignedDuration>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stable: Option<Stable>,
+}
+
+/// What has failed. Only the first kind can end by itself.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub enum FailureKind {
+    /// The node was worse at its deadline, or its work was late.
+    Health,
+    /// A Job has failed, or the last Job could not check the node.
+    Job,
+    /// The maintenance before this one has failed too, or this one has failed again.
+    Repeated,
+    /// Somebody may have undone the update, so the health of the node says nothing about it.
+    Undone,
+    /// The node is in service with its earlier kernel or kubelet. The other nodes still have the update.
+    RolledBack,
+    /// A person has accepted a node that must stay cordoned.
+    Accepted,
+}
+
+/// Which plans a failure stops.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Reach {
+    /// So many nodes have passed the same work that the cause is probably another one. Or only the cordon of the failure is left.
+    NoPlan,
+    #[default]
+    OwnPlan,
+    /// The routine work of each plan that selects the node.
+    AllPlans,
+}
+
+/// Since when a node is healthy with the same containers.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Stable {
+    pub since: Timestamp,
+    pub checksum: i64,
+}
+
+impl NodeRecord {
+    /// Returns the text of the annotation.
+    pub fn to_json(&self) -> String {
+        serde_json::to_string(self).unwrap_or_default()
+    }
+
+    /// Whether a plan has ordered this work, or work whose watch or failure it has inherited.
+    pub fn has_work_of(&self, plan: &str) -> bool {
+        self.plan == plan || self.earlier_plans.iter().any(|earlier| earlier == plan)
+    }
+
+    /// Whether the claim of the work has not ended.
+    pub fn is_in_work(&self) -> bool {
+        matches!(self.state, State::Ordered | State::Begun)
+    }
+
+    /// Returns the end of the last work that has succeeded.
+    pub fn last_success(&self) -> Option<Timestamp> {
+        if self.result == Some(WorkResult::Succeeded) { self.finished_at } else { self.earlier_success }
+    }
+
+    /// Returns since when the node needs work that has failed, and that nobody has accepted.
+    pub fn unmet_need(&self) -> Option<Timestamp> {
+        self.failure.as_ref().filter(|failure| !failure.retried)?;
+        self.needed_since
+    }
+
+    /// Whether the node has a failure that stops a plan.
+    pub fn stops_a_plan(&self) -> bool {
+        self.failure.as_ref().is_some_and(|failure| failure.stops != Reach::NoPlan)
+    }
+
+    /// Returns the part of the claim that all nodes of a run share.
+    pub fn run(&self) -> &str {
+        self.claim.rsplit_once('/').map_or("", |(run, _)| run)
+    }
+
+    /// Whether a run of the plan with this uid has ordered the work.
+    pub fn is_of_run(&self, uid: &str, run: i32) -> bool {
+        Claim::parse(&self.claim).is_some_and(|claim| claim.uid == uid && claim.run.parse() == Ok(run))
+    }
+
+    /// Returns which plans stop if this work has broken the node.
+    pub fn reach(&self) -> Reach {
+        if self.routine { Reach::AllPlans } else { Reach::OwnPlan }
+    }
+
+    /// Returns a failure of this work.
+    pub fn new_failure(&self, at: Timestamp, cause: String) -> Failure {
+        Failure {
+            plan: self.plan.clone(),
+            at,
+            cause,
+            stops: self.reach(),
+            spec: self.spec.clone(),
+            baseline: self.baseline.clone(),
+            kind: Some(FailureKind::Health),
+            work_done: true,
+            ..Failure::default()
+        }
+    }
+
+    /// Returns the watch, if the node is watched.
+    pub fn watch(&self) -> Option<&Watch> {
+        if let State::Watched(watch) = &self.state { Some(watch) } else { None }
+    }
+
+    /// Whether plans wait for the node. An autoscaler that removed it would end their wait.
+    pub fn holds_plans(&self) -> bool {
+        self.stops_a_plan() || self.watch().is_some_and(|watch| watch.unhealthy_since.is_some())
+    }
+
+    /// Whether the node runs the kernel or the kubelet again that it had before its last failure.
+    pub fn is_rolled_back(&self, node: &Node) -> bool {
+        self.last_failure.as_ref().is_some_and(|last| match &last.after {
+            Some(after) => last.before.are_back(after, node),
+            None => !last.before.kernel.is_empty() && last.before.kernel == short(&node.kernel_version),
+        })
+    }
+}
+
+/// Returns since when the reboot agent has asked for a reboot of its machine.
+pub fn reboot_required_since(node: &Node) -> Option<Timestamp> {
+    node.labels.get(names::REBOOT_REQUIRED)?;
+    node.annotations.get(names::REBOOT_REQUIRED_SINCE)?.parse().ok()
+}
+
+impl Failure {
+    /// Whether the node is in service again, and only has to stay healthy.
+    pub fn is_on_trial(&self) -> bool {
+        self.retried && self.kind != Some(FailureKind::RolledBack)
+    }
+}
+
+impl Versions {
+    pub fn of(node: &Node) -> Self {
+        Self { kernel: short(&node.kernel_version), kubelet: short(&node.kubelet_version) }
+    }
+
+    /// Whether a node has one of these versions again, although an update had replaced it.
+    pub fn are_back(&self, updated: &Self, node: &Node) -> bool {
+        let now = Self::of(node);
+        (self.kernel != updated.kernel && self.kernel == now.kernel)
+            || (self.kubelet != updated.kubelet && self.kubelet == now.kubelet)
+    }
+}
+
+/// Cuts a text that a kubelet reports.
+pub fn short(text: &str) -> String {
+    text.chars().take(100).collect()
+}
+
+impl Baseline {
+    /// How many bytes the pods of a baseline may take, with what their watch adds: about 50 pods.
+    const POD_BYTES: usize = 8 * 1024;
+    const BYTES_OF_WATCH: usize = 120;
+
+    /// Returns the baseline of a node about which nothing was recorded.
+    pub fn unknown() -> Self {
+        Self { all_pods: true, ..Self::default() }
+    }
+
+    /// Makes it fit into a record. If pods are left out, all pods of the node count.
+    pub fn bounded(mut self) -> Self {
+        let mut bytes = 0;
+        self.pods.retain(|key| {
+            bytes += key.len() + Self::BYTES_OF_WATCH;
+            bytes <= Self::POD_BYTES
+        });
+        self.all_pods |= bytes > Self::POD_BYTES;
+        self
+    }
+
+    /// Leaves only what counts with `awaitNodePods: false`.
+    pub fn ignore_pods(&mut self) {
+        self.pods.clear();
+        self.all_pods = false;
+        self.devices.clear();
+    }
+}

@@ -1,0 +1,10 @@
+//! Which risks should a user know of? None of them holds a node.
+
+pub mod kured;
+pub mod node_start;
+pub mod selected_nodes;
+pub mod set_up;
+pub mod spec;
+pub mod unhealthy;
+pub mod versions;
+pub mod workloads_not_back;

@@ -1,0 +1,55 @@
+//! Kubelet versions that do not fit an upgrade.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::api::{DrainPlanSpec, NodePhase, WaitFor, WarningReason};
+use crate::cluster::{Node, Text};
+use crate::planner::context::Context;
+use crate::planner::draft::plan::PlanDraft;
+use crate::planner::messages;
+use crate::planner::needs::selection;
+use crate::planner::order::upgrades::up_to_date;
+use crate::planner::stored::plan_state::Warning;
+
+/// Warns before an upgrade whose nodes have different versions. Without a target, the plan waits in vain on a node that has the new one.
+pub fn before_upgrade(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Warning> {
+    let spec = &draft.plan.spec;
+    if spec.target_version().is_some() {
+        return newer_than_target(spec, &up_to_date(draft, ctx));
+    }
+    if spec.wait_for() != WaitFor::Upgrade {
+        return None;
+    }
+    let nodes = draft.pending_nodes().filter_map(|name| ctx.cluster.node(name));
+    let versions: BTreeSet<&str> = nodes.map(|node| &*node.kubelet_version).collect();
+    let versions: Vec<&str> = versions.into_iter().filter(|version| !version.is_empty()).collect();
+    (versions.len() > 1).then(|| (WarningReason::VersionsDiffer, messages::versions_differ(&versions)))
+}
+
+/// Warns of nodes that are ahead of the target version.
+pub fn newer_than_target(spec: &DrainPlanSpec, nodes: &[&Arc<Node>]) -> Option<Warning> {
+    let target = spec.target_version()?;
+    let newer = nodes.iter().filter(|node| target.is_older_than(&node.kubelet_version));
+    let newer: Vec<String> = newer.map(|node| format!("{} ({})", node.name, node.kubelet_version)).collect();
+    (!newer.is_empty()).then(|| (WarningReason::NewerVersion, messages::newer_version(&newer, target)))
+}
+
+/// Warns if a worker is upgraded before a member that the plan selects.
+pub fn skew(draft: &PlanDraft<'_>, ctx: &Context<'_>, worker: &str) -> Option<Warning> {
+    if draft.plan.spec.wait_for() != WaitFor::Upgrade || ctx.cluster.is_control_plane(worker) {
+        return None;
+    }
+    let is_behind = |name: &&Text| {
+        let is_needed =
+            ctx.cluster.node(name).is_some_and(|member| !selection::is_up_to_date(&draft.plan.spec, member));
+        let is_waiting = draft.targets.selection.contains(name) && !draft.passes_preflight(name) && is_needed;
+        draft
+            .state
+            .node(name)
+            .map_or(is_waiting, |state| state.phase == NodePhase::Failed && !state.was_done())
+    };
+    let behind: Vec<&Text> =
+        ctx.cluster.control_plane_nodes().map(|member| &member.name).filter(is_behind).collect();
+    (!behind.is_empty()).then(|| (WarningReason::VersionSkew, messages::version_skew(&behind)))
+}
