@@ -38,8 +38,13 @@ pub fn counted_from(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Timestam
     Some(shared_checks::last_return(draft, ctx).map_or(from, |other| other.max(from)))
 }
 
+/// Holds all nodes until the plan has its turn among those that share a check, and its checks have passed.
+pub fn hold_start(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
+    shared_checks::hold(draft, ctx).or(hold(draft, ctx))
+}
+
 /// Holds all nodes until the checks have passed. A check that does not pass is reported before one that needs more time.
-pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
+fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
     if let Some(failing) = failing(draft) {
         return Some(waiting(failing));
     }

@@ -164,16 +164,7 @@ fn missing_members(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Opt
     (!is_safe).then(|| messages::members_missing(now, before).into())
 }
 
-// --- waitFor: Upgrade. No kubelet may be newer than an API server. ---
-
-/// Holds a worker behind a member that is in progress, or is next.
-pub fn hold_worker(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, member: &str) -> Option<Hold> {
-    let message =
-        (!ctx.cluster.is_control_plane(&node.name)).then(|| messages::awaiting_control_plane(member))?;
-    let ends = Ends::by_itself_if(is_recovering(draft, ctx));
-    Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
-}
-
+/// Whether the components of the control plane may still be restarting after an upgrade.
 pub fn is_recovering(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> bool {
     recovered_at(draft, ctx).is_some_and(|at| ctx.is_before(at))
 }

@@ -14,6 +14,7 @@ pub mod daemon_budgets;
 pub mod domain;
 pub mod earlier_jobs;
 pub mod load_balancers;
+pub mod maintainable;
 pub mod members;
 pub mod other_plans;
 pub mod predictions;
@@ -70,36 +71,26 @@ struct Case<'c, 'a> {
 #[allow(clippy::enum_glob_use, reason = "a gate takes one line")]
 pub const GATES: &[Gate] = { use {Ask::*, Moment::*}; &[
     Gate("signal", &[Choice], EachNode(|c| signal::hold(c.draft, c.node))),
-    Gate("claim", &[Preflight, Choice, Maintenance], EachNode(|c| unavailable::claimed(c.draft, c.ctx, c.node, c.moment))),
-    Gate("foreign cordon", &[Choice], EachNode(|c| unavailable::cordoned(c.draft, c.node))),
-    Gate("dead node", &[Preflight, Choice], EachNode(|c| unavailable::not_ready(c.draft, c.node))),
-    Gate("unreadable record", &[Preflight, Choice], EachNode(|c| stops::unreadable(c.draft, c.ctx, c.node))),
-    Gate("Job placement", &[Preflight, Choice], EachNode(|c| unavailable::not_admitted(c.draft, c.node))),
-    Gate("skipped version", &[Preflight, Choice], EachNode(|c| version_skew::skips_minor(c.draft, c.ctx, c.node))),
+    Gate("held by others", &[Preflight, Choice, Maintenance], EachNode(|c| unavailable::held_by_others(c.draft, c.ctx, c.node, c.moment))),
+    Gate("maintainable", &[Preflight, Choice], EachNode(|c| maintainable::hold(c.draft, c.ctx, c.node))),
     Gate("blocked pods", &[Preflight, Choice], EachNode(|c| blocked_pods::hold(c.draft, c.ctx, c.node, &mut c.pods))),
     Gate("clock", &[Queue, Start], EachNode(|c| clock::hold(c.ctx))),
     Gate("bad update", &[Queue, Start, Maintenance], EachNode(|c| stops::hold(c.draft, c.ctx, c.node))),
     Gate("control plane", &[Preflight, Queue, Start, Maintenance], EachNode(|c| control_plane::hold(c.draft, c.ctx, c.node))),
-    Gate("upgrade order", &[Queue, Start], EachNode(|c| control_plane::hold_worker(c.draft, c.ctx, c.node, c.round.member.as_ref()?))),
-    Gate("other upgrades", &[Queue, Start], EachNode(|c| version_skew::behind_other_plan(c.draft, c.ctx, c.node))),
-    Gate("version skew", &[Preflight, Queue, Start], EachNode(|c| version_skew::hold(c.draft, c.ctx, c.node))),
-    Gate("deadlock", &[Queue, Start], EachNode(|c| slots::after_deadlock(c.draft, c.ctx, c.node))),
-    Gate("earlier requests", &[Queue, Start], EachNode(|c| c.round.earlier_orders(c.draft, c.ctx, c.node))),
+    Gate("version skew", &[Preflight, Queue, Start], EachNode(|c| version_skew::hold(c.draft, c.ctx, c.node, c.round.member.as_ref(), c.moment))),
+    Gate("earlier work", &[Queue, Start], EachNode(|c| c.round.earlier_work(c.draft, c.ctx, c.node))),
     Gate("canary", &[Queue, Start], EachNode(|c| canary::hold(c.draft, c.ctx, c.node))),
     Gate("topology", &[Queue, Start], EachNode(|c| domain::hold(c.draft, c.ctx, c.node, &c.round.in_progress))),
-    Gate("cordon limit", &[Queue, Start], EachNode(|c| slots::cordon_limit(c.draft, c.ctx, c.node))),
-    Gate("nodes kept cordoned", &[Queue, Start], EachNode(|c| slots::kept_out(c.draft, c.ctx, c.node, &c.round.in_progress))),
+    Gate("cordon limits", &[Queue, Start], EachNode(|c| slots::cordon_limits(c.draft, c.ctx, c.node, &c.round.in_progress))),
     Gate("node health", &[Queue, Start], EachNode(|c| c.draft.findings.health.hold(c.node).filter(|_| !stops::is_repair(c.draft, c.ctx, c.node)))),
     Gate("replacements", &[Queue, Start], EachNode(|c| c.round.replacements.hold(c.draft, c.ctx, c.node))),
-    Gate("space for owners", &[Start], EachNode(|c| c.round.space_for_owners(c.draft, c.ctx, c.node))),
     Gate("DaemonSet budgets", &[Preflight, Start, Maintenance], EachNode(|c| daemon_budgets::hold(c.draft, c.ctx, c.node, c.moment))),
-    Gate("space for DaemonSet pods", &[Start], EachNode(|c| slots::space_for_pods(c.draft, c.ctx, c.node, c.round.in_progress.len()))),
+    Gate("status size", &[Start], EachNode(|c| c.round.space_in_status(c.draft, c.ctx, c.node))),
     Gate("stranded pods", &[Preflight], EachNode(|c| blocked_pods::without_room(c.draft, c.ctx, c.node, c.pods.as_mut()?))),
     Gate("Jobs", &[Start], Once(earlier_jobs::hold)),
     Gate("soak", &[Start], Once(soak::hold)),
     Gate("members", &[Start, Maintenance], EachNode(|c| members::hold(c.draft, c.ctx, c.node))),
-    Gate("shared checks", &[Start], Once(shared_checks::hold)),
-    Gate("checks", &[Start], Once(checks::hold)),
+    Gate("checks", &[Start], Once(checks::hold_start)),
     Gate("window", &[Queue, Start], EachNode(|c| window::hold(c.draft, c.ctx))),
     Gate("load balancers", &[Start], EachNode(|c| load_balancers::hold(c.draft, c.ctx, c.node, c.round.in_progress.len()))),
     Gate("other plans", &[Start], EachNode(|c| c.round.other_plans(c.draft, c.ctx, c.node))),

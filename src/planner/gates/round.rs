@@ -51,9 +51,10 @@ impl<'a> Round<'a> {
     }
 
     /// Holds a node for work of this plan that has not quite ended.
-    pub fn earlier_orders(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+    pub fn earlier_work(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
         let ordered = self.earlier_orders.get_or_insert_with(|| slots::earlier_orders(draft, ctx));
-        slots::after_claim(draft, ctx, node)
+        slots::after_deadlock(draft, ctx, node)
+            .or_else(|| slots::after_claim(draft, ctx, node))
             .or_else(|| slots::after_unfinished(draft, ctx, node))
             .or_else(|| slots::after_orders(draft, ctx, node, ordered, self.in_progress.len()))
     }
@@ -64,17 +65,17 @@ impl<'a> Round<'a> {
         others.hold(draft, ctx, node, self.in_progress.len())
     }
 
-    /// Holds a node while the status has no space for the owners of its pods.
-    pub fn space_for_owners(
-        &mut self,
-        draft: &PlanDraft<'_>,
-        ctx: &Context<'_>,
-        node: &Node,
-    ) -> Option<Hold> {
+    /// Holds a node while the status has no space for the owners of its pods, or for its DaemonSet pods.
+    pub fn space_in_status(&mut self, draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
         let used = *self.owner_bytes.get_or_insert_with(|| moved_owners::used_bytes(draft));
-        let is_full = !moved_owners::fit(draft, node, used, self.in_progress.is_empty());
-        is_full
-            .then(|| self.replacements.waiting(draft, ctx, messages::too_many_moved(draft.state.moved.len())))
+        if !moved_owners::fit(draft, node, used, self.in_progress.is_empty()) {
+            return Some(self.replacements.waiting(
+                draft,
+                ctx,
+                messages::too_many_moved(draft.state.moved.len()),
+            ));
+        }
+        slots::space_for_pods(draft, ctx, node, self.in_progress.len())
     }
 
     /// Holds a node for what the nodes in progress take from it: room for its pods, and the disruptions that budgets allow.

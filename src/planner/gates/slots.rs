@@ -125,8 +125,18 @@ pub fn after_unfinished(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -
     Some(Hold::new(NodeReason::AwaitingSlot, Scope::Node, ends, messages::after_unfinished(name)))
 }
 
+/// Holds a node that would be one cordon too many.
+pub fn cordon_limits(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    in_progress: &[Text],
+) -> Option<Hold> {
+    limit_of_controller(draft, ctx, node).or_else(|| kept_out(draft, ctx, node, in_progress))
+}
+
 /// Holds a node while all plans together have as many nodes cordoned as they may.
-pub fn cordon_limit(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+fn limit_of_controller(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
     let limit = ctx.max_cordoned();
     let is_full = ctx.taken.cordoned.len() >= limit && !ctx.taken.cordoned.contains(&node.name);
     if !is_full {
@@ -171,7 +181,7 @@ pub fn space_for_pods(
 }
 
 /// Holds a node that a standing plan would keep out beyond `nodes.maxSignalled`, once its nodes in progress have ended.
-pub fn kept_out(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, in_progress: &[Text]) -> Option<Hold> {
+fn kept_out(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, in_progress: &[Text]) -> Option<Hold> {
     if !draft.plan.spec.keeps_nodes_out() {
         return None;
     }

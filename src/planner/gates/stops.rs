@@ -249,15 +249,6 @@ pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hol
     Some(stop.hold.clone())
 }
 
-/// Holds a node whose record a maintenance would overwrite, although nobody knows what it says.
-pub fn unreadable(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    if !draft.plan.spec.has_maintenance() || !ctx.cache.records.unreadable.contains(&node.name) {
-        return None;
-    }
-    let message = messages::records_unreadable(&[&node.name])?;
-    Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
-}
-
 /// Says why none of these nodes can start before a failure has ended, if that is so.
 fn stops_all<'n>(
     draft: &PlanDraft<'_>,

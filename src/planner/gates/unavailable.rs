@@ -1,4 +1,4 @@
-//! Nodes that a plan cannot take: somebody else works on them, their machine is dead, or its Jobs cannot run there.
+//! Nodes that somebody else works on, or keeps cordoned.
 
 use super::slots;
 use crate::api::{NodeReason, compose};
@@ -13,8 +13,16 @@ use crate::planner::stored::keepers::Keeper;
 /// The condition by which other programs announce their maintenance.
 const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 
+/// Holds such a node. The cordon of somebody else counts only until the plan has taken the node.
+pub fn held_by_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
+    match claimed(draft, ctx, node, moment) {
+        None if moment != Moment::Maintenance => cordoned(draft, node),
+        hold => hold,
+    }
+}
+
 /// Holds a node that another plan has claimed, or that another tool removes or maintains.
-pub fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
+fn claimed(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
     let message = match ctx.taken.holders.get(&node.name) {
         _ if moment == Moment::Maintenance => {
             removal(node).filter(|_| draft.plan.spec.expects_return())?.into()
@@ -61,30 +69,4 @@ pub fn cordoned(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
             .with(remedies::uncordon(&node.name)),
     };
     Some(Hold::new(NodeReason::CordonedByOther, Scope::Unavailable, Ends::Never, message))
-}
-
-/// Holds a node on which a Job of the plan would have to run, and cannot. No scheduler sees such a pod, and the kubelet would reject it
-/// only after the drain.
-pub fn not_admitted(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
-    let mut on_node =
-        draft.findings.hooks.templates.iter().filter(|(_, template)| template.on_node == Some(true));
-    let message = on_node.find_map(|(step, template)| {
-        let os = template.os.as_deref().zip(node.labels.get("kubernetes.io/os"));
-        let field = match template.placement.as_deref() {
-            _ if os.is_some_and(|(wanted, os)| *wanted != **os) => "os",
-            Some(placement) if !placement.labels.matches(&node.labels) => "nodeSelector",
-            Some(placement) if !placement.selects(node) => "node affinity",
-            _ => return None,
-        };
-        Some(messages::job_not_admitted(draft.plan.spec.job(*step)?, *step, field))
-    })?;
-    Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
-}
-
-/// Holds a node that is not Ready, because nobody can reboot or upgrade it.
-pub fn not_ready(draft: &PlanDraft<'_>, node: &Node) -> Option<Hold> {
-    let is_dead = !node.is_ready() && draft.plan.spec.awaits_restart();
-    let message = is_dead.then(|| messages::dead_before_its_turn(&node.ready))?;
-    let hold = Hold::new(NodeReason::NodeNotReady, Scope::Unavailable, Ends::Never, message);
-    Some(Hold { if_failed: Some(messages::still_dead(&node.ready).into()), ..hold })
 }

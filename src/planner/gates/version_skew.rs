@@ -1,4 +1,4 @@
-//! Workers of an upgrade whose control plane another plan upgrades, or nobody. No kubelet may be newer than an API server.
+//! Workers that wait for the upgrade of the control plane. No kubelet may be newer than an API server.
 
 use std::sync::Arc;
 
@@ -6,18 +6,43 @@ use kube::ResourceExt as _;
 
 use super::control_plane;
 use crate::api::{NeedState, NodeReason, WaitFor};
-use crate::cluster::Node;
+use crate::cluster::{Node, Text};
 use crate::planner::context::Context;
-use crate::planner::draft::hold::{Ends, Hold, Scope};
+use crate::planner::draft::hold::{Ends, Hold, Moment, Scope};
 use crate::planner::draft::plan::PlanDraft;
 use crate::planner::messages;
 use crate::planner::needs::selection::{self, selects};
 use crate::planner::stored::plan_state::{KnownPlan, NodeState};
 use crate::planner::stored::record::WorkResult;
 
+/// Holds a worker that would get ahead of the control plane. `member` is a control-plane node that this plan upgrades first.
+pub fn hold(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    node: &Node,
+    member: Option<&Text>,
+    moment: Moment,
+) -> Option<Hold> {
+    if ctx.cluster.is_control_plane(&node.name) {
+        return None;
+    }
+    if let Some(member) = member {
+        let ends = Ends::by_itself_if(control_plane::is_recovering(draft, ctx));
+        return Some(Hold::new(
+            NodeReason::AwaitingControlPlane,
+            Scope::Plan,
+            ends,
+            messages::awaiting_control_plane(member),
+        ));
+    }
+    // A preflight counts on the other plans.
+    let other_plan = if moment == Moment::Preflight { None } else { behind_other_plan(draft, ctx) };
+    other_plan.or_else(|| too_new(draft, ctx)).or_else(|| behind_failed_job(draft, ctx))
+}
+
 /// Holds a worker while another upgrade has control-plane nodes to do.
-pub fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    if draft.plan.spec.wait_for() != WaitFor::Upgrade || ctx.cluster.is_control_plane(&node.name) {
+fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
+    if draft.plan.spec.wait_for() != WaitFor::Upgrade {
         return None;
     }
     let members = || ctx.cluster.control_plane_nodes();
@@ -34,14 +59,9 @@ pub fn behind_other_plan(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) 
     Some(Hold::new(NodeReason::AwaitingControlPlane, Scope::Plan, ends, message))
 }
 
-/// Holds a worker that would get ahead of the control plane.
-pub fn hold(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    too_new(draft, ctx, node).or_else(|| behind_failed_job(draft, ctx, node))
-}
-
 /// Holds a worker whose target version has a higher minor version than the kubelet of a control-plane node.
-fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    let target = draft.plan.spec.target_version().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
+fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
+    let target = draft.plan.spec.target_version()?;
     // A preflight counts on all plans that would upgrade the member far enough, also on itself.
     let will_catch_up = |member: &Node| {
         ctx.plans.iter().filter(|known| will_run(known) && will_upgrade(known, member)).any(|known| {
@@ -63,9 +83,9 @@ fn too_new(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold
 }
 
 /// Holds a worker while a control-plane node is below the target version, and its last Job has failed or was withdrawn.
-fn behind_failed_job(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
+fn behind_failed_job(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Option<Hold> {
     let spec = &draft.plan.spec;
-    let target = spec.target_version().filter(|_| !ctx.cluster.is_control_plane(&node.name))?;
+    let target = spec.target_version()?;
     let behind = ctx.cluster.control_plane_nodes().filter(|member| !selection::is_up_to_date(spec, member));
     // A preflight counts on its own plan, which takes the member first.
     let mut behind = behind.filter(|member| !(draft.is_preflight() && draft.is_pending(&member.name)));
@@ -101,17 +121,6 @@ fn plan_of_failed_job(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> 
     let other =
         ctx.others(draft.uid()).find(|other| other.state.nodes.get(&node.name).is_some_and(has_failed))?;
     Some(other.plan.name_any())
-}
-
-/// Holds a control-plane node whose upgrade would leave out a minor version. Kubernetes supports that only for workers.
-pub fn skips_minor(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node) -> Option<Hold> {
-    if !ctx.cluster.is_control_plane(&node.name) {
-        return None;
-    }
-    let target = draft.plan.spec.target_version()?;
-    let message =
-        messages::skips_minor(target, &node.kubelet_version, &target.skipped_minor(&node.kubelet_version)?);
-    Some(Hold::new(NodeReason::Blocked, Scope::Unavailable, Ends::ByChange, message))
 }
 
 /// Whether a plan is in a run, or starts one as soon as a node needs it.
