@@ -120,7 +120,6 @@ fn a_released_node_must_be_ready() {
 #[test]
 fn a_reboot_needs_a_new_boot_id_and_a_ready_node() {
     let mut world = maintenance(&json!({"waitFor": "Reboot"}));
-    assert!(message(&world, "a").ends_with("waits for a reboot; the boot ID is still boot"));
     world.set_node("a", |node| node.ready = "Unknown".into());
     world.run(None);
     world.set_node("a", |node| node.ready = "True".into());

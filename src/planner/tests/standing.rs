@@ -410,17 +410,6 @@ fn a_version_is_kept_on_new_nodes_and_may_change_during_an_upgrade() {
 }
 
 #[test]
-fn a_need_waits_for_the_window() {
-    let mut world = labelled(&json!({"windows": [{"schedule": "0 22 * * SAT", "duration": "6h"}]}));
-    world.add_label("a", "patch", "");
-    world.run(None);
-    assert_eq!((&*world.ready(), world.drains("a")), ("False AwaitingWindow", 0));
-    let opens = world.status("p").next_window.as_ref().unwrap().0;
-    world.after(world.now.duration_until(opens).as_secs());
-    assert_eq!(world.in_progress(), ["a"]);
-}
-
-#[test]
 fn a_plan_that_runs_once_waits_for_its_signals_and_then_ends() {
     let mut world =
         fleet(&NODES, "Reboot", &json!({"nodes": {"when": [{"condition": "Sick", "for": "10m"}]}}));

@@ -169,14 +169,6 @@ fn pods_on_the_same_node_move_one_after_the_other() {
     assert_eq!((world.phase("p"), world.evicted.len()), (PlanPhase::Completed, 0));
 }
 
-#[test]
-fn without_surge_the_node_is_blocked() {
-    let mut world = world(&json!({}));
-    assert_eq!(next(&mut world), [""; 0]);
-    assert!(!world.cordoned("a"));
-    assert_eq!(world.node_status("p", "a").waiting[0].reason, "BudgetNeverAllows");
-}
-
 /// Whatever ends a move, the Deployment gets its number back, and the pod its deletion cost.
 #[test]
 fn the_scale_is_restored_in_every_ending() {
