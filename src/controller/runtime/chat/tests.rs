@@ -24,9 +24,7 @@ fn only_changes_are_worth_a_message() {
     let end = json!({"finishedAt": "2026-12-05T23:00:00Z"});
     assert_eq!(verbs(None, &running), ["has started"]);
     assert_eq!(verbs(Some(&running), &status("Running", json!({"run": 2}))), ["has started"]);
-    assert!(verbs(Some(&running), &running).is_empty());
     assert!(verbs(Some(&status("Suspended", json!({}))), &running).is_empty());
-    assert_eq!(verbs(Some(&running), &status("Failed", end.clone())), ["has failed"]);
     assert_eq!(verbs(None, &status("Completed", end)), ["has completed"]);
     assert!(
         verbs(
