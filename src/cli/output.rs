@@ -108,6 +108,13 @@ pub(super) fn say(format: Format, text: &str) {
     drop(written);
 }
 
+/// Tells the user something before the report, which alone is on the standard output.
+pub(super) fn say_on_stderr(text: &str) {
+    let mut out = std::io::stderr().lock();
+    // An error on a closed output cannot be reported anywhere.
+    let _ = out.write_all(visible(text).as_bytes()).and_then(|()| out.flush());
+}
+
 /// Prints a warning to the standard error.
 pub(super) fn warn(warning: &str) {
     let line = format!("warning: {}", visible_line(warning));
