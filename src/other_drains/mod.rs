@@ -4,12 +4,15 @@
 //! instant. [`Survey`] does that for all marked nodes again and again, and says which waits have lasted long enough to be
 //! reported.
 
+mod drainer;
+mod held_nodes;
 mod marked_node;
 mod stuck;
 mod survey;
 #[cfg(test)]
 pub(crate) mod tests;
 
-pub use marked_node::{MarkedNode, nodes_held_by};
+pub use held_nodes::nodes_held_by;
+pub use marked_node::MarkedNode;
 pub use stuck::{Blocker, HeldPod, Stuck};
 pub use survey::{Survey, Surveyed};

@@ -1,0 +1,31 @@
+//! What holds a pod for any drainer. The rules of another program are not known, so only those of the API server count.
+
+use crate::api::{Eviction, PodPolicy, Protected};
+use crate::cluster::Pod;
+use crate::explain::{Judgement, Treatment, Wait};
+
+/// The status code of an eviction that the API server accepts.
+const ACCEPTED: u16 = 201;
+
+/// Returns the policy of a drainer with unknown rules: only what the API server refuses holds a pod.
+pub fn policy() -> PodPolicy {
+    PodPolicy {
+        unmanaged: Some(Eviction::Evict),
+        empty_dir: Some(Eviction::Evict),
+        protected: Some(Protected::Ignore),
+        // No remedy names a field of a plan.
+        is_command: true,
+        ..PodPolicy::default()
+    }
+}
+
+/// Returns why any drainer has to wait for a pod. drainplan itself also waits for some pods whose eviction would be accepted.
+pub fn wait<'j>(pod: &Pod, judgement: &'j Judgement) -> Option<&'j Wait> {
+    let is_held = pod.terminating() || !is_accepted(judgement);
+    if judgement.treatment == Treatment::Evict && is_held { judgement.wait.as_ref() } else { None }
+}
+
+/// Whether the API server would accept the eviction of the judged pod.
+pub fn is_accepted(judgement: &Judgement) -> bool {
+    judgement.verdict.code == ACCEPTED
+}
