@@ -81,7 +81,7 @@ impl Health {
                     health.has_controller = health.controller_problem.is_none();
                 }
                 Some(leases) if !leases.is_empty() => {
-                    health.controller_problem = controller_lease::describe(&leases, Timestamp::now());
+                    health.controller_problem = controller_lease::why_not_running(&leases, Timestamp::now());
                 }
                 None if has_work => health
                     .not_checked

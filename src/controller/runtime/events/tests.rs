@@ -1,4 +1,3 @@
-
 use super::*;
 use crate::controller::transport::fake::{FakeApi, Mode};
 use crate::planner::{Severity, Subject};
