@@ -111,12 +111,14 @@ impl Store {
         self.changes.push(StoredChange::Deleted(Arc::new(object)));
     }
 
-    /// Creates or replaces a namespace.
+    /// Creates a namespace, unless it exists.
     pub fn put_namespace(&mut self, name: &str) {
         if self.namespaces.insert(name.into()) {
-            // One namespace does not allow the deletion of its pods.
-            let allows = if name == "back" { "false" } else { "true" };
-            let labels = Labels::new([(names::ALLOW_DELETE.into(), allows.into())]);
+            #[cfg(feature = "faults")]
+            let allows = super::faults::allows_deletion(name);
+            #[cfg(not(feature = "faults"))]
+            let allows = true;
+            let labels = Labels::new([(names::ALLOW_DELETE.into(), allows.to_string().into())]);
             let namespace = Namespace { name: name.into(), labels, ..Namespace::default() };
             self.cluster.apply_namespace(namespace.clone());
             self.applied(Object::Namespace(namespace));
