@@ -205,7 +205,8 @@ impl Placement {
         self.tolerates(CORDON, "", "NoSchedule")
     }
 
-    fn tolerates(&self, key: &str, value: &str, effect: &str) -> bool {
+    /// Whether the pod tolerates one taint.
+    pub(crate) fn tolerates(&self, key: &str, value: &str, effect: &str) -> bool {
         self.tolerations.iter().any(|toleration| {
             (toleration.effect.is_empty() || &*toleration.effect == effect)
                 && (toleration.key.is_empty() || &*toleration.key == key)

@@ -87,18 +87,12 @@ fn of_taints(kured: &Kured, values: &mut Values) -> Vec<Value> {
 
 /// Returns a lasting taint that keeps the pod from a node.
 fn barrier<'n>(pod: &PodSpec, node: &'n Node) -> Option<&'n Taint> {
-    let fits = |written: Option<&str>, found: &str| written.is_none_or(|it| it.is_empty() || it == found);
-    let is_tolerated = |taint: &Taint| {
-        pod.tolerations.iter().flatten().any(|it| {
-            let has_value = it.operator.as_deref() == Some("Exists")
-                || it.value.as_deref().unwrap_or_default() == taint.value.as_deref().unwrap_or_default();
-            has_value && fits(it.key.as_deref(), &taint.key) && fits(it.effect.as_deref(), &taint.effect)
-        })
-    };
-    let mut taints = node.spec.as_ref()?.taints.iter().flatten();
-    taints.find(|taint| {
+    let only_tolerations = json!({"metadata": {}, "spec": {"tolerations": pod.tolerations}});
+    let taints = node.spec.as_ref()?.taints.as_ref()?;
+    let placement = cluster::placement_of(&only_tolerations.to_string()).unwrap_or_default();
+    taints.iter().find(|taint| {
         taint.effect != "PreferNoSchedule"
             && !taint.key.starts_with("node.kubernetes.io/")
-            && !is_tolerated(taint)
+            && !placement.tolerates(&taint.key, taint.value.as_deref().unwrap_or_default(), &taint.effect)
     })
 }
