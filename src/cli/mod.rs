@@ -18,6 +18,7 @@ mod failure;
 mod folders;
 mod forecast;
 mod forecast_text;
+mod gitops;
 mod go_flags;
 mod health;
 mod help;

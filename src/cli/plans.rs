@@ -9,6 +9,7 @@ use serde::Serialize;
 use serde_json::json;
 
 use super::args::Global;
+use super::gitops::GitManager;
 use super::live::Live;
 use super::output::{Exit, Outcome, say};
 use super::status::missing;
@@ -160,16 +161,7 @@ fn work_may_go_on(plan: &DrainPlan) -> Option<String> {
 }
 
 /// Returns the tool that creates the plan from git, and creates it again when it is deleted.
-/// `manifests/gitops-warning.yaml` knows the same labels and annotations.
 fn git_tool(plan: &DrainPlan) -> Option<&'static str> {
-    let has_label = |label| plan.labels().contains_key(label);
-    if has_label("kustomize.toolkit.fluxcd.io/name") || has_label("helm.toolkit.fluxcd.io/name") {
-        Some("Flux")
-    } else if plan.annotations().contains_key("argocd.argoproj.io/tracking-id")
-        || has_label("argocd.argoproj.io/instance")
-    {
-        Some("Argo CD")
-    } else {
-        None
-    }
+    let object = json!({"metadata": plan.metadata});
+    Some(GitManager::of(&object)?.tool)
 }

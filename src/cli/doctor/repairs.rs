@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use crate::api::Finding;
 use crate::budget;
+use crate::cli::gitops::GitManager;
 use crate::cluster::{BudgetKey, Cluster, ObjectEvent, ObjectKind, Pdb, Pod, Text, WireObject};
 use crate::explain::{BudgetProblem, Clock, Explainer, Thresholds};
 use crate::memory::Memory;
@@ -102,17 +103,8 @@ fn effect(cluster: &Cluster, key: &BudgetKey) -> Option<&'static str> {
 
 /// Returns what applies an object from git.
 pub fn git_manager(object: &Value) -> Option<String> {
-    let of = |kind: &str, key: &str| object.get("metadata")?.get(kind)?.get(key)?.as_str();
-    let flux =
-        of("labels", "kustomize.toolkit.fluxcd.io/name").map(|name| format!("Flux Kustomization {name}"));
-    let release =
-        || of("labels", "helm.toolkit.fluxcd.io/name").map(|name| format!("Flux HelmRelease {name}"));
-    let argo = || {
-        let tracked = of("annotations", "argocd.argoproj.io/tracking-id").and_then(|id| id.split(':').next());
-        let name = tracked.or_else(|| of("labels", "argocd.argoproj.io/instance"))?;
-        Some(format!("Argo CD application {name}"))
-    };
-    flux.or_else(release).or_else(argo)
+    let GitManager { tool, kind, name } = GitManager::of(object)?;
+    Some(format!("{tool} {kind} {name}"))
 }
 
 /// Returns the tool that wrote a budget, and would write it again.
