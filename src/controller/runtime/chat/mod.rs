@@ -79,6 +79,19 @@ impl NotifyOptions {
         })
     }
 
+    /// Reads the address and checks it. A check builds a TLS client, so files that have passed are not checked again.
+    fn usable_url(&self, checked: &mut Option<Files>) -> anyhow::Result<String> {
+        let url = self.url()?;
+        // The check reports a file that cannot be read.
+        let ca = self.ca_file.as_ref().and_then(|file| std::fs::read(file).ok());
+        let files = Files { url: url.clone(), ca };
+        if checked.as_ref() != Some(&files) {
+            self.check(&url)?;
+            *checked = Some(files);
+        }
+        Ok(url)
+    }
+
     fn posts(&self, url: &str, message: &ChatMessage) -> anyhow::Result<Vec<Post>> {
         services::posts(url, self.format, &message.prefixed(self.cluster_name.as_deref()))
     }
@@ -89,6 +102,19 @@ impl NotifyOptions {
             .iter()
             .try_for_each(|post| post.prepare(self.ca_file.as_deref()).map(drop))
     }
+}
+
+/// The content of the files in [`NotifyOptions`], which may change at any time.
+#[derive(PartialEq, Eq)]
+struct Files {
+    url: String,
+    ca: Option<Vec<u8>>,
+}
+
+/// The address that has lost the last message, and why.
+struct Loss {
+    url: String,
+    why: String,
 }
 
 /// Queues messages, and never waits. The default one drops them.
@@ -159,35 +185,48 @@ impl Outbox {
 
     /// Sends the messages, and keeps the problem up to date.
     fn serve(&self, runtime: &Runtime, metrics: &Metrics) {
-        // The address that has lost the last message, and why.
-        let mut lost: Option<(String, String)> = None;
+        let mut checked = None;
+        let mut lost = None;
         loop {
             let next = self.queue().pop();
-            let url = quietly(runtime, async {
-                self.options.url().and_then(|url| self.options.check(&url).map(|()| url))
-            });
-            if let (Ok(url), Some((kind, message))) = (&url, &next) {
-                let why = quietly(runtime, self.deliver(url, *kind, message)).err();
-                lost = why
-                    .inspect(|why| tracing::warn!("a notification was not delivered: {why}"))
-                    .map(|why| (url.clone(), why));
-            }
-            let problem = match url {
-                Ok(url) => lost
-                    .as_ref()
-                    .filter(|(to, _)| *to == url)
-                    .map(|(_, why)| format!("the last chat message was not delivered: {why}")),
-                Err(error) => Some(format!("no chat message can be sent: {error:#}")),
-            };
-            metrics.set_chat_broken(problem.is_some());
-            if self.problem.send_replace(problem.clone()) != problem
-                && let Some(problem) = problem
-            {
-                tracing::warn!("{problem}");
+            match quietly(runtime, async { self.options.usable_url(&mut checked) }) {
+                Ok(url) => {
+                    if let Some((kind, message)) = &next {
+                        lost = None;
+                        if let Err(why) = quietly(runtime, self.deliver(&url, *kind, message)) {
+                            tracing::warn!("a notification was not delivered: {why}");
+                            lost = Some(Loss { url: url.clone(), why });
+                        }
+                    }
+                    self.report_usable(&url, lost.as_ref(), metrics);
+                }
+                Err(error) => self.report_unusable(&error, metrics),
             }
             if next.is_none() {
                 _ = quietly(runtime, async { tokio::time::timeout(RECHECK, self.arrival.notified()).await });
             }
+        }
+    }
+
+    /// Clears the problem, unless this address has lost the last message.
+    fn report_usable(&self, url: &str, lost: Option<&Loss>, metrics: &Metrics) {
+        let problem = match lost {
+            Some(loss) if loss.url == url => {
+                Some(format!("the last chat message was not delivered: {}", loss.why))
+            }
+            _ => None,
+        };
+        metrics.set_chat_broken(problem.is_some());
+        self.problem.send_replace(problem);
+    }
+
+    /// Sets the problem. Each check finds it again, so only a new one is logged.
+    fn report_unusable(&self, error: &anyhow::Error, metrics: &Metrics) {
+        let problem = format!("no chat message can be sent: {error:#}");
+        metrics.set_chat_broken(true);
+        let before = self.problem.send_replace(Some(problem.clone()));
+        if before.as_ref() != Some(&problem) {
+            tracing::warn!("{problem}");
         }
     }
 
