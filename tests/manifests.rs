@@ -272,23 +272,35 @@ fn samples_limit_failed_nodes_and_show_the_policy_for_empty_dirs() {
 }
 
 #[test]
-fn helm_commands_set_or_keep_the_limit_of_cordoned_nodes() {
-    for page in [include_str!("../docs/install.md"), include_str!("../charts/drainplan/README.md")] {
-        let joined = page.replace("\\\n>", "");
-        let commands: Vec<&str> = joined
-            .lines()
-            .filter(|line| line.starts_with("$ helm install ") || line.starts_with("$ helm upgrade "))
-            .collect();
-        assert!(!commands.is_empty(), "{page}");
-        for command in commands {
-            let needed = if command.contains("install ") {
-                "--set maxCordonedNodes="
-            } else {
-                "--reset-then-reuse-values"
-            };
-            assert!(command.contains(needed), "{command} lacks {needed}");
+fn each_first_values_file_limits_the_cordoned_nodes() {
+    for page in [
+        include_str!("../docs/install.md"),
+        include_str!("../docs/reboots.md"),
+        include_str!("../charts/drainplan/README.md"),
+    ] {
+        let file = page.split("```").find_map(|block| block.strip_prefix("yaml\n# drainplan-values.yaml\n"));
+        let values: Value = serde_saphyr::from_str(file.unwrap()).unwrap();
+        assert_eq!(values["maxCordonedNodes"], "20%", "{page}");
+    }
+}
+
+/// A value that only one command sets would be lost with the next command.
+#[test]
+fn the_manual_has_one_helm_command_for_all_values() {
+    let expected = "$ helm upgrade --install drainplan oci://$REGISTRY/charts/drainplan --version $VERSION \
+                    --namespace drainplan-system --create-namespace --values drainplan-values.yaml";
+    let mut commands = 0;
+    let entries = fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("docs")).unwrap();
+    for path in entries.map(|entry| entry.unwrap().path()).filter(|path| path.is_file()) {
+        let page = fs::read_to_string(&path).unwrap().replace("\\\n>     ", "");
+        for line in page.lines() {
+            if line.starts_with("$ helm install ") || line.starts_with("$ helm upgrade ") {
+                assert_eq!(line, expected, "{}", path.display());
+                commands += 1;
+            }
         }
     }
+    assert!(commands >= 5, "only {commands} commands");
 }
 
 #[test]

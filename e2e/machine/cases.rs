@@ -8,8 +8,8 @@ use drainplan::api::{DrainPlanStatus, NodePhase, PlanPhase, names};
 use harness::PlanRun;
 use serde_json::json;
 
-use super::cluster::Cluster;
-use super::reboots::{GUIDE, save_values};
+use super::cluster::{Cluster, VALUES_FLAG, save_values};
+use super::reboots::GUIDE;
 
 /// How long a reboot may take on an emulated processor of a busy machine.
 const TIMEOUT: Duration = Duration::from_mins(15);
@@ -101,13 +101,13 @@ pub async fn weekly_reboots_evict_and_reboot(cluster: &Cluster) -> Result<()> {
 
     // The guide says to change the window. The chart's Job needs the guest's real kubelet, and the controller runs outside.
     let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
-    save_values(
-        &format!("{}/reboots.yaml", std::env::var("WORK")?),
-        &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")],
-    )?;
+    save_values(GUIDE, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
     let plan = PlanRun::watch(cluster.client.clone(), "drainplan-reboot").await?;
-    let flags = "--set replicas=0,reboot.nodeSelector.pool=workers,nodeSelector.pool=workers --values $WORK/reboots.yaml";
-    cluster.follow(GUIDE, "2. Install the chart", &[("--values reboots.yaml", flags)]).await?;
+    // Later cases need the Jobs of the set-up.
+    let flags = format!(
+        "{VALUES_FLAG} --set components.jobs=true,replicas=0,reboot.nodeSelector.pool=workers,nodeSelector.pool=workers"
+    );
+    cluster.follow(GUIDE, "2. Install the chart", &[(VALUES_FLAG, &flags)]).await?;
     plan.starts_maintenance("guest", TIMEOUT).await?;
     let ordered = jiff::Timestamp::now();
     plan.shows("the end of a run", TIMEOUT, DrainPlanStatus::run_has_ended).await?;

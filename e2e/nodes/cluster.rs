@@ -19,6 +19,8 @@ pub const STATE: &str = "/run/testbed";
 /// Where the manual finds the chart. There is no registry here, so it is a file; `make install-check` has one.
 pub const PUBLISHED_CHART: &str = "oci://$REGISTRY/charts/drainplan --version $VERSION";
 pub const CHART: &str = "$PACKAGES/chart-$VERSION.tgz";
+/// How each Helm command of the manual gets its values.
+pub const VALUES_FLAG: &str = "--values drainplan-values.yaml";
 
 pub struct Cluster {
     pub client: Client,
@@ -76,6 +78,7 @@ impl Cluster {
     }
 
     /// Runs the commands of a chapter of the manual, with some texts replaced. Each of these texts must be there.
+    /// Helm gets the file of [`save_values`].
     pub async fn follow(&self, page: &str, chapter: &str, replacements: &[(&str, &str)]) -> Result<String> {
         let text = std::fs::read_to_string(in_repository(page))?;
         let (_, rest) =
@@ -86,7 +89,10 @@ impl Cluster {
         let commands: Vec<&str> =
             lines.filter_map(|line| line.strip_prefix("$ ").or(line.strip_prefix("> "))).collect();
         ensure!(!commands.is_empty(), "{page} has no commands in the chapter {chapter}");
-        self.sh(&replaced(&commands.join("\n"), replacements)?.replace(PUBLISHED_CHART, CHART)).await
+        let script = replaced(&commands.join("\n"), replacements)?
+            .replace(PUBLISHED_CHART, CHART)
+            .replace(VALUES_FLAG, &format!("--values '{}'", values_path()));
+        self.sh(&script).await
     }
 
     /// Puts the image of a version on all nodes.
@@ -99,8 +105,10 @@ impl Cluster {
     /// Installs drainplan as the manual says, with more flags for Helm. Returns when both replicas are Ready.
     pub async fn install(&self, flags: &str) -> Result<()> {
         self.publish("0.1.0").await?;
-        let (create, status) = ("--create-namespace", "status deployment/drainplan-controller");
-        let more = [(create, &*format!("{create} {flags}")), (status, &*format!("{status} --timeout=2m"))];
+        save_values("docs/install.md", &[])?;
+        let status = "status deployment/drainplan-controller";
+        let more =
+            [(VALUES_FLAG, &*format!("{VALUES_FLAG} {flags}")), (status, &*format!("{status} --timeout=2m"))];
         self.follow("docs/install.md", "Install", &more).await.map(drop)
     }
 
@@ -180,6 +188,20 @@ impl Cluster {
 /// Returns the spec of a plan that empties nodes and uncordons them.
 pub fn over(nodes: &[&str]) -> Value {
     json!({"nodes": {"names": nodes}, "afterDrain": {"then": "Uncordon"}})
+}
+
+/// Returns the path of the values file. The testbed with a real machine has `WORK` in place of [`STATE`].
+fn values_path() -> String {
+    let folder = std::env::var("WORK").unwrap_or_else(|_| format!("{STATE}/tmp"));
+    format!("{folder}/drainplan-values.yaml")
+}
+
+/// Saves the first values file of a page, with some texts replaced.
+pub fn save_values(page: &str, replacements: &[(&str, &str)]) -> Result<()> {
+    let text = std::fs::read_to_string(in_repository(page))?;
+    let file = text.split("```").find_map(|block| block.strip_prefix("yaml\n# drainplan-values.yaml\n"));
+    let file = file.with_context(|| format!("{page} has no values file"))?;
+    Ok(std::fs::write(values_path(), replaced(file, replacements)?)?)
 }
 
 /// Replaces texts. Each of them must be there.

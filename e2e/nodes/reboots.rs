@@ -1,6 +1,6 @@
 //! The two ways to reboot nodes that the manual offers, and the pods that stay on them. Only the reboot command is replaced.
 
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Result, ensure};
 use drainplan::api::{DrainPlanStatus, PlanPhase, names};
 use harness::{
     Check, PlanRun, Recorder, boot_id, cordoned, in_repository, is_ready, node_of, owned_by, ready_pods,
@@ -16,13 +16,6 @@ pub const COMPONENT: &str = "--set components.reboot=true";
 /// The command of the testbed that boots a node again.
 pub const RESTART: &str = "restart-this-node";
 pub const GUIDE: &str = "docs/reboots.md";
-
-/// Saves the file `reboots.yaml` of the guide, with some texts replaced.
-pub fn save_values(path: &str, replacements: &[(&str, &str)]) -> Result<()> {
-    let guide = std::fs::read_to_string(in_repository(GUIDE))?;
-    let file = guide.split("```").find_map(|block| block.strip_prefix("yaml\n# reboots.yaml\n"));
-    Ok(std::fs::write(path, replaced(file.context("the guide has no reboots.yaml")?, replacements)?)?)
-}
 
 /// Fails unless n1, n2 and n3 were rebooted so many times.
 pub fn ensure_reboots(expected: [usize; 3]) -> Result<()> {
@@ -77,8 +70,8 @@ async fn are_unready(cluster: &Cluster, nodes: &[&str]) -> Result<()> {
 
 /// Pastes each command that `import kured` prints. Until kured is removed, the plan warns and reboots nothing.
 async fn follow_the_printed_steps(cluster: &Cluster) -> Result<()> {
-    let to_file = format!("2>&1 > {STATE}/tmp/reboots.yaml");
-    let steps = cluster.follow(GUIDE, "Coming from kured", &[("> reboots.yaml", &to_file)]).await?;
+    let to_file = format!("2>&1 > {STATE}/tmp/from-kured.yaml");
+    let steps = cluster.follow(GUIDE, "Coming from kured", &[("> from-kured.yaml", &to_file)]).await?;
     let warnings = "kubectl get drainplan drainplan-reboot --output 'jsonpath={.status.warnings[*].reason}'";
     let warns =
         |test| format!("until [[ $({warnings}) {test} *KuredRuns* ]]; do ((SECONDS < 120)); sleep 1; done");

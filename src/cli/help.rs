@@ -277,10 +277,10 @@ deletes data. The steps for the move go to the standard error.
 
 Examples:
   # Find kured in any namespace, and save the values.
-  kubectl drainplan import kured > reboots.yaml
+  kubectl drainplan import kured > from-kured.yaml
 
   # Read the output of helm template instead of a cluster.
-  kubectl drainplan import kured --from kured.yaml > reboots.yaml";
+  kubectl drainplan import kured --from kured.yaml > from-kured.yaml";
 
 pub const CRD: &str = "\
 The output is always YAML. The global options do not apply.

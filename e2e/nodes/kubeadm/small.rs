@@ -3,9 +3,9 @@
 use anyhow::{Result, ensure};
 
 use super::cluster::{KUBECTL, boots, no_node_is_cordoned, says, shows, until};
-use crate::cluster::{Cluster, NODES, STATE};
+use crate::cluster::{Cluster, NODES, STATE, VALUES_FLAG, save_values};
 use crate::jobs;
-use crate::reboots::{GUIDE, RESTART, edited, save_values};
+use crate::reboots::{GUIDE, RESTART, edited};
 
 const REBOOTS: &str = "drainplan-reboot";
 const UPGRADE: &str = "upgrade-kubeadm";
@@ -23,7 +23,8 @@ pub async fn small_cluster_with_one_worker(cluster: &Cluster) -> Result<()> {
     cluster.sh("kubectl drain n2 --ignore-daemonsets --timeout=3m; kubectl uncordon n2").await?;
     cluster.rolled_out("web").await?;
     reboots_all(cluster, &NODES[..2]).await?;
-    install(cluster, jobs::COMPONENT).await?;
+    // The guide does not wait for the new pods of the controller, and the old ones run no Jobs.
+    install(cluster, &format!("{} --wait", jobs::COMPONENT)).await?;
     upgrades_both_nodes(cluster).await
 }
 
@@ -43,13 +44,12 @@ async fn deploy_without_budget(cluster: &Cluster) -> Result<()> {
 async fn install(cluster: &Cluster, more: &str) -> Result<()> {
     cluster.publish("0.1.0").await?;
     let from_now = jiff::Timestamp::now().strftime("%-M %-H * * *").to_string();
-    let values = format!("{STATE}/tmp/reboots.yaml");
-    save_values(&values, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
+    save_values(GUIDE, &[("0 22 * * SAT", &from_now), ("Europe/Berlin", "UTC")])?;
     let flags = format!(
-        "{values} --set reboot.plan.spec.pace.allowControlPlaneOutage=true {more} \
+        "{VALUES_FLAG} --set reboot.plan.spec.pace.allowControlPlaneOutage=true {more} \
          --set reboot.rebootCommand={RESTART},reboot.sentinelCommand='test -e /run/reboot-required'"
     );
-    cluster.follow(GUIDE, "2. Install the chart", &[("reboots.yaml", &flags)]).await.map(drop)
+    cluster.follow(GUIDE, "2. Install the chart", &[(VALUES_FLAG, &flags)]).await.map(drop)
 }
 
 async fn reboots_all(cluster: &Cluster, nodes: &[&str]) -> Result<()> {

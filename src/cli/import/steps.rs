@@ -16,10 +16,10 @@ type Step = (String, Vec<String>);
 
 pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
     let ClusterFlags { kubectl, helm } = flags;
-    let install = |suspend| {
+    let install = |pause: &str| {
         format!(
             "helm upgrade --install drainplan oci://$REGISTRY/charts/drainplan --version $VERSION -n drainplan-system --create-namespace \
-             --reset-then-reuse-values --values reboots.yaml --set reboot.plan.spec.suspend={suspend} --wait{helm}"
+             --values drainplan-values.yaml{pause} --wait{helm}"
         )
     };
     let status = format!("kubectl drainplan status drainplan-reboot{kubectl}");
@@ -27,12 +27,15 @@ pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
         0 => "No setting is lost".to_owned(),
         lost => format!("{} {} lost", count(lost, "setting"), plural(lost, "is", "are")),
     };
-    let mut steps: Vec<Step> =
-        vec![(format!("Save the values as reboots.yaml, and read their comments. {lost}."), Vec::new())];
+    let mut steps: Vec<Step> = vec![
+        (format!("Save the values as from-kured.yaml, and read their comments. {lost}."), Vec::new()),
+        create_values_file(helm),
+    ];
     steps.extend(values.chat.as_ref().map(|origin| copy_url(kured, origin, flags)));
     steps.push((
-        "Install drainplan with its plan paused. REGISTRY and VERSION are those of make publish.".into(),
-        vec![install("true")],
+        "Install drainplan with its plan paused. REGISTRY and VERSION are those of make publish. Until kured is gone, \
+         apply each change of your values with this command, because Helm resumes the plan without the --set.".into(),
+        vec![install(" --set reboot.plan.spec.suspend=true")],
     ));
     if values.chat.is_some() {
         let test = format!(
@@ -49,7 +52,7 @@ pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
     steps.push(remove(kured, flags));
     steps.push((
         "Resume the plan. If a node needs a reboot and a window is open, its drain begins at once.".into(),
-        vec![install("null"), status],
+        vec![install(""), status],
     ));
 
     let mut text = "Nothing was changed. To move from kured to drainplan:\n".to_owned();
@@ -60,6 +63,19 @@ pub fn text(kured: &Kured, values: &Values, flags: &ClusterFlags) -> String {
         }
     }
     text + "\n"
+}
+
+/// Keeps the values that a user has, in a file or only in the release. Helm resets each value that the file lacks.
+fn create_values_file(helm: &str) -> Step {
+    let prose = "Create drainplan-values.yaml, unless you have it. This command saves the values of an installed drainplan. \
+                 If Helm finds no release, the command copies from-kured.yaml. Otherwise merge that file into yours by hand, \
+                 so that no key appears twice.";
+    let command = format!(
+        "test -e drainplan-values.yaml \
+         || helm get values drainplan -n drainplan-system -o yaml{helm} > drainplan-values.yaml \
+         || cp from-kured.yaml drainplan-values.yaml"
+    );
+    (prose.into(), vec![command])
 }
 
 /// Copies the URL through a pipe, so that it appears on no screen and in no history.
