@@ -179,7 +179,7 @@ search-quick: # Runs search with one disturbance.
 search-planted: # Checks that search finds each deliberate error.
 	@$(STAGE) "deliberate errors" env PLANTED=all hack/planted/run $(SEARCH) --features planted
 
-monitoring-check: # Tests the alerts and the dashboard with promtool, which Go builds first: about 5 minutes, once.
+monitoring-check: # Tests the alerts and the dashboard with promtool, which Go builds first.
 	@$(STAGE) "alerts and dashboard" hack/monitoring/check
 	@$(STAGE) "inhibit rule" hack/monitoring/inhibit-check
 
