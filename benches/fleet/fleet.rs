@@ -26,6 +26,13 @@ pub struct Shape {
     pub limits: [f64; 4],
 }
 
+impl Shape {
+    /// Returns the same shape in another size.
+    pub fn with_nodes(&self, nodes: u32) -> Self {
+        Self { nodes, stateful_sets: self.stateful_sets * nodes / self.nodes, ..*self }
+    }
+}
+
 /// The percentages of the nodes that may be in progress.
 pub const PERCENTS: [u32; 4] = [5, 10, 20, 50];
 

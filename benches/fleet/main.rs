@@ -2,7 +2,7 @@
 //!
 //! `[--shape mixed|stateful|large|gpu] [--seed FIRST] [--real] [--time NODES:AT_ONCE,…]`: a shape is simulated, `--real` reboots a small
 //! fleet on a real control plane, and `--time` measures simulations. Exits 0 when all limits hold, 1 when one does not, and 2 after an error.
-//! `--dump NODES` prints a fleet with GPUs, for `kubectl drainplan forecast --from`.
+//! `--dump NODES` prints a fleet with GPUs, and `--dump-mixed NODES` a mixed one, for `kubectl drainplan forecast --from`.
 
 mod fleet;
 mod gpu;
@@ -47,7 +47,12 @@ fn run() -> Result<bool> {
                     seed,
                     gpu::Way::Plain,
                 );
-                println!("{}", serde_json::json!({"apiVersion": "v1", "kind": "List", "items": items}));
+                dump(&items);
+            }
+            "--dump-mixed" => {
+                let [mixed, ..] = &SHAPES;
+                let nodes = value()?.parse().context("--dump-mixed wants a number of nodes")?;
+                dump(&objects::of(&fleet::Fleet::draw(&mixed.with_nodes(nodes), seed), seed));
             }
             "--seed" => seed = value()?.parse().context("--seed wants a number")?,
             "--shape" => {
@@ -85,4 +90,8 @@ fn run() -> Result<bool> {
         holds &= runtime.block_on(unless_interrupted(real::compare(controller)))?;
     }
     Ok(holds)
+}
+
+fn dump(items: &[serde_json::Value]) {
+    println!("{}", serde_json::json!({"apiVersion": "v1", "kind": "List", "items": items}));
 }

@@ -68,8 +68,7 @@ pub fn compare(shapes: &[&Shape], first_seed: u64) -> Result<bool> {
 
 /// Prints how long one simulation of a mixed fleet takes in the fastest order.
 pub fn time(mixed: &Shape, nodes: u32, at_once: u32, seed: u64) -> Result<()> {
-    let stateful_sets = mixed.stateful_sets * nodes / mixed.nodes;
-    let (fleet, cluster) = load(&Shape { nodes, stateful_sets, ..*mixed }, seed)?;
+    let (fleet, cluster) = load(&mixed.with_nodes(nodes), seed)?;
     let start = Instant::now();
     night(&fleet, &cluster, at_once, "Fastest")?;
     let seconds = start.elapsed().as_secs_f64();
