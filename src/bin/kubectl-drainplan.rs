@@ -2,6 +2,9 @@
 
 use std::process::ExitCode;
 
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
 /// The stack of the main thread on Linux and macOS. On Windows it has only 1 MiB.
 const STACK_BYTES: usize = 8 << 20;
 
