@@ -2,12 +2,12 @@
 
 use std::collections::VecDeque;
 
-use super::course::Course;
+use super::course::{Course, maintenance};
 use super::question::Question;
 use super::report::FasterBy;
 use super::trials::{Summary, Trial, Trials};
 use super::workers::Workers;
-use crate::api::DrainPlan;
+use crate::api::{DrainPlan, NodePhase};
 use crate::cluster::{Cluster, System};
 use crate::planner::{CordonedNode, selects};
 
@@ -15,6 +15,8 @@ use crate::planner::{CordonedNode, selects};
 const MANY: usize = 50;
 /// A saving is named if it is at least this share of the time, in percent.
 const WORTH_PERCENT: i64 = 2;
+/// The smallest number of nodes at once is searched to within this part of it. So it is exact below 16.
+const PRECISION: usize = 8;
 const FASTEST: &str = "pace.order: Fastest";
 
 /// What to change, and what not.
@@ -75,7 +77,9 @@ pub fn advice(
         nodes = fastest.most_nodes;
         seconds = own;
     }
-    while nodes > fewer + 1 && !trials.has_stopped {
+    let allowed = end.duration_since(start.max(question.now)).as_secs() - (most - worth / 2);
+    fewer = fewer.max(too_few(question, plan, course, allowed));
+    while is_open(fewer, nodes) && !trials.has_stopped {
         let middle = fewer.midpoint(nodes);
         if !trials.has(&Trial::Fastest(middle)) {
             trials.prepare(next_middles(fewer, nodes, trials.at_once()));
@@ -97,6 +101,22 @@ pub fn advice(
         advice.enough_nodes = None;
     }
     advice
+}
+
+/// Returns the largest number of nodes at once with which the maintenances alone take more than so many seconds. It needs no trial.
+fn too_few(question: &Question, plan: &DrainPlan, course: &Course, seconds: i64) -> usize {
+    let each = maintenance(plan, question).map_or(0, |setup| setup.takes.as_secs());
+    let Some(rounds) = seconds.unsigned_abs().checked_div(each) else { return 0 };
+    let to_come = course
+        .nodes
+        .values()
+        .filter(|node| node.phase == Some(NodePhase::Done) && node.started_at >= Some(question.now));
+    to_come.count().saturating_sub(1) / usize::try_from(rounds).unwrap_or(usize::MAX).max(1)
+}
+
+/// Whether the numbers between these two are worth a trial.
+fn is_open(fewer: usize, more: usize) -> bool {
+    more > fewer + (more / PRECISION).max(1)
 }
 
 /// Returns the limit of the controller, if so many nodes in progress reach it.
@@ -125,12 +145,14 @@ fn many(limit: usize) -> usize {
     MANY.max(2 * limit)
 }
 
-/// Returns the first numbers that a bisection may try, whichever way it goes: 8, 4, 12, 2 and so on between 0 and 16.
-fn next_middles(fewer: usize, more: usize, count: usize) -> Vec<Trial> {
+/// Returns the first numbers that a bisection may try, whichever way it goes: 8, then 4 and 12, and so on between 0 and 16. Only a
+/// whole step is certain to save time, so these are 1, 3, 7 or more numbers.
+fn next_middles(fewer: usize, more: usize, workers: usize) -> Vec<Trial> {
+    let count = (1 << (workers + 1).ilog2()) - 1;
     let mut ranges = VecDeque::from([(fewer, more)]);
     let mut middles = Vec::new();
     while let Some((fewer, more)) = ranges.pop_front().filter(|_| middles.len() < count) {
-        if more > fewer + 1 {
+        if is_open(fewer, more) {
             let middle = fewer.midpoint(more);
             middles.push(Trial::Fastest(middle));
             ranges.extend([(fewer, middle), (middle, more)]);
