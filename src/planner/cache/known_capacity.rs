@@ -18,6 +18,8 @@ pub struct KnownCapacity {
     pub refusals: HashMap<String, Refusals>,
     /// By the uid of the plan.
     pub searches: HashMap<String, LastSearch>,
+    /// How many pending nodes the last search could not take, by the uid of the plan. Only a forecast reads it.
+    pub unavailable: HashMap<String, usize>,
 }
 
 /// The nodes that plans hold, and the pods that need another one.

@@ -83,5 +83,6 @@ impl Cache {
         self.needs.retain(|uid, _| uids.contains(&uid));
         self.known_capacity.refusals.retain(|uid, _| uids.contains(&uid));
         self.known_capacity.searches.retain(|uid, _| uids.contains(&uid));
+        self.known_capacity.unavailable.retain(|uid, _| uids.contains(&uid));
     }
 }

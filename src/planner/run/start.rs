@@ -75,9 +75,8 @@ pub fn start_nodes(draft: &mut PlanDraft<'_>, ctx: &mut Context<'_>) {
     let mut round = gates::begin(draft, ctx, slots.free() > 0);
     // If nothing starts and nobody asks for reasons, the next nodes stay the same.
     let is_quiet = (slots.free() == 0 || round.is_closed()) && ctx.settings.lookahead == 0;
-    let tainted = if is_quiet { tainted_nodes(draft, ctx) } else { Vec::new() };
-    let are_enough = !tainted.is_empty() && tainted.len() >= slots.upcoming.min(draft.pending_count());
-    let candidates = if are_enough { tainted } else { choose(draft, ctx, &slots, &round.precedence) };
+    let known = if is_quiet { known_candidates(draft, ctx, &slots, idle_since.is_some()) } else { None };
+    let candidates = known.unwrap_or_else(|| choose(draft, ctx, &slots, &round.precedence));
     draft.waiting.others = Some(slots::waiting(ctx, messages::awaiting_slot(slots.limit)));
     if draft.plan.spec.suspend {
         return;
@@ -270,16 +269,32 @@ fn choose(
             candidates.push(Arc::clone(node));
         }
     }
+    ctx.cache
+        .known_capacity
+        .borrow_mut()
+        .unavailable
+        .insert(draft.uid().to_owned(), checked - candidates.len());
     candidates
 }
 
-/// Returns the pending nodes that have the pending taint.
-fn tainted_nodes(draft: &PlanDraft<'_>, ctx: &Context<'_>) -> Vec<Arc<Node>> {
-    ctx.cluster
-        .marked_nodes()
-        .filter(|node| has_pending_taint(node) && draft.is_pending(&node.name))
-        .cloned()
-        .collect()
+/// Returns the pending nodes that have the pending taint, unless a search could find more.
+///
+/// A blocked node is judged again when it could start, and while the plan idles, because that ends with the reason of each node.
+fn known_candidates(
+    draft: &PlanDraft<'_>,
+    ctx: &Context<'_>,
+    slots: &Slots,
+    is_idle: bool,
+) -> Option<Vec<Arc<Node>>> {
+    let tainted =
+        ctx.cluster.marked_nodes().filter(|node| has_pending_taint(node) && draft.is_pending(&node.name));
+    let tainted: Vec<Arc<Node>> = tainted.cloned().collect();
+    let mut available = draft.pending_count();
+    if !is_idle && let Some(unavailable) = ctx.cache.known_capacity.borrow().unavailable.get(draft.uid()) {
+        available = available.saturating_sub(*unavailable);
+    }
+    let has_work = !tainted.is_empty() || slots.used > 0;
+    (has_work && tainted.len() >= slots.upcoming.min(available)).then_some(tainted)
 }
 
 /// Whether the plan can take a node at all. Keeps its hold, and its judged pods for the later steps.
