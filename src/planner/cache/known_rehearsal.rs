@@ -17,7 +17,7 @@ pub struct KnownRehearsal {
     /// The nodes that this pass has yet to check.
     pub left: Vec<Text>,
     /// What would block each node that something would block.
-    pub blocked: BTreeMap<Text, Vec<Obstacle>>,
+    pub blocked: BTreeMap<Text, Box<[Obstacle]>>,
     /// The impact of the nodes that this pass has checked.
     pub impact: Impact,
     /// The result of the last complete pass.
@@ -31,6 +31,4 @@ pub struct Obstacle {
     pub cause: String,
     /// An example with the remedy. It has no nodes yet.
     pub problem: Problem,
-    /// Whether a drain in progress may be the cause, so that it is gone before the next run.
-    pub may_be_of_drain: bool,
 }

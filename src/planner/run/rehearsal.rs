@@ -110,51 +110,60 @@ fn check_node(trial: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehears
         return;
     }
     let Some(checked) = preflight::check(trial, ctx, &name) else { return };
-    let mut found = obstacles(ctx, trial.name(), &name, &checked);
-    found.retain(|new| !new.may_be_of_drain || before.iter().any(|old| old.cause == new.cause));
-    found.sort_by(|a, b| a.cause.cmp(&b.cause));
-    found.dedup_by(|a, b| a.cause == b.cause);
+    let found = obstacles(ctx, trial.name(), &name, &checked, &before);
     if !found.is_empty() {
-        known.blocked.insert(name, found);
+        known.blocked.insert(name, found.into());
     }
     known.impact.add(checked.impact);
 }
 
-/// Returns what would keep a node from being drained.
-fn obstacles(ctx: &Context<'_>, plan: &str, name: &Text, checked: &CheckedNode) -> Vec<Obstacle> {
-    let pods = checked.pods.iter().flat_map(|pods| &pods.pods);
-    let mut found: Vec<Obstacle> = pods.filter_map(|judged| of_pod(ctx, plan, judged)).collect();
+/// Returns what would keep a node from being drained, with one example for each cause.
+fn obstacles(
+    ctx: &Context<'_>,
+    plan: &str,
+    name: &Text,
+    checked: &CheckedNode,
+    before: &[Obstacle],
+) -> Vec<Obstacle> {
+    // What a drain in progress may have caused is gone before the next run, unless it was there before.
+    let counts =
+        |cause: &str, may_be_of_drain: bool| !may_be_of_drain || before.iter().any(|old| old.cause == cause);
+    let mut found: Vec<Obstacle> = Vec::new();
+    let mut has_held_pods = false;
+    for judged in checked.pods.iter().flat_map(|pods| &pods.pods) {
+        // A pod that only waits for its turn is no cause of its own.
+        let Some(wait) = judged.judgement.wait.as_ref().filter(|wait| wait.reason != Reason::AwaitingOrder)
+        else {
+            continue;
+        };
+        let is_lasting = judged.never_clears()
+            || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline);
+        if !is_lasting && !judged.needs_repair() {
+            continue;
+        }
+        has_held_pods = true;
+        let pod = &judged.pod;
+        let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
+        let cause = messages::cause(wait.reason.as_str(), &pod.namespace, &budgets);
+        if found.iter().all(|other| other.cause != cause)
+            && counts(&cause, !is_lasting && is_being_moved(ctx, judged))
+        {
+            let problem = messages::would_stay(plan, &pod.namespace, &workload_name(ctx.cluster, pod), wait);
+            found.push(Obstacle { cause, problem });
+        }
+    }
     let hold = &checked.hold;
-    let is_of_pods = hold.reason == NodeReason::Blocked;
-    if hold.reason.fails_preflight() && hold.ends > Ends::ByItself && (found.is_empty() || !is_of_pods) {
-        found.push(Obstacle {
-            cause: hold.reason.to_string(),
-            problem: Problem::error(hold.reason.as_str(), messages::of_nodes(&[name], &hold.message)),
-            may_be_of_drain: !is_of_pods && !ctx.taken.holders.is_empty(),
-        });
+    let cause = hold.reason.as_str();
+    let is_own_cause = if hold.reason == NodeReason::Blocked {
+        !has_held_pods
+    } else {
+        counts(cause, !ctx.taken.holders.is_empty())
+    };
+    if hold.reason.fails_preflight() && hold.ends > Ends::ByItself && is_own_cause {
+        let problem = Problem::error(cause, messages::of_nodes(&[name], &hold.message));
+        found.push(Obstacle { cause: cause.to_owned(), problem });
     }
     found
-}
-
-fn of_pod(ctx: &Context<'_>, plan: &str, judged: &JudgedPod) -> Option<Obstacle> {
-    // A pod that only waits for its turn is no cause of its own.
-    let wait = judged.judgement.wait.as_ref().filter(|wait| wait.reason != Reason::AwaitingOrder)?;
-    let is_lasting =
-        judged.never_clears() || (judged.is_single_instance(ctx.cluster) && !judged.is_deleted_at_deadline);
-    if !is_lasting && !judged.needs_repair() {
-        return None;
-    }
-    let budgets: Vec<&str> = wait.budgets.iter().map(AsRef::as_ref).collect();
-    Some(Obstacle {
-        cause: messages::cause(wait.reason.as_str(), &judged.pod.namespace, &budgets),
-        problem: messages::would_stay(
-            plan,
-            &judged.pod.namespace,
-            &workload_name(ctx.cluster, &judged.pod),
-            wait,
-        ),
-        may_be_of_drain: !is_lasting && is_being_moved(ctx, judged),
-    })
 }
 
 /// Whether a drain in progress may have taken a pod from the same workload. Nobody knows what a command evicts.
@@ -202,10 +211,10 @@ fn sum_up(draft: &PlanDraft<'_>, ctx: &Context<'_>, known: &mut KnownRehearsal, 
 }
 
 /// Returns each cause with one problem for all its nodes, the most frequent first.
-fn by_cause(blocked: &BTreeMap<Text, Vec<Obstacle>>) -> Vec<(&str, Problem)> {
+fn by_cause(blocked: &BTreeMap<Text, Box<[Obstacle]>>) -> Vec<(&str, Problem)> {
     let mut causes: BTreeMap<&str, (&Problem, Vec<&Text>)> = BTreeMap::new();
     for (node, obstacles) in blocked {
-        for Obstacle { cause, problem, .. } in obstacles {
+        for Obstacle { cause, problem } in obstacles {
             let (example, nodes) = causes.entry(cause).or_insert((problem, Vec::new()));
             // The example must not depend on where its pod runs.
             *example = std::cmp::min_by_key(*example, problem, |it| it.message.text());
