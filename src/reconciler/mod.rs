@@ -134,7 +134,11 @@ impl Reconciler {
         }
         let observed = self.update_cluster(event, now);
         if observed.as_ref().is_none_or(|observed| timing::matters(&self.cluster, &self.plans, observed)) {
-            self.timer.soon(now.steady);
+            if self.plans.any_in_progress() {
+                self.timer.soon(now.steady);
+            } else {
+                self.timer.while_idle(self.cluster.node_count(), now.steady);
+            }
             if observed.as_ref().is_some_and(|observed| allows_eviction(&self.cluster, observed)) {
                 self.timer.at_once(now.steady);
             }

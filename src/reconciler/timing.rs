@@ -14,6 +14,8 @@ const MIN_PAUSE: Duration = Duration::from_millis(5);
 /// wait until another decision has been made.
 const PAUSE_FACTOR: u32 = 8;
 const MAX_LONGER_PAUSE: Duration = Duration::from_millis(50);
+/// The pause while no plan is in progress, for each node: 250 ms with 5,000 nodes, of which one changes all the time.
+const IDLE_PAUSE_PER_NODE: Duration = Duration::from_micros(50);
 /// The longest pause between two decisions.
 const MAX_PAUSE: Duration = Duration::from_secs(30);
 /// How many taints may change within a second. Every client that watches nodes receives each change.
@@ -61,6 +63,12 @@ impl DecisionTimer {
         let pause = (self.took * PAUSE_FACTOR).clamp(MIN_PAUSE, MAX_LONGER_PAUSE).max(self.took);
         let rested = self.last + self.took + pause;
         self.no_later_than(rested.max(now + COALESCE));
+    }
+
+    /// Decides like [`Self::soon`] while no plan is in progress, but less often in a large cluster.
+    pub fn while_idle(&mut self, nodes: usize, now: Duration) {
+        let pause = IDLE_PAUSE_PER_NODE * u32::try_from(nodes).unwrap_or(u32::MAX);
+        self.soon(now.max(self.last + pause));
     }
 
     /// Decides at once, because a budget may allow an eviction. Even then there is a pause as long as the last decision took.
@@ -124,5 +132,15 @@ mod tests {
         limit.count(at(1000));
         limit.count(at(1000));
         assert_eq!((limit.wait_until(at(1299)), limit.wait_until(at(1300))), (Some(at(1300)), None));
+    }
+
+    #[test]
+    fn a_large_idle_cluster_gets_fewer_decisions() {
+        let next = |nodes, now| {
+            let mut timer = DecisionTimer::default();
+            timer.while_idle(nodes, Duration::from_millis(now));
+            timer.next().as_millis()
+        };
+        assert_eq!([next(50, 10), next(5000, 10), next(5000, 900)], [11, 251, 901]);
     }
 }
