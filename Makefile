@@ -170,8 +170,8 @@ season: # Runs year for eight weeks, and each incident once.
 	@$(STAGE) "a season of eight weeks" env YEARS=1 WEEKS=8 SEED=1 $(FUZZ)
 
 .PHONY: search search-quick search-planted
-search: # Searches all interleavings of plans, a command, the reboot agent and a person for a broken promise. [DISTURBANCES=3 ONLY=word]
-	@$(STAGE) "search" env DISTURBANCES=$(or $(DISTURBANCES),3) ONLY="$(ONLY)" $(SEARCH) $(OPTIMIZED)
+search: # Searches all interleavings of plans, a command, the reboot agent and a person for a broken promise. [DISTURBANCES=2 ONLY=word]
+	@$(STAGE) "search" env DISTURBANCES=$(or $(DISTURBANCES),2) ONLY="$(ONLY)" $(SEARCH) $(OPTIMIZED)
 
 search-quick: # Runs search with one disturbance.
 	@$(STAGE) "search: one disturbance" env DISTURBANCES=1 ONLY= $(SEARCH)

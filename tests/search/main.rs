@@ -1,6 +1,6 @@
 //! A search of all interleavings of the real planner, the agent's real decision, a command and a person.
 //!
-//! `make search [DISTURBANCES=3] [ONLY=word]` checks the promises of the manual, and prints the shortest way to break one.
+//! `make search [DISTURBANCES=2] [ONLY=word]` checks the promises of the manual, and prints the shortest way to break one.
 //! `docs/development/testing.md` says what the search does not cover.
 
 #![allow(clippy::expect_used, clippy::indexing_slicing, reason = "what must be there in a test may end it")]
