@@ -396,14 +396,18 @@ impl ComingPlan<'_> {
         if status.run_has_ended() || self.opens.is_some() {
             return None;
         }
-        if let Some(NodeStatus { reason: Some(reason), message: Some(message), .. }) = listed {
-            return Some(Blocker::new(reason, message.clone()));
+        if let Some(listed) = listed
+            && let Some((reason, message)) = listed.reason.as_ref().zip(listed.said())
+        {
+            return Some(Blocker::new(reason, message));
         }
         let next = status.waiting_for.as_ref().filter(|next| next.reason != NodeReason::Blocked.as_str())?;
-        Some(Blocker::of(
-            &next.reason,
-            Problem::info(&next.reason, said(status, &next.reason, &next.message)),
-        ))
+        // The wait for a slot that the plan uses itself is no problem, and its finished sentence may have a command.
+        let in_progress = status.nodes.iter().filter(|node| node.phase.is_in_progress()).count();
+        let awaits_slot =
+            next.reason == NodeReason::AwaitingSlot.as_str() && status.problems.is_some() && in_progress > 0;
+        let finished = if awaits_slot { &messages::awaiting_slot(in_progress) } else { &next.message };
+        Some(Blocker::of(&next.reason, Problem::info(&next.reason, said(status, &next.reason, finished))))
     }
 }
 
