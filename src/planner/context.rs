@@ -20,9 +20,10 @@ use super::decision::input::Settings;
 use super::decision::mode::Mode;
 use super::needs::selection::Selections;
 use super::stored::plan_state::{KnownPlan, NodeState};
-use super::stored::record::Failure;
+use super::stored::reader::Unreadable;
+use super::stored::record::{Failure, NodeRecord};
 use crate::api::{DrainPlan, DrainPlanSpec, Message, after};
-use crate::cluster::{BudgetKey, Cluster, Pod, Text};
+use crate::cluster::{BudgetKey, Cluster, Node, Pod, Text};
 use crate::explain::{Clock, Explainer};
 use crate::memory::Memory;
 
@@ -160,6 +161,10 @@ impl<'a> Context<'a> {
         cache: &mut Cache,
     ) -> Self {
         cache.known_pods.begin_decision();
+        let mode = Mode::of(settings);
+        if mode.knows_all_plans {
+            cache.records.update(cluster, plans, now);
+        }
         let explainer = Explainer::new(cluster, memory, clock, &settings.thresholds)
             .with_jobs_in(settings.jobs_namespace.as_deref())
             .reusing(take(&mut cache.explained));
@@ -169,7 +174,7 @@ impl<'a> Context<'a> {
             plans,
             explainer,
             settings,
-            mode: Mode::of(settings),
+            mode,
             now,
             found: Found::default(),
             taken: Taken::default(),
@@ -197,6 +202,14 @@ impl<'a> Context<'a> {
         cache.rehearsals = self.cache.rehearsals;
         cache.needs = self.cache.needs;
         cache.records = self.cache.records;
+    }
+
+    /// Returns a copy of the record of a node, without parsing it again.
+    pub fn record_of(&self, node: &Node) -> Result<Option<NodeRecord>, Unreadable> {
+        match self.cache.records.all.get(&node.name) {
+            Some(record) => Ok(Some(NodeRecord::clone(record))),
+            None => NodeRecord::on(node),
+        }
     }
 
     /// Returns all plans.

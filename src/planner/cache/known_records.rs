@@ -7,10 +7,10 @@ use foldhash::HashMap;
 use jiff::Timestamp;
 
 use crate::api::Nodes;
-use crate::cluster::{Cluster, Text};
+use crate::cluster::{Cluster, Node, Text};
 use crate::planner::needs::selection::watched_faults;
 use crate::planner::stored::plan_state::KnownPlan;
-use crate::planner::stored::reader::Unreadable;
+use crate::planner::stored::reader::{self, Unreadable};
 use crate::planner::stored::record::NodeRecord;
 
 /// The records as they are stored.
@@ -22,6 +22,8 @@ pub struct KnownRecords {
     faults: Vec<Nodes>,
     pub all: HashMap<Text, Arc<NodeRecord>>,
     pub unreadable: BTreeSet<Text>,
+    /// The annotations that were parsed, by node.
+    sources: HashMap<Text, Text>,
     /// The nodes that the next decision has to look at.
     pub due: BTreeSet<Text>,
     /// When other nodes become due, even if nothing changes.
@@ -62,19 +64,32 @@ impl KnownRecords {
             };
         self.read = Some(cluster.last_node_change());
         for name in names {
-            self.all.remove(name);
-            self.unreadable.remove(name);
-            self.due.remove(name);
+            self.read_record(name, cluster.node(name));
             self.resting.remove(name);
-            let Some(node) = cluster.node(name) else { continue };
-            match NodeRecord::on(node) {
-                Ok(Some(record)) => {
-                    self.all.insert(name.clone(), Arc::new(record));
-                    self.due.insert(name.clone());
-                }
-                Ok(None) => {}
-                Err(Unreadable) => _ = self.unreadable.insert(name.clone()),
+            if self.all.contains_key(name) {
+                self.due.insert(name.clone());
+            } else {
+                self.due.remove(name);
             }
+        }
+    }
+
+    /// Most changes of a node leave its record as it was.
+    fn read_record(&mut self, name: &Text, node: Option<&Arc<Node>>) {
+        let source = node.and_then(|node| reader::only_source(node));
+        let before = match source {
+            Some(text) => self.sources.insert(name.clone(), text.clone()),
+            None => self.sources.remove(name),
+        };
+        if source.is_some() && source == before.as_ref() {
+            return;
+        }
+        self.all.remove(name);
+        self.unreadable.remove(name);
+        match node.map_or(Ok(None), |node| NodeRecord::on(node)) {
+            Ok(Some(record)) => _ = self.all.insert(name.clone(), Arc::new(record)),
+            Ok(None) => {}
+            Err(Unreadable) => _ = self.unreadable.insert(name.clone()),
         }
     }
 }

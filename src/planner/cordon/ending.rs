@@ -10,7 +10,6 @@ use crate::planner::stored::keepers;
 use crate::planner::stored::marks::{self, has_drained_label};
 use crate::planner::stored::order::{self, Order};
 use crate::planner::stored::plan_state::NodeState;
-use crate::planner::stored::record::NodeRecord;
 
 /// How the work of a claim has ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -124,7 +123,7 @@ impl Work<'_> {
 
     /// Whether all works on the node that worked before its failure, or else before its last maintenance.
     pub fn is_repaired(&self, ctx: &Context<'_>, node: &Node) -> bool {
-        let Ok(record) = NodeRecord::on(node) else { return false };
+        let Ok(record) = ctx.record_of(node) else { return false };
         is_healthy(ctx, &self.plan.spec, node, baseline_of_failure(record.as_ref()))
     }
 

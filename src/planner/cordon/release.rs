@@ -51,7 +51,7 @@ fn next_record(
         return None;
     }
     let claim = node.annotations.get(names::CLAIM)?;
-    let stored = NodeRecord::on(node).ok()?;
+    let stored = ctx.record_of(node).ok()?;
     let lifts_failure = lifted.iter().any(|keeper| matches!(keeper, Keeper::Failure { .. }));
     let has_worked = state.maintenance.ordered.is_some()
         || state.maintenance_failed()
@@ -113,7 +113,7 @@ impl<'a> Release<'a> {
         } else {
             Ending::Over
         };
-        let mut record = NodeRecord::on(node).ok().flatten().filter(NodeRecord::is_in_work);
+        let mut record = ctx.record_of(node).ok().flatten().filter(NodeRecord::is_in_work);
         if let Some(record) = &mut record {
             work::abandon(ctx, node, record);
         }

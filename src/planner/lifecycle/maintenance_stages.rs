@@ -385,7 +385,7 @@ impl<'s> Maintenance<'s, '_> {
     /// Returns the record that the Node should have beside its order.
     fn record(self, step: &Step, order: &Order) -> Option<NodeRecord> {
         let work = work::Work { spec: self.spec, state: &step.state, claim: &order.claim };
-        let mut record = work.record(self.ctx, self.node, NodeRecord::on(self.node).ok()?);
+        let mut record = work.record(self.ctx, self.node, self.ctx.record_of(self.node).ok()?);
         if has_started_job(step) {
             record.state = State::Begun;
         }

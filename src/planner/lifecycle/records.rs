@@ -45,7 +45,7 @@ pub fn follow_all(ctx: &mut Context<'_>) -> Vec<Request> {
     if !ctx.mode.knows_all_plans {
         return patches;
     }
-    ctx.cache.records.update(ctx.cluster, ctx.plans, ctx.now);
+
     let canaries: Vec<_> = soak::observed(ctx).collect();
     let mut failing = Vec::new();
     for (node, stored) in due_records(ctx, canaries.iter().map(|(_, name, _)| *name)) {

@@ -20,7 +20,7 @@ const MAX_TAINTS: usize = 10;
 
 /// Stores what must work again after the maintenance: what works steadily now, and the baseline of a watched or failed node.
 pub fn store_baseline(spec: &DrainPlanSpec, ctx: &Context<'_>, node: &Node, state: &mut NodeState) {
-    let earlier = match NodeRecord::on(node) {
+    let earlier = match ctx.record_of(node) {
         Ok(Some(NodeRecord { failure: Some(failure), .. })) => Some(failure.baseline),
         Ok(Some(record)) if record.state != State::Ended => Some(record.baseline),
         _ => None,

@@ -13,7 +13,7 @@ use super::marks::{self, has_drained_label};
 use super::order::Order;
 use super::record::{Baseline, Failure, NodeRecord, Reach, SETTLING};
 use crate::api::{DrainPlan, names, syntax};
-use crate::cluster::Node;
+use crate::cluster::{Node, Text};
 
 /// A longer annotation is not read. No record that the controller writes is so long.
 const MAX_BYTES: usize = 32 * 1024;
@@ -97,4 +97,9 @@ pub fn failed_spec(plan: &DrainPlan, node: &Node, failure: &Failure) -> Option<S
 /// Whether the claim of a node has got as far as the maintenance. Earlier releases have stored no order, and only the marks tell of their Jobs.
 pub fn was_in_maintenance(node: &Node) -> bool {
     Order::on(node).is_some() || has_drained_label(node) || marks::show_maintenance(node)
+}
+
+/// Returns the annotation of a node whose record follows from nothing else.
+pub fn only_source(node: &Node) -> Option<&Text> {
+    node.annotations.get(names::MAINTENANCE).filter(|_| !keepers::include_a_plan(node))
 }

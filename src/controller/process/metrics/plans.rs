@@ -50,7 +50,7 @@ pub struct PlanSeries {
     other_drains: Arc<Mutex<Vec<Stuck>>>,
     cordoned: Arc<Mutex<Vec<CordonedNode>>>,
     /// The last successful maintenance of each node that has had one.
-    successes: Arc<Mutex<BTreeMap<Text, Timestamp>>>,
+    successes: Arc<Mutex<BTreeMap<Text, Success>>>,
     is_leader: Arc<AtomicBool>,
 }
 
@@ -64,6 +64,13 @@ struct PlanSample {
 /// Since when a budget has blocked a pod, by namespace, budget and pod. A new reason of the same budget does not reset
 /// the time.
 type BlockedPods = BTreeMap<(String, String, String), Timestamp>;
+
+/// The last success of a node, and the annotation that it was parsed from.
+#[derive(Debug)]
+struct Success {
+    record: Text,
+    at: Option<Timestamp>,
+}
 
 impl PlanSeries {
     /// Replaces all plans; see [`super::Metrics::set_plans`].
@@ -117,10 +124,15 @@ impl PlanSeries {
                 cluster.nodes().map(|node| &node.name).collect()
             };
         for name in names {
-            match cluster.node(name).and_then(|node| last_success(node)) {
-                Some(at) => successes.insert(name.clone(), at),
-                None => successes.remove(name),
-            };
+            let known = successes.remove(name);
+            if let Some(node) = cluster.node(name)
+                && let Some(record) = node.annotations.get(crate::api::names::MAINTENANCE)
+            {
+                let at = known
+                    .filter(|known| known.record == *record)
+                    .map_or_else(|| last_success(node), |known| known.at);
+                successes.insert(name.clone(), Success { record: record.clone(), at });
+            }
         }
     }
 
@@ -133,7 +145,8 @@ impl PlanSeries {
             MetricType::Gauge,
         )?;
         if self.is_leader.load(Ordering::Relaxed) {
-            for (node, at) in self.successes.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+            for (node, success) in self.successes.lock().unwrap_or_else(PoisonError::into_inner).iter() {
+                let Some(at) = success.at else { continue };
                 ConstGauge::new(at.as_second()).encode(family.encode_family(&[("node", &**node)])?)?;
             }
         }
