@@ -184,13 +184,17 @@ monitoring-check: # Tests the alerts and the dashboard with promtool, which Go b
 	@$(STAGE) "inhibit rule" hack/monitoring/inhibit-check
 
 # Everything below needs a control plane.
-.PHONY: disk-space testbed prometheus testbed-check download-check conformance
+.PHONY: disk-space testbed testbed-newest prometheus testbed-check download-check conformance
 disk-space: # Checks for enough free disk space: 8 GB to build (3 GB to build again), 2 GB for clusters.
 	@hack/disk-space $(if $(wildcard $(DEBUG)),3,8) $(DEBUG)
 	@hack/disk-space 2 $(or $(TMPDIR),/tmp)
 
-testbed: # Downloads or builds the control plane, once: a minute or about 20. [TESTBED_BIN=directory of ready binaries]
+testbed: # Downloads or builds the control plane, once. [TESTBED_K8S=1.33 TESTBED_BIN=directory of ready binaries]
 	@$(STAGE) "control plane" e2e/testbed build
+
+# The testbed prefers the newest version once it has it, so the steps that follow need no variable.
+testbed-newest: # Gets the newest Kubernetes, even if it must be compiled. TESTBED_K8S and TESTBED_BIN take precedence.
+	@$(STAGE) "control plane" env TESTBED_K8S=$(or $(TESTBED_K8S),newest) e2e/testbed build
 
 prometheus: # Gets Prometheus for case 363, once, unless it is installed: from conda-forge, or built by Go.
 	@$(STAGE) "Prometheus" e2e/testbed prometheus
@@ -212,19 +216,19 @@ conformance: testbed # Tests with another version of Kubernetes: parity and 18 e
 first-tier: testbed # Runs the tests on control planes that e2e/first-tier.yaml lists. [PLANES=5]
 	@$(STAGE) "first tier on control planes" $(E2E) first-tier $(ON_PLANES)
 
-second-tier: testbed prometheus build # Runs the other tests on control planes, except the slow ones. [PLANES=5]
+second-tier: testbed-newest prometheus build # Runs the other tests on control planes, except the slow ones. [PLANES=5]
 	@$(STAGE) "second tier on control planes" $(E2E) second-tier $(ON_PLANES)
 
-clusters: testbed $(if $(ONLY),,prometheus) build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=5]
+clusters: $(if $(filter 394 parity cases second-tier --slow,$(or $(ONLY),cases)),testbed-newest,testbed) $(if $(ONLY),,prometheus) build # Runs cases, situations, parity and the demo on one pool of control planes. [ONLY="3 C01" PLANES=5]
 	@$(STAGE) "tests on control planes" $(E2E) $(ONLY) $(ON_PLANES)
 
 tutorial-check: testbed build # Runs the commands of docs/tutorial.md, and compares their output with the page.
 	@$(STAGE) "tutorial" e2e/tutorial-check $(DEBUG)
 
-e2e: testbed prometheus # Runs the end-to-end cases of e2e/cases/. [PLANES=5]
+e2e: testbed-newest prometheus # Runs the end-to-end cases of e2e/cases/. [PLANES=5]
 	@$(STAGE) "end-to-end cases" $(E2E) cases $(ON_PLANES)
 
-e2e-slow: testbed # Runs the slow end-to-end cases. [PLANES=5]
+e2e-slow: testbed-newest # Runs the slow end-to-end cases. [PLANES=5]
 	@$(STAGE) "slow end-to-end cases" $(E2E) --slow $(ON_PLANES)
 
 storm: testbed # Runs the slow case in which networks, webhooks, controller and API server fail. [E2E_SEED=1]
@@ -240,22 +244,22 @@ durations: # Keeps the durations of the last run in e2e/durations.txt, so that t
 	@cp $(DEBUG)/../durations/e2e.txt e2e/durations.txt
 
 .PHONY: parity parity-quick parity-errors scheduler-parity agreement fidelity
-parity: testbed # Compares the model of budgets with the real control plane. [N=360 SEED=n MUTATE=1…12|all KEEP=1]
+parity: testbed-newest # Compares the model of budgets with the real control plane. [N=360 SEED=n MUTATE=1…12|all KEEP=1]
 	@$(STAGE) "parity" env N=$(or $(N),360) SEED=$(or $(SEED),random) MUTATE=$(MUTATE) $(if $(MUTATE),$(PLANTED_E2E),$(E2E)) parity
 
 parity-quick: testbed # Runs parity on 30 namespaces.
 	@$(STAGE) "parity, 30 namespaces" env N=30 SEED=1 $(E2E) parity
 
-parity-errors: testbed # Checks that parity notices each of 12 deliberate errors.
+parity-errors: testbed-newest # Checks that parity notices each of 12 deliberate errors.
 	@$(STAGE) "deliberate errors" env N=360 SEED=random MUTATE=all $(PLANTED_E2E) parity
 
-scheduler-parity: testbed # Compares the model of the scheduler with the real one. Part of e2e-slow. [PODS=2000 SEED=1]
+scheduler-parity: testbed-newest # Compares the model of the scheduler with the real one. Part of e2e-slow. [PODS=2000 SEED=1]
 	@$(STAGE) "scheduler" $(E2E) --slow kube_scheduler
 
-agreement: testbed # Compares doctor, preflight and forecast with the end of real plans. Part of e2e-slow. [ONLY=agreement_C01 PLANES=5]
+agreement: testbed-newest # Compares doctor, preflight and forecast with the end of real plans. Part of e2e-slow. [ONLY=agreement_C01 PLANES=5]
 	@$(STAGE) "answers and real plans" $(E2E) --slow $(or $(ONLY),agreement_) $(ON_PLANES)
 
-fidelity: testbed build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
+fidelity: testbed-newest build # Compares simulated drains with the same drains on a real control plane. [ONLY="1 demo"]
 	@$(STAGE) "fidelity" cargo test --locked --test fidelity -- $(ONLY)
 
 .PHONY: database-packages bench-database bench-kured
@@ -275,18 +279,18 @@ bench-kured: database-packages # Compares reboots with kured's; needs root. [KUR
 bench-decisions: # Measures the time of a decision while 20 of 500 and of 5,000 nodes are drained.
 	@$(STAGE) "decisions" cargo bench --locked --bench decisions
 
-bench-drain: testbed # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/development/benchmarks.md]
+bench-drain: testbed-newest # Compares the time of drains with kubectl drain. [ROUNDS=5 WORKLOAD=A|B RECORD=docs/development/benchmarks.md]
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "drains" cargo bench --locked --bench drain -- --controller target/bench/drainplan-controller --rounds $(or $(ROUNDS),5) $(if $(WORKLOAD),--workload $(WORKLOAD)) $(if $(RECORD),--record $(RECORD))
 
-bench-fleet: testbed # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large gpu" SEED=11]
+bench-fleet: testbed-newest # Reboots whole fleets: simulated ones, and a real one beside loops of kubectl drain. [SHAPES="mixed stateful large gpu" SEED=11]
 	@$(STAGE) "fleets" cargo bench --locked --bench fleet -- $(addprefix --shape ,$(or $(SHAPES),mixed stateful large gpu)) $(if $(SEED),--seed $(SEED)) --real
 
-bench-scale: testbed # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing,others]
+bench-scale: testbed-newest # Measures the controller on large clusters with a real API server. [NODES="500 1500 5000" PODS=n CHURN=minutes ONLY=standing,others]
 	@$(STAGE) "release build" hack/static-build target/bench
 	@$(STAGE) "large clusters" cargo bench --locked --bench scale -- --controller target/bench/drainplan-controller $(if $(PODS),--pods $(PODS)) $(if $(CHURN),--churn $(CHURN)) $(if $(ONLY),--only $(ONLY)) $(NODES)
 
-bench-budgets: testbed # Measures memory and updates at 150,000 pods, and `kubectl drainplan budgets -A`.
+bench-budgets: testbed-newest # Measures memory and updates at 150,000 pods, and `kubectl drainplan budgets -A`.
 	@$(STAGE) "memory and updates" cargo bench --locked --bench cluster
 	@$(STAGE) "memory after an hour" cargo bench --locked --bench cluster -- --hour
 	@$(STAGE) "budgets -A" cargo bench --locked --bench budgets

@@ -298,7 +298,7 @@ async fn a_second_profile_widens_the_plan_until_a_pod_finds_no_node(env: CaseEnv
 async fn two_plans_take_turns_with_devices(env: CaseEnv) -> Result<()> {
     ensure!(
         minor_version(&env).await? >= 36,
-        "this case needs Kubernetes 1.36, which takes extended resources from devices"
+        "this case needs Kubernetes 1.36, which takes extended resources from devices: run make testbed-newest"
     );
     let nodes = env.nodes(["a", "b"], 110).await?;
     let gpu = json!({format!("deviceclass.resource.kubernetes.io/{}", env.name): 1});

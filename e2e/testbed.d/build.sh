@@ -16,13 +16,13 @@ module_version() {
 }
 
 # kubernetes_version: prints the version of the control plane: the one in go.mod, or
-# the release for TESTBED_K8S, such as 1.33.
+# the release for TESTBED_K8S, such as 1.33. The one in go.mod is also called `newest`.
 kubernetes_version() {
     local version minor=${TESTBED_K8S:-}
     version=$(module_version k8s.io/kubernetes "$E2E/control-plane/go.mod")
-    if [[ -n $minor && $version != "v$minor".* ]]; then
+    if [[ -n $minor && $minor != newest && $version != "v$minor".* ]]; then
         version=$(awk -v minor="v$minor." 'index($2, minor) == 1 { sub(/\/.*/, "", $2); print $2; exit }' "$RELEASES")
-        [[ -n $version ]] || die "TESTBED_K8S=$minor is not one of $(awk '{ split($2, part, /[v.]/); print part[2] "." part[3] }' "$RELEASES" | uniq | paste -sd' ')"
+        [[ -n $version ]] || die "TESTBED_K8S=$minor is not one of $(awk '{ split($2, part, /[v.]/); print part[2] "." part[3] }' "$RELEASES" | uniq | paste -sd' ') newest"
     fi
     printf '%s\n' "$version"
 }
@@ -56,8 +56,8 @@ recipe() {
     esac
 }
 
-# bin_dir: prints the directory of the binaries, also before they are built.
-bin_dir() {
+# exact_dir: prints TESTBED_BIN, or the directory for `kubernetes_version`, also before its binaries are built.
+exact_dir() {
     if [[ -n ${TESTBED_BIN:-} ]]; then
         (cd "$TESTBED_BIN" 2>/dev/null && pwd) || die "TESTBED_BIN=$TESTBED_BIN is not a directory"
         return
@@ -88,13 +88,10 @@ missing_binaries() {
     done
 }
 
-# build [NAME…]: builds missing binaries. Prints nothing when all exist. With COMPILE=never it only downloads.
-build() {
+# build_exact NAME…: puts missing binaries into `exact_dir`. Prints nothing when all exist. With COMPILE=never it only downloads.
+build_exact() {
     local dir missing name
-    for name; do
-        [[ " ${BINARIES[*]} " == *" $name "* ]] || die "$name is not one of ${BINARIES[*]}"
-    done
-    dir=$(bin_dir)
+    dir=$(exact_dir)
     mapfile -t missing < <(missing_binaries "$dir" "$@")
     ((${#missing[@]})) || return 0
     [[ -z ${TESTBED_BIN:-} ]] || die "TESTBED_BIN=$TESTBED_BIN has no ${missing[*]}"
