@@ -24,6 +24,9 @@ componentsPatches:
   - {key: quota-backend-bytes, value: "8589934592"}
 - name: kube-apiserver
   extraArgs:
+  # Otherwise the server takes the address of the default route, and ends if there is none. Endpoints must not
+  # have a loopback address. This one is reserved for documentation, and nothing connects to it.
+  - {key: advertise-address, value: 192.0.2.1}
   - {key: service-cluster-ip-range, value: 10.96.0.0/16}
   - {key: enable-priority-and-fairness, value: "true"}
   - {key: max-requests-inflight, value: "400"}

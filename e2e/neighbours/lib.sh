@@ -68,8 +68,7 @@ cluster_up() {
     trap 'exit 130' HUP INT TERM
     ln -s "$(e2e/testbed bin)/kubectl" "$PROGRAMS"/{drainplan-controller,kubectl-drainplan} "$WORK/bin"
     export TESTBED_DIR=$WORK/clusters TESTBED_OWNER=$$ KUBECACHEDIR=$WORK/home/.kube/cache PATH=$WORK/bin:$PATH
-    # Without a default route the API server finds no address to advertise. Nothing connects to this one.
-    KUBECONFIG=$(e2e/testbed up "$CLUSTER" --arg kube-apiserver:advertise-address=192.0.2.1 "$@" 2>"$WORK/logs/testbed.log" | tail -n 1) ||
+    KUBECONFIG=$(e2e/testbed up "$CLUSTER" "$@" 2>"$WORK/logs/testbed.log" | tail -n 1) ||
         die "$(<"$WORK/logs/testbed.log")"
     export KUBECONFIG
 }
