@@ -315,7 +315,7 @@ site-check: site # Drives the site in Chromium, and compares the lab with `kubec
 site-images: site # Takes the pictures of the lab in docs/images.
 	@site/test/run site/test/images.mjs
 
-live-view-picture: testbed build # Takes docs/images/live-view.png from a real drain. Needs tmux.
+live-view-picture: testbed build # Takes docs/images/live-view.png from a plan that reboots simulated nodes. Needs tmux.
 	@$(STAGE) "picture of the live view" hack/live-view-picture $(DEBUG)
 
 .PHONY: publish install-plugin dist release-rehearsal workflows-check install-check plugin-check cross-check clean
