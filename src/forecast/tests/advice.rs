@@ -131,3 +131,19 @@ fn a_guess_does_not_fail_a_plan_with_a_short_timeout() {
     let forecast = forecast(&Objects::nodes(&["a", "spare"]).ask(&spec)).unwrap();
     assert!(forecast.seconds.is_some_and(|seconds| (120..180).contains(&seconds)), "{forecast:#?}");
 }
+
+#[test]
+fn no_number_of_nodes_is_tried_that_the_reboots_alone_rule_out() {
+    let nodes = ["a", "b", "c", "d", "e", "f", "g", "h"];
+    let mut spec = over(&nodes);
+    spec["afterDrain"] = json!({"waitFor": "Reboot"});
+    spec["pace"] = json!({"order": "Fastest"});
+    let workers = Recorder { count: 1, ..Recorder::default() };
+    let answer =
+        forecast_on(&Objects::nodes(&nodes).daemon_set("agent", &nodes, 1).ask(&spec), &workers, |_| ())
+            .unwrap();
+    assert_eq!(answer.faster_by[0].change, "pace.maxConcurrentNodes: 8");
+    let mut tried = workers.said.into_inner().unwrap();
+    tried.retain(|progress| progress.starts_with("trying"));
+    assert_eq!(tried, ["trying 50 nodes at once"]);
+}

@@ -79,7 +79,7 @@ fn observed(needs: Option<&Needs>) -> impl Iterator<Item = &NodeNeed> {
 /// Whether the new status has something that the next decision reads back. [`compare`] says the same about two statuses.
 pub fn is_urgent(draft: &PlanDraft<'_>) -> bool {
     draft.plan.status.as_ref().and_then(|status| status.phase) != Some(phase(draft))
-        || read_back_of(&draft.state) != read_back_of(&draft.written)
+        || read_back_of(&draft.state) != read_back_of(draft.written)
         || observed(draft.targets.needs.as_ref().map(|needs| &needs.status))
             .ne(observed(draft.plan.status.as_ref().and_then(|old| old.needs.as_ref())))
         || draft.state.moved.keys().any(|owner| !draft.written.moved.contains_key(owner))
