@@ -1,6 +1,7 @@
 //! Forecasts of small clusters.
 
 mod advice;
+mod booting;
 mod neighbours;
 mod room;
 mod selection;
