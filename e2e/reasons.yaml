@@ -227,7 +227,7 @@
     system:serviceaccount:drainplan-system:drainplan-controller may not patch deployments/scale and pods in namespace
     shop.
   remedy: >-
-    install the component manifests/components/surge (Helm: --set components.surge=true), or set spec.pods.surge: Never
+    install the component manifests/components/surge (Helm: components.surge=true), or set spec.pods.surge: Never
   kind: Other
   case: 234
   explain: otherwise
@@ -239,7 +239,7 @@
     The plan deletes pods that are left at the deadline of their node (spec.onNodeTimeout: DeletePods), but user
     system:serviceaccount:drainplan-system:drainplan-controller may not delete pods in namespace shop.
   remedy: >-
-    install the component manifests/components/delete-pods (Helm: --set components.deletePods=true), or set spec.onNodeTimeout: Uncordon
+    install the component manifests/components/delete-pods (Helm: components.deletePods=true), or set spec.onNodeTimeout: Uncordon
   kind: Other
   case: 241
   explain: otherwise

@@ -30,8 +30,8 @@ pub async fn apply(access: &Access, manifest: &str, owner: Option<&str>) -> anyh
         tokio::time::sleep(PAUSE).await;
     }
     apply_once(&client, plan, owner).await.context(
-        "Helm has applied all values but those of the plan. Run helm rollback, or correct reboot.plan.spec; \
- to remove a field that Helm remembers, set it to null. The cause",
+        "Helm has applied all values but those of the plan. Run helm rollback, or correct reboot.plan.spec in your values; \
+         to remove a field that the chart sets, set it to null. The cause",
     )
 }
 

@@ -192,7 +192,7 @@ pub fn deletion_forbidden(cluster: &Cluster, pod: &Pod, user: &str) -> Wait {
          delete pods in namespace {}.",
         pod.namespace
     );
-    let remedy = "install the component manifests/components/delete-pods (Helm: --set components.deletePods=true), or set \
+    let remedy = "install the component manifests/components/delete-pods (Helm: components.deletePods=true), or set \
                   spec.onNodeTimeout: Uncordon";
     wait(
         cluster,

@@ -61,7 +61,7 @@ pub fn forbidden(case: &Case<'_, '_>) -> Option<Explanation> {
         )
         .into(),
         remedy: Remedy::other(
-            "install the component manifests/components/surge (Helm: --set components.surge=true), or set \
+            "install the component manifests/components/surge (Helm: components.surge=true), or set \
                  spec.pods.surge: Never",
         )
         .or_edit_plan(),
