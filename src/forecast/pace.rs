@@ -15,7 +15,7 @@ use crate::planner::{CordonedNode, selects};
 const MANY: usize = 50;
 /// A saving is named if it is at least this share of the time, in percent.
 const WORTH_PERCENT: i64 = 2;
-/// The smallest number of nodes at once is searched to within this part of it. So it is exact below 16.
+/// The advised number of nodes at once may be an eighth too high. Below 16 nodes the advice is exact.
 const PRECISION: usize = 8;
 const FASTEST: &str = "pace.order: Fastest";
 

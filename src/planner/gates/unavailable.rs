@@ -13,7 +13,7 @@ use crate::planner::stored::keepers::Keeper;
 /// The condition by which other programs announce their maintenance.
 const FOREIGN_MAINTENANCE: &str = "MaintenanceInProgress";
 
-/// Holds such a node. The cordon of somebody else counts only until the plan has taken the node.
+/// Holds a node that somebody else works on, or keeps cordoned. A foreign cordon counts only until the plan has taken the node.
 pub fn held_by_others(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, moment: Moment) -> Option<Hold> {
     match claimed(draft, ctx, node, moment) {
         None if moment != Moment::Maintenance => cordoned(draft, node),

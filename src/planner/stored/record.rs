@@ -210,7 +210,7 @@ pub struct Failure {
     /// The boot in which the node has failed, or has shown that work.
     #[serde(default, rename = "bootID", skip_serializing_if = "String::is_empty")]
     pub boot_id: String,
-    /// Only earlier releases write this: see [`super::released::recovers_at`].
+    /// Only earlier releases write this: see `node_record/released.rs`.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recovers_after: Option<SignedDuration>,
     #[serde(skip_serializing_if = "Option::is_none")]
