@@ -43,7 +43,8 @@ impl CaseEnv {
     }
 
     fn compare(&self, row: &Row, waiting: &WaitingPod) -> Result<()> {
-        row.compare(&self.of_status(waiting)).map_err(|error| anyhow!("{}: {error}", waiting.pod))?;
+        row.compare_or_update(&self.of_status(waiting))
+            .map_err(|error| anyhow!("{}: {error}", waiting.pod))?;
         let has_remedy =
             waiting.remedy.as_ref().is_some_and(|remedy| waiting.message.ends_with(&format!(". {remedy}")));
         ensure!(
@@ -99,7 +100,7 @@ impl CaseEnv {
         let deadline = Instant::now() + TIMEOUT;
         loop {
             let said = self.explain(namespace, pod, verify).await?;
-            match row.compare(&said) {
+            match row.compare_or_update(&said) {
                 Ok(()) => break,
                 Err(_) if Instant::now() < deadline => sleep(POLL_INTERVAL).await,
                 Err(error) => bail!("explain of {pod}: {error}"),

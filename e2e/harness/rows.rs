@@ -123,11 +123,7 @@ impl Row {
     /// not notice.
     pub fn compare(&self, said: &Said) -> Result<(), String> {
         if let Some(difference) = self.differs(said) {
-            let may_write = std::env::var("INSTA_UPDATE").as_deref() == Ok("always");
-            return match self.reworded(said).filter(|_| may_write) {
-                Some(remedy) => self.write_remedy(&remedy).map_err(|error| error.to_string()),
-                None => Err(difference),
-            };
+            return Err(difference);
         }
         for (part, changed) in self.mutants() {
             if changed.differs(said).is_none() {
@@ -135,6 +131,18 @@ impl Row {
             }
         }
         Ok(())
+    }
+
+    /// Compares a real message with the row. With `INSTA_UPDATE=always`, a new remedy is written into the table instead.
+    pub fn compare_or_update(&self, said: &Said) -> Result<(), String> {
+        let may_write = std::env::var("INSTA_UPDATE").as_deref() == Ok("always");
+        if may_write
+            && self.differs(said).is_some()
+            && let Some(remedy) = self.reworded(said)
+        {
+            return self.write_remedy(&remedy).map_err(|error| error.to_string());
+        }
+        self.compare(said)
     }
 
     /// Returns the new remedy with the examples of the message, if nothing else differs.
