@@ -12,7 +12,7 @@ use super::live::Live;
 use super::output::warn;
 use super::view::screen::Spinner;
 use super::{controller_lease, kustomize};
-use crate::api::{DrainPlan, shared_domain};
+use crate::api::DrainPlan;
 use crate::cluster::{self, Cluster, Files, Notes};
 use crate::planner::Settings;
 
@@ -178,6 +178,6 @@ impl Source {
 
 /// Completes the name of a node that a screen has shown without its domain.
 pub(super) fn whole_name<'a>(cluster: &'a Cluster, name: &'a str) -> &'a str {
-    let domain = shared_domain(cluster.nodes().map(|node| &*node.name));
+    let domain = cluster.node_domain();
     cluster.node(name).or_else(|| cluster.node(&format!("{name}{domain}"))).map_or(name, |node| &node.name)
 }

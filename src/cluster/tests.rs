@@ -248,6 +248,18 @@ fn follows_pods_from_node_to_node() {
 }
 
 #[test]
+fn the_domain_follows_the_nodes_that_join_and_leave() {
+    let node = |name: &str| Node { name: name.into(), ..Node::default() };
+    let mut cluster = Cluster::default();
+    cluster.apply_node(node("a.example.com"));
+    assert_eq!(cluster.node_domain(), ".example.com");
+    cluster.apply_node(node("b"));
+    assert_eq!(cluster.node_domain(), "");
+    cluster.delete_node("b");
+    assert_eq!(cluster.node_domain(), ".example.com");
+}
+
+#[test]
 fn ignores_heartbeats_of_nodes() {
     let node = |version: u32, status: &str| {
         let json = format!(

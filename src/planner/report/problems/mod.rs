@@ -6,9 +6,7 @@ mod holds;
 mod pods;
 
 use crate::api::words::number;
-use crate::api::{
-    DrainPlanStatus, NodeReason, Problem, Problems, StallReason, WarningReason, compose, shared_domain,
-};
+use crate::api::{DrainPlanStatus, NodeReason, Problem, Problems, StallReason, WarningReason, compose};
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stall;
 use crate::planner::draft::plan::PlanDraft;
@@ -40,7 +38,7 @@ pub fn of(draft: &PlanDraft<'_>, ctx: &Context<'_>, status: &DrainPlanStatus) ->
     all.extend(of_warnings(draft));
     let mut problems = Problems::worst_of(all);
     problems.omitted = problems.omitted.saturating_add(number(unlisted));
-    shared_domain(ctx.cluster.nodes().map(|node| &*node.name)).clone_into(&mut problems.node_domain);
+    ctx.cluster.node_domain().clone_into(&mut problems.node_domain);
     problems
 }
 
