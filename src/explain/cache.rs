@@ -110,6 +110,12 @@ impl Cache {
         self.decision += 1;
     }
 
+    /// Forgets all judgements and states of budgets.
+    pub(super) fn forget(&mut self) {
+        self.judgements.0.clear();
+        self.budgets.0.clear();
+    }
+
     /// Returns the number of the present decision.
     pub(super) fn decision(&self) -> u64 {
         self.decision

@@ -99,6 +99,11 @@ impl<'a> Explainer<'a> {
         self.cache.into_inner()
     }
 
+    /// Frees the memory of all judgements so far. Those that are needed again are made again.
+    pub(crate) fn forget(&mut self) {
+        self.cache.get_mut().forget();
+    }
+
     /// Returns the judgement of a pod for a drain with this policy. The next decision can reuse it.
     #[must_use]
     pub fn judgement(&self, pod: &Arc<Pod>, policy: &PodPolicy) -> Arc<Judgement> {

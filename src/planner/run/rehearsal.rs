@@ -99,6 +99,9 @@ fn check_next(draft: &PlanDraft<'_>, ctx: &mut Context<'_>, known: &mut KnownReh
         known.blocked.retain(|name, _| trial.is_pending(name));
         let nodes: Vec<Text> = trial.pending_nodes().cloned().collect();
         known.result = Some(sum_up(draft, ctx, known, &nodes));
+    } else {
+        // The next nodes have other pods, so these judgements would only fill the cache.
+        ctx.explainer.forget();
     }
     known.due = after(ctx.now, if known.result.is_none() { SHORT_PAUSE } else { PAUSE });
 }

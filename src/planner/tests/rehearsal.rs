@@ -141,6 +141,24 @@ fn many_nodes_are_rehearsed_at_once_for_a_new_spec_and_slowly_afterwards() {
 }
 
 #[test]
+fn a_rehearsal_of_many_nodes_remembers_only_its_last_pods() {
+    let names: Vec<String> = (0..300).map(|number| format!("n{number}")).collect();
+    let mut world =
+        names.iter().fold(weekly(&json!({})), |world, name| world.node(name).service(name, &[name], None));
+    let references = |world: &World| -> Vec<usize> {
+        names.iter().flat_map(|name| world.cluster.pods_on(name)).map(std::sync::Arc::strong_count).collect()
+    };
+    let before = references(&world);
+    let mut cache = Cache::default();
+    for _ in 0..5 {
+        _ = decide(&world.plans, &world.cluster, &world.memory, world.now, &world.settings, &mut cache);
+        world.now += SignedDuration::from_secs(1);
+    }
+    let remembered = references(&world).iter().zip(&before).filter(|(now, before)| now > before).count();
+    assert!(before.len() >= 300 && remembered <= 100, "{remembered} of {}", before.len());
+}
+
+#[test]
 fn another_blocking_budget_is_news() {
     let mut world = blocked(&json!({})).service("queue", &["b", "c"], Some(("maxUnavailable", 0)));
     world.after(10);
