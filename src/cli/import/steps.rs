@@ -70,10 +70,11 @@ fn create_values_file(helm: &str) -> Step {
     let prose = "Create drainplan-values.yaml, unless you have it. This command saves the values of an installed drainplan. \
                  If Helm finds no release, the command copies from-kured.yaml. Otherwise merge that file into yours by hand, \
                  so that no key appears twice.";
+    // After any other error of Helm there must be no file, or the next step would reset the values of the release.
+    let get = format!("helm get values drainplan -n drainplan-system -o yaml{helm}");
     let command = format!(
-        "test -e drainplan-values.yaml \
-         || helm get values drainplan -n drainplan-system -o yaml{helm} > drainplan-values.yaml \
-         || cp from-kured.yaml drainplan-values.yaml"
+        "test -e drainplan-values.yaml || {get} > drainplan-values.yaml \
+         || {{ rm drainplan-values.yaml; {get} 2>&1 | grep -q 'release: not found' && cp from-kured.yaml drainplan-values.yaml; }}"
     );
     (prose.into(), vec![command])
 }
