@@ -9,7 +9,7 @@ use super::{library, root, sources};
 
 const LAYERS: [&str; 5] = ["types", "questions", "steps", "report", "all"];
 /// The parts of a draft, and what the plans share.
-const PARTS: &str = "PlanState|NodeState|Findings|Targets|PodsByNode|Waiting|Notes|Actions|Context";
+const PARTS: &str = "PlanState|NodeState|Findings|Targets|EvictableByNode|Waiting|Notes|Actions|Context";
 
 /// Returns each folder with its layer, the lowest first.
 fn table() -> Vec<(&'static str, &'static str)> {

@@ -27,7 +27,7 @@ pub struct Targets {
 }
 
 /// The pods of the nodes that were checked.
-pub type PodsByNode = BTreeMap<Text, EvictablePods>;
+pub type EvictableByNode = BTreeMap<Text, EvictablePods>;
 
 /// What the pending nodes of a plan wait for.
 #[derive(Default)]
@@ -87,7 +87,7 @@ pub struct Actions {
 
 impl Actions {
     /// Returns the pods of the nodes from which pods may move now.
-    pub fn movable<'p>(&self, pods: &'p PodsByNode) -> Vec<&'p EvictablePods> {
+    pub fn movable<'p>(&self, pods: &'p EvictableByNode) -> Vec<&'p EvictablePods> {
         self.draining.iter().filter(|node| node.is_prepared).filter_map(|node| pods.get(&node.node)).collect()
     }
 }

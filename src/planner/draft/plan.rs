@@ -4,7 +4,7 @@ use jiff::Timestamp;
 
 use super::findings::{Findings, Stall};
 use super::hold::{Hold, Scope};
-use super::parts::{Actions, Notes, PodsByNode, Targets, Waiting};
+use super::parts::{Actions, EvictableByNode, Notes, Targets, Waiting};
 use crate::api::{
     DrainPlan, DrainPlanStatus, Message, PodPolicy, Problem, StallReason, WarningReason, except,
 };
@@ -26,7 +26,7 @@ pub struct PlanDraft<'a> {
     pub state: PlanState,
     pub findings: Findings,
     pub targets: Targets,
-    pub pods: PodsByNode,
+    pub pods: EvictableByNode,
     pub waiting: Waiting,
     pub notes: Notes,
     pub actions: Actions,
@@ -43,7 +43,7 @@ impl<'a> PlanDraft<'a> {
             state: PlanState::clone(&known.state),
             findings: Findings::default(),
             targets: Targets::default(),
-            pods: PodsByNode::new(),
+            pods: EvictableByNode::new(),
             waiting: Waiting::default(),
             notes: Notes::default(),
             actions: Actions::default(),

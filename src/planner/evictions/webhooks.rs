@@ -14,7 +14,7 @@ use crate::cluster::{Cluster, Pod, Text, Webhook};
 use crate::explain::{Treatment, Wait};
 use crate::planner::context::Context;
 use crate::planner::draft::evictable_pods::JudgedPod;
-use crate::planner::draft::parts::{DrainingNode, PodsByNode};
+use crate::planner::draft::parts::{DrainingNode, EvictableByNode};
 use crate::planner::draft::plan::PlanDraft;
 
 /// How long a replacement is awaited.
@@ -82,7 +82,12 @@ pub fn delays<'a>(ctx: &Context<'a>, drafts: &[PlanDraft<'_>]) -> Vec<Delay<'a>>
 }
 
 /// Holds back the pods on the draining nodes of a plan.
-pub fn hold_back(ctx: &Context<'_>, delays: &[Delay<'_>], draining: &[DrainingNode], pods: &mut PodsByNode) {
+pub fn hold_back(
+    ctx: &Context<'_>,
+    delays: &[Delay<'_>],
+    draining: &[DrainingNode],
+    pods: &mut EvictableByNode,
+) {
     if delays.is_empty() {
         return;
     }

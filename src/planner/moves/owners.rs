@@ -11,7 +11,7 @@ use crate::budget::{self, DesiredReplicas};
 use crate::cluster::{Cluster, OwnerRef, Pod, Text, WorkloadKind};
 use crate::explain::Treatment;
 use crate::planner::context::Context;
-use crate::planner::draft::parts::PodsByNode;
+use crate::planner::draft::parts::EvictableByNode;
 use crate::planner::pods::moved_owners::{self, awaited_pods, desired, owner_to_list, ready};
 use crate::planner::stored::plan_state::{KnownPlan, PlanState};
 use crate::planner::stored::seconds::as_stored;
@@ -29,7 +29,7 @@ pub fn count_evictions(ctx: &Context<'_>, plan_state: &mut PlanState) {
 }
 
 /// Lists the owners of pods on the nodes in progress, and drops those whose replacements are Ready.
-pub fn update(spec: &DrainPlanSpec, ctx: &Context<'_>, pods: &PodsByNode, plan_state: &mut PlanState) {
+pub fn update(spec: &DrainPlanSpec, ctx: &Context<'_>, pods: &EvictableByNode, plan_state: &mut PlanState) {
     recreated_owners::follow(ctx, plan_state);
     let in_progress: Vec<Text> = plan_state.in_progress().map(|(name, _)| name.clone()).collect();
     let on_nodes = in_progress.iter().filter_map(|name| pods.get(name)).flat_map(|pods| &pods.pods);
@@ -62,7 +62,7 @@ pub fn forget_recovered(ctx: &Context<'_>, plan_state: &mut PlanState) {
 pub fn list(
     spec: &DrainPlanSpec,
     ctx: &Context<'_>,
-    pods: &PodsByNode,
+    pods: &EvictableByNode,
     nodes: &[Text],
     plan_state: &mut PlanState,
 ) {
