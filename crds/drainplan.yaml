@@ -2371,7 +2371,7 @@ spec:
                           - Deletion
                           type: string
                         paused:
-                          description: "Internal: whether spec.suspend holds back the maintenance."
+                          description: "Internal: whether spec.suspend holds back the maintenance, or has interrupted the drain."
                           type: boolean
                         readySince:
                           description: Since when the node is Ready after its reboot, upgrade or release.

@@ -89,7 +89,7 @@ pub struct MaintenanceStatus {
         skip_serializing_if = "Option::is_none"
     )]
     pub last_boot_id: Option<String>,
-    /// Internal: whether spec.suspend holds back the maintenance.
+    /// Internal: whether spec.suspend holds back the maintenance, or has interrupted the drain.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paused: bool,
     /// When the maintenance went on after a suspension, or after a time without a controller. timeouts.maintenance counts from then.

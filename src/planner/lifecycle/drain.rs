@@ -1,6 +1,6 @@
 //! Nodes that are being drained: from the Job before the cordon until they are empty.
 
-use jiff::Timestamp;
+use jiff::{SignedDuration, Timestamp};
 
 use super::jobs::{self, Unfinished};
 use super::step::Step;
@@ -25,6 +25,9 @@ use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::plan_state::NodeState;
 use crate::planner::windows::window_state::grace;
+
+/// If a decision comes so long after a deadline, no controller was running.
+const ABSENT: SignedDuration = SignedDuration::from_secs(30);
 
 /// What keeps a cordoned node in the phase Draining.
 enum Left {
@@ -66,6 +69,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
         // A suspension is a pause, and no failure.
         return Next::Requeue(Requeue::GivenUp);
     }
+    step.state.maintenance.paused |= draft.plan.spec.suspend;
     if let Some(next) = drain.prepare(step) {
         return next;
     }
@@ -158,6 +162,9 @@ impl Drain<'_, '_> {
         let refused =
             ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
         let earlier = gates::slots::awaited_uncordon(draft, ctx, &node.name);
+        if self.has_lacked_time(&step.state, pods) {
+            return Next::Requeue(Requeue::GivenUp);
+        }
         if ctx.now >= deadline {
             let earlier = earlier
                 .map(|name| format!("the plan could not uncordon node {name}, which still uses the slot"));
@@ -200,10 +207,14 @@ impl Drain<'_, '_> {
             return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name).into());
         }
         let Some(left) = self.left(&mut step.state, pods) else {
+            step.state.maintenance.paused = false;
             step.warning = accepted_returns::warning(draft, ctx, &node.name);
             let rebooted = early_reboot::step(&draft.plan.spec, ctx, node, &mut step.state, deadline);
             return rebooted.unwrap_or_else(|| maintenance::begin(draft, ctx, node, &mut step.state));
         };
+        if self.has_lacked_time(&step.state, pods) {
+            return Next::Requeue(Requeue::GivenUp);
+        }
         let next = if ctx.now >= deadline {
             Some(self.at_deadline(step, &left, pods))
         } else {
@@ -233,6 +244,19 @@ impl Drain<'_, '_> {
             draft.plan.spec.has_maintenance().then(|| gates::hold(draft, ctx, node, Moment::Maintenance))?
         };
         volumes.or(returns).or_else(|| hold().map(Left::Hold))
+    }
+
+    /// Whether the deadline has come, no pod is blocked, and a suspension or an absent controller has cost the drain some of its time.
+    fn has_lacked_time(self, state: &NodeState, pods: &EvictablePods) -> bool {
+        let Self { draft, ctx, deadline, .. } = self;
+        // A new spec can move the deadline into the past, and a command keeps its --timeout in any case.
+        let was_absent = ctx.now.duration_since(deadline) > ABSENT
+            && !draft.known.has_new_spec()
+            && !ctx.mode.limits_extensions;
+        ctx.now >= deadline
+            && (state.maintenance.paused || was_absent)
+            && state.deleting_since.is_none()
+            && pods.held().next().is_none()
     }
 
     /// Deletes the pods that are left at the deadline, if the plan says so. Otherwise the node fails.

@@ -198,6 +198,7 @@ fn the_primary_is_cordoned_when_the_new_replica_has_its_role() {
             };
             pod.running.ready_since = crate::cluster::Running::seconds(now);
         });
+        later(&mut world, 0);
         later(&mut world, 299);
         assert!(!world.cordoned("a"));
         world.assert_says("db-1 is Ready, but its operator has not given it the label app yet");

@@ -117,6 +117,35 @@ fn cell_suspend_draining() {
 }
 
 #[test]
+fn an_interrupted_drain_gets_its_time_again_and_only_once() {
+    let interruptions: [fn(&mut World); 2] = [
+        |world| {
+            world.edit_plan("p", |plan| plan.spec.suspend = true);
+            rest(world);
+            world.wait(59);
+            world.edit_plan("p", |plan| plan.spec.suspend = false);
+            rest(world);
+            world.wait(1);
+        },
+        |world| world.wait(600),
+    ];
+    for interrupt in interruptions {
+        let mut world = draining(&json!({"pace": {"awaitReplacements": false}}));
+        interrupt(&mut world);
+        world.replace_going(Some("c"));
+        rest(&mut world);
+        let node = world.node_status("p", "a");
+        assert_eq!(
+            (node.phase, node.started_at.as_ref().map(|at| at.0)),
+            (NodePhase::Draining, Some(world.now))
+        );
+        world.wait(60);
+        rest(&mut world);
+        assert_eq!(world.node_status("p", "a").reason.as_deref(), Some("TimedOut"));
+    }
+}
+
+#[test]
 fn cell_suspend_maintenance() {
     let mut world = maintenance(&json!({}));
     world.edit_plan("p", |plan| plan.spec.suspend = true);
