@@ -3,7 +3,7 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use super::cluster::{boots, completes, create, says, shows, start_etcd, stop_etcd, until};
+use super::cluster::{KUBECTL, boots, completes, create, says, shows, start_etcd, stop_etcd, until};
 use crate::cluster::Cluster;
 
 async fn reboot(cluster: &Cluster, plan: &str, nodes: &[&str]) -> Result<()> {
@@ -23,9 +23,14 @@ pub async fn a_member_hangs_right_after_its_return(cluster: &Cluster) -> Result<
     cluster.sh("testbed stop n2").await?;
     is_shown_dead(cluster, "n2").await?;
     says(cluster, "hang", "node n2 is unhealthy").await?;
-    ensure!(boots("n1")? == before, "n1 was rebooted");
+    // The new boot may be a rollback of the update, so a person has to accept the node.
     cluster.sh("testbed start n2").await?;
-    completes(cluster, "hang").await
+    says(cluster, "hang", "the machine booted again").await?;
+    shows(cluster, "node n2", "{.spec.unschedulable}", "true").await?;
+    ensure!(boots("n1")? == before, "n1 was rebooted");
+    until(cluster, &format!("{KUBECTL} uncordon n2"), "uncordoned").await?;
+    reboot(cluster, "after-hang", &["n1"]).await?;
+    completes(cluster, "after-hang").await
 }
 
 pub async fn a_member_dies_while_a_reboot_waits_for_a_lock(cluster: &Cluster) -> Result<()> {
