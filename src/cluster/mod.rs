@@ -25,6 +25,7 @@ mod news;
 mod node;
 mod node_autoscalers;
 mod node_indexes;
+mod node_queries;
 mod node_writes;
 mod object;
 mod observe;

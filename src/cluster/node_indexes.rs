@@ -6,8 +6,8 @@ use std::sync::{Arc, OnceLock};
 use foldhash::HashMap;
 
 use super::node_autoscalers::NodeAutoscalers;
-use super::{Cluster, DrainSign, Node, Pod, Text};
-use crate::api::{names, shared_domain};
+use super::{DrainSign, Node, Pod, Text};
+use crate::api::names;
 
 /// How many changes of nodes are remembered. Whoever has missed more reads all nodes.
 const MAX_CHANGES: usize = 1024;
@@ -22,13 +22,13 @@ pub(super) struct NodeIndexes {
     pub(super) all: HashMap<Text, Arc<Node>>,
     /// Nodes with a cordon, an annotation, a label, a taint or a condition of drainplan. The records of past work and the sign
     /// of the reboot agent are on all nodes, and do not count.
-    marked: Nodes,
-    with_drain_sign: Nodes,
-    unhealthy: Nodes,
-    control_plane: Nodes,
+    pub(super) marked: Nodes,
+    pub(super) with_drain_sign: Nodes,
+    pub(super) unhealthy: Nodes,
+    pub(super) control_plane: Nodes,
     pub(super) autoscalers: NodeAutoscalers,
     /// The domain of all nodes, until one joins or leaves.
-    domain: OnceLock<String>,
+    pub(super) domain: OnceLock<String>,
     /// The names of the nodes that have changed last, the oldest first.
     changed: VecDeque<Text>,
     /// How many changes there have been.
@@ -84,7 +84,7 @@ impl NodeIndexes {
     }
 
     /// Returns the nodes of the changes after this one; `None` if some of them are forgotten.
-    fn changed_since(&self, change: u64) -> Option<impl Iterator<Item = &Text>> {
+    pub(super) fn changed_since(&self, change: u64) -> Option<impl Iterator<Item = &Text>> {
         let later = usize::try_from(self.changes.checked_sub(change)?).ok()?;
         Some(self.changed.range(self.changed.len().checked_sub(later)?..))
     }
@@ -99,64 +99,6 @@ impl NodeIndexes {
         {
             nodes.remove(name);
         }
-    }
-}
-
-impl Cluster {
-    /// Returns the number of the last change of a node that a standing plan would read.
-    #[must_use]
-    pub fn last_node_change(&self) -> u64 {
-        self.node_indexes.changes
-    }
-
-    /// Returns the nodes that have changed or gone after that change, some of them twice; `None` if they are too many.
-    #[must_use]
-    pub fn nodes_changed_since(&self, change: u64) -> Option<impl Iterator<Item = &Text>> {
-        self.node_indexes.changed_since(change)
-    }
-
-    /// Returns the domain that the names of all nodes end with, including its first dot.
-    pub(crate) fn node_domain(&self) -> &str {
-        self.node_indexes
-            .domain
-            .get_or_init(|| shared_domain(self.nodes().map(|node| &*node.name)).to_owned())
-    }
-
-    /// Returns the nodes with an annotation, a label or a taint of drainplan, by name.
-    pub fn marked_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
-        self.node_indexes.marked.values()
-    }
-
-    /// Returns the nodes that somebody else drains or is going to, by name.
-    pub fn nodes_with_drain_sign(&self) -> impl DoubleEndedIterator<Item = &Arc<Node>> {
-        self.node_indexes.with_drain_sign.values()
-    }
-
-    /// Whether a node is one of [`Self::nodes_with_drain_sign`].
-    #[must_use]
-    pub fn has_drain_sign(&self, node: &str) -> bool {
-        self.node_indexes.with_drain_sign.contains_key(node)
-    }
-
-    /// Returns the nodes that are not Ready or under pressure, by name.
-    pub fn unhealthy_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
-        self.node_indexes.unhealthy.values()
-    }
-
-    /// Whether a node is a control-plane node.
-    #[must_use]
-    pub fn is_control_plane(&self, node: &str) -> bool {
-        self.node_indexes.control_plane.contains_key(node)
-    }
-
-    /// Returns the control-plane nodes, by name.
-    pub fn control_plane_nodes(&self) -> impl Iterator<Item = &Arc<Node>> {
-        self.node_indexes.control_plane.values()
-    }
-
-    /// Whether an autoscaler is known that may add a node like this one.
-    pub(crate) fn may_get_node_like(&self, node: &Node) -> bool {
-        self.node_indexes.autoscalers.may_add_one_like(node)
     }
 }
 
