@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use jiff::{SignedDuration, Timestamp};
 
 use super::{Forecast, NodeForecast, span};
-use crate::api::visible_line;
+use crate::api::{after, visible_line};
 
 const STYLE: &str = include_str!("page.css");
 /// The timeline is so many units long.
@@ -129,7 +129,7 @@ fn timeline(
         )
     };
     let ticks = [0, 1, 2, 3, 4].map(|part| {
-        let tick = start + SignedDuration::from_secs(length * part / 4);
+        let tick = after(start, SignedDuration::from_secs(length * part / 4));
         format!("<span>{}</span>", tick.strftime(if length < 20 * 60 { "%H:%M:%S" } else { "%H:%M" }))
     });
     let mut html = format!(
