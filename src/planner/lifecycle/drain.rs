@@ -81,6 +81,7 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             }
             drain.empty(step, &pods)
         }
+        _ if drain.has_lacked_time(&step.state, &pods) => Next::Requeue(Requeue::GivenUp),
         Some(_) if gates::slots::may_take_over(draft, ctx, node) => drain.cordon(step, &pods),
         // Another plan was faster. This one has not changed the node.
         Some(_) if ctx.taken.holders.get(&node.name).is_some_and(|by| by.uid != draft.uid()) => {
@@ -162,9 +163,6 @@ impl Drain<'_, '_> {
         let refused =
             ctx.memory.refused_cordons.get(&node.name).map(|(_, why)| messages::cordon_refused(why));
         let earlier = gates::slots::awaited_uncordon(draft, ctx, &node.name);
-        if self.has_lacked_time(&step.state, pods) {
-            return Next::Requeue(Requeue::GivenUp);
-        }
         if ctx.now >= deadline {
             let earlier = earlier
                 .map(|name| format!("the plan could not uncordon node {name}, which still uses the slot"));
