@@ -74,7 +74,8 @@ fn create_values_file(helm: &str) -> Step {
     let get = format!("helm get values drainplan -n drainplan-system -o yaml{helm}");
     let command = format!(
         "test -e drainplan-values.yaml || {get} > drainplan-values.yaml \
-         || {{ rm drainplan-values.yaml; {get} 2>&1 | grep -q 'release: not found' && cp from-kured.yaml drainplan-values.yaml; }}"
+         || {{ rm drainplan-values.yaml; case $({get} 2>&1) in \
+         *'release: not found'*) cp from-kured.yaml drainplan-values.yaml;; *) false;; esac; }}"
     );
     (prose.into(), vec![command])
 }

@@ -52,6 +52,37 @@ fn a_usual_installation() {
     insta::assert_snapshot!(of_flags(&args).unwrap().1);
 }
 
+#[cfg(unix)]
+#[test]
+fn the_values_of_kured_never_replace_those_of_a_release() {
+    use std::fs;
+
+    let printed = of_flags(&[]).unwrap().1;
+    let step = printed.lines().find(|line| line.contains("helm get values")).unwrap();
+    let cases = [
+        (Some("git"), "printf release", Some("git")),
+        (None, "printf release", Some("release")),
+        (None, "echo 'Error: release: not found' >&2; return 1", Some("kured")),
+        (None, "echo 'Error: Kubernetes cluster unreachable' >&2; return 1", None),
+    ];
+    // People paste the step into a terminal, and into scripts.
+    for (shell, options) in [("sh", &[][..]), ("bash", &["-euo", "pipefail"])] {
+        for (before, helm, after) in cases {
+            let folder = tempfile::tempdir().unwrap();
+            let values = folder.path().join("drainplan-values.yaml");
+            fs::write(folder.path().join("from-kured.yaml"), "kured").unwrap();
+            if let Some(text) = before {
+                fs::write(&values, text).unwrap();
+            }
+            let mut command = std::process::Command::new(shell);
+            command.args(options).args(["-c", &format!("helm() {{ {helm}; }}; {step}")]);
+            let output = command.current_dir(&folder).output().unwrap();
+            assert_eq!(fs::read_to_string(values).ok().as_deref(), after, "{shell}: {helm}");
+            assert_eq!(output.status.success(), after.is_some(), "{shell}: {helm}");
+        }
+    }
+}
+
 #[test]
 fn the_windows_are_open_when_kured_would_reboot() {
     let times =
