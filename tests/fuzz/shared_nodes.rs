@@ -1,9 +1,11 @@
-//! Draws plans, commands and people that want the same nodes, whose machines the real agent reboots.
+//! Draws plans, commands and people that want the same nodes, whose machines the real agent or a Job reboots.
 
 use std::time::Duration;
 
 use drainplan::api::names;
-use drainplan::simulate::{NodeSetup, PlanEdit, ScenarioStep, Timing, WorkloadSetup};
+use drainplan::simulate::{
+    Delay, MaintenanceSetup, NodeSetup, PlanEdit, ScenarioStep, Timing, Work, WorkloadSetup,
+};
 use serde_json::{Value, json};
 
 use super::chance::Chance;
@@ -59,7 +61,22 @@ pub fn scenario(seed: u64) -> Scenario {
     for _ in 0..chance.number(1, 8) {
         scenario.acts.push((chance.millis(0, 80_000), act(chance)));
     }
+    if chance.percent(25) {
+        reboot_by_job(chance, &mut scenario);
+    }
     scenario
+}
+
+/// Lets the first plan order its reboots with a Job, and deletes that plan while it works.
+fn reboot_by_job(chance: &mut Chance, scenario: &mut Scenario) {
+    let name = "plan-0";
+    let by_job = json!({"afterDrain": {"waitFor": "Reboot"}, "jobs": {"maintenance": "orders"}});
+    scenario.plans[0] = (Duration::ZERO, plan(name, &spec(&by_job)));
+    let takes = chance.millis(100, 8_000);
+    let machine =
+        MaintenanceSetup { begins: Delay::Never, work: Work::Reboot, takes, well: Delay::millis(0) };
+    scenario.actors.push((name.to_owned(), machine));
+    scenario.acts.push((chance.millis(0, 40_000), ScenarioStep::DeletePlan(name.to_owned())));
 }
 
 fn spec(changes: &Value) -> Value {
