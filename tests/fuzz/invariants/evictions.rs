@@ -48,10 +48,13 @@ impl Evictions {
                 let known = world.processes().get(*process).map(|process| process.behind_since(world.now()));
                 self.sent(world, eviction, known.unwrap_or(world.now()))
             }
-            TraceEvent::Evicted { eviction, reborn: true, looked, .. } => {
-                hold(READ, *looked, || format!("{} may have been replaced, and was not read", eviction.uid))
-            }
-            TraceEvent::Evicted { eviction, code: 201, .. } => {
+            TraceEvent::Evicted { eviction, reborn, looked, code, .. } => {
+                hold(READ, !reborn || *looked, || {
+                    format!("{} may have been replaced, and was not read", eviction.uid)
+                })?;
+                if *code != 201 {
+                    return Ok(());
+                }
                 hold(ONCE, self.accepted.insert(eviction.uid.clone()), || {
                     format!("the server has accepted a second eviction of {}", eviction.uid)
                 })
