@@ -32,7 +32,7 @@ fn main() -> ExitCode {
     let mut exit = ExitCode::SUCCESS;
     for setup in setups {
         let name = setup.name;
-        let disturbances = disturbances.min(setup.kind.max_disturbances());
+        let disturbances = setup.kind.disturbances(disturbances);
         match search::run(setup, disturbances) {
             Ok(states) => println!(
                 "{name:<34} {states:>9} states keep the promises (disturbances: up to {disturbances})"

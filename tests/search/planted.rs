@@ -37,7 +37,8 @@ pub fn are_found() -> bool {
         plant(error as u8);
         let setup = || setups::all().into_iter().find(|setup| setup.name.contains(name)).expect("the setup");
         // `make search` has as many disturbances.
-        let way = (0..=2).find_map(|disturbances| search::run(setup(), disturbances).err());
+        let most = setup().kind.disturbances(2);
+        let way = (0..=most).find_map(|disturbances| search::run(setup(), disturbances).err());
         found += usize::from(way.is_some());
         println!("{words:<58} {}", way.as_deref().and_then(|way| way.lines().next()).unwrap_or("NOT FOUND"));
     }

@@ -34,9 +34,9 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// A crash that can come at any time multiplies the states, as a disturbance does.
-    pub fn max_disturbances(self) -> u8 {
-        if self == Self::KernelLosesDevices { 2 } else { u8::MAX }
+    /// A crash that can come at any time multiplies the states, so it counts as the second disturbance.
+    pub fn disturbances(self, wanted: u8) -> u8 {
+        if self == Self::KernelLosesDevices && wanted > 1 { wanted - 1 } else { wanted }
     }
 
     pub fn has_bad_kernel(self) -> bool {
