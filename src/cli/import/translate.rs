@@ -198,10 +198,13 @@ fn pace(flags: &Flags, values: &mut Values) -> Result<()> {
     let at_once = flags.parsed::<u16>("concurrency")?.filter(|nodes| *nodes > 1);
     values.plan("pace.maxConcurrentNodes", at_once);
     values.set("maxCordonedNodes", at_once.map_or(json!("20%"), |nodes| json!(nodes)));
-    values.plan("pace.soak", flags.seconds("lock-release-delay")?.map(duration));
-    values.differ(
-        "The next node starts as soon as the last one and its pods are back. pace.soak adds a pause.",
-    );
+    let soak = flags.seconds("lock-release-delay")?.map(duration);
+    values.differ(if soak.is_some() {
+        "--lock-release-delay: the next node waits for pace.soak, and until the last node and its pods are back."
+    } else {
+        "The next node starts as soon as the last one and its pods are back. pace.soak adds a pause."
+    });
+    values.plan("pace.soak", soak);
     values.differ("Reboots wait for package managers, for the PDBs of DaemonSets, and while a rebooted node is unhealthy.");
     if flags.seconds("lock-ttl")?.is_some() {
         values.differ("--lock-ttl: there is no lock. A node that does not come back stops the plan until it recovers, or you accept or delete it.");
