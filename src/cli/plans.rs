@@ -120,12 +120,13 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
     let flags = global.connection.cluster_flags();
     Ok(Outcome::success(if suspend {
         let ordered = work_may_go_on(&plan).unwrap_or_default();
+        let draining = drains_wait(&plan).unwrap_or_default();
         let end = git_tool(&plan).map_or_else(
             || format!("`kubectl delete drainplan {name}{flags}` ends it, and uncordons the nodes that it is draining."),
             |tool| format!("To end it, remove it from git: if you delete it here, {tool} starts it anew."),
         );
         format!(
-            "plan {name} is paused: no more pods are evicted, and no more maintenance is requested.\n{ordered}\
+            "plan {name} is paused: no more pods are evicted, and no more maintenance is requested.\n{ordered}{draining}\
              `kubectl drainplan resume {name}{flags}` continues it. {end}\n"
         )
     } else if let Some(failed) = plan.status.as_ref().and_then(|status| status.stopped_by.first()) {
@@ -145,6 +146,18 @@ pub(super) async fn suspend(global: &Global, name: &str, suspend: bool) -> anyho
             "plan {name} continues: `kubectl drainplan status {name} --watch{flags}` shows its progress\n"
         )
     }))
+}
+
+/// Says what becomes of the nodes whose drain a stop interrupts.
+fn drains_wait(plan: &DrainPlan) -> Option<String> {
+    let nodes = plan.status.as_ref()?.nodes.iter().filter(|node| node.phase == NodePhase::Draining);
+    let names: Vec<&str> = nodes.map(|node| node.name.as_str()).collect();
+    (!names.is_empty()).then(|| {
+        format!(
+            "If the pause outlasts timeouts.node, the plan removes its cordon from {}.\n",
+            words::list(&names)
+        )
+    })
 }
 
 /// Names the nodes whose maintenance a stop may no longer prevent.
