@@ -2371,7 +2371,7 @@ spec:
                           - Deletion
                           type: string
                         paused:
-                          description: "Internal: whether spec.suspend holds back the maintenance, or has interrupted the drain."
+                          description: "Internal: whether spec.suspend holds back the drain or the maintenance."
                           type: boolean
                         readySince:
                           description: Since when the node is Ready after its reboot, upgrade or release.
@@ -2388,8 +2388,8 @@ spec:
                           type: string
                         resumedAt:
                           description: >-
-                            When the maintenance went on after a suspension, or after a time without a
-                            controller. timeouts.maintenance counts from then.
+                            When the drain or the maintenance went on after a suspension, or after a time
+                            without a controller. Its timeout counts from then.
                           format: date-time
                           type: string
                         signalReturned:

@@ -84,6 +84,14 @@ async fn evicts_nothing_while_suspended(env: CaseEnv) -> Result<()> {
     env.node_is_cordoned(node).await?;
 
     plan.change(json!({"suspend": false})).await?;
+    plan.until("counts timeouts.node from the end of the pause", TIMEOUT, |status| {
+        let time = status.nodes.first().and_then(|node| {
+            let resumed_at = node.maintenance.as_ref()?.resumed_at.as_ref()?;
+            Some(node.deadline.as_ref()?.0.duration_since(resumed_at.0).as_secs())
+        });
+        if time == Some(20 * 60) { Check::Found(()) } else { Check::NotYet(format!("{:?}", status.nodes)) }
+    })
+    .await?;
     let status = env.namespace.releasing(plan.ends(PlanPhase::Completed, TIMEOUT)).await?;
     ensure!(report(&status, node)?.phase == NodePhase::Done);
     ensure!(env.accepted()?.len() == 3 && env.evictions()?.len() == 3, "evictions: {:#?}", env.evictions()?);

@@ -89,10 +89,10 @@ pub struct MaintenanceStatus {
         skip_serializing_if = "Option::is_none"
     )]
     pub last_boot_id: Option<String>,
-    /// Internal: whether spec.suspend holds back the maintenance, or has interrupted the drain.
+    /// Internal: whether spec.suspend holds back the drain or the maintenance.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub paused: bool,
-    /// When the maintenance went on after a suspension, or after a time without a controller. timeouts.maintenance counts from then.
+    /// When the drain or the maintenance went on after a suspension, or after a time without a controller. Its timeout counts from then.
     #[serde(default, deserialize_with = "lenient::value", skip_serializing_if = "Option::is_none")]
     pub resumed_at: Option<Time>,
 }

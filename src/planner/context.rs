@@ -267,6 +267,7 @@ impl<'a> Context<'a> {
 
     /// Returns when a node that was started at `since` must be empty.
     pub fn drain_deadline(&self, spec: &DrainPlanSpec, since: Timestamp, node: &NodeState) -> Timestamp {
+        let since = node.drain_counts_from().unwrap_or(since);
         after(since, self.extended(node.drain_time(spec), since))
     }
 

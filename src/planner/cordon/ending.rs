@@ -152,6 +152,6 @@ impl Work<'_> {
 
 /// Whether the node reached its own deadline, not that of the plan. Times in a status have whole seconds.
 fn reached_its_deadline(spec: &DrainPlanSpec, state: &NodeState) -> bool {
-    let Some((started, finished)) = state.started_at.zip(state.finished_at) else { return true };
+    let Some((started, finished)) = state.drain_counts_from().zip(state.finished_at) else { return true };
     finished.as_second().saturating_sub(started.as_second()) >= state.drain_time(spec).as_secs()
 }

@@ -24,6 +24,7 @@ use crate::planner::pods::{accepted_returns, judge, stranded, volumes};
 use crate::planner::stored::claims::Claim;
 use crate::planner::stored::keepers;
 use crate::planner::stored::plan_state::NodeState;
+use crate::planner::stored::seconds::as_stored;
 use crate::planner::windows::window_state::grace;
 
 /// If a decision comes so long after a deadline, no controller was running.
@@ -62,18 +63,24 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     }
     // Absent only if `startedAt` could not be read. Then the time starts now.
     let since = *step.state.started_at.get_or_insert(ctx.now);
-    let drain =
+    step.state.end_pause(&draft.plan.spec, ctx.now);
+    let mut drain =
         Drain { draft, ctx, node, since, deadline: ctx.drain_deadline(&draft.plan.spec, since, &step.state) };
     ctx.wake(drain.deadline);
     if draft.plan.spec.suspend && ctx.now >= drain.deadline {
         // A suspension is a pause, and no failure.
         return Next::Requeue(Requeue::GivenUp);
     }
-    step.state.maintenance.paused |= draft.plan.spec.suspend;
+    step.state.maintenance.paused = draft.plan.spec.suspend;
     if let Some(next) = drain.prepare(step) {
         return next;
     }
     let pods = drain.judge_pods(step);
+    if drain.has_lacked_controller(&step.state, &pods) {
+        step.state.maintenance.resumed_at = Some(as_stored(ctx.now));
+        drain.deadline = ctx.drain_deadline(&draft.plan.spec, since, &step.state);
+        ctx.wake(drain.deadline);
+    }
     let next = match Claim::on(node) {
         Some(claim) if claim.uid == draft.uid() => {
             if claim.renew_at().is_some_and(|at| !ctx.is_before(at)) {
@@ -81,7 +88,6 @@ pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
             }
             drain.empty(step, &pods)
         }
-        _ if drain.has_lacked_time(&step.state, &pods) => Next::Requeue(Requeue::GivenUp),
         Some(_) if gates::slots::may_take_over(draft, ctx, node) => drain.cordon(step, &pods),
         // Another plan was faster. This one has not changed the node.
         Some(_) if ctx.taken.holders.get(&node.name).is_some_and(|by| by.uid != draft.uid()) => {
@@ -205,14 +211,10 @@ impl Drain<'_, '_> {
             return Next::Fail(NodeReason::UncordonedByHand, messages::uncordoned_by_hand(&node.name).into());
         }
         let Some(left) = self.left(&mut step.state, pods) else {
-            step.state.maintenance.paused = false;
             step.warning = accepted_returns::warning(draft, ctx, &node.name);
             let rebooted = early_reboot::step(&draft.plan.spec, ctx, node, &mut step.state, deadline);
             return rebooted.unwrap_or_else(|| maintenance::begin(draft, ctx, node, &mut step.state));
         };
-        if self.has_lacked_time(&step.state, pods) {
-            return Next::Requeue(Requeue::GivenUp);
-        }
         let next = if ctx.now >= deadline {
             Some(self.at_deadline(step, &left, pods))
         } else {
@@ -244,15 +246,13 @@ impl Drain<'_, '_> {
         volumes.or(returns).or_else(|| hold().map(Left::Hold))
     }
 
-    /// Whether the deadline has come, no pod is blocked, and a suspension or an absent controller has cost the drain some of its time.
-    fn has_lacked_time(self, state: &NodeState, pods: &EvictablePods) -> bool {
+    /// Whether no controller ran at the deadline, and no pod is blocked. Such a drain gets its time anew.
+    fn has_lacked_controller(self, state: &NodeState, pods: &EvictablePods) -> bool {
         let Self { draft, ctx, deadline, .. } = self;
         // A new spec can move the deadline into the past, and a command keeps its --timeout in any case.
-        let was_absent = ctx.now.duration_since(deadline) > ABSENT
+        ctx.now.duration_since(deadline) > ABSENT
             && !draft.known.has_new_spec()
-            && !ctx.mode.limits_extensions;
-        ctx.now >= deadline
-            && (state.maintenance.paused || was_absent)
+            && !ctx.mode.limits_extensions
             && state.deleting_since.is_none()
             && pods.held().next().is_none()
     }

@@ -38,6 +38,9 @@ const JUST_SEEN: SignedDuration = SignedDuration::from_secs(30);
 pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut NodeState) -> Next {
     let spec = &draft.plan.spec;
     state.drained_at = Some(ctx.now);
+    // The maintenance has its own time.
+    state.maintenance.paused = false;
+    state.maintenance.resumed_at = None;
     if state.maintenance.signal_returned {
         return Next::KeepOut(messages::signal_returned(&node.name));
     }
@@ -63,9 +66,7 @@ pub fn begin(draft: &PlanDraft<'_>, ctx: &Context<'_>, node: &Node, state: &mut 
 pub fn step(draft: &PlanDraft<'_>, ctx: &Context<'_>, step: &mut Step) -> Next {
     // `drained_at` is missing only if the status was unreadable. The timeout then starts now.
     step.state.drained_at.get_or_insert(ctx.now);
-    if !draft.plan.spec.suspend && std::mem::take(&mut step.state.maintenance.paused) {
-        step.state.maintenance.resumed_at = Some(as_stored(ctx.now));
-    }
+    step.state.end_pause(&draft.plan.spec, ctx.now);
     step.state.maintenance.ordered = find_order(&draft.plan.spec, ctx, step);
     let spec = &*as_ordered(&draft.plan.spec, &step.state);
     let node = vanished::follow(spec, ctx, &step.name, &mut step.state);

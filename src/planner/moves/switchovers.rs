@@ -88,7 +88,7 @@ fn await_restarts(ctx: &Context<'_>, state: &NodeState, pods: &mut EvictablePods
 /// Returns when the wait ends: after `timeouts.operator`, but early enough to leave the other pods half of the node's remaining time.
 fn deadline(draft: &PlanDraft<'_>, state: &NodeState, since: Timestamp) -> Timestamp {
     let spec = &draft.plan.spec;
-    let node_deadline = after(state.started_at.unwrap_or(since), spec.node_timeout().value());
+    let node_deadline = after(state.drain_counts_from().unwrap_or(since), spec.node_timeout().value());
     after(since, spec.operator_timeout().value().min(since.duration_until(node_deadline) / 2))
 }
 

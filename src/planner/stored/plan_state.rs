@@ -8,6 +8,7 @@ use jiff::{SignedDuration, Timestamp};
 use k8s_openapi::apimachinery::pkg::apis::meta::v1::Time;
 
 use super::claims::Claim;
+use super::seconds::as_stored;
 use crate::api::{
     CanaryPhase, DrainPlan, DrainPlanSpec, DrainPlanStatus, JobStatus, KubeletVersion, LastRun,
     MaintainedNode, MaintenanceStatus, Message, MovedOwner, NodeNames, NodePhase, NodeReason, NodeStage,
@@ -489,6 +490,21 @@ impl NodeState {
     pub fn drain_time(&self, spec: &DrainPlanSpec) -> SignedDuration {
         let leaving = spec.leave_load_balancers().filter(|_| self.maintenance.excluded_first);
         spec.node_timeout().value().saturating_add(leaving.unwrap_or_default())
+    }
+
+    /// Returns from when the time of its drain counts: its start, or the end of the last interruption.
+    #[must_use]
+    pub fn drain_counts_from(&self) -> Option<Timestamp> {
+        let resumed_at = self.maintenance.resumed_at.as_ref().filter(|_| self.drained_at.is_none());
+        resumed_at.map(|at| at.0).or(self.started_at)
+    }
+
+    /// Lets the time of its drain or maintenance begin anew when the plan is resumed.
+    pub fn end_pause(&mut self, spec: &DrainPlanSpec, now: Timestamp) {
+        if self.maintenance.paused && !spec.suspend {
+            self.maintenance.paused = false;
+            self.maintenance.resumed_at = Some(as_stored(now));
+        }
     }
 
     /// Whether the node is Draining or in Maintenance.

@@ -124,25 +124,39 @@ fn an_interrupted_drain_gets_its_time_again_and_only_once() {
             rest(world);
             world.wait(59);
             world.edit_plan("p", |plan| plan.spec.suspend = false);
-            rest(world);
-            world.wait(1);
         },
         |world| world.wait(600),
     ];
     for interrupt in interruptions {
         let mut world = draining(&json!({"pace": {"awaitReplacements": false}}));
+        let started_at = world.node_status("p", "a").started_at.clone();
         interrupt(&mut world);
         world.replace_going(Some("c"));
         rest(&mut world);
         let node = world.node_status("p", "a");
-        assert_eq!(
-            (node.phase, node.started_at.as_ref().map(|at| at.0)),
-            (NodePhase::Draining, Some(world.now))
-        );
-        world.wait(60);
+        assert_eq!((&node.started_at, node.pods_evicted), (&started_at, 2), "it is the same drain");
+        world.wait(59);
+        rest(&mut world);
+        assert_eq!(world.node_status("p", "a").phase, NodePhase::Draining);
+        world.wait(1);
         rest(&mut world);
         assert_eq!(world.node_status("p", "a").reason.as_deref(), Some("TimedOut"));
     }
+}
+
+#[test]
+fn a_maintenance_has_its_whole_time_after_an_interrupted_drain() {
+    let mut world = draining(&json!({"afterDrain": {"waitFor": "Release"}}));
+    for suspend in [true, false] {
+        world.edit_plan("p", |plan| plan.spec.suspend = suspend);
+        rest(&mut world);
+        world.wait(50);
+    }
+    world.run(Some("c"));
+    let node = world.node_status("p", "a");
+    assert_eq!(node.phase, NodePhase::Maintenance);
+    let time = node.deadline.as_ref().unwrap().0.duration_since(node.drained_at.as_ref().unwrap().0);
+    assert_eq!(time.as_secs(), 3600);
 }
 
 #[test]

@@ -16,6 +16,8 @@ rules! {
 }
 /// Maximum delay of a decision.
 const MAX_DELAY: SignedDuration = SignedDuration::from_millis(50);
+/// A controller that decides so late was away.
+const AWAY: SignedDuration = SignedDuration::from_secs(30);
 
 #[derive(Default)]
 pub struct Deadlines {
@@ -51,8 +53,9 @@ impl Deadlines {
                 } else if deadline <= now && !(phase == NodePhase::Maintenance && lacks_claim) {
                     let is_ready =
                         decider.reconciler().cluster().node(node).is_some_and(|node| node.is_ready());
-                    let is_excused =
-                        is_ready && is_extended(decisions, plan, node, now.duration_since(deadline));
+                    let late = now.duration_since(deadline);
+                    let may_extend = if phase == NodePhase::Draining { late > AWAY } else { is_ready };
+                    let is_excused = may_extend && is_extended(decisions, plan, node, late);
                     hold(KEPT, is_excused || !still(decisions, plan, node, phase), || {
                         format!(
                             "{node} of {:?} had to leave {phase:?} at {deadline}, and {now} is decided to go on",
@@ -72,30 +75,29 @@ fn deadlines(plan: &DrainPlan) -> impl Iterator<Item = (&str, NodePhase, Timesta
     let deletes = plan.spec.on_node_timeout() == OnNodeTimeout::DeletePods;
     let status = plan.status.as_ref().filter(|status| status.finished_at.is_none());
     status.into_iter().flat_map(|status| &status.nodes).filter_map(move |node| {
+        let course = node.maintenance.as_ref();
+        let resumed_at = course.and_then(|course| course.resumed_at.as_ref());
         let (since, timeout) = match node.phase {
             // The pods that are left at the deadline are deleted.
             NodePhase::Draining if deletes => {
                 (node.deleting_since.as_ref()?, plan.spec.termination_timeout().value())
             }
-            NodePhase::Draining => (node.started_at.as_ref()?, drained),
-            NodePhase::Maintenance => match &node.maintenance {
-                // The time begins anew after a suspension.
-                Some(course) if course.paused && !plan.spec.suspend => return None,
-                Some(course) if course.resumed_at.is_some() => (course.resumed_at.as_ref()?, back),
-                _ => (node.drained_at.as_ref()?, back),
-            },
+            // The time begins anew after a suspension.
+            _ if course.is_some_and(|course| course.paused) && !plan.spec.suspend => return None,
+            NodePhase::Draining => (resumed_at.or(node.started_at.as_ref())?, drained),
+            NodePhase::Maintenance => (resumed_at.or(node.drained_at.as_ref())?, back),
             _ => return None,
         };
         Some((node.name.as_str(), node.phase, since.0.checked_add(timeout).ok()?))
     })
 }
 
-/// Whether a maintenance gets its time anew. Only a controller that was away may do that a second time.
+/// Whether a node gets its time anew. Only a controller that was away may do that a second time.
 fn is_extended(decisions: &Decisions, plan: &DrainPlan, node: &str, late: SignedDuration) -> bool {
     let decision = decisions.plans.iter().find(|decision| plan.metadata.uid.as_ref() == Some(&decision.uid));
     let before = resumed_at(plan.status.as_ref(), node);
     resumed_at(decision.and_then(|decision| decision.status.as_ref()), node) > before
-        && (before.is_none() || late > SignedDuration::from_secs(30))
+        && (before.is_none() || late > AWAY)
 }
 
 fn resumed_at(status: Option<&DrainPlanStatus>, node: &str) -> Option<Timestamp> {

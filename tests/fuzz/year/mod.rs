@@ -8,7 +8,7 @@ mod judge;
 mod kernels;
 mod person;
 
-use drainplan::api::{PlanPhase, names};
+use drainplan::api::{NodePhase, PlanPhase, names};
 use drainplan::planner::{events_between, notices};
 use drainplan::simulate::{TraceEvent, World};
 use jiff::{SignedDuration, Timestamp};
@@ -90,7 +90,9 @@ fn next_announced(world: &World) -> Timestamp {
     for status in world.store().plans().filter_map(|plan| plan.status.as_ref()) {
         let needs = status.needs.iter().flat_map(|needs| &needs.nodes).map(|need| &need.until);
         let waits = status.waiting_for.iter().flat_map(|wait| [&wait.until, &wait.fails_at]);
-        let times = needs.chain(waits).chain([&status.next_window]).flatten().map(|at| at.0);
+        let draining = status.nodes.iter().filter(|node| node.phase == NodePhase::Draining);
+        let deadlines = draining.map(|node| &node.deadline);
+        let times = needs.chain(waits).chain(deadlines).chain([&status.next_window]).flatten().map(|at| at.0);
         next = times.fold(next, Timestamp::min);
         if status.phase == Some(PlanPhase::Running) {
             let is_in_maintenance = status.node_counts.as_ref().is_some_and(|counts| counts.maintenance > 0);
