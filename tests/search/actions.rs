@@ -133,11 +133,11 @@ fn has_empty_node(state: &State) -> bool {
 
 /// Whether a member that needs a reboot may be waiting for the first minute of another one.
 fn awaits_member(setup: &Setup, state: &State) -> bool {
-    let just_back = format!(r#""finishedAt":"{}""#, state.now());
+    let just_back = ["finishedAt", "recoveredAt"].map(|key| format!(r#""{key}":"{}""#, state.now()));
     let mut records = state.nodes.iter().filter_map(|node| node.annotations.get(names::MAINTENANCE));
     setup.kind == Kind::ControlPlane
         && state.machines.iter().any(|machine| machine.needs_reboot)
-        && records.any(|record| record.contains(&just_back))
+        && records.any(|record| just_back.iter().any(|time| record.contains(time)))
 }
 
 fn statuses(state: &State) -> impl Iterator<Item = &drainplan::api::DrainPlanStatus> {
