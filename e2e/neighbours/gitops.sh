@@ -118,7 +118,8 @@ preflight_then_drain() {
     await is n1 nodes_of web
     plan '{preflightOnly: true}'
     push
-    kubectl wait --for create --for condition=PreflightPassed=False drainplan/p --timeout "${LIMIT}s"
+    kubectl wait --for create drainplan/p --timeout "${LIMIT}s"
+    kubectl wait --for condition=PreflightPassed=False drainplan/p --timeout "${LIMIT}s"
     shows Suspended Failed
     kubectl delete pdb web
     kubectl wait --for condition=PreflightPassed drainplan/p --timeout "${LIMIT}s"
