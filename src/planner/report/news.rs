@@ -5,6 +5,7 @@ use jiff::{SignedDuration, Timestamp};
 
 use super::events::recovered;
 use super::notice::{Notice, done_nodes, end_of_run, start_of_run};
+use super::problems::failures::{by_cause, unexplained};
 use crate::api::{
     DrainPlan, DrainPlanStatus, ImpactKind, NeedState, NodePhase, NodeReason, PlanPhase, Problem,
     ProblemSeverity, ReportedProblem, StallReason, WarningReason,
@@ -349,6 +350,11 @@ fn end(plan: &DrainPlan, status: &DrainPlanStatus, event: &PlanEvent) -> Option<
         if plan.spec.is_standing() && !has_broken_node {
             problems = failures(status);
         }
+        // A status leaves out a failure whose cause has ended, or is foreseen for the next run.
+        let mut untold = by_cause(plan, true, unexplained(status, &told));
+        untold.retain(|new| told.iter().all(|it| (&it.reason, &it.objects) != (&new.reason, &new.objects)));
+        told.append(&mut untold);
+        told.sort_by_key(|it| !it.is_error());
         told.extend(done_nodes(status));
         "has failed"
     } else if reasons().any(|reason| reason == NodeReason::SignalReturned) {

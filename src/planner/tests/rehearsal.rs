@@ -64,6 +64,21 @@ fn blocked_nodes_are_told_once_and_until_they_are_free() {
 }
 
 #[test]
+fn a_failed_run_names_its_cause_whatever_is_foreseen() {
+    let mut world = blocked(&json!({"windows": null}));
+    world.set_node("a", |node| _ = node.annotations.remove(names::REBOOT_AGENT));
+    world.add_label("a", names::REBOOT_REQUIRED, "true");
+    for _ in 0..40 {
+        world.after(30);
+    }
+    let failed = world.chat.iter().find(|said| said.contains("has failed"));
+    assert!(failed.is_some_and(|said| said.contains("shop/db")), "{:#?}", world.chat);
+    let problems = world.status("p").problems();
+    let is_listed = |reason| problems.iter().filter(|it| it.reason == reason && it.is_on("a")).count() == 1;
+    assert!(is_listed("BudgetNeverAllows") && is_listed("NoRebootAgent"), "{problems:#?}");
+}
+
+#[test]
 fn a_run_does_not_make_a_warning_news_again() {
     let mut world = blocked(&json!({"windows": null}));
     world.after(3600);

@@ -26,6 +26,7 @@ rules! {
     HEALTHY = "a healthy machine stalls no plan";
     BOUNDED = "status and annotations stay small";
     NEWS = "no news is sent twice";
+    CONTENT = "no message is empty";
     SERVICE = "two plans do not take a service to zero pods";
 }
 
@@ -162,6 +163,7 @@ impl<'f> Judge<'f> {
         let bytes = serde_json::to_vec(status).expect("JSON").len();
         self.figures.status_bytes = self.figures.status_bytes.max(bytes);
         hold(BOUNDED, bytes < 64 << 10, || format!("the status of {name} has {bytes} bytes"))?;
+        hold(CONTENT, !notice.problems.is_empty(), || format!("{name} {}", notice.verb))?;
 
         for budget in year.blocked.keys() {
             if super::person::names_budget(notice, budget) {

@@ -3,8 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::api::{
-    DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase, Problem,
-    Reason, RemedyKind, StallReason, StopEnd, StoppingNode, WaitingPod,
+    DrainPlan, DrainPlanStatus, Message, NeedState, NodePhase, NodeReason, NodeStatus, Outlook, PlanPhase,
+    Problem, Reason, RemedyKind, StallReason, StopEnd, StoppingNode, WaitingPod,
 };
 use crate::planner::context::Context;
 use crate::planner::draft::findings::Stop;
@@ -110,19 +110,10 @@ pub fn add_of_run(
     if has_ended && !lasts(draft, ctx, status) {
         return;
     }
-    let mut groups: BTreeMap<(&str, Vec<String>), Vec<&NodeStatus>> = BTreeMap::new();
-    for node in status.nodes.iter().filter(|node| node.phase == NodePhase::Failed) {
-        let is_told = all.iter().any(|it| it.is_error() && it.is_on(&node.name));
-        if !is_told && (!draft.is_between_runs() || still_fails(draft, ctx, node)) {
-            groups.entry(cause_of(node)).or_default().push(node);
-        }
-    }
-    let reasons: Vec<Reason> = groups.keys().filter_map(|(reason, _)| Reason::parse(reason)).collect();
-    let mut groups = Vec::from_iter(groups);
-    // A broken machine is worse than a drain that has not ended.
-    groups.sort_by_key(|(_, nodes)| nodes.iter().all(|node| node.drained_at.is_none()));
-    let mut failed: Vec<Problem> =
-        groups.into_iter().filter_map(|(cause, nodes)| of_nodes(draft, cause, &nodes)).collect();
+    let nodes =
+        unexplained(status, all).filter(|node| !draft.is_between_runs() || still_fails(draft, ctx, node));
+    let mut failed = by_cause(draft.plan, has_ended, nodes);
+    let reasons: Vec<Reason> = failed.iter().filter_map(|problem| Reason::parse(&problem.reason)).collect();
     if has_ended && failed.is_empty() && !all.iter().any(|it| it.is_error() && !it.nodes.is_empty()) {
         failed.push(of_early_end(draft));
     }
@@ -138,6 +129,34 @@ pub fn add_of_run(
     all.append(&mut failed);
 }
 
+/// Returns the failed nodes that none of the errors explains. One that is foreseen for the next run must have the same cause.
+pub fn unexplained<'s>(
+    status: &'s DrainPlanStatus,
+    told: &[Problem],
+) -> impl Iterator<Item = &'s NodeStatus> {
+    let failed = status.nodes.iter().filter(|node| node.phase == NodePhase::Failed);
+    failed.filter(|node| {
+        let mut errors = told.iter().filter(|it| it.is_error() && it.is_on(&node.name));
+        !errors.any(|it| !it.foreseen || it.reason == cause_of(node).0)
+    })
+}
+
+/// Returns one problem for each cause of these failed nodes, the worst first.
+pub fn by_cause<'s>(
+    plan: &DrainPlan,
+    has_ended: bool,
+    nodes: impl Iterator<Item = &'s NodeStatus>,
+) -> Vec<Problem> {
+    let mut groups: BTreeMap<(&str, Vec<String>), Vec<&NodeStatus>> = BTreeMap::new();
+    for node in nodes {
+        groups.entry(cause_of(node)).or_default().push(node);
+    }
+    let mut groups = Vec::from_iter(groups);
+    // A broken machine is worse than a drain that has not ended.
+    groups.sort_by_key(|(_, nodes)| nodes.iter().all(|node| node.drained_at.is_none()));
+    groups.into_iter().filter_map(|(cause, nodes)| of_nodes(plan, has_ended, cause, &nodes)).collect()
+}
+
 /// Returns the reason and the budgets of a node's worst pod, or else the reason of the node.
 fn cause_of(node: &NodeStatus) -> (&str, Vec<String>) {
     match node.worst_pod().and_then(|pod| Some((pod, Reason::parse(&pod.reason)?))) {
@@ -147,7 +166,8 @@ fn cause_of(node: &NodeStatus) -> (&str, Vec<String>) {
 }
 
 fn of_nodes(
-    draft: &PlanDraft<'_>,
+    plan: &DrainPlan,
+    has_ended: bool,
     (reason, objects): (&str, Vec<String>),
     nodes: &[&NodeStatus],
 ) -> Option<Problem> {
@@ -157,14 +177,14 @@ fn of_nodes(
     if let Some((pod, reason)) = first.worst_pod().zip(Reason::parse(reason))
         && let Some(remedy) = message.remedies.first_mut()
     {
-        *remedy =
-            remedies::for_pod(remedy.clone(), reason, &pod.namespace, draft.repeats().then(|| draft.name()));
+        let repeating = plan.metadata.name.as_deref().filter(|_| plan.spec.repeats());
+        *remedy = remedies::for_pod(remedy.clone(), reason, &pod.namespace, repeating);
     }
     message.remedies.retain(|remedy| remedy.kind != RemedyKind::Wait || remedy.command.is_some());
-    let is_final = draft.state.finished.is_some() || first.drained_at.is_some();
+    let is_final = has_ended || first.drained_at.is_some();
     let has_held_pods = first.waiting().any(|pod| pod.outlook != Outlook::WillClear);
     let new = if is_final || has_held_pods { Problem::error } else { Problem::warning };
-    let summary = messages::nodes_failed(&names, first, &draft.plan.spec);
+    let summary = messages::nodes_failed(&names, first, &plan.spec);
     Some(Problem { objects, summary, since: first.finished_at.clone(), ..new(reason, message) }.on(names))
 }
 
